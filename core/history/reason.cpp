@@ -77,8 +77,7 @@ class Inquiry {
 }  // namespace
 
 Reason reason(const History& history, const std::vector<std::size_t>& places) {
-  History some;
-  for (const std::size_t place : places) some.push_back(history[place]);
+  const History some = part_of(history, places);
   Reason reason = Inquiry{some}.result();
   for (std::size_t* place : {&reason.read, &reason.known, &reason.source}) {
     if (*place < places.size()) *place = places[*place];

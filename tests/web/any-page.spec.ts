@@ -76,6 +76,14 @@ test('of new runs in quick succession the last one counts', async ({ page, site 
   }
 });
 
+test('a change of the link’s version begins a new run', async ({ page, site }) => {
+  await site.open(SCRIPT + sim('w="2"'));
+  await (await simWith(page, { w: 2 })).evaluate(() => microsim.set('w', 1));
+  await simWith(page, { w: 1 });
+  await page.locator('micro-sim').evaluate((sim) => sim.setAttribute('link-version', '2'));
+  await simWith(page, { w: 2 });
+});
+
 test('“ready” comes after a link, with the state at its moment', async ({ page, site }) => {
   await site.open(`${SCRIPT}${sim()}<script>ws = []; document.querySelector('micro-sim').addEventListener('ready', ({ target }) => ws.push(target.state.w))</script>`);
   await expect.poll(() => page.evaluate('ws')).toEqual([3]);

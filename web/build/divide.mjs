@@ -40,6 +40,8 @@ export function partsFor(uses, functions, usedByScript, { classes, mentions } = 
   const ids = [...uses.keys()];
   const parts = new Map([FIRST, LATER, ...ids, ...ids.map(laterOf)].map((name) => [name, new Set()]));
   const calls = callsIn(functions);
+  // A function that few sims need is copied into their parts, so that the others do not load it.
+  const areFew = (sims) => sims.length <= Math.max(1, ids.length * FEW);
   // A sim needs what it was seen to use, and all that this could call.
   const needs = new Map(ids.map((id) => [id, new Set()]));
   const need = (id, index) => {
@@ -74,10 +76,8 @@ export function partsFor(uses, functions, usedByScript, { classes, mentions } = 
   for (const index of functions.keys()) {
     const first = ids.filter((id) => uses.get(id).first.has(index));
     const later = neededBy(index).filter((id) => !first.includes(id));
-    // A function that few sims need is copied into their parts, so that the others do not load it.
-    const few = later.length <= Math.max(1, ids.length * FEW);
     const shared = first.length >= Math.max(MANY, uses.size - WITHOUT) || usedByScript.has(index);
-    for (const part of shared ? [FIRST] : [...first, ...(few ? later.map(laterOf) : [LATER])]) parts.get(part).add(index);
+    for (const part of shared ? [FIRST] : [...first, ...(areFew(later) ? later.map(laterOf) : [LATER])]) parts.get(part).add(index);
   }
   return parts;
 
@@ -86,7 +86,7 @@ export function partsFor(uses, functions, usedByScript, { classes, mentions } = 
     known.add(index);
     return [...new Set(calls[index].flatMap((to) => {
       const all = neededBy(to);
-      if (all.length) return all.length <= Math.max(1, ids.length * FEW) ? all : [];
+      if (all.length) return areFew(all) ? all : [];
       return known.has(to) ? [] : whose(to, known);
     }))];
   }

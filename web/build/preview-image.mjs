@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { PNG } from 'pngjs';
-import { bundle } from './bundle.mjs';
+import { colourOf } from './colours.mjs';
 import { text } from './files.mjs';
 import { escapeHtml, fill } from './template.mjs';
 
@@ -21,9 +21,8 @@ const CARD = { centre: 848, width: 616, height: 550 };
 await initWasm(readFileSync(createRequire(import.meta.url).resolve('@resvg/resvg-wasm/index_bg.wasm')));
 
 // The dark colours of the pages: the light picture stands out against them.
-const styles = await bundle('web/common/colours.css', { minify: true });
-const dark = (name) => new RegExp(`--${name}: ?light-dark\\([^,]+, ?([^)]+)\\)`).exec(styles)[1];
-const COLOURS = { ground: dark('region'), ink: dark('text'), soft: dark('text-soft'), accent: dark('accent') };
+const dark = (name) => colourOf('dark', name);
+const COLOURS = { ground: dark('region'), ink: dark('text'), soft: dark('text_soft'), accent: dark('accent.fill') };
 
 /**
  * Returns a function that makes a PNG file, in the typeface that CMake found for the sims.

@@ -19,7 +19,7 @@ declare const HEIGHTS: Record<string, number>;
 /** Attributes that any element may have: they are not parameters of a sim. */
 const COMMON = /^(id|class|style|title|slot|part|hidden|inert|lang|dir|role|tabindex|settings|(data|aria)-.*)$/;
 /** Parameters that belong to the beginning of a run: a change begins a new run. */
-const BEGINNING = /^(name|v|seed|do|at|play|guide|fuzz|paused|timeline|theme|scale|renderer)$/;
+const BEGINNING = /^(name|link-version|seed|do|at|play|guide|fuzz|paused|timeline|theme|scale|renderer)$/;
 
 /** Parameters that a link takes from the element if it does not have them itself. */
 const LOOKS = ['only', 'timeline', 'theme', 'scale', 'renderer'];

@@ -1,6 +1,5 @@
 #include "stage/model/link.hpp"
 
-#include <algorithm>
 #include <cstdlib>
 #include <utility>
 
@@ -13,12 +12,9 @@ Members members_of(std::string_view query) {
   Members members;
   if (query.substr(0, 1) == "?") query.remove_prefix(1);
   while (!query.empty()) {
-    const std::size_t end = std::min(query.find('&'), query.size());
-    const std::string_view member = query.substr(0, end);
-    const std::size_t sign = member.find('=');
-    members.emplace_back(member.substr(0, sign),
-                         sign == member.npos ? "" : decoded(member.substr(sign + 1)));
-    query.remove_prefix(std::min(end + 1, query.size()));
+    std::string_view member = take_until(query, '&');
+    const std::string_view name = take_until(member, '=');
+    members.emplace_back(name, decoded(member));
   }
   return members;
 }

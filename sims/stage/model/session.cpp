@@ -237,8 +237,7 @@ std::optional<Refusal> Session::offer_only(std::string_view names) {
   if (names == "first") names = sim_->first;
   std::string only = names.empty() ? "" : phrase({",", names, ","});
   while (!names.empty()) {
-    const std::string_view name = names.substr(0, names.find(','));
-    names.remove_prefix(std::min(name.size() + 1, names.size()));
+    const std::string_view name = take_until(names, ',');
     if (!find(name)) {
       std::string known;
       for (const Control* control : controls_) {
