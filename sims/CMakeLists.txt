@@ -16,7 +16,12 @@ execute_process(COMMAND "${PYTHON_WITH_FONTTOOLS}" "${write_tables}" "${CMAKE_CU
 
 add_subdirectory(stage)
 
+set(MICROSIMS_ONLY_SIMS "" CACHE STRING "Builds only these folders of sims/; the tests need all")
+
 function(add_sim name)
+  if(MICROSIMS_ONLY_SIMS AND NOT name IN_LIST MICROSIMS_ONLY_SIMS)
+    return()
+  endif()
   file(GLOB sources CONFIGURE_DEPENDS "${name}/*.cpp")
   file(GLOB views CONFIGURE_DEPENDS "${name}/view*.cpp" "${name}/sim.cpp")
   list(REMOVE_ITEM sources ${views})

@@ -1,7 +1,7 @@
 // A sim without a browser, for quick work on it: in a window, or as a picture. Controls begin with
 // their values; what is to be pressed, set, waited for and gone back to follows in its order.
-// With a picture no window is opened: set=explore:1 opens the drawer in it, set=diagram:1 shows the
-// space-time view, paper=1 leaves out what can only be used.
+// With a picture no window is opened: set=explore:1 opens Experiments in it, set=diagram:1 shows the
+// space-time view, paper=1 leaves out the words that invite a click.
 
 #include <cstdio>
 #include <cstdlib>
@@ -11,7 +11,7 @@
 #include "png.hpp"
 #include "stage/model/link.hpp"
 #include "stage/raster/still.hpp"
-#include "stage/window/loop.hpp"
+#include "stage/window/desktop_window.hpp"
 
 namespace {
 
@@ -38,6 +38,8 @@ void take(Wishes& wishes, const std::string& name, const std::string& value) {
     wishes.still.dark = value == "dark";
   } else if (name == "width") {
     wishes.still.width = static_cast<int>(number);
+  } else if (name == "height") {
+    wishes.still.scene_height = static_cast<int>(number);
   } else if (name == "ratio") {
     wishes.still.pixel_ratio = static_cast<float>(number);
   } else if (name == "paper") {
@@ -71,7 +73,8 @@ std::optional<Refusal> act(Session& session, const std::string& action, const st
 constexpr const char* usage =
     "microsims [SIM-ID] [LINK] [CONTROL=VALUE]... [seed=NUMBER]\n"
     "          [press=CONTROL]... [set=CONTROL:VALUE]... [advance=SECONDS]... [seek=SECONDS]...\n"
-    "          [width=PIXELS] [theme=dark] [paused=1] [picture=FILE.png [ratio=2] [paper=1]]\n"
+    "          [width=PIXELS] [theme=dark] [paused=1]\n"
+    "          [picture=FILE.png [ratio=2] [paper=1] [height=PIXELS-OF-THE-SCENE]]\n"
     "opens a sim in a window, or draws it into a picture. LINK is what an address says after its\n"
     "'?', as in '?n=5&do=simulate-write@0&at=2'. CONTROL=VALUE holds from the beginning, set= "
     "from\n"
@@ -117,11 +120,6 @@ int main(int count, char** arguments) {
   }
   if (wishes.paused) session->pause();
 
-  std::string why_not;
-  auto window =
-      open_window(std::string{sim->title}, wishes.still.width, session->height(), why_not);
-  if (!window) return fail("No window: " + why_not);
-  Stage stage{*session, std::move(window)};
-  stage.set_dark(wishes.still.dark);
-  run_loop(stage);
+  const std::string why_not = run_window(*session, wishes.still.width, wishes.still.dark);
+  return why_not.empty() ? EXIT_SUCCESS : fail("No window: " + why_not);
 }

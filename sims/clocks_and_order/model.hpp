@@ -60,7 +60,6 @@ class ClocksAndOrder : public ModelOfProtocol<ClocksAndOrder, StampedCopies> {
   std::string_view moment() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
-  bool shows_space_time() const override { return true; }
 
  protected:
   void declare() override;

@@ -1,5 +1,5 @@
-// What you know, the logs of all nodes below each other and the messages that fill them; in the
-// drawer lag over time and by load, what crashes lose, and what one client may expect.
+// The logs of all nodes below each other and the messages that fill them. Under Experiments: lag over
+// time and by load, what crashes lose, and what one client may expect.
 
 #include <algorithm>
 
@@ -8,11 +8,8 @@
 #include "replication_lag/text_lists.hpp"
 #include "stage/draw/charts.hpp"
 #include "stage/draw/facts.hpp"
-#include "stage/draw/layout.hpp"
 #include "stage/draw/legend.hpp"
 #include "stage/draw/log_rows.hpp"
-#include "stage/draw/panel.hpp"
-#include "stage/draw/table.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
 
@@ -84,17 +81,9 @@ LogCell cell_of(const Theme& theme, const ReplicaSet& set, NodeId node, std::siz
   return cell;
 }
 
-void draw_figures(const Canvas& canvas, const Box& box, const ReplicationLag& model) {
-  const auto facts = model.facts();
-  const Fact &latency = find_fact(facts, "writeLatency"), &stale = find_fact(facts, "staleReads");
-  FactLine waited{phrase({latency.label, ": ", value_text(latency)})};
-  if (latency.law) waited.rest = fill(texts::predicted, {{"time", law_text(latency)}});
-  FactLine bad{phrase({stale.label, ": ", value_text(stale)}), stale.tone};
-  if (const std::string lost = model.losses(); !lost.empty()) bad = {lost, Tone::bad, true};
-  draw_fact_lines(canvas, box, {waited, bad}, true);
-}
-
-LineChart course_of(const Theme& theme, const ReplicationLag& model) {
+void draw_course(const Canvas& canvas, const Box& box, const ReplicationLag& model) {
+  const Theme& theme = canvas.theme();
+  canvas.answer().lines = {texts::course_words};
   constexpr int steps = 120;
   const ReplicaSet& set = model.set();
   const Time from = std::max(set.origin(), set.now() - distributed::simulation::milliseconds(600));
@@ -109,10 +98,17 @@ LineChart course_of(const Theme& theme, const ReplicationLag& model) {
     constexpr const char* names[] = {"L", "1", "2", "3"};
     chart.series.push_back({names[node], points_of(lags, 1000, 0, length / steps), hues[node]});
   }
-  return chart;
+  draw_line_chart(canvas, box, chart);
 }
 
-LineChart lag_by_load(const Theme& theme, const ReplicationLag& model) {
+// An average has no meaning while the replicas fall further and further behind.
+std::string averages_of(const ReplicationLag& model, std::initializer_list<const char*> ids) {
+  return model.study().steady ? facts_in_words(pick(model.averages(), ids)) : texts::overload;
+}
+
+void draw_lag_by_load(const Canvas& canvas, const Box& box, const ReplicationLag& model) {
+  const Theme& theme = canvas.theme();
+  canvas.answer().lines = {averages_of(model, {"meanLag"})};
   const auto load = model.set().settings().load();
   const auto law = [&](double percent) {
     return 1000 * distributed::mean_lag({percent / 100 * load.apply_rate, load.apply_rate});
@@ -126,10 +122,13 @@ LineChart lag_by_load(const Theme& theme, const ReplicationLag& model) {
   chart.series.push_back(std::move(measured));
   const double used = 100 * utilisation(load);
   if (used < 95) chart.series.push_back({"", curve(used, used, 1, law), theme.red, false, true});
-  return chart;
+  draw_line_chart(canvas, box, chart);
 }
 
-BarChart losses_of(const Theme& theme, const LagStudy& study) {
+void draw_losses(const Canvas& canvas, const Box& box, const ReplicationLag& model) {
+  const Theme& theme = canvas.theme();
+  const LagStudy& study = model.study();
+  canvas.answer().lines = {facts_in_words(pick(model.averages(), {"meanLoss"}))};
   BarChart chart;
   chart.law_name = texts::losses_law;
   chart.y_name = texts::losses_y;
@@ -138,45 +137,46 @@ BarChart losses_of(const Theme& theme, const LagStudy& study) {
     chart.bars.push_back({number_text(double(lost)), 100 * study.losses[lost], theme.red, false,
                           100 * study.loss_laws[lost]});
   }
-  return chart;
+  draw_bar_chart(canvas, box, chart);
 }
 
-TableCell remedy_cell(const LagStudy& study, int remedy, int column) {
-  const SessionTrial& trial = study.trials[static_cast<std::size_t>(remedy)];
-  const double values[] = {trial.missed, trial.backwards, trial.at_leader, 1000 * trial.mean_wait};
-  const double value = values[column];
-  if (column == 3) return {number_text(value, 1)};
-  return {percent_text(value), column < 2 && value > 0};
-}
-
-// At a decisive moment: the buttons that make use of it, where the eyes are.
-void draw_now_or_never(Canvas& canvas, const Box& box, const ReplicationLag& model) {
-  constexpr const char* ids[] = {"read", "crash-leader"};
-  constexpr Text labels[] = {texts::read_now, texts::crash_now};
-  const auto places = columns_or_stacked(box.middle(400), 2, 12, false);
-  for (std::size_t i = 0; i < 2; ++i) {
-    if (!canvas.offers(ids[i])) continue;
-    Control now = *model.controls().find(ids[i]);
-    now.label = labels[i];
-    PanelLayout layout;
-    layout.controls.push_back({&now, {places[i].x, box.y + 6, places[i].width, 44}});
-    draw_panel(canvas, layout);
+void tell_remedies(const Canvas& canvas, const Box&, const ReplicationLag& model) {
+  auto& [lines, table] = canvas.answer();
+  lines = {texts::remedies_title, averages_of(model, {"missed", "wait"})};
+  if (!model.study().steady) return;
+  table = {{{""}}};
+  for (const Text head : texts::remedy_heads) table[0].push_back({head});
+  const auto bad_share = [](double share) {
+    return Cell{percent_text(share), share > 0 ? Tone::bad : Tone::plain};
+  };
+  for (std::size_t remedy = 0; remedy < std::size(texts::remedy_rows); ++remedy) {
+    const SessionTrial& trial = model.study().trials[remedy];
+    table.push_back({{texts::remedy_rows[remedy]},
+                     bad_share(trial.missed),
+                     bad_share(trial.backwards),
+                     {percent_text(trial.at_leader)},
+                     {number_text(1000 * trial.mean_wait, 1)}});
   }
-  // One of the two buttons for a next step is enough to light up.
-  static const Hint nothing;
-  if (canvas.next_step(ids[0]) || canvas.next_step(ids[1])) canvas.expect(nothing);
 }
+
+void tell_waits(const Canvas& canvas, const Box&, const ReplicationLag& model) {
+  canvas.answer() = {{model.losses()}, table_of({"", model.facts()})};
+}
+
+constexpr Question questions[] = {
+    {"course", texts::ask_course, "others-write,burst,long-transaction", answer_by<draw_course>,
+     220},
+    {"load", texts::ask_load, "rate,apply", answer_by<draw_lag_by_load>, 220},
+    {"losses", texts::ask_losses, "link,far-replica,cut-leader", answer_by<draw_losses>, 220},
+    {"waits", texts::ask_waits, "acks,ack-timeout", answer_by<tell_waits>},
+    {"remedies", texts::ask_remedies, "remedy,read-after", answer_by<tell_remedies>}};
 
 class ReplicationLagView : public ViewOf<ReplicationLag> {
   void draw(Canvas& canvas, const Box& area, const ReplicationLag& model) override {
     const Theme& theme = canvas.theme();
-    const Box inner = area.middle(widest_row, 12);
-    const Box news{inner.x, inner.y + 2, inner.width, 50};
-    constexpr float key_height = 32, figures_height = 56;
-    const Box key{inner.x, inner.bottom() - key_height, inner.width, key_height};
-    const Box figures{inner.x, key.y - figures_height, inner.width, figures_height};
-    const Box field{inner.x, news.bottom() + 6, inner.width, figures.y - news.bottom() - 10};
-    draw_status(canvas, news, model.news());
+    const Box inner = draw_news(canvas, area, model.news()).middle(widest_row, 12);
+    const Box key{inner.x, inner.bottom() - 24, inner.width, 22};
+    const Box field{inner.x, inner.y + 6, inner.width, key.y - inner.y - 6};
     const LogRows rows(field, ReplicationLag::nodes, model.set().longest_log());
     ClusterPicture picture;
     rows.arrange(canvas, picture, texts::you, theme.blue, static_cast<int>(model.set().leader()));
@@ -193,44 +193,12 @@ class ReplicationLagView : public ViewOf<ReplicationLag> {
     }
     draw_messages(canvas, picture, model);
     draw_nodes(canvas, picture, model);
-    if (model.moment().empty() || canvas.on_paper()) {
-      draw_figures(canvas, figures, model);
-    } else {
-      draw_now_or_never(canvas, figures, model);
-    }
     draw_legend(canvas, key,
                 {{Sign::square, theme.teal, texts::key_applied, texts::key_applied_short},
                  {Sign::outline, theme.teal, texts::key_received},
                  {Sign::cross, theme.red, texts::key_lost},
                  {Sign::line, theme.orange, texts::key_yours},
                  {Sign::tick, theme.green, texts::key_told}});
-  }
-
-  void explore(Canvas& canvas, const Box& area, const ReplicationLag& model) override {
-    const bool narrow = area.width < narrow_page;
-    const auto lines = columns_or_stacked(area.shrunk(14), 2, 20, true);
-    const auto upper = columns_or_stacked(lines[0], 2, 24, narrow);
-    const auto lower = columns_or_stacked(lines[1], 2, 24, narrow);
-    const Theme& theme = canvas.theme();
-    const auto facts = model.averages();
-    const bool steady = model.study().steady;
-    const std::string lag = steady ? facts_in_words(pick(facts, {"meanLag"})) : texts::overload;
-    const std::string reads =
-        steady ? facts_in_words(pick(facts, {"missed", "wait"})) : texts::overload;
-    draw_line_chart(canvas,
-                    draw_words(canvas, upper[0], texts::course_title, {texts::course_words}),
-                    course_of(theme, model));
-    draw_line_chart(canvas, draw_words(canvas, upper[1], texts::load_title, {lag}),
-                    lag_by_load(theme, model));
-    draw_bar_chart(canvas,
-                   draw_words(canvas, lower[0], texts::losses_title,
-                              {facts_in_words(pick(facts, {"meanLoss"}))}),
-                   losses_of(theme, model.study()));
-    const auto cell = [&study = model.study()](int row, int column) {
-      return remedy_cell(study, row, column);
-    };
-    draw_table(canvas, draw_words(canvas, lower[1], texts::remedies_title, {reads}),
-               {texts::remedy_heads, 4, texts::remedy_rows, steady ? 5 : 0, cell});
   }
 };
 
@@ -241,10 +209,8 @@ const Sim replication_lag =
     sim_of<ReplicationLag, ReplicationLagView>({.id = "replication-lag",
                                                 .title = replication_lag_texts::title,
                                                 .texts = replication_lag_texts::all_texts,
-                                                .height = 740,
-                                                .explore_height = 560,
                                                 .step = 0.5,
-                                                .explore_height_narrow = 1080,
-                                                .first = "write,read,crash-leader"});
+                                                .first = "write,read,crash-leader",
+                                                .questions = questions});
 
 }  // namespace microsims

@@ -9,9 +9,6 @@ constexpr float narrow_page = 560;
 /// From this width on three pictures have room side by side.
 constexpr float three_abreast = 640;
 
-/// From this width on the picture and the space-time view have room side by side.
-constexpr float both_views = 900;
-
 /// The widest row that is taken in at once: a wider page keeps it in its middle.
 constexpr float widest_row = 944;
 

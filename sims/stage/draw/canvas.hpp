@@ -22,6 +22,7 @@
 #include <variant>
 #include <vector>
 
+#include "stage/draw/answer.hpp"
 #include "stage/draw/breakpoints.hpp"
 #include "stage/draw/pointer.hpp"
 #include "stage/draw/theme.hpp"
@@ -170,7 +171,7 @@ class Canvas {
   /// Everywhere.
   static Box page() { return {0, 0, 1e6f, 1e6f}; }
 
-  /// Words beside the pointer, above all else.
+  /// Words about what was pointed at last; the page shows them beside it.
   void tooltip(std::string_view text) const { pointer_->tell(text); }
 
   /// A part of the picture that can be clicked; shows the hand. Its key is the id of its control, if
@@ -214,7 +215,10 @@ class Canvas {
   void press(std::string id) { ask({std::move(id), std::nullopt}); }
   std::vector<Command> take_commands() { return std::exchange(commands_, {}); }
 
-  /// Where a control was drawn: its native control in the page stands there.
+  /// The words and the table that go with a chart. A page shows them as HTML, above the chart.
+  Answer& answer() const { return answer_; }
+
+  /// Which part of the picture a control is: the keyboard finds it there.
   using Places = std::vector<std::pair<std::string, Box>>;
   void place(std::string_view control, const Box& box) { places_.emplace_back(control, box); }
   Places take_places() { return std::exchange(places_, {}); }
@@ -243,6 +247,7 @@ class Canvas {
   mutable std::uint64_t marked_ = 0;  // a bit for each entry of the glossary
   mutable std::vector<Box> buttons_;  // no words are explained in them
   mutable std::optional<std::size_t> pointed_term_;
+  mutable Answer answer_;
   std::vector<Command> commands_;
   Places places_;
 };

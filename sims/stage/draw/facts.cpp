@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "stage/draw/layout.hpp"
 #include "stage/draw/shapes.hpp"
 #include "stage/model/text.hpp"
 
@@ -64,12 +63,26 @@ void draw_fact_table(const Canvas& canvas, const Box& box, const FactTable& tabl
   }
 }
 
+Table table_of(const FactTable& table) {
+  const bool with_law = has_law(table.facts);
+  Table rows;
+  const auto add = [&](std::string_view name, std::string_view law, Cell value) {
+    rows.push_back({{std::string{name}}});
+    if (with_law) rows.back().push_back({std::string{law}});
+    rows.back().push_back(std::move(value));
+  };
+  add(table.title, table.law_name, {std::string{table.value_name}});
+  for (const Fact& fact : table.facts)
+    add(fact.label, law_text(fact), {value_text(fact), fact.tone});
+  return rows;
+}
+
 void draw_fact_lines(const Canvas& canvas, const Box& box, const std::vector<FactLine>& lines,
                      bool narrow) {
   const Theme& theme = canvas.theme();
   draw_card(canvas, box);
-  const float pitch = narrow ? 21.f : 26.f, top = box.y + (narrow ? 18.f : 23.f);
   const std::size_t rows = narrow ? lines.size() : (lines.size() + 1) / 2;
+  const float pitch = (box.height - 6) / static_cast<float>(rows), top = box.y + 3 + pitch / 2;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const auto& [words, tone, sign, rest] = lines[i];
     ImVec2 at{i < rows ? box.x + 14 : box.centre().x, top + pitch * static_cast<float>(i % rows)};

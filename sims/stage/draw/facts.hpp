@@ -23,6 +23,8 @@ struct FactTable {
 /// The height that the table takes in any width.
 float height_of(const FactTable& table);
 void draw_fact_table(const Canvas& canvas, const Box& box, const FactTable& table);
+/// The same for an Answer.
+Table table_of(const FactTable& table);
 
 /// What follows from what, a line each.
 struct FactLine {
@@ -31,7 +33,7 @@ struct FactLine {
   bool sign = false;        // before it a tick or a cross, by its tone
   std::string rest{};       // behind it, softly
 };
-/// A card of lines, in two columns, or in one on a narrow page.
+/// A card of lines that share its height: in two columns, or in one on a narrow page.
 void draw_fact_lines(const Canvas& canvas, const Box& box, const std::vector<FactLine>& lines,
                      bool narrow);
 

@@ -15,17 +15,4 @@ std::vector<Box> columns_or_stacked(const Box& box, int count, float gap, bool s
   return boxes;
 }
 
-Box draw_words(const Canvas& canvas, const Box& box, std::string_view heading,
-               const std::vector<std::string>& lines) {
-  canvas.text({box.x, box.y + 12}, heading, {.size = TextSize::strong, .room = box.width});
-  float y = box.y + 28;
-  for (const std::string& line : lines) {
-    y += canvas.paragraph({box.x, y}, box.width, line,
-                          {.size = TextSize::small, .colour = canvas.theme().text_soft}) +
-         2;
-  }
-  y += 8;
-  return {box.x, y, box.width, box.bottom() - y};
-}
-
 }  // namespace microsims

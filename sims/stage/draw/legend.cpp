@@ -7,7 +7,7 @@
 namespace microsims {
 namespace {
 
-constexpr float roomy_gap = 24, tight_gap = 12, line = 20;
+constexpr float roomy_gap = 24, tight_gap = 12, legend_pitch = 20;
 
 float sign_width(Sign sign) {
   return sign == Sign::line || sign == Sign::dashes ? 30.f : 20.f;
@@ -81,7 +81,7 @@ std::vector<PlacedEntry> lay_out_legend(const Canvas& canvas, const Box& box,
     from = to;
   }
   std::vector<PlacedEntry> placed;
-  float y = box.centre().y - line * (static_cast<float>(ends.size()) - 1) / 2;
+  float y = box.centre().y - legend_pitch * (static_cast<float>(ends.size()) - 1) / 2;
   std::size_t from = 0;
   for (const std::size_t to : ends) {
     float x = box.centre().x - row_width(from, to, shortened, gap) / 2;
@@ -89,7 +89,7 @@ std::vector<PlacedEntry> lay_out_legend(const Canvas& canvas, const Box& box,
       placed.push_back({{x, y}, shortened});
       x += width_of(canvas, entries[from], shortened) + gap;
     }
-    y += line;
+    y += legend_pitch;
   }
   return placed;
 }

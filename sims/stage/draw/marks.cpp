@@ -3,9 +3,20 @@
 #include <algorithm>
 
 #include "stage/draw/shapes.hpp"
-#include "stage/model/text.hpp"
+#include "stage/model/words.hpp"
 
 namespace microsims {
+namespace {
+
+// Which of several kinds a person must not miss.
+int weight_of(MarkKind kind) {
+  constexpr MarkKind rising[] = {MarkKind::act,  MarkKind::read,    MarkKind::write,
+                                 MarkKind::mend, MarkKind::settled, MarkKind::cut,
+                                 MarkKind::lost, MarkKind::elected, MarkKind::conflict};
+  return static_cast<int>(std::find(std::begin(rising), std::end(rising), kind) - rising);
+}
+
+}  // namespace
 
 MarkShape shape_of(MarkKind kind) {
   switch (kind) {
@@ -53,25 +64,36 @@ const Hue& hue_of(const Theme& theme, MarkKind kind) {
   return theme.plain;
 }
 
-const char* name_of(MarkKind kind) {
-  constexpr const char* names[] = {"action",   "write",           "read",
-                                   "failure",  "repair",          "new leader",
-                                   "conflict", "lost or refused", "done"};
-  return names[static_cast<int>(kind)];
+std::vector<MarkGroup> group_marks(const std::vector<Mark>& marks, bool commands,
+                                   const TimeScale& scale, float gap) {
+  std::vector<MarkGroup> groups;
+  for (std::size_t i = 0; i < marks.size(); ++i) {
+    const Mark& mark = marks[i];
+    if (mark.command != commands || mark.at < scale.from || mark.at > scale.to) continue;
+    const float x = scale.x(mark.at);
+    // As wide as the first allows: a chain of close marks is several groups, not one.
+    if (groups.empty() || x - groups.back().x >= gap) {
+      groups.push_back({x, mark.kind, commands, i, 0, mark.at});
+    }
+    MarkGroup& group = groups.back();
+    ++group.count;
+    if (weight_of(mark.kind) > weight_of(group.kind)) group.kind = mark.kind;
+  }
+  return groups;
 }
 
-std::string key_of(const Record& record) {
+std::string words_of(const Record& record, const MarkGroup& group) {
+  const std::vector<Mark>& marks = record.marks();
+  constexpr std::size_t most = 4;
   std::string text;
-  for (int i = 0; i <= static_cast<int>(MarkKind::settled); ++i) {
-    const auto kind = static_cast<MarkKind>(i);
-    const auto& marks = record.marks();
-    const bool occurs = std::any_of(marks.begin(), marks.end(),
-                                    [&](const Mark& mark) { return mark.kind == kind; });
-    if (occurs) append(text, {"\n", std::string(1, sign_of(kind)), name_of(kind)});
+  std::size_t told = 0;
+  for (std::size_t i = group.first; i < marks.size() && told < std::min(most, group.count); ++i) {
+    const Mark& mark = marks[i];
+    if (mark.command != group.command) continue;
+    append(text, {told++ > 0 ? "\n" : "", time_text(record, mark.at), ": ", mark.words});
   }
-  if (text.empty()) return text;
-  return phrase(
-      {"What the marks mean", text, "\nAbove the line: what was done. On it: what followed."});
+  if (group.count == told) return text;
+  return phrase({text, "\n", fill(stage_texts::more_marks, {{"count", group.count - told}})});
 }
 
 void draw_mark(const Canvas& canvas, ImVec2 centre, float radius, MarkKind kind, float opacity) {

@@ -173,40 +173,38 @@ void draw_card(const Canvas& canvas, const Box& box) {
   canvas.ink().AddRect(box.low(), box.high(), canvas.theme().card_edge, 8);
 }
 
-namespace {
-
-// Returns the colour of words on it.
-ImU32 draw_status_card(const Canvas& canvas, const Box& box, const Hue& hue) {
-  const bool plain = hue.fill == canvas.theme().plain.fill;
-  if (plain) {
-    draw_card(canvas, box);
-    return canvas.theme().text;
-  }
-  canvas.framed(box, hue, 8);
-  return hue.ink;
-}
-
-}  // namespace
-
 void draw_status(const Canvas& canvas, const Box& box, std::string_view words, const Hue& hue) {
-  const ImU32 ink = draw_status_card(canvas, box, hue);
+  const bool plain = hue.fill == canvas.theme().plain.fill;
+  plain ? draw_card(canvas, box) : canvas.framed(box, hue, 8);
   canvas.text(
       box.centre(), words,
-      {.size = TextSize::strong, .colour = ink, .align = Align::centre, .room = box.width - 16});
+      {TextSize::strong, plain ? canvas.theme().text : hue.ink, Align::centre, box.width - 16});
 }
 
-void draw_status(const Canvas& canvas, const Box& box, const News& news) {
+Box draw_news(const Canvas& canvas, const Box& area, const News& news) {
   const Theme& theme = canvas.theme();
-  const Hue& hue = news.tone == Tone::good  ? theme.green
-                   : news.tone == Tone::bad ? theme.red
-                                            : theme.plain;
-  if (news.words.empty()) return draw_status(canvas, box, news.head, hue);
-  const ImU32 ink = draw_status_card(canvas, box, hue);
-  const float x = box.centre().x, room = box.width - 16;
-  canvas.text({x, box.y + box.height * 0.32f}, news.head,
-              {.size = TextSize::strong, .colour = ink, .align = Align::centre, .room = room});
-  canvas.text({x, box.y + box.height * 0.71f}, news.words,
-              {.size = TextSize::small, .colour = ink, .align = Align::centre, .room = room});
+  const bool two_lines = area.width < narrow_page, plain = news.tone == Tone::plain;
+  const float height = two_lines ? 40 : 28, room = area.width - 16;
+  const Hue& hue = news.tone == Tone::good ? theme.green : theme.red;
+  const Box strip{area.x, area.y, area.width, height};
+  if (!plain) canvas.fill(strip, hue.fill);
+  TextStyle head{TextSize::strong, plain ? theme.text : hue.ink, Align::centre, room};
+  TextStyle words{TextSize::small, plain ? theme.text_soft : hue.ink, Align::centre, room};
+  ImVec2 head_at = strip.centre(), words_at = head_at;
+  const bool both = !news.head.empty() && !news.words.empty();
+  if (both && two_lines) {
+    head_at.y -= 8;
+    words_at.y += 10;
+  } else if (both) {
+    constexpr float gap = 12;
+    const float head_width = canvas.text_width(news.head, head.size);
+    words.room = std::min(canvas.text_width(news.words, words.size), room - head_width - gap);
+    head_at.x -= (words.room + gap) / 2;
+    words_at.x += (head_width + gap) / 2;
+  }
+  canvas.text(head_at, news.head, head);
+  canvas.text(words_at, news.words, words);
+  return {area.x, strip.bottom(), area.width, area.height - height};
 }
 
 }  // namespace microsims

@@ -86,7 +86,9 @@ void draw_card(const Canvas& canvas, const Box& box);
 
 /// A card that says in a few words how things stand, in a hue; the theme's plain one says nothing.
 void draw_status(const Canvas& canvas, const Box& box, std::string_view words, const Hue& hue);
-/// The same for news, green if they are good and red if they are bad; of two lines' height.
-void draw_status(const Canvas& canvas, const Box& box, const News& news);
+
+/// News along the upper edge of a scene, green if they are good and red if they are bad: one line, or
+/// two on a narrow page. Returns the rest of the area.
+Box draw_news(const Canvas& canvas, const Box& area, const News& news);
 
 }  // namespace microsims

@@ -137,8 +137,7 @@ void take_click(Canvas& canvas, const SpaceTime& view, const KnownRun& run) {
   if (touch.clicked) canvas.choose(nearest->number);
 }
 
-[[gnu::noinline]] void draw_lane_marks(const Canvas& canvas, const Session& session,
-                                       const SpaceTime& view) {
+void draw_lane_marks(const Canvas& canvas, const Session& session, const SpaceTime& view) {
   const std::vector<Mark>& marks = session.record().marks();
   const Milliseconds now = session.now();
   const Mark* pointed = nullptr;
@@ -156,8 +155,7 @@ void take_click(Canvas& canvas, const SpaceTime& view, const KnownRun& run) {
   }
 }
 
-[[gnu::noinline]] void draw_commands(const Canvas& canvas, const Session& session,
-                                     const SpaceTime& view) {
+void draw_commands(const Canvas& canvas, const Session& session, const SpaceTime& view) {
   const Theme& theme = canvas.theme();
   const std::vector<Mark>& marks = session.record().marks();
   for (const MarkGroup& group : group_marks(marks, true, view.time, 2 * flag_radius + 4)) {
@@ -193,16 +191,6 @@ void draw_lanes(const Canvas& canvas, const std::vector<Lane>& all, const SpaceT
 }
 
 // What will be seen where there is nothing yet, between the first two lanes.
-void draw_promise(const Canvas& canvas, const Session& session, const SpaceTime& view) {
-  const Control* next = canvas.on_paper() ? nullptr : session.find(session.hint().control);
-  const bool press = next && next->kind == ControlKind::button;
-  const std::string words =
-      phrase({"Messages will appear here", press ? ": press " : "", press ? next->label : "", "."});
-  const float pitch = view.plot.height / static_cast<float>(view.lanes.size());
-  canvas.text({view.plot.centre().x, view.plot.y + pitch}, words,
-              {.size = TextSize::small, .align = Align::centre, .room = view.plot.width - 16});
-}
-
 // When the last command was given that led here.
 Milliseconds last_command(const Session& session) {
   Milliseconds last = session.beginning();
@@ -322,7 +310,7 @@ SpaceTime lay_out_space_time(const Canvas& canvas, const Session& session, const
   const bool some = view.lanes.size() < all.size();
   if (some) {
     view.left_out =
-        phrase({view.lanes.size(), " of ", all.size(), " lanes: those with messages come first"});
+        fill(stage_texts::some_lanes, {{"shown", view.lanes.size()}, {"all", all.size()}});
   }
   float widest = 0;
   for (const int lane : view.lanes) {
@@ -366,8 +354,7 @@ std::optional<MessageLine> line_of(const SpaceTime& view, const Message& message
   return line;
 }
 
-[[gnu::noinline]] void draw_message_lines(Canvas& canvas, const SpaceTime& view,
-                                          const KnownRun& run) {
+void draw_message_lines(Canvas& canvas, const SpaceTime& view, const KnownRun& run) {
   take_click(canvas, view, run);
   const auto kinds = run.model.message_kinds();
   const std::vector<Message>& messages = run.record.messages();
@@ -393,17 +380,17 @@ void draw_space_time(Canvas& canvas, const Session& session, const Box& box) {
                        .align = Align::centre,
                        .room = box.width - 24};
   const float title_y = box.y + 14;
-  canvas.text({box.centre().x, title_y}, "Space-time view: who sent what, when", soft);
+  canvas.text({box.centre().x, title_y}, stage_texts::space_time, soft);
   canvas.text({box.centre().x, title_y + 18}, view.left_out, soft);
   if (view.lanes.empty()) return;
   draw_axis(canvas, session.record(), view);
   draw_lanes(canvas, all, view, box);
-  // A first picture has neither messages nor marks, and must not load what draws them (see scene.cpp).
-  const bool has_messages = !session.record().messages().empty();
-  const bool has_marks = !session.record().marks().empty();
-  if (!has_messages) draw_promise(canvas, session, view);
+  if (session.record().messages().empty()) {
+    const float pitch = view.plot.height / static_cast<float>(view.lanes.size());
+    canvas.text({view.plot.centre().x, view.plot.y + pitch}, stage_texts::no_messages_yet, soft);
+  }
   canvas.ink().PushClipRect({view.plot.x - 6, box.y}, {view.plot.right() + 6, box.bottom()}, true);
-  if (has_marks) draw_commands(canvas, session, view);
+  draw_commands(canvas, session, view);
   const float now_x = view.time.x(session.now());
   canvas.ink().AddLine({now_x, view.commands_y - 8}, {now_x, view.plot.bottom() + 4},
                        theme.accent.fill, 2);

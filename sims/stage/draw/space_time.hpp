@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "stage/draw/canvas.hpp"
-#include "stage/draw/timeline.hpp"
+#include "stage/draw/marks.hpp"
 #include "stage/model/session.hpp"
 
 namespace microsims {

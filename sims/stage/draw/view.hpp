@@ -10,11 +10,11 @@ class View {
  public:
   virtual ~View() = default;
 
-  /// Draws the picture below the title and the prompt, into `area`.
+  /// Draws the scene into `area`: from 300 to 1000 px wide, and from 240 to 400 px high.
   virtual void draw(Canvas& canvas, const Box& area, const Model& model) = 0;
 
-  /// Draws what stands in the open Explore drawer below its controls.
-  virtual void draw_explore(Canvas&, const Box&, const Model&) {}
+  /// What a specified sim has below its buttons: a chart of Sim::below_height, or Canvas::answer().
+  virtual void draw_below(Canvas&, const Box&, const Model&) {}
 };
 
 /// A view of one kind of model.
@@ -24,13 +24,25 @@ class ViewOf : public View {
   void draw(Canvas& canvas, const Box& area, const Model& model) final {
     draw(canvas, area, static_cast<const M&>(model));
   }
-  void draw_explore(Canvas& canvas, const Box& area, const Model& model) final {
-    explore(canvas, area, static_cast<const M&>(model));
+  void draw_below(Canvas& canvas, const Box& area, const Model& model) final {
+    below(canvas, area, static_cast<const M&>(model));
   }
 
  protected:
   virtual void draw(Canvas& canvas, const Box& area, const M& model) = 0;
-  virtual void explore(Canvas&, const Box&, const M&) {}
+  virtual void below(Canvas&, const Box&, const M&) {}
 };
+
+template <typename C, typename M>
+const M& model_for(void (*)(C&, const Box&, const M&), const Model& model) {
+  return static_cast<const M&>(model);
+}
+
+/// Makes a Question::answer of a function that takes the sim's own kind of model:
+///   {"losses", texts::ask_losses, "rate,apply", answer_by<draw_losses>, 220}
+template <auto function>
+void answer_by(Canvas& canvas, const Box& box, const Model& model) {
+  function(canvas, box, model_for(function, model));
+}
 
 }  // namespace microsims

@@ -1,6 +1,6 @@
 #pragma once
-// A control, declared once. From this one list come the ImGui panel, the accessible mirror, the URL
-// parameters, the messages from a host page, the keyboard, metadata.json and the tests.
+// A control, declared once. From this one list come the HTML controls of the page, the widgets of the
+// desktop window, the URL parameters, the messages from a host page, metadata.json and the tests.
 //
 //   enum class Rule { timeout, majority };
 //   constexpr Named rules[] = {{"timeout", "Timeout"}, {"majority", "Raft"}};   // in their order
@@ -31,8 +31,8 @@ namespace microsims {
 
 enum class ControlKind { button, slider, toggle, choice };
 
-/// Where a control is shown: in the panel, in the Explore drawer, in the picture beside what it is
-/// about (see draw_control), or nowhere (a URL parameter); those of the run stand in its timeline.
+/// Where a control is: a part of the scene such as a node, on the first screen or under Settings
+/// (panel), in the timeline, under Experiments (explore), or only in the address.
 enum class ControlPlace { picture, panel, timeline, explore, parameter };
 
 /// What a slider holds, a toggle holds, a choice holds (the id of an option).
@@ -71,12 +71,11 @@ struct Refusal {
 
 struct Control {
   std::string id;     // kebab-case; also the URL parameter
-  std::string label;  // what the panel shows and a screen reader says
+  std::string label;  // what the page shows and a screen reader says
   ControlKind kind = ControlKind::button;
   ControlPlace place = ControlPlace::panel;
   std::string section;          // what it and its neighbours are about; or none
   std::vector<Option> options;  // of a choice; of one whose options change, see options_now
-  bool discloses = false;       // a toggle that opens a part of the page
 
   MarkKind mark = MarkKind::act;      // what it stands for in the timeline when it is used
   MarkKind mark_off = MarkKind::act;  // the same of a toggle that is switched off
@@ -170,12 +169,10 @@ class Controls {
     return choice(id, label, Place::of(value), table, count);
   }
 
-  /// Whatever is declared from now on stands in the panel below this heading, side by side: a choice
-  /// with the button that uses it.
+  /// Whatever is declared from now on has this heading under Settings.
   void group(std::string_view heading);
 
-  /// Whatever is declared from now on stands in the Explore drawer, in this section; a choice in
-  /// none says by its own label what it is about.
+  /// Whatever is declared from now on is under Experiments; Sim::questions says where.
   void explore(std::string_view section = "");
 
   /// Moves the controls from the index on, or one of them, to another place.

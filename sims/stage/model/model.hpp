@@ -78,7 +78,7 @@ class Model {
   /// are new: each stands by itself, in at most 200 characters.
   virtual std::string describe() const = 0;
 
-  /// The figures of the Explore drawer in words; none where all of them are in describe().
+  /// The figures of Experiments in words; none where all of them are in describe().
   virtual std::string explored() const { return {}; }
 
   /// What to do next, and what will be seen then. Names no control that is disabled or hidden.
@@ -96,8 +96,6 @@ class Model {
   /// "Client", "Node 1", ... from the top of the space-time view; none: there are no messages.
   virtual std::vector<Lane> lanes() const { return {}; }
   virtual std::vector<MessageKind> message_kinds() const { return {}; }
-  /// Whether the sim's own picture shows them in space and time, so that no second one is offered.
-  virtual bool shows_space_time() const { return false; }
 
   /// "m17, Append from Node 1 to Node 3"
   std::string words_of(const Message& message) const;

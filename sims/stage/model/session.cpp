@@ -20,7 +20,7 @@ struct Speed {
 constexpr Speed speeds[] = {
     {0.25, "0.25", "¼×"}, {0.5, "0.5", "½×"}, {1, "1", "1×"}, {2, "2", "2×"}, {5, "5", "5×"}};
 
-// The drawer's controls come after the one that opens it, and those in the picture may depend on the
+// The controls of Experiments come after the one that opens it, and those in the picture may depend on the
 // panel's settings.
 constexpr ControlPlace places_in_order[] = {ControlPlace::panel, ControlPlace::picture,
                                             ControlPlace::timeline, ControlPlace::explore,
@@ -37,10 +37,41 @@ Session::Session(const Sim& sim, std::uint32_t seed)
 
 void Session::declare_controls() {
   own_.button("reset", stage_texts::reset, [this] { reset(); });
-  if (sim_->explore_height > 0)
-    own_.toggle("explore", stage_texts::explore, exploring_).discloses = true;
+  if (!sim_->questions.empty()) {
+    own_.toggle(
+        "explore", stage_texts::explore, [this] { return exploring_; },
+        [this](bool open) { show(open, diagram_ && !open); });
+  }
   declare_timeline();
-  if (sim_->explore_height == 0) return;
+  if (!sim_->questions.empty()) declare_experiments();
+}
+
+void Session::show(bool experiments, bool messages) {
+  exploring_ = experiments;
+  diagram_ = messages;
+  if (!experiments) question_ = "all";
+}
+
+bool Session::is_open(const Question& question) const {
+  return exploring_ && (question_ == "all" || question_ == question.id);
+}
+
+void Session::declare_experiments() {
+  questions_.assign(sim_->questions.begin(), sim_->questions.end());
+  questions_.push_back({"time", stage_texts::ask_time, "pause,step,speed"});
+  own_.explore();
+  own_.choice(
+          "question", stage_texts::question, {}, [this] { return std::string_view{question_}; },
+          [this](std::string_view id) {
+            if (id != "all" && id != "none") show(true, false);
+            question_ = id;
+          })
+      .options_now = [this] {
+    std::vector<Option> options{{"all", stage_texts::all_questions},
+                                {"none", stage_texts::no_question}};
+    for (const Question& question : questions_) options.push_back({question.id, question.words});
+    return options;
+  };
   own_.explore(stage_texts::time);
   own_.button("step", stage_texts::step, [this] {
     paused_ = true;
@@ -129,9 +160,7 @@ std::optional<Refusal> Session::set_beginning(const Model& model, std::string* q
 }
 
 void Session::choose_defaults(std::string_view names) {
-  const auto has = [all = phrase({",", names, ","})](const char* name) {
-    return all.find(phrase({",", name, ","})) != all.npos;
-  };
+  const auto has = [names](const char* name) { return is_listed(name, names); };
   // Up to 0.3.0 a link to settings had no mark, but it always named the speed and the seed.
   const bool is_link =
       has("link-version") || has("do") || has("at") || (has("speed") && has("seed"));
@@ -139,6 +168,8 @@ void Session::choose_defaults(std::string_view names) {
 }
 
 std::optional<Refusal> Session::begin_with(std::string_view id, std::string_view text) {
+  // An address with both opens Experiments.
+  if (id == "diagram" && exploring_) return holder(id).refusal_of_text(id, text);
   // A default that is already set cannot be undone: the model is made again without it.
   const Control* control = model_->controls().find(id);
   const bool anew = !defaults_.empty() && control && control->kind != ControlKind::button;
@@ -214,15 +245,16 @@ Hint Session::hint() const {
             .value = false};
   }
   const Control* control = find(hint.control);
-  const bool shut = control && control->place == ControlPlace::explore && !exploring_;
   const bool done = control && hint.value && control->value() == *hint.value;
-  if (control && (done || !offers(shut ? *find("explore") : *control))) {
-    hint = {.news = std::move(hint.news)};
-  } else if (shut) {
-    hint = {.news = std::move(hint.news),
+  if (control && (done || !offers(*control))) hint = {.news = std::move(hint.news)};
+  for (const Question& question : questions_) {
+    const bool hidden = question.chart_height > 0 && is_listed(hint.control, question.controls) &&
+                        control->place == ControlPlace::explore && !is_open(question);
+    if (!hidden || !offers(*find("question"))) continue;
+    return {.news = std::move(hint.news),
             .words = fill(stage_texts::open_explore, {{"next", hint.words}}),
-            .control = "explore",
-            .value = true};
+            .control = "question",
+            .value = std::string{question.id}};
   }
   const bool waits = hint.control.empty() && paused() && model_->moving() && timeline_;
   if (waits) {
@@ -235,7 +267,7 @@ Hint Session::hint() const {
 
 std::optional<Refusal> Session::offer_only(std::string_view names) {
   if (names == "first") names = sim_->first;
-  std::string only = names.empty() ? "" : phrase({",", names, ","});
+  std::string only{names};
   while (!names.empty()) {
     const std::string_view name = take_until(names, ',');
     if (!find(name)) {
@@ -254,19 +286,27 @@ std::optional<Refusal> Session::offer_only(std::string_view names) {
 }
 
 bool Session::offers(const Control& control) const {
-  const auto names = [this](std::string_view id) {
-    return only_.find(phrase({",", id, ","})) != only_.npos;
-  };
-  // Whoever may open the drawer may use what is in it.
-  return only_.empty() || control.place == ControlPlace::timeline || names(control.id) ||
-         (control.place == ControlPlace::explore && names("explore"));
+  // Whoever may open Experiments may use what is in it.
+  return only_.empty() || control.place == ControlPlace::timeline || is_listed(control.id, only_) ||
+         (control.place == ControlPlace::explore && is_listed("explore", only_));
+}
+
+bool Session::on_first_screen(const Control& control) const {
+  const ControlPlace place = control.place;
+  if (place == ControlPlace::picture || place == ControlPlace::timeline) return false;
+  if (control.id == "explore" || control.id == "question") return false;
+  // A parameter among the first controls is a part of the scene.
+  if (place == ControlPlace::parameter && only_ == sim_->first) return false;
+  if (!only_.empty()) return is_listed(control.id, only_);
+  const std::string_view first = sim_->specified.empty() ? sim_->first : sim_->specified;
+  return place == ControlPlace::panel && (first.empty() || is_listed(control.id, first));
 }
 
 void Session::reset() {
   make();
   moments_seen_.clear();
   for (const auto& [id, text] : beginning_) {
-    if (is_own(id) && id != "explore" && id != "diagram") (void)own_.set_text(id, text);
+    if (is_own(id) && !is_listed(id, "explore,question,diagram")) (void)own_.set_text(id, text);
   }
   list_controls();
   ++changes_;

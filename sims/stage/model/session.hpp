@@ -19,7 +19,7 @@
 //
 // To the controls of the model it adds `reset`; those of the timeline: `pause`, `time-back`,
 // `time-on`, `time`, `other-run`, and where there are messages `diagram`, `drop`, `delay` and
-// `duplicate`; for a sim with an Explore drawer `explore`, `step` and `speed`.
+// `duplicate`; for a sim with Experiments `explore`, `question`, `step` and `speed`.
 
 #include <cstdint>
 #include <memory>
@@ -81,19 +81,21 @@ class Session {
   /// something is done or resume(). See Model::moment().
   bool at_moment() const { return !moment_.empty(); }
 
-  /// The model's hint, as far as the page offers what it asks for: first the drawer, if it is in there,
-  /// or Play, if nothing goes on without it.
+  /// The model's hint, as far as the page offers what it asks for: first the question whose chart shows
+  /// the result, or Play, if nothing goes on without it.
   Hint hint() const;
 
   /// Only these controls are offered to a person, as "add-node,reset", or the first ones of the sim
   /// ("first"); all others can still be set, and be a part of a link. Refused: a name that is unknown.
   std::optional<Refusal> offer_only(std::string_view names);
   bool offers(const Control& control) const;
+  /// Whether the control stands below the scene from the beginning.
+  bool on_first_screen(const Control& control) const;
 
   /// Whether wall-clock time would change anything.
   bool running() const { return !paused() && unfinished(); }
 
-  /// Everything as after loading, but for the drawer: that it is open is not part of the play.
+  /// Everything as after loading, but open parts of the page stay open.
   void reset();
 
   /// After use_wording(): plays the run again, so that its labels and events have the new words.
@@ -160,16 +162,17 @@ class Session {
 
   /// By how much the wall clock's time is multiplied.
   double speed_factor() const { return speed_; }
+  /// Whether Experiments is open, and whether Messages is; never both.
   bool exploring() const { return exploring_; }
-  /// Whether the space-time view takes the place of the picture where there is no room for both.
   bool shows_diagram() const { return diagram_; }
+  /// The sim's questions, then the one about time; none without Experiments.
+  const std::vector<Question>& questions() const { return questions_; }
+  bool is_open(const Question& question) const;
   bool has_timeline() const { return timeline_; }
-  /// Of the page without the drawer, in CSS pixels.
-  int height() const { return sim_->height + (timeline_ ? timeline_height : 0); }
-  /// An author may leave the timeline out; its controls are then in the drawer or nowhere.
+  /// An author may leave the timeline out; Pause is then under Experiments.
   void leave_timeline_out();
 
-  /// The figures of the drawer in words; none while it is closed.
+  /// The figures of Experiments in words; none while it is closed.
   std::string explored() const { return exploring_ ? model_->explored() : std::string{}; }
 
   /// Grows with every change that was asked for; time passing does not count.
@@ -191,6 +194,8 @@ class Session {
 
   void declare_controls();
   void declare_timeline();
+  void declare_experiments();
+  void show(bool experiments, bool messages);
   void make();
   std::optional<Refusal> set_beginning(const Model& model, std::string* query = nullptr) const;
   void list_controls();
@@ -220,7 +225,9 @@ class Session {
   double speed_ = 1, carry_ = 0;  // carry: what is left over of a millisecond
   std::string_view moment_{};
   std::vector<std::string_view> moments_seen_;  // none holds the clock again until Reset
-  std::string only_;                            // ",add-node,reset,"; empty: all are offered
+  std::string only_;                            // "add-node,reset"; empty: all are offered
+  std::vector<Question> questions_;
+  std::string question_ = "all";  // that is open under Experiments: an id, "all" or "none"
   bool held_ = false, paused_ = false, reviewing_ = false, exploring_ = false, diagram_ = false;
   bool timeline_ = true;
   std::uint64_t changes_ = 0;

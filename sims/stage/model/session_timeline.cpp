@@ -52,7 +52,9 @@ void Session::declare_timeline() {
     return has_other_run();
   };
   if (!model_->lanes().empty()) {
-    if (!model_->shows_space_time()) own_.toggle("diagram", stage_texts::diagram, diagram_);
+    own_.toggle(
+        "diagram", stage_texts::diagram, [this] { return diagram_; },
+        [this](bool open) { show(exploring_ && !open, open); });
     static constexpr Text labels[] = {stage_texts::drop, stage_texts::delay,
                                       stage_texts::duplicate};
     for (const Fault fault : {Fault::drop, Fault::delay, Fault::duplicate}) {
@@ -163,7 +165,7 @@ std::string Session::settings_query() const {
     const bool setting = control->kind != ControlKind::button && control->is_enabled() &&
                          control->place != ControlPlace::timeline &&
                          !(is_own(control->id) && control->place == ControlPlace::parameter);
-    if (!setting) continue;
+    if (!setting || (control->id == "question" && question_ == "all")) continue;
     const bool taken =
         is_own(control->id) || !opened->controls().set(control->id, control->value());
     if (taken) query += query_member(*control, control->value());
@@ -203,6 +205,7 @@ std::optional<Refusal> Session::moment_query(std::string& query) const {
   query.clear();
   (void)set_beginning(*sim_->make_model(seed_), &query);
   if (exploring_) query += "explore=true&";
+  if (exploring_ && question_ != "all") append(query, {"question=", question_, "&"});
   if (diagram_) query += "diagram=true&";
   append(query, {"link-version=", link_version, "&seed=", seed_});
   if (!list.empty()) append(query, {"&do=", list});

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -10,23 +11,33 @@
 
 namespace microsims {
 
+class Canvas;
 class View;
+struct Box;
 
-/// What the timeline adds to the height of a page, in CSS pixels.
-constexpr int timeline_height = 44;
+/// An entry of Experiments: a question, the controls that belong to it, and its answer.
+struct Question {
+  const char* id;               // kebab-case; links have it as `question=`
+  Text words;                   // "How often is a read stale?"
+  std::string_view controls{};  // "rate,burst"; each control of Experiments is in one question
+  /// Fills Canvas::answer() and draws the chart into the box; see `answer_by` in draw/view.hpp.
+  void (*answer)(Canvas&, const Box&, const Model&) = nullptr;
+  int chart_height = 0;  // CSS pixels; 0: there is no chart
+};
 
 struct Sim {
   std::string_view id;                              // "quorum-calculator"
   Text title;                                       // "Quorum Calculator"
   std::vector<KeyedSentence> (*texts)() = nullptr;  // those of its texts.json
-  int height;          // of the page without timeline and drawer, in CSS pixels, at any width
-  int explore_height;  // of the picture in the drawer, below its controls; 0: no drawer
-  double step;         // simulated seconds that one press on Step lets pass
+  double step = 0.5;  // simulated seconds that one press on Step lets pass
   std::unique_ptr<Model> (*make_model)(std::uint64_t seed) = nullptr;
   std::unique_ptr<View> (*make_view)() = nullptr;
-  int explore_height_narrow = 0;  // of the drawer's picture on a narrow page; 0: as on any other
-  /// The controls to begin with, where an author asks for few: "add-node,reset". These stay.
-  std::string_view first = "reset";
+  /// The controls of `only=first`, and of the first screen: "add-node,reset". These stay. Empty: all.
+  std::string_view first{};
+  /// The first screen of a sim whose specification asks for other controls than `first`.
+  std::string_view specified{};
+  int below_height = 0;  // of the chart of View::draw_below, in CSS pixels; 0: there is none
+  std::span<const Question> questions{};  // none: the sim has no Experiments
   /// Defaults that have changed since the sim was released, as in an address: "lag=200&level=causal".
   /// Stored links start from the model as it is constructed, so its initial values must not change.
   std::string_view defaults{};

@@ -2,6 +2,13 @@
 
 namespace microsims {
 
+bool is_listed(std::string_view name, std::string_view list) {
+  while (!list.empty()) {
+    if (take_until(list, ',') == name) return true;
+  }
+  return false;
+}
+
 std::string shortened(std::string_view text) {
   constexpr std::size_t longest = 60;
   if (text.size() <= longest) return std::string{text};

@@ -67,6 +67,9 @@ inline std::string percent_text(double share, int decimals = 1) {
   return phrase({number_text(100 * share, decimals), "\u00a0%"});
 }
 
+/// Whether a list such as "add-node,reset" has the name.
+bool is_listed(std::string_view name, std::string_view list);
+
 /// No longer than 60 characters: whatever comes from outside may be of any length.
 std::string shortened(std::string_view text);
 

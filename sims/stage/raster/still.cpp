@@ -1,21 +1,115 @@
 #include "stage/raster/still.hpp"
 
+#include <cmath>
 #include <utility>
 
+#include "stage/draw/facts.hpp"
 #include "stage/draw/scene.hpp"
+#include "stage/model/text.hpp"
 #include "stage/raster/rasteriser.hpp"
 
 namespace microsims {
+namespace {
+
+constexpr float still_margin = 12;
+
+// The settings of the run, not of how it is looked at.
+std::string settings_of(const Session& session) {
+  std::string text;
+  for (const Control* control : session.controls()) {
+    const bool shown = control->place == ControlPlace::panel ||
+                       (control->place == ControlPlace::explore && session.exploring());
+    if (!shown || control->kind == ControlKind::button) continue;
+    if (is_listed(control->id, "explore,question,speed,pause")) continue;
+    append(text, {text.empty() ? "" : "  ·  ",
+                  control->value_text ? phrase({control->label, ": ", control->value_text()})
+                                      : session.words_of(Command{control->id, control->value()})});
+  }
+  return text;
+}
+
+// These return where they end.
+
+float draw_cells(const Canvas& canvas, const Box& column, float y, const Table& table) {
+  constexpr float pitch = 20;
+  for (const std::vector<Cell>& row : table) {
+    const float each = column.width / (static_cast<float>(row.size()) + 0.7f);
+    for (std::size_t i = 0; i < row.size(); ++i) {
+      const float right = column.x + each * (static_cast<float>(i) + 1.7f);
+      const ImU32 colour =
+          &row == table.data() ? canvas.theme().text_soft : colour_of(canvas.theme(), row[i].tone);
+      canvas.text({i == 0 ? column.x : right, y + pitch / 2}, row[i].words,
+                  {TextSize::small, colour, i == 0 ? Align::left : Align::right,
+                   each * (i == 0 ? 1.7f : 1) - 6});
+    }
+    y += pitch;
+  }
+  return table.empty() ? y : y + 6;
+}
+
+float draw_answer(const Canvas& canvas, const Box& column, float y, const Answer& answer) {
+  for (const std::string& line : answer.lines) {
+    y += canvas.paragraph({column.x, y}, column.width, line, {.size = TextSize::small}) + 2;
+  }
+  return draw_cells(canvas, column, y, answer.table);
+}
+
+float draw_settings(const Canvas& canvas, const Box& column, float y, const Session& session) {
+  const std::string text = settings_of(session);
+  const auto lines = static_cast<float>(canvas.broken(text, column.width, TextSize::small).size());
+  const float height = std::ceil(lines * canvas.line_height(TextSize::small) * 1.12f) + 16;
+  canvas.fill({0, y, canvas.region().width, height}, canvas.theme().panel);
+  canvas.paragraph({column.x, y + 8}, column.width, text, {.size = TextSize::small});
+  return y + height;
+}
+
+}  // namespace
 
 Bitmap draw_still(const Session& session, const Still& still) {
+  const auto width = static_cast<float>(still.width);
+  Look look{.size = {width, 1e4f}, .dark = still.dark, .on_paper = still.on_paper};
   Ink ink;
   ink.follow(still.pixel_ratio);
+  ink.begin(look.size);
   Scene scene{session};
-  Look look{.size = {static_cast<float>(still.width), 1e4f},
-            .dark = still.dark,
-            .on_paper = still.on_paper};
-  scene.draw(look, ink);
-  look.size.y = static_cast<float>(scene.height());
+  const Theme theme = look.theme();
+  Glides glides;
+  Pointer pointer;
+  const Canvas canvas{{0, 0, width, look.size.y},
+                      theme,
+                      ink.fonts(),
+                      ink.triangles(),
+                      glides,
+                      pointer,
+                      scene.spotlight,
+                      false};
+  const Box column = canvas.region().middle(width, still_margin);
+
+  canvas.soft_text({column.x, 16}, session.sim().title);
+  canvas.paragraph({column.x, 28}, column.width, session.hint().text(), {.size = TextSize::strong});
+  // Every sentence has the same room; web/build/strips.mjs cuts it off.
+  float y = width < three_abreast ? 98 : 76;
+  const auto draw_pane = [&](Pane pane, int height) {
+    if (height > 0) scene.draw(pane, {0, y, width, static_cast<float>(height)}, look, ink);
+    y += static_cast<float>(height);
+  };
+  const auto draw_with_words = [&](Pane pane) {
+    y = std::ceil(draw_answer(canvas, column, y, answer_of(session, pane)));
+    draw_pane(pane, height_of(session, pane));
+  };
+  draw_pane(scene_pane, still.scene_height ? still.scene_height : height_of(session, scene_pane));
+  draw_with_words(below_pane);
+  draw_pane(messages_pane, height_of(session, messages_pane));
+  y = draw_settings(canvas, column, y, session);
+  for (Pane pane = first_question_pane; pane < scene.panes(); ++pane) {
+    const Question& question = session.questions()[pane - first_question_pane];
+    if (!question.answer || !session.is_open(question)) continue;
+    y += 24 + canvas.paragraph({column.x, y + 20}, column.width, question.words,
+                               {.size = TextSize::strong});
+    draw_with_words(pane);
+  }
+
+  look.size.y = y;
   Rasteriser rasteriser;
   rasteriser.draw(ink, look);
   return std::move(rasteriser.picture());

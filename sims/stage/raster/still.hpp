@@ -1,6 +1,6 @@
 #pragma once
-// A session's page as a picture, without a window: nothing is pointed at, and all that glides has
-// arrived.
+// A session as one picture, without a window: title, sentence, scene, the settings in words, and
+// what is open below. Nothing is pointed at, and all that glides has arrived.
 
 #include "stage/model/session.hpp"
 #include "stage/raster/bitmap.hpp"
@@ -12,6 +12,7 @@ struct Still {
   float pixel_ratio = 1;  // pixels of the picture per CSS pixel
   bool dark = false;
   bool on_paper = false;  // see Look
+  int scene_height = 0;   // 0: the usual one
 };
 
 Bitmap draw_still(const Session& session, const Still& still);

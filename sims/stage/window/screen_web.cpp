@@ -8,40 +8,41 @@ namespace {
 
 // What web/page/screen.ts has for the module. In quotes, or the Closure Compiler gives names of its own.
 // clang-format off
-EM_JS(void, measure, (Screen::Size* size), { HEAPF32.set(Module["surface"]()["size"], size >> 2); });
-EM_JS(void, point_with_hand, (bool hand), { Module["surface"]()["showHand"](!!hand); });
-EM_JS(void, paint, (const std::uint32_t* pixels, int width, int height, const PixelBox* changed, int count), {
+EM_JS(void, measure, (Pane pane, Screen::Size* size), {
+  HEAPF32.set(Module["surface"]()["sizeOf"](pane), size >> 2);
+});
+EM_JS(void, paint, (Pane pane, const std::uint32_t* pixels, int width, int height, const PixelBox* changed, int count), {
   const bytes = new Uint8ClampedArray(HEAPU8.buffer, pixels, 4 * width * height);
-  Module["surface"]()["paint"](new ImageData(bytes, width, height),
+  Module["surface"]()["paint"](pane, new ImageData(bytes, width, height),
     HEAP32.subarray(changed >> 2, (changed >> 2) + 4 * count));
 });
 // clang-format on
 
-class PageCanvas : public Screen {
+class PageCanvases : public Screen {
  public:
-  Size size() const override {
+  Size size(Pane pane) const override {
     Size size;
-    measure(&size);
+    measure(pane, &size);
     return size;
   }
-  void show_hand(bool hand) override { point_with_hand(hand); }
 
-  void show(Ink& ink, const Look& look) override {
-    const std::vector<PixelBox>& changed = rasteriser_.draw(ink, look);
+  void show(Pane pane, Ink& ink, const Look& look) override {
+    while (rasterisers_.size() <= pane) rasterisers_.push_back(std::make_unique<Rasteriser>());
+    const std::vector<PixelBox>& changed = rasterisers_[pane]->draw(ink, look);
     if (changed.empty()) return;
-    const Bitmap& picture = rasteriser_.picture();
-    paint(picture.pixels.data(), picture.width, picture.height, changed.data(),
+    const Bitmap& picture = rasterisers_[pane]->picture();
+    paint(pane, picture.pixels.data(), picture.width, picture.height, changed.data(),
           static_cast<int>(changed.size()));
   }
 
  private:
-  Rasteriser rasteriser_;
+  std::vector<std::unique_ptr<Rasteriser>> rasterisers_;
 };
 
 }  // namespace
 
-std::unique_ptr<Screen> page_canvas() {
-  return std::make_unique<PageCanvas>();
+std::unique_ptr<Screen> page_canvases() {
+  return std::make_unique<PageCanvases>();
 }
 
 }  // namespace microsims

@@ -23,8 +23,8 @@ class Stage {
  public:
   Stage(Session& session, std::unique_ptr<Screen> screen);
 
-  /// Input, time, picture. False once the person has closed the window.
-  bool frame();
+  /// Input, time, pictures. The `windowID` of a mouse event in SDL's queue is its pane.
+  void frame();
 
   /// Whether the next frame would differ from the last.
   bool wants_frame() const;
@@ -44,42 +44,41 @@ class Stage {
   bool close_menu();
 
   /// For people who cannot point, see Scene::look_at(). Nothing before the first frame.
-  Sight look_at(std::string_view control, std::size_t place);
+  Sight look_at(Pane pane, std::string_view control, std::size_t place);
 
   /// Frames drawn so far.
   std::uint64_t frames() const { return frames_; }
-  /// The height that shows everything at the present width, in CSS pixels.
-  int height() const { return scene_.height(); }
-  /// Where the control was drawn last; null if it was not.
-  const Box* place_of(std::string_view control_id) const { return scene_.place_of(control_id); }
+  const Scene& scene() const { return scene_; }
 
   /// Called after a frame in which the state, the controls or their places may have changed; while
-  /// the model moves, four times a second.
+  /// the model moves, five times a second.
   Callback<void()> on_changed;
+  /// Called after a frame in which Scene::pointed() has changed.
+  Callback<void()> on_pointed;
+  /// Called when a sleeping loop must look again whether the stage wants a frame.
+  Callback<void()> on_woken;
 
  private:
-  bool take_events();
-  void point(const SDL_Event& event);
-  void pass_time();
-  void draw();
-  void obey(const std::vector<Command>& commands);
-  void present();
+  void take_events();
+  void draw(Pane pane);
+  void tell_pointed();
   void tell_changes();
+  // A page may draw a low scene smaller, so it has letters of its own.
+  Ink& ink_of(Pane pane) { return pane == scene_pane ? scene_ink_ : ink_; }
 
   Session& session_;
   Scene scene_;
-  Ink ink_;
+  Ink scene_ink_, ink_;
   std::unique_ptr<Screen> screen_;
   Look look_;
-  bool shows_hand_ = false;
+  Pointed pointed_;
   bool visible_ = true;
   int frames_to_draw_ = 3;  // a click shows its effect in the frame after the one that takes it
   std::uint64_t frames_ = 0;
   std::uint64_t last_tick_ = 0, last_told_ = 0;
   std::uint64_t drawn_changes_ = 0, told_changes_ = 0;
-  float wall_seconds_ = 0;
   bool told_running_ = false, told_moving_ = false;
-  ImVec2 told_size_{0, 0};
+  ImVec2 size_{0, 0}, told_size_{0, 0};  // of the scene
 };
 
 }  // namespace microsims

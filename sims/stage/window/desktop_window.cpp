@@ -1,0 +1,188 @@
+#include "stage/window/desktop_window.hpp"
+
+#include <backends/imgui_impl_sdl2.h>
+#include <backends/imgui_impl_sdlrenderer2.h>
+
+#include "stage/raster/rasteriser.hpp"
+#include "stage/window/stage.hpp"
+#include "stage/window/widgets.hpp"
+
+namespace microsims {
+namespace {
+
+// Each pane is a texture, which Dear ImGui shows as an image.
+class Textures : public Screen {
+ public:
+  Textures(const Session& session, SDL_Renderer* renderer)
+      : session_(session),
+        renderer_(renderer),
+        panes_(first_question_pane + session.questions().size()) {}
+
+  Size size(Pane pane) const override {
+    return {{width, static_cast<float>(height_of(session_, pane))},
+            ImGui::GetIO().DisplayFramebufferScale.x};
+  }
+
+  void show(Pane pane, Ink& ink, const Look& look) override {
+    auto& [rasteriser, texture, hovered] = panes_[pane];
+    if (rasteriser.draw(ink, look).empty()) return;
+    const Bitmap& picture = rasteriser.picture();
+    if (texture) SDL_DestroyTexture(texture);
+    texture = SDL_CreateTexture(renderer_, SDL_PIXELFORMAT_RGBA32, SDL_TEXTUREACCESS_STATIC,
+                                picture.width, picture.height);
+    SDL_UpdateTexture(texture, nullptr, picture.pixels.data(), 4 * picture.width);
+  }
+
+  // Shows the pane, and passes on to the next frame what the mouse does in it.
+  void widget(Pane pane) {
+    auto& [rasteriser, texture, hovered] = panes_[pane];
+    if (!texture || height_of(session_, pane) == 0) return;
+    const ImVec2 corner = ImGui::GetCursorScreenPos(), mouse = ImGui::GetMousePos();
+    ImGui::InvisibleButton("pane", size(pane).size);
+    ImGui::GetWindowDrawList()->AddImage(texture, corner, ImGui::GetItemRectMax());
+    const auto send = [&](SDL_EventType type) {
+      SDL_Event event{};
+      event.motion = {.type = type,
+                      .timestamp = 0,
+                      .windowID = static_cast<Uint32>(pane),
+                      .which = 0,
+                      .state = 0,
+                      .x = static_cast<int>(mouse.x - corner.x),
+                      .y = static_cast<int>(mouse.y - corner.y),
+                      .xrel = 0,
+                      .yrel = 0};
+      events.push_back(event);
+    };
+    const bool over = ImGui::IsItemHovered() || ImGui::IsItemActive();
+    const ImVec2 moved = ImGui::GetIO().MouseDelta;
+    if (over && (!hovered || moved.x != 0 || moved.y != 0)) send(SDL_MOUSEMOTION);
+    if (ImGui::IsItemActivated()) send(SDL_MOUSEBUTTONDOWN);
+    if (ImGui::IsItemDeactivated()) send(SDL_MOUSEBUTTONUP);
+    if (std::exchange(hovered, over) && !over) send(SDL_WINDOWEVENT);
+  }
+
+  float width = 1;
+  std::vector<SDL_Event> events;
+
+ private:
+  struct PaneTexture {
+    Rasteriser rasteriser;
+    SDL_Texture* texture = nullptr;  // destroyed with the renderer
+    bool hovered = false;
+  };
+
+  const Session& session_;
+  SDL_Renderer* renderer_;
+  std::vector<PaneTexture> panes_;
+};
+
+void page_widgets(Session& session, const Stage& stage, Textures& textures) {
+  const auto pane_widgets = [&](Pane pane) {
+    ImGui::PushID(static_cast<int>(pane));
+    if (pane == below_pane || pane >= first_question_pane) answer_widgets(answer_of(session, pane));
+    textures.widget(pane);
+    ImGui::PopID();
+  };
+  ImGui::BeginChild("sentence", {0, 2 * ImGui::GetTextLineHeightWithSpacing()});
+  ImGui::TextWrapped("%s", session.hint().text().c_str());
+  ImGui::EndChild();
+  pane_widgets(scene_pane);
+  for (const ControlPlace place : {ControlPlace::panel, ControlPlace::timeline}) {
+    control_widgets(session, [place](const Control& control) {
+      return control.place == place && !Session::fault_of(control.id);
+    });
+  }
+  pane_widgets(below_pane);
+  pane_widgets(messages_pane);
+  for (Pane pane = first_question_pane; pane < stage.scene().panes(); ++pane) {
+    const Question& question = session.questions()[pane - first_question_pane];
+    if (!session.is_open(question)) continue;
+    ImGui::SeparatorText(std::string{question.words}.c_str());
+    control_widgets(session, [&question](const Control& control) {
+      return control.place == ControlPlace::explore && is_listed(control.id, question.controls);
+    });
+    pane_widgets(pane);
+  }
+}
+
+void pointed_widgets(Session& session, Stage& stage) {
+  const Pointed pointed = stage.scene().pointed();
+  if (pointed.hand) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+  if (!pointed.words.empty()) ImGui::SetTooltip("%s", pointed.words.c_str());
+  if (!pointed.message) return;
+  ImGui::SetNextWindowPos(ImGui::GetMousePos(), ImGuiCond_Appearing);
+  ImGui::Begin("menu", nullptr, ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_AlwaysAutoResize);
+  if (menu_widgets(session, pointed.message)) stage.close_menu();
+  ImGui::End();
+}
+
+void play_in(SDL_Renderer* renderer, Session& session, bool dark) {
+  auto screen = std::make_unique<Textures>(session, renderer);
+  Textures& textures = *screen;
+  Stage stage{session, std::move(screen)};
+  stage.set_dark(dark);
+  for (;;) {
+    if (!stage.wants_frame()) SDL_WaitEvent(nullptr);
+    for (SDL_Event event; SDL_PollEvent(&event);) {
+      if (event.type == SDL_QUIT) return;
+      ImGui_ImplSDL2_ProcessEvent(&event);
+      stage.wake();
+    }
+    ImGui_ImplSDLRenderer2_NewFrame();
+    ImGui_ImplSDL2_NewFrame();
+    ImGui::NewFrame();
+    ImGui::SetNextWindowPos({0, 0});
+    ImGui::SetNextWindowSize(ImGui::GetIO().DisplaySize);
+    ImGui::Begin("sim", nullptr,
+                 ImGuiWindowFlags_NoTitleBar | ImGuiWindowFlags_NoResize |
+                     ImGuiWindowFlags_NoBringToFrontOnFocus);
+    textures.width = std::max(1.f, ImGui::GetContentRegionAvail().x);
+    for (SDL_Event& event : textures.events) SDL_PushEvent(&event);
+    textures.events.clear();
+    stage.frame();
+    const std::uint64_t changes = session.changes();
+    page_widgets(session, stage, textures);
+    ImGui::End();
+    pointed_widgets(session, stage);
+    if (session.changes() != changes || !textures.events.empty()) stage.wake();
+    ImGui::Render();
+    const ImVec2 scale = ImGui::GetIO().DisplayFramebufferScale;
+    SDL_RenderSetScale(renderer, scale.x, scale.y);
+    SDL_RenderClear(renderer);
+    ImGui_ImplSDLRenderer2_RenderDrawData(ImGui::GetDrawData());
+    SDL_RenderPresent(renderer);
+  }
+}
+
+}  // namespace
+
+std::string run_window(Session& session, int width, bool dark) {
+  SDL_SetMainReady();
+  if (SDL_InitSubSystem(SDL_INIT_VIDEO) != 0) return SDL_GetError();
+  // Without a display SDL takes a driver that shows nothing, and nobody could close the window.
+  if (std::string_view{SDL_GetCurrentVideoDriver()} == "offscreen" &&
+      !SDL_getenv("SDL_VIDEODRIVER")) {
+    return "there is no display; picture=FILE.png draws without one";
+  }
+  SDL_Window* window = SDL_CreateWindow(std::string{session.sim().title}.c_str(),
+                                        SDL_WINDOWPOS_CENTERED, SDL_WINDOWPOS_CENTERED, width, 720,
+                                        SDL_WINDOW_RESIZABLE | SDL_WINDOW_ALLOW_HIGHDPI);
+  SDL_Renderer* renderer =
+      window ? SDL_CreateRenderer(window, -1, SDL_RENDERER_PRESENTVSYNC) : nullptr;
+  if (!renderer) return SDL_GetError();
+  ImGui::CreateContext();
+  ImGui::GetIO().IniFilename = nullptr;
+  dark ? ImGui::StyleColorsDark() : ImGui::StyleColorsLight();
+  ImGui_ImplSDL2_InitForSDLRenderer(window, renderer);
+  ImGui_ImplSDLRenderer2_Init(renderer);
+  play_in(renderer, session, dark);
+  ImGui_ImplSDLRenderer2_Shutdown();
+  ImGui_ImplSDL2_Shutdown();
+  ImGui::DestroyContext();
+  SDL_DestroyRenderer(renderer);
+  SDL_DestroyWindow(window);
+  SDL_QuitSubSystem(SDL_INIT_VIDEO);
+  return {};
+}
+
+}  // namespace microsims

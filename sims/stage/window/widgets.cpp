@@ -1,0 +1,110 @@
+#include "stage/window/widgets.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+namespace microsims {
+namespace {
+
+constexpr float value_width = 180;
+
+std::optional<Value> slider_widget(const Control& control) {
+  const Range range = control.range();
+  double value = control.number();
+  std::string format;
+  for (const char sign : control.value_text ? control.value_text() : number_text(value, 4)) {
+    format.append(sign == '%' ? 2 : 1, sign);
+  }
+  if (!ImGui::SliderScalar(control.label.c_str(), ImGuiDataType_Double, &value, &range.min,
+                           &range.max, format.c_str(), ImGuiSliderFlags_NoInput)) {
+    return std::nullopt;
+  }
+  return std::min(range.max, range.min + range.step * std::round((value - range.min) / range.step));
+}
+
+std::optional<Value> choice_widget(const Control& control) {
+  const std::vector<Option> options = control.choices();
+  const auto now = std::find_if(options.begin(), options.end(), [&](const Option& option) {
+    return option.id == control.chosen();
+  });
+  std::optional<Value> taken;
+  if (ImGui::BeginCombo(control.label.c_str(), now == options.end() ? "" : now->label.c_str())) {
+    for (const Option& option : options) {
+      if (ImGui::Selectable(option.label.c_str())) taken = option.id;
+    }
+    ImGui::EndCombo();
+  }
+  return taken;
+}
+
+// The command that the person gave with it, if any.
+std::optional<Command> widget(const Control& control) {
+  std::optional<Value> value;
+  ImGui::SetNextItemWidth(value_width);
+  if (control.kind == ControlKind::button) {
+    if (ImGui::Button(control.label.c_str())) return Command{control.id, std::nullopt};
+  } else if (control.kind == ControlKind::toggle) {
+    bool on = control.flag();
+    if (ImGui::Checkbox(control.label.c_str(), &on)) value = on;
+  } else {
+    value = control.kind == ControlKind::slider ? slider_widget(control) : choice_widget(control);
+  }
+  if (!value) return std::nullopt;
+  return Command{control.id, value};
+}
+
+}  // namespace
+
+void control_widgets(Session& session, const Callback<bool(const Control&)>& wanted) {
+  const std::string next = session.hint().control;
+  std::optional<Command> command;
+  bool first = true;
+  for (const Control* control : session.controls()) {
+    if (!session.offers(*control) || !wanted(*control)) continue;
+    const bool is_short = control->kind == ControlKind::button || control->flag;
+    const float width = ImGui::CalcTextSize(control->label.c_str()).x + (is_short ? 40 : 200);
+    if (!std::exchange(first, false) &&
+        ImGui::GetItemRectMax().x + width < ImGui::GetWindowWidth()) {
+      ImGui::SameLine(0, 16);
+    }
+    ImGui::PushID(control->id.c_str());
+    ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, control->id == next ? 3 : 0);
+    ImGui::BeginDisabled(!control->is_enabled());
+    if (auto given = widget(*control)) command = std::move(given);
+    ImGui::EndDisabled();
+    ImGui::PopStyleVar();
+    ImGui::PopID();
+    const std::string reason{control->reason()};
+    if (!reason.empty()) ImGui::SetItemTooltip("%s", reason.c_str());
+  }
+  // After the loop: a command may replace the model with its controls.
+  if (!command) return;
+  (void)(command->value ? session.set(command->id, *command->value) : session.press(command->id));
+}
+
+void answer_widgets(const Answer& answer) {
+  for (const std::string& line : answer.lines) ImGui::TextWrapped("%s", line.c_str());
+  if (answer.table.empty()) return;
+  if (!ImGui::BeginTable("answer", static_cast<int>(answer.table[0].size()))) return;
+  for (const std::vector<Cell>& row : answer.table) {
+    ImGui::TableNextRow();
+    for (const Cell& cell : row) {
+      ImGui::TableNextColumn();
+      ImGui::TextUnformatted(cell.words.c_str());
+    }
+  }
+  ImGui::EndTable();
+}
+
+bool menu_widgets(Session& session, MessageNumber message) {
+  for (const Fault fault : {Fault::drop, Fault::delay, Fault::duplicate}) {
+    const char* id = Session::id_of(fault);
+    const bool possible = !session.undisturbable(message, fault);
+    if (!ImGui::MenuItem(session.find(id)->label.c_str(), nullptr, false, possible)) continue;
+    (void)session.set(id, phrase({"m", message}));
+    return true;
+  }
+  return false;
+}
+
+}  // namespace microsims
