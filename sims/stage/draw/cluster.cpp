@@ -27,7 +27,12 @@ void draw_name(const Canvas& canvas, const Bow& bow, float share, Text name, con
   if (std::abs(dx) < std::abs(dy)) {
     draw_badge(canvas, {at.x - canvas.text_width(name, TextSize::small) / 2 - 16, at.y}, name, hue);
   } else {
-    draw_badge(canvas, {at.x, at.y + (dx >= 0 ? -15.f : 15.f)}, name, hue);
+    // It keeps between the ends of its way: the nodes there would cover it.
+    const float middle = (bow.from.x + bow.to.x) / 2;
+    const float play =
+        std::max(0.f, (std::abs(dx) - canvas.text_width(name, TextSize::small)) / 2 - 6);
+    const float x = std::clamp(at.x, middle - play, middle + play);
+    draw_badge(canvas, {x, at.y + (dx >= 0 ? -15.f : 15.f)}, name, hue);
   }
 }
 
