@@ -75,7 +75,7 @@ enum class Topology : std::uint8_t { single_leader, multi_leader, leaderless };
 inline constexpr std::array all_topologies{Topology::single_leader, Topology::multi_leader,
                                            Topology::leaderless};
 
-/// What holds in the clusters, as the Explore drawer sets it.
+/// What holds in the clusters, as it is set under Experiments.
 struct Rules {
   distributed::replication::ReplicationMode mode =
       distributed::replication::ReplicationMode::asynchronous;

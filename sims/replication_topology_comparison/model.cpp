@@ -43,15 +43,12 @@ void ReplicationTopologyComparison::start_over() {
 }
 
 void ReplicationTopologyComparison::declare() {
-  // The panels in the picture are the choice, and the chosen one has the button.
-  controls_.choice("topology", texts::topology, topology_, texts::topologies).place =
-      ControlPlace::picture;
+  controls_.choice("topology", texts::topology, topology_, texts::topologies);
   const auto open = [this] { return !full(); };
   controls_
       .button("simulate-write", texts::simulate_write, MarkKind::write,
               [this] { act([this] { protocol_.write(topology_); }); })
-      .when(open, full_run)
-      .place = ControlPlace::picture;
+      .when(open, full_run);
   controls_
       .button("write-all", texts::write_all, MarkKind::write,
               [this] {

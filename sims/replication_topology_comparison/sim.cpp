@@ -1,12 +1,6 @@
 // Three panels, side by side where there is room; on a narrow page the highlighted one below small ones
-// of the others. In the drawer the laws beside what was measured, how the last writes spread, and what
-// the present settings mean.
-//
-//   ┌─ header ────────┐
-//   │ picture         │
-//   │ scorecard       │
-//   │ figures         │
-//   └─────────────────┘
+// of the others. Below the buttons the scorecards with what was measured. Under Experiments: the laws
+// of each topology, and how the last writes spread.
 
 #include <algorithm>
 
@@ -17,7 +11,6 @@
 #include "stage/draw/facts.hpp"
 #include "stage/draw/layout.hpp"
 #include "stage/draw/legend.hpp"
-#include "stage/draw/panel.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
 
@@ -29,8 +22,7 @@ using distributed::replication::Role;
 
 namespace texts = replication_topology_comparison_texts;
 
-constexpr float preview_height = 52, button_height = 44;
-constexpr float client_height = 24, note_height = 20;
+constexpr float preview_height = 42, title_height = 26, client_height = 22, panel_gap = 6;
 
 // The places of a topology in its picture.
 struct Places {
@@ -175,10 +167,12 @@ void draw_ways(const Canvas& canvas, const ClusterPicture& picture, Topology top
   }
 }
 
-void draw_regions(const Canvas& canvas, const Box& box, float border, float y) {
-  const Theme& theme = canvas.theme();
-  draw_dashes(canvas, Way{{border, box.y + client_height + 4}, {border, y + 8}}, theme.line, 1.25f,
-              4);
+// Their names give way to a note.
+void draw_regions(const Canvas& canvas, const Box& box, float border, bool named) {
+  const float y = box.bottom() - 9;
+  draw_dashes(canvas, Way{{border, box.y + client_height + 4}, {border, named ? y + 6 : y - 24}},
+              canvas.theme().line, 1.25f, 4);
+  if (!named) return;
   canvas.soft_text({(box.x + border) / 2, y}, texts::region_a, Align::centre);
   canvas.soft_text({(border + box.right()) / 2, y}, texts::region_b, Align::centre);
 }
@@ -194,9 +188,12 @@ void draw_client(const Canvas& canvas, ImVec2 centre) {
 // Five nodes, their clients, the ways between them and what travels there.
 void draw_topology(Canvas& canvas, const Box& box, Topology topology, const Comparison& model) {
   const Theme& theme = canvas.theme();
-  const bool regions = model.world().regions;
-  const float below = canvas.line_height(TextSize::small) + 6 + note_height + (regions ? 16 : 0);
-  const Box field{box.x + 4, box.y + client_height + 4, box.width - 8,
+  const News note = model.note(topology);
+  // Room for the longest note is kept free, so that the nodes stay where they are.
+  const float line = canvas.line_height(TextSize::small);
+  const bool wraps = canvas.text_width(texts::failover_comes, TextSize::small) > box.width;
+  const float notes = (wraps ? 2 : 1) * line + 2, below = line + 6 + notes;
+  const Box field{box.x + 7, box.y + client_height + 4, box.width - 14,
                   box.height - client_height - 4 - below};
   const float share = topology == Topology::leaderless ? 0.08f : 0.085f;
   const float radius = std::clamp(std::min(field.width * share, field.height * 0.15f), 12.f, 26.f);
@@ -218,127 +215,67 @@ void draw_topology(Canvas& canvas, const Box& box, Topology topology, const Comp
     return message.from / Clusters::lanes_each == static_cast<int>(topology);
   };
 
-  if (regions) draw_regions(canvas, box, places.border, box.bottom() - note_height - 8);
+  if (model.world().regions) draw_regions(canvas, box, places.border, note.head.empty());
   draw_ways(canvas, picture, topology, model.clusters());
   draw_messages(canvas, picture, model);
   for (const ImVec2 client : places.clients) draw_client(canvas, client);
   if (topology == Topology::leaderless) {
     const ImVec2 client = places.clients[0];
-    // On its arrows, or, where these are flat, beside the client.
-    const bool low = field.height < 0.4f * field.width;
-    draw_badge(canvas,
-               {client.x + (low ? 52.f : 0.f), client.y + (low ? 0.f : client_height / 2 + 13)},
-               phrase({"W=", model.rules().w}), theme.orange);
+    const float aside = client.x > box.centre().x + 1 ? -50.f : 50.f;
+    draw_badge(canvas, {client.x + aside, client.y}, phrase({"W=", model.rules().w}), theme.orange);
   }
   draw_nodes(canvas, picture, model);
-  const News note = model.note(topology);
-  canvas.text({box.centre().x, box.bottom() - 8}, note.head,
-              {TextSize::small, colour_of(theme, note.tone), Align::centre});
+  const auto lines =
+      static_cast<float>(canvas.broken(note.head, box.width, TextSize::small).size());
+  canvas.paragraph({box.centre().x, box.bottom() - (notes + lines * line) / 2 - 1}, box.width,
+                   note.head, {TextSize::small, colour_of(theme, note.tone), Align::centre});
 }
 
 // The five nodes alone, as small as a letter.
 void draw_small_nodes(const Canvas& canvas, const Box& box, Topology topology,
                       const Comparison& model) {
-  const Places places = places_of(canvas, box, topology, model, 5);
+  const Places places = places_of(canvas, box, topology, model, 4);
   for (const NodeId node : World::all) {
     const auto& database = model.clusters().of(topology);
     Hue hue = hue_of(canvas.theme(), database.role(node));
     // Pale until it has the last write: a write in all three is seen to spread here as well.
     const bool waits = !database.writes().empty() && !has_latest(database, node);
     if (waits || !database.up(node)) hue.fill = mixed(hue.fill, canvas.theme().card, 0.75f);
-    canvas.disc(places.nodes[node], 5, hue.fill, hue.edge, 1.25f);
+    canvas.disc(places.nodes[node], 4, hue.fill, hue.edge, 1.25f);
   }
 }
 
-// The band with the title, and in it or below it what a click does; returns where that ends.
-float draw_header(Canvas& canvas, const Box& box, Topology topology, const Comparison& model) {
-  const Theme& theme = canvas.theme();
-  const bool highlighted = topology == model.topology(), one_line = box.width >= 280;
-  const float band = one_line ? 50 : 38, y = box.y + band / 2, title = box.x + 30;
-  const Box button = one_line ? Box{box.right() - 149, box.y + 3, 145, button_height}
-                              : Box{box.x + 10, box.y + band + 1, box.width - 20, button_height};
-  const ImU32 ink = highlighted ? theme.accent.ink : theme.text;
-  if (highlighted) {
-    canvas.ink().AddRectFilled(box.low(), {box.right(), box.y + band}, theme.accent.fill, 8,
-                               ImDrawFlags_RoundCornersTop);
-    canvas.disc({box.x + 17, y}, 4, ink);
-  }
-  canvas.ink().AddCircle({box.x + 17, y}, 7, ink, 0, 1.75f);
-  canvas.text({title, y}, title_of(topology), {.size = TextSize::strong, .colour = ink});
-  if (highlighted) {
-    // On a narrow page the band, its mark and its button must do.
-    const float right = one_line ? button.x - 8 : button.right();
-    const float end = title + canvas.text_width(title_of(topology), TextSize::strong) + 8;
-    if (end + canvas.text_width(texts::selected, TextSize::small) <= right) {
-      canvas.text({right, y}, texts::selected, {TextSize::small, ink, Align::right});
-    }
-    if (!canvas.on_paper()) draw_control(canvas, model.controls(), "simulate-write", button);
-  } else {
-    canvas.soft_text(button.centre(), canvas.invitation(texts::click_to_select), Align::centre);
-  }
-  return one_line ? box.y + band + 4 : button.bottom() - 3;
-}
-
-// The height of a line of the scorecard: less where label and word fit side by side, in all panels.
-constexpr float one_line = 20, two_lines = 37;
-float scorecard_pitch(const Canvas& canvas, float width) {
-  float widest = 0;
-  for (const Topology topology : all_topologies) {
-    for (const Fact& fact : scorecard_of(topology)) {
-      widest = std::max(widest, canvas.text_width(fact.label + ":", TextSize::small) + 6 +
-                                    canvas.text_width(fact.words, TextSize::strong));
-    }
-  }
-  return widest <= width ? one_line : two_lines;
-}
-
-void draw_scorecard(const Canvas& canvas, const Box& box, Topology topology, float pitch) {
-  const bool beside = pitch == one_line;
-  const Text* about = texts::score_about[static_cast<std::size_t>(topology)];
-  float y = box.y;
-  for (const Fact& fact : scorecard_of(topology)) {
-    const std::string label = fact.label + ":";
-    canvas.soft_text({box.x, y + (beside ? 11.f : 9.f)}, label);
-    const float x = beside ? box.x + canvas.text_width(label, TextSize::small) + 6 : box.x;
-    const float line = y + (beside ? 10.f : 24.f);
-    canvas.text({x, line}, fact.words, {.size = TextSize::strong});
-    const float about_x = x + canvas.text_width(fact.words, TextSize::strong) + 8;
-    canvas.soft_text({about_x, line + 1}, *about++, Align::left, box.right() - about_x);
-    y += pitch;
-  }
+// How long its client waited for the last write; nothing before the first.
+std::string wait_of(Topology topology, const Comparison& model) {
+  if (model.clusters().of(topology).writes().empty()) return {};
+  const Fact waited = find_fact(model.measured(topology), "clientLatencyMs");
+  return waited.value ? fill(texts::client_waited, {{"time", value_text(waited)}})
+                      : texts::client_waits;
 }
 
 void draw_whole(Canvas& canvas, const Box& box, Topology topology, const Comparison& model) {
-  const float top = draw_header(canvas, box, topology, model);
-  const float line = canvas.line_height(TextSize::small) + 3, figures = 4 * line + 6;
-  const float pitch = scorecard_pitch(canvas, box.width - 20), height = 4 * pitch + 4 + figures;
-  const Box card{box.x + 10, box.bottom() - height - 6, box.width - 20, height};
-  draw_topology(canvas, {box.x + 6, top, box.width - 12, card.y - 8 - top}, topology, model);
-  canvas.ink().AddLine({card.x, card.y - 4}, {card.right(), card.y - 4}, canvas.theme().card_edge);
-  draw_scorecard(canvas, card, topology, pitch);
-  float y = card.bottom() - figures;
-  canvas.fill({card.x - 5, y, card.width + 10, figures + 1}, canvas.theme().hover, 5);
-  y += 3 + line / 2;
-  for (const Fact& fact : model.card(topology)) {
-    canvas.soft_text({card.x, y}, fact.label);
-    canvas.text({card.right(), y}, value_text(fact), {TextSize::small, 0, Align::right});
-    y += line;
+  const Theme& theme = canvas.theme();
+  const bool highlighted = topology == model.topology();
+  const float y = box.y + title_height / 2, top = box.y + title_height + 5;
+  if (highlighted) {
+    canvas.ink().AddRectFilled(box.low(), {box.right(), box.y + title_height}, theme.accent.fill, 8,
+                               ImDrawFlags_RoundCornersTop);
   }
+  canvas.text({box.x + 8, y}, title_of(topology),
+              {TextSize::strong, highlighted ? theme.accent.ink : theme.text});
+  canvas.text({box.right() - 8, y + 1}, wait_of(topology, model),
+              {TextSize::small, highlighted ? theme.accent.ink : theme.text_soft, Align::right});
+  draw_topology(canvas, {box.x + 4, top, box.width - 8, box.bottom() - 3 - top}, topology, model);
 }
 
 void draw_preview(const Canvas& canvas, const Box& box, Topology topology,
                   const Comparison& model) {
-  const bool tiny = box.width < 170;
-  if (!tiny) draw_small_nodes(canvas, {box.x + 6, box.y + 8, 56, box.height - 16}, topology, model);
-  const float x = box.x + (tiny ? 8.f : 70.f);
-  canvas.text({x, box.centre().y - 9}, title_of(topology), {.size = TextSize::strong});
-  const Fact waited = find_fact(model.measured(topology), "clientLatencyMs");
-  const std::string line = model.clusters().of(topology).writes().empty()
-                               ? std::string{canvas.invitation(texts::tap_to_select)}
-                           : waited.value
-                               ? fill(texts::client_waited, {{"time", value_text(waited)}})
-                               : texts::client_waits;
-  canvas.soft_text({x, box.centre().y + 11}, line);
+  const bool tiny = box.width < 166;
+  if (!tiny) draw_small_nodes(canvas, {box.x + 5, box.y + 6, 44, box.height - 14}, topology, model);
+  const float x = box.x + (tiny ? 8.f : 55.f), y = box.centre().y;
+  const std::string wait = wait_of(topology, model);
+  canvas.text({x, wait.empty() ? y : y - 8}, title_of(topology), {.size = TextSize::strong});
+  canvas.soft_text({x, y + 10}, wait);
 }
 
 void draw_panel(Canvas& canvas, const Box& box, Topology topology, const Comparison& model) {
@@ -354,7 +291,7 @@ void draw_panel(Canvas& canvas, const Box& box, Topology topology, const Compari
   }
   canvas.ink().PopClipRect();
   if (topology == model.topology()) {
-    canvas.ink().AddRect(box.low(), box.high(), theme.accent.fill, 8, 0, 3);
+    canvas.ink().AddRect(box.low(), box.high(), theme.accent.fill, 8, 0, 2);
     return;
   }
   if (!canvas.offers("topology")) return;
@@ -363,19 +300,22 @@ void draw_panel(Canvas& canvas, const Box& box, Topology topology, const Compari
   if (state.hovered) canvas.ink().AddRect(box.low(), box.high(), theme.line, 8, 0, 2);
 }
 
-// The boxes of the panels, in the order of the topologies.
+// The boxes of the panels, in the order of the topologies; of no height where there is no room.
 std::vector<Box> panels_of(const Box& all, Topology highlighted, bool wide) {
-  if (wide) return columns_or_stacked(all, 3, 10, false);
-  std::vector<Box> panels =
-      columns_or_stacked({all.x, all.y, all.width, preview_height}, 2, 8, false);
-  const float top = preview_height + 8;
+  if (wide) return columns_or_stacked(all, 3, panel_gap, false);
+  const bool alone = all.height < 228;
+  std::vector<Box> panels = columns_or_stacked(
+      {all.x, all.y, all.width, alone ? 0 : preview_height}, 2, panel_gap, false);
+  const float top = alone ? 0 : preview_height + panel_gap;
   panels.insert(panels.begin() + static_cast<std::ptrdiff_t>(highlighted),
                 {all.x, all.y + top, all.width, all.height - top});
   return panels;
 }
 
 // How many nodes had the last write, against the time since its client sent it.
-void draw_spread(const Canvas& canvas, const Box& box, const Clusters& clusters) {
+void draw_spread(const Canvas& canvas, const Box& box, const Comparison& model) {
+  const Clusters& clusters = model.clusters();
+  canvas.answer().lines = {texts::spread_words, fill(texts::slow, {{"factor", slow_motion}})};
   const Theme& theme = canvas.theme();
   const Hue* hues[] = {&theme.orange, &theme.blue, &theme.teal};
   LineChart chart{{}, 100, World::nodes, texts::chart_time, texts::chart_copies};
@@ -408,15 +348,66 @@ void draw_spread(const Canvas& canvas, const Box& box, const Clusters& clusters)
   draw_line_chart(canvas, box, chart);
 }
 
+// What its rules mean, and its laws beside what was measured.
+template <Topology topology>
+void tell_laws(const Canvas& canvas, const Box&, const Comparison& model) {
+  auto& [lines, table] = canvas.answer();
+  lines = {model.explanations()[static_cast<std::size_t>(topology)]};
+  std::vector<Fact> facts = model.measured(topology);
+  for (std::size_t i = 0; i < std::size(texts::rows); ++i) {
+    find_fact(facts, texts::rows[i].id).label =
+        phrase({texts::rows[i].label, ": ", model.reasons(topology)[i]});
+  }
+  table = table_of({title_of(topology), facts});
+}
+
+// A column for each topology.
+Table table_by_topology(const std::array<std::vector<Fact>, 3>& columns) {
+  Table table{{{""}}};
+  for (const Fact& fact : columns[0]) table.push_back({{fact.label}});
+  for (const Topology topology : all_topologies) {
+    table[0].push_back({title_of(topology)});
+    std::size_t row = 0;
+    for (const Fact& fact : columns[static_cast<std::size_t>(topology)]) {
+      table[++row].push_back({value_text(fact)});
+    }
+  }
+  return table;
+}
+
+void tell_scores(const Canvas& canvas, const Box&, const Comparison&) {
+  std::array<std::vector<Fact>, 3> columns;
+  for (const Topology topology : all_topologies) {
+    const auto column = static_cast<std::size_t>(topology);
+    const Text* next = texts::score_about[column];
+    for (Fact& fact : scorecard_of(topology)) {
+      const Text about = *next++;
+      if (about.empty()) continue;
+      fact.words = fill(texts::score_said, {{"word", fact.words}, {"about", about}});
+      columns[column].push_back(std::move(fact));
+    }
+  }
+  canvas.answer().table = table_by_topology(columns);
+}
+
+constexpr Question questions[] = {
+    {"leader", texts::ask_leader, "replication", answer_by<tell_laws<Topology::single_leader>>},
+    {"conflicts", texts::ask_conflicts, "concurrent-writes,conflicts,keep-first,keep-second",
+     answer_by<tell_laws<Topology::multi_leader>>},
+    {"quorum", texts::ask_quorum, "w,r,write-to-all", answer_by<tell_laws<Topology::leaderless>>},
+    {"distance", texts::ask_distance, "link,regions,between,client-in-b", answer_by<draw_spread>,
+     220},
+    {"scorecard", texts::ask_scorecard, "", answer_by<tell_scores>}};
+
 class ComparisonView : public ViewOf<Comparison> {
   void draw(Canvas& canvas, const Box& area, const Comparison& model) override {
-    const bool wide = area.width >= three_abreast;
-    const float legend_height = wide ? 24.f : 40.f;
-    const Box all{area.x + 12, area.y, area.width - 24, area.height - legend_height - 4};
+    const Theme& theme = canvas.theme();
+    const bool wide = area.width >= three_abreast, keyed = area.height >= (wide ? 236 : 284);
+    const Box all{area.x + 8, area.y + 6, area.width - 16, area.height - (keyed ? 32 : 12)};
     const std::vector<Box> panels = panels_of(all, model.topology(), wide);
-    canvas.place("topology", {all.x, all.y, all.width, wide ? 36 : preview_height});
     for (const Topology topology : all_topologies) {
       const Box& to = panels[static_cast<std::size_t>(topology)];
+      if (to.height == 0) continue;
       const auto glide = [&, key = std::string{id_of(topology)}](const char* what, float target) {
         return canvas.glide(key + what, target);
       };
@@ -424,40 +415,36 @@ class ComparisonView : public ViewOf<Comparison> {
                       glide(" height", to.height)};
       draw_panel(canvas, panel, topology, model);
     }
-    const Theme& theme = canvas.theme();
-    const Box legend{all.x, area.bottom() - legend_height, all.width, legend_height};
-    const std::string slow = fill(texts::slow, {{"factor", slow_motion}});
-    const float words = wide ? canvas.text_width(slow, TextSize::small) + 16 : 0;
-    draw_legend(canvas, {legend.x, legend.y, legend.width - words, wide ? legend.height : 22},
+    if (!keyed) return;
+    draw_legend(canvas, {all.x, all.bottom() + 2, all.width, 22},
                 {{Sign::disc, theme.orange, texts::legend_write},
-                 {Sign::tick, theme.green, texts::legend_ack},
+                 {Sign::tick, theme.green, texts::legend_ack, texts::legend_ack_short},
                  {Sign::disc, theme.purple, texts::legend_spread}});
-    canvas.soft_text({wide ? legend.right() : legend.centre().x, legend.y + (wide ? 11.f : 29.f)},
-                     slow, wide ? Align::right : Align::centre);
   }
 
-  void explore(Canvas& canvas, const Box& area, const Comparison& model) override {
-    constexpr float law_height = 180, gap = 16;
-    const bool wide = area.width >= narrow_page;
-    const Box inner = area.shrunk(12);
-    const float laws_height = wide ? law_height : 3 * law_height + 2 * gap;
-    const std::vector<Box> laws =
-        columns_or_stacked({inner.x, inner.y, inner.width, laws_height}, 3, gap, !wide);
+  // The scorecards, and from the first write on what was measured.
+  void below(Canvas& canvas, const Box&, const Comparison& model) override {
+    const bool written = std::ranges::any_of(all_topologies, [&](Topology topology) {
+      return !model.clusters().of(topology).writes().empty();
+    });
+    std::array<std::vector<Fact>, 3> columns;
     for (const Topology topology : all_topologies) {
-      std::vector<Fact> facts = model.measured(topology);
-      std::vector<std::string> reasons;
-      for (std::size_t i = 0; i < std::size(texts::rows); ++i) {
-        find_fact(facts, texts::rows[i].id).label = texts::rows[i].label;
-        reasons.push_back(phrase({texts::rows[i].label, ": ", model.reasons(topology)[i]}));
+      std::vector<Fact>& facts = columns[static_cast<std::size_t>(topology)];
+      facts = scorecard_of(topology);
+      if (!written) continue;
+      // A row has one name for all three, also while one of the writes is still spreading.
+      std::vector<Fact> card = model.card(topology);
+      for (const Fact& in_the_end : model.measured(topology)) {
+        Fact& fact = find_fact(card, in_the_end.id);
+        if (fact.label == in_the_end.label) continue;
+        fact.label = in_the_end.label;
+        if (fact.value || !fact.words.empty()) {
+          fact.words = fill(texts::so_far, {{"figure", value_text(fact)}});
+        }
       }
-      const Box& box = laws[static_cast<std::size_t>(topology)];
-      draw_fact_table(canvas, draw_words(canvas, box, title_of(topology), reasons), {"", facts});
+      facts.insert(facts.end(), card.begin(), card.end());
     }
-    const float top = inner.y + laws_height + gap;
-    const auto rest =
-        columns_or_stacked({inner.x, top, inner.width, inner.bottom() - top}, 2, gap, !wide);
-    draw_spread(canvas, rest[0], model.clusters());
-    draw_words(canvas, rest[1], texts::settings, model.explanations());
+    canvas.answer().table = table_by_topology(columns);
   }
 };
 
@@ -468,10 +455,9 @@ const Sim replication_topology_comparison =
     sim_of<Comparison, ComparisonView>({.id = "replication-topology-comparison",
                                         .title = replication_topology_comparison_texts::title,
                                         .texts = replication_topology_comparison_texts::all_texts,
-                                        .height = 740,
-                                        .explore_height = 430,
                                         .step = 0.15,
-                                        .explore_height_narrow = 1040,
-                                        .first = "topology,simulate-write,reset"});
+                                        .first = "topology,simulate-write,reset",
+                                        .specified = "topology,simulate-write,write-all",
+                                        .questions = questions});
 
 }  // namespace microsims
