@@ -71,16 +71,16 @@ void SplitBrainScenario::declare_decision() {
       .value_text = [this] { return money(manual_balance_); };
 }
 
-// Where the picture asks how it could have been prevented, or else in the drawer; a node is clicked.
+// An address sets rule and size before the sides, so they are not of Experiments, which comes last.
 void SplitBrainScenario::declare_cluster() {
   controls_.group("");
-  const std::size_t first = controls_.all().size();
   controls_.button("compare-rules", texts::compare_rules, [this] { compare_rules(); });
   controls_.choice("promotion", texts::rule, setup_.promotion, texts::promotions).changed = [this] {
     start_over();
   };
   const auto changed = [this] { change_cluster(); };
   controls_.choice("nodes", texts::nodes, setup_.size, texts::sizes).changed = changed;
+  const std::size_t first = controls_.all().size();
   for (NodeId node = 1; node < most_nodes; ++node) {
     controls_
         .toggle(phrase({"beside-", node + 1}),

@@ -137,7 +137,7 @@ class SplitBrainScenario : public ModelOfProtocol<SplitBrainScenario, LogCluster
   News news() const;
   /// What the split did, in a line or two, once it shows.
   std::string verdict() const;
-  /// Whether the rules were compared since: the picture shows what each of them led to.
+  /// Whether the rules were compared since: a table shows what each of them led to.
   bool shows_rules() const { return compared_; }
 
   std::vector<Lane> lanes() const override;

@@ -1,6 +1,7 @@
 // The picture of the split brain, from the top: the clients' writes, the nodes on both sides of the
-// cut, a strip that says how things stand, and the logs of the two nodes that take the writes. Once the
-// rules were compared, what the same cut led to under each of them stands there, and in the drawer.
+// cut, and a strip that says how things stand. Below the buttons the logs of the two nodes that take the
+// writes. What the same cut led to under each rule stands there once they were compared, and under
+// Experiments.
 
 #include <algorithm>
 #include <cmath>
@@ -11,7 +12,6 @@
 #include "stage/draw/facts.hpp"
 #include "stage/draw/layout.hpp"
 #include "stage/draw/marks.hpp"
-#include "stage/draw/panel.hpp"
 #include "stage/draw/view.hpp"
 
 namespace microsims {
@@ -27,9 +27,10 @@ using simulation::to_seconds;
 constexpr double cut_takes = 0.8, heal_takes = 0.5, flash_takes = 2.4, alarm_takes = 2;
 
 struct Places {
-  Box clients, graph, strip, logs;
+  Box clients, graph, strip;
   std::array<ImVec2, most_nodes> nodes;
   float radius = 0, middle = 0;
+  int label_lines = 3;  // that there is room for beside a node
   bool narrow = false, crowded = false;
 };
 
@@ -38,20 +39,21 @@ Places arrange(const Canvas& canvas, const Box& area, const Setup& setup) {
   Places places;
   const bool narrow = places.narrow = area.width < narrow_page;
   const Box inner = area.middle(widest_row, 12);
-  const float log_height = narrow ? 92 : 104, strip_height = narrow ? 50 : 60;
-  const float gap = narrow ? 6 : 10;
-  places.clients = {inner.x, area.y + 2, inner.width, 26};
-  places.logs = {inner.x, area.bottom() - log_height - gap, inner.width, log_height};
-  places.strip = {inner.x, places.logs.y - gap - strip_height, inner.width, strip_height};
-  const float top = places.clients.bottom() + 6, height = places.strip.y - gap - top;
+  const float strip_height = narrow ? 44 : 34;
+  places.clients = {inner.x, area.y + 4, inner.width, 22};
+  places.strip = {inner.x, area.bottom() - strip_height - 6, inner.width, strip_height};
+  const float top = places.clients.bottom() + 2, height = places.strip.y - 4 - top;
   places.graph = {inner.x, top, inner.width, height};
   places.middle = area.centre().x;
   const std::vector<NodeId> sides[] = {setup.side(true), setup.side(false)};
   const std::size_t most = std::max(sides[0].size(), sides[1].size());
-  places.radius = std::clamp(height / (3.1f * static_cast<float>(most)), 13.f, 30.f);
-  places.crowded = most > 2 || height < 110;
-  const float reach = std::min(inner.width * (narrow ? 0.21f : 0.25f), 190.f);
-  const float up = height / 2 - places.radius - 6, crown = places.radius * 0.4f;
+  places.radius =
+      std::clamp(height / (3.1f * static_cast<float>(most)), 12.f, narrow ? 24.f : 30.f);
+  places.crowded = most > 2;
+  const float reach = std::min(inner.width * (narrow ? 0.19f : 0.22f), 190.f);
+  const float up = height / 2 - places.radius - 6,
+              crown = places.crowded ? 0 : places.radius * 0.4f;
+  if (places.crowded) places.label_lines = 2 * up / static_cast<float>(most - 1) < 36 ? 1 : 2;
   for (const auto& side : sides) {
     float row = 0;
     for (const NodeId node : side) {
@@ -121,35 +123,40 @@ void draw_label(const Canvas& canvas, const Places& places, const SplitBrainScen
                 NodeId node) {
   const Theme& theme = canvas.theme();
   const LogCluster& cluster = model.cluster();
-  const bool left = model.setup().beside[node], crowded = places.crowded;
-  const float away = places.radius + 15;  // clear of the halo
-  const float x = places.nodes[node].x + (left ? -away : away), y = places.nodes[node].y;
+  const bool left = model.setup().beside[node], narrow = places.narrow;
+  const int lines = places.label_lines;
+  const float away = places.radius + (narrow ? 10 : 15), outward = left ? -1 : 1;
+  const float x = places.nodes[node].x + outward * away, y = places.nodes[node].y;
   const Align align = left ? Align::right : Align::left;
-  const float line = crowded ? 9 : places.narrow ? 16 : 18;
-  const float second = crowded ? y - line : y + 0.5f;
-  if (!crowded) canvas.text({x, y - line}, node_name(node), {TextSize::strong, 0, align});
+  const float line = lines == 3 ? (narrow ? 16.f : 18.f) : lines == 2 ? (narrow ? 8.f : 9.f) : 0;
+  if (lines == 3) canvas.text({x, y - line}, node_name(node), {TextSize::strong, 0, align});
+
+  std::string balance = money(cluster.value(node));
+  if (model.setup().promotion == Promotion::majority) {
+    const std::string in_term =
+        fill(texts::in_term, {{"balance", balance}, {"term", cluster.epoch(node)}});
+    const float room = left ? x - canvas.region().x : canvas.region().right() - x;
+    if (canvas.text_width(in_term, TextSize::small) < room) balance = in_term;
+  }
+  canvas.text({x, y + line}, balance, {TextSize::small, 0, align});
+
+  // In a single line its role follows the balance; on a narrow page colour and crown must do then.
+  const float behind = lines == 1 ? canvas.text_width(balance, TextSize::small) + 8 : 0;
+  const ImVec2 at{x + outward * behind, lines == 2 ? y - line : y};
   // On a narrow page its badge stands above a new leader, where there is room until Write B is there.
-  const bool elected = cluster.elected() == node && cluster.split(), narrow = places.narrow;
+  const bool elected = cluster.elected() == node && cluster.split();
   if (elected && (!narrow || cluster.writes().size() < 2)) {
     const float half = canvas.text_width(texts::elected_new_leader, TextSize::small) / 2 + 6;
     const float least = places.middle + half + 8, most = places.graph.right() - half;
     draw_badge(canvas,
-               {std::clamp(narrow ? places.nodes[node].x : x + half, least, most),
-                narrow ? places.clients.centre().y : second},
+               {std::min(std::max(narrow ? places.nodes[node].x : at.x + half, least), most),
+                narrow ? places.clients.centre().y : at.y},
                texts::elected_new_leader, theme.gold);
   }
-  if (!elected || narrow) {
-    const Role role = cluster.role(node);
-    const ImU32 colours[] = {theme.gold.text, theme.text_soft, theme.red.text};
-    canvas.text({x, second}, texts::roles[static_cast<std::size_t>(role)].label,
-                {TextSize::small, colours[static_cast<std::size_t>(role)], align});
-  }
-  const std::string balance = money(cluster.value(node));
-  const bool votes = model.setup().promotion == Promotion::majority;
-  canvas.text(
-      {x, y + line},
-      votes ? fill(texts::in_term, {{"balance", balance}, {"term", cluster.epoch(node)}}) : balance,
-      {TextSize::small, 0, align});
+  if (narrow ? lines == 1 : elected) return;
+  const auto role = static_cast<std::size_t>(cluster.role(node));
+  const ImU32 colours[] = {theme.gold.text, theme.text_soft, theme.red.text};
+  canvas.text(at, texts::roles[role].label, {TextSize::small, colours[role], align});
 }
 
 std::string tip_of(const SplitBrainScenario& model, NodeId node) {
@@ -183,6 +190,11 @@ DrawnNode stand_of(const Canvas& canvas, const Places& places, const SplitBrainS
                   .crown = leads,
                   .down = role == Role::down,
                   .tip = tip_of(model, node)};
+  // Above it stands the next node.
+  if (places.crowded) {
+    stand.crown_side = {model.setup().beside[node] ? 1.f : -1.f, -0.95f};
+    stand.crown_width = 1;
+  }
   // A node that was just elected flashes.
   const double since = model.since(model.cluster().elected_at());
   if (leads && model.cluster().elected() == node && since < flash_takes) {
@@ -282,22 +294,34 @@ void draw_clients(const Canvas& canvas, const Places& places, const SplitBrainSc
   }
 }
 
+bool has_two_lines(const Box& strip) {
+  return strip.height > 40;
+}
+
+// Strong, or small where that has no room.
+TextSize size_within(const Canvas& canvas, std::string_view words, float room) {
+  return canvas.text_width(words, TextSize::strong) <= room ? TextSize::strong : TextSize::small;
+}
+
 void draw_timer(const Canvas& canvas, const Box& box, const SplitBrainScenario& model) {
-  const float y = box.y + box.height * 0.36f;
-  canvas.text({box.x + 14, y},
+  const bool narrow = has_two_lines(box);
+  const float y = narrow ? box.y + 16 : box.centre().y;
+  canvas.text({box.x + 12, y},
               model.timer() < heartbeat_timeout
                   ? fill(texts::no_heartbeat, {{"seconds", number_text(heartbeat_timeout, 0)}})
                   : fill(rule_of(model.setup().promotion).at_work,
                          {{"node", node_name(model.setup().first_across())}}),
               {.size = box.width < 350 ? TextSize::small : TextSize::body});
-  canvas.text({box.right() - 14, y}, tenths_text(model.timer()),
-              {.size = TextSize::title, .align = Align::right});
-  Box bar{box.x + 14, box.bottom() - 15, box.width - 28, 7};
+  canvas.text({box.right() - 12, y}, tenths_text(model.timer()),
+              {.size = narrow ? TextSize::strong : TextSize::title, .align = Align::right});
+  Box bar = narrow ? Box{box.x + 12, box.bottom() - 14, box.width - 24, 7}
+                   : Box{box.x + 300, y - 3.5f, box.width - 396, 7};
   canvas.rounded(bar, canvas.theme().track, 3.5f);
   bar.width *= share_of(model.timer(), 0, heartbeat_timeout);
   if (bar.width > bar.height) canvas.rounded(bar, canvas.theme().orange.fill, 3.5f);
 }
 
+// The banner, and beside or below it the question between the two balances.
 void draw_conflict(const Canvas& canvas, const Box& box, const SplitBrainScenario& model) {
   const double since = model.since_conflict();
   Hue red = canvas.theme().red;
@@ -305,51 +329,63 @@ void draw_conflict(const Canvas& canvas, const Box& box, const SplitBrainScenari
     const auto wave = std::cos(static_cast<float>(since) * 3 * 3.1415927f);
     red.fill = mixed(red.edge, red.fill, 0.6f + 0.4f * wave);
   }
-  draw_banner(canvas, {box.x, box.y, box.width, box.height - 26}, texts::conflict_detected, red);
-  canvas.ink().AddRect(box.low(), box.high(), red.edge, 8, 0, 2);
-  const float y = box.bottom() - 13;
-  canvas.text({box.centre().x, y}, texts::which_wins, {TextSize::strong, 0, Align::centre});
+  const bool narrow = has_two_lines(box);
+  const Box banner{box.x, box.y, narrow ? box.width : box.width * 0.36f, narrow ? 21 : box.height};
+  const Box rest = narrow ? Box{box.x, banner.bottom(), box.width, box.height - banner.height - 1}
+                          : Box{banner.right(), box.y, box.width - banner.width, box.height};
+  draw_banner(canvas, banner, texts::conflict_detected, red);
+  canvas.ink().AddRect(box.low(), box.high(), red.edge, 7, 0, 2);
+  const auto [x, y] = rest.centre();
+  canvas.text({x, y}, texts::which_wins, {TextSize::strong, 0, Align::centre});
   const auto words_of = [&](NodeId leader) {
     const std::string balance = money(model.cluster().value(leader));
-    // Where there is no room for names, the logs below have them.
-    return box.width < 370
+    // Where there is no room for names, the nodes have the same balances beside them.
+    return rest.width < 400
                ? balance
                : fill(texts::node_has, {{"node", node_name(leader)}, {"balance", balance}});
   };
   const auto& leaders = model.cluster().contradiction();
-  canvas.text({box.x + 12, y}, words_of(leaders.front()));
-  canvas.text({box.right() - 12, y}, words_of(leaders.back()), {.align = Align::right});
+  const float aside = canvas.text_width(texts::which_wins, TextSize::strong) / 2 + 22;
+  canvas.text({x - aside, y}, words_of(leaders.front()), {.align = Align::right});
+  canvas.text({x + aside, y}, words_of(leaders.back()));
 }
 
-// What became of the writes; there it can be asked how that could have been prevented.
-void draw_verdict(Canvas& canvas, Box box, const News& news, const SplitBrainScenario& model) {
-  const bool narrow = box.width < narrow_page;
+// What became of the writes.
+void draw_verdict(const Canvas& canvas, const Box& box, const News& news) {
   canvas.ink().AddRect(box.low(), box.high(), colour_of(canvas.theme(), news.tone), 8, 0, 2);
-  if (!model.moving() && !canvas.on_paper()) {
-    const float width = narrow ? 140 : 180;
-    box.width -= width + 6;
-    draw_control(canvas, model.controls(), "compare-rules",
-                 {box.right(), box.centre().y - 22, width, 44});
-  }
-  const TextSize size = narrow ? TextSize::small : TextSize::body;
-  const float room = box.width - 18, height = canvas.line_height(size) * 1.12f;
+  const float room = box.width - 18;
+  const TextSize size = size_within(canvas, news.words, room);
+  const float height = canvas.line_height(size) * 1.12f;
   const auto lines = static_cast<float>(canvas.broken(news.words, room, size).size());
-  canvas.paragraph({box.x + 10, box.centre().y - lines * height / 2}, room, news.words,
-                   {.size = size});
+  canvas.paragraph({box.centre().x, box.centre().y - lines * height / 2}, room, news.words,
+                   {.size = size, .align = Align::centre});
 }
 
 // The timer, how many lead, the conflict, or what became of the writes.
-void draw_strip(Canvas& canvas, const Box& box, const SplitBrainScenario& model) {
+void draw_strip(const Canvas& canvas, const Box& box, const SplitBrainScenario& model) {
   draw_card(canvas, box);
   if (model.in_conflict()) return draw_conflict(canvas, box, model);
   if (model.cluster().split() && !model.decided()) return draw_timer(canvas, box, model);
-  const News news = model.news();
-  if (news.head.empty()) return draw_verdict(canvas, box, news, model);
-  const float shift = news.words.empty() ? 0 : 11, room = box.width - 20;
+  News news = model.news();
+  if (news.head.empty()) return draw_verdict(canvas, box, news);
+  const bool narrow = has_two_lines(box);
+  const float room = box.width - 12, words = canvas.text_width(news.words, TextSize::small);
+  const float beside = narrow || news.words.empty() ? 0 : words + 14;
   const auto [x, y] = box.centre();
-  canvas.text({x, y - shift}, news.head,
-              {TextSize::strong, colour_of(canvas.theme(), news.tone), Align::centre, room});
-  canvas.soft_text({x, y + shift}, news.words, Align::centre, room);
+  TextStyle head{size_within(canvas, news.head, room - beside),
+                 colour_of(canvas.theme(), news.tone), Align::centre, room};
+  const float width = canvas.text_width(news.head, head.size);
+  if (width > room) {
+    const float height = canvas.line_height(head.size) * 1.12f;
+    canvas.paragraph({x, y - height}, room, news.head, head);
+  } else if (news.words.empty() || (narrow ? words : width + beside) > room) {
+    head.size = size_within(canvas, news.head, room);
+    canvas.text({x, y}, news.head, head);
+  } else {
+    canvas.text(narrow ? ImVec2{x, y - 9} : ImVec2{x - beside / 2, y}, news.head, head);
+    canvas.soft_text(narrow ? ImVec2{x, y + 10} : ImVec2{x + width / 2 + 7, y}, news.words,
+                     Align::centre);
+  }
 }
 
 void draw_entry(const Canvas& canvas, ImVec2 at, float right, const SplitBrainScenario& model,
@@ -397,40 +433,48 @@ void draw_log(const Canvas& canvas, const Box& box, const SplitBrainScenario& mo
   }
 }
 
-// What the same cut led to under each rule: a column for each below the choice of it. Where there is
-// little height, the client without a confirmation stands for both.
-void draw_comparison(Canvas& canvas, const Box& box, const SplitBrainScenario& model, bool brief) {
-  constexpr float choice_height = 44;
-  draw_control(canvas, model.controls(), "promotion", {box.x, box.y, box.width, choice_height});
-  const auto columns = columns_or_stacked(box, std::size(texts::rules), 4, false);
-  const float line = (box.height - choice_height) / (brief ? 3 : 5);
-  for (std::size_t rule = 0; rule < columns.size(); ++rule) {
-    float y = box.y + choice_height + line * 0.6f;
-    const auto say = [&](const std::string& words, Tone tone) {
-      canvas.text(
-          {columns[rule].centre().x, y}, words,
-          {TextSize::small, colour_of(canvas.theme(), tone), Align::centre, columns[rule].width});
-      y += line;
-    };
+// What the same cut led to under each rule, a row for each.
+Table outcomes_of(const SplitBrainScenario& model) {
+  Table table{{{""}, {texts::column_leaders}, {texts::column_writes}, {texts::column_lost}}};
+  for (std::size_t rule = 0; rule < std::size(texts::rules); ++rule) {
+    const Cell name{texts::promotions[rule].label};
     const auto& outcome = model.outcome(static_cast<Promotion>(rule));
     if (!outcome) {
-      if (!brief) say(model.told(static_cast<Promotion>(rule)), Tone::plain);
+      table.push_back({name, {model.told(static_cast<Promotion>(rule))}, {""}, {""}});
       continue;
     }
     const std::vector<Fact> facts = facts_of(*outcome);
     const Fact &a = find_fact(facts, "a"), &b = find_fact(facts, "b");
     const Fact &leaders = find_fact(facts, "leaders"), &lost = find_fact(facts, "lost");
     const bool both = a.tone == Tone::good && b.tone == Tone::good;
-    say(cell_text(leaders), leaders.tone);
-    if (!brief) say(cell_text(find_fact(facts, "electedAfter")), Tone::plain);
-    if (brief && both) say(texts::cell_both_confirmed, Tone::plain);
-    if (!brief || a.tone != Tone::good)
-      say(fill(texts::cell_fate, {{"write", "A"}, {"fate", a.words}}), Tone::plain);
-    if (!brief || b.tone != Tone::good)
-      say(fill(texts::cell_fate, {{"write", "B"}, {"fate", b.words}}), Tone::plain);
-    say(cell_text(lost), lost.tone);
+    table.push_back(
+        {name,
+         {phrase({cell_text(leaders), ", ", cell_text(find_fact(facts, "electedAfter"))}),
+          leaders.tone},
+         {both ? texts::cell_both_confirmed
+               : fill(texts::cell_fates, {{"a", a.words}, {"b", b.words}})},
+         {cell_text(lost), lost.tone}});
+  }
+  return table;
+}
+
+void tell_rules(const Canvas& canvas, const Box&, const SplitBrainScenario& model) {
+  const Setup& setup = model.setup();
+  canvas.answer() = {{fill(rule_of(setup.promotion).asks,
+                           {{"majority", setup.nodes() / 2 + 1}, {"nodes", setup.nodes()}}),
+                      texts::table_note},
+                     outcomes_of(model)};
+}
+
+void tell_promises(const Canvas& canvas, const Box&, const SplitBrainScenario&) {
+  for (const texts::Rule& rule : texts::rules) {
+    canvas.answer().lines.push_back(phrase({rule.title, ": ", rule.promise, "."}));
   }
 }
+
+constexpr Question questions[] = {
+    {"rules", texts::ask_rules, "compare-rules,promotion,nodes", answer_by<tell_rules>},
+    {"promises", texts::ask_promises, "", answer_by<tell_promises>}};
 
 class SplitBrainView : public ViewOf<SplitBrainScenario> {
   void draw(Canvas& canvas, const Box& area, const SplitBrainScenario& model) override {
@@ -438,42 +482,28 @@ class SplitBrainView : public ViewOf<SplitBrainScenario> {
     draw_graph(canvas, places, model);
     draw_clients(canvas, places, model);
     draw_strip(canvas, places.strip, model);
-    if (model.shows_rules()) return draw_comparison(canvas, places.logs, model, true);
-    const auto logs = columns_or_stacked(places.logs, 2, places.narrow ? 8 : 16, false);
-    draw_log(canvas, logs[0], model, 0);
-    draw_log(canvas, logs[1], model, model.target_b());
   }
 
-  void explore(Canvas& canvas, const Box& area, const SplitBrainScenario& model) override {
-    const Box inner = area.middle(widest_row, 12);
-    const auto buttons = columns_or_stacked({inner.x, area.y + 10, inner.width, 44}, 2, 8, false);
-    draw_control(canvas, model.controls(), "compare-rules", buttons[0]);
-    draw_control(canvas, model.controls(), "nodes", buttons[1]);
-    const float top = buttons[0].bottom() + 4;
-    const Box table = draw_words(canvas, {inner.x, top, inner.width, area.bottom() - top},
-                                 texts::same_cut, {texts::table_note});
-    constexpr float table_height = 134;
-    draw_comparison(canvas, {table.x, table.y, table.width, table_height}, model, false);
-    std::vector<std::string> promises;
-    for (const auto& [title, promise, asks, at_work] : texts::rules) {
-      promises.push_back(phrase({title, ": ", promise}));
-    }
-    draw_words(canvas, {table.x, table.y + table_height + 4, table.width, 0}, texts::rule,
-               promises);
+  void below(Canvas& canvas, const Box& area, const SplitBrainScenario& model) override {
+    if (model.shows_rules()) canvas.answer().table = outcomes_of(model);
+    const Box inner = area.shrunk(6).middle(widest_row, 6);
+    const auto logs = columns_or_stacked(inner, 2, area.width < narrow_page ? 8 : 16, false);
+    draw_log(canvas, logs[0], model, 0);
+    draw_log(canvas, logs[1], model, model.target_b());
   }
 };
 
 }  // namespace
 
 extern const Sim split_brain_scenario;
-const Sim split_brain_scenario =
-    sim_of<SplitBrainScenario, SplitBrainView>({.id = "split-brain-scenario",
-                                                .title = split_brain_scenario_texts::title,
-                                                .texts = split_brain_scenario_texts::all_texts,
-                                                .height = 660,
-                                                .explore_height = 366,
-                                                .step = 0.5,
-                                                .explore_height_narrow = 450,
-                                                .first = "partition,heal,reset"});
+const Sim split_brain_scenario = sim_of<SplitBrainScenario, SplitBrainView>(
+    {.id = "split-brain-scenario",
+     .title = split_brain_scenario_texts::title,
+     .texts = split_brain_scenario_texts::all_texts,
+     .step = 0.5,
+     .first = "partition,heal,reset",
+     .specified = "partition,heal,resolve-lww,resolve-manual,manual-balance,reset",
+     .below_height = 112,
+     .questions = questions});
 
 }  // namespace microsims

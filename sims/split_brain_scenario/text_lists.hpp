@@ -27,7 +27,7 @@ constexpr Named roles[] = {{"leader", role_leader}, {"replica", role_replica}, {
 constexpr Text fates[] = {fate_unsent, fate_under_way, fate_confirmed, fate_refused,
                           fate_unanswered};
 struct Rule {
-  Text title;    // in the drawer
+  Text title;    // under Experiments
   Text promise;  // what it promises of leaders
   Text asks;     // what it asks of a node before it leads
   Text at_work;  // what the node that timed out is doing
