@@ -34,7 +34,7 @@ ShardingStrategies::ShardingStrategies(std::uint64_t seed) : seed_(seed), chance
 }
 
 void ShardingStrategies::declare() {
-  // What the sim is about comes first; with what goes on in the drawer it would be one of many.
+  // What the sim is about comes first; with what goes on under Experiments it would be one of many.
   controls_.button("add-shard", texts::add_shard, MarkKind::mend, [this] { change_shards(true); })
       .when([this] { return shards() < most_shards; }, texts::most_shards);
   controls_.group(texts::strategy);

@@ -101,7 +101,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   double slow_share() const { return slow_percent_ / 100; }
 
   /// "Rows moved: 12 / Total rows: 60", of the last change, as far as they have landed.
-  std::string counter(int side = 0) const;
+  std::string counter(int side = 0, bool brief = false) const;
   /// "even shards need 12", where a change moved many more than even shards need; otherwise empty.
   std::string comparison_of(int side) const;
   /// What was predicted, and what the least is, in sentences; empty before a change.
@@ -125,7 +125,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   std::string asked_words(int side) const;
   std::vector<Fact> lookups() const;
 
-  // What the drawer shows; worked out when first asked for.
+  // What Experiments shows; worked out when first asked for.
 
   struct Comparison {
     std::array<distributed::Method, 7> methods;  // with 10,000 other rows

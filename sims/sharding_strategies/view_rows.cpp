@@ -18,7 +18,8 @@ constexpr float widest_pitch = 28;
 
 // What of a box is filled.
 Box room_of(const Box& box) {
-  constexpr float head = 24, foot = 19, margin = 6;
+  constexpr float head = 24, margin = 4;
+  const float foot = has_foot(box) ? 19 : margin;
   return {box.x + margin, box.y + head, box.width - 2 * margin, box.height - head - foot};
 }
 
@@ -46,21 +47,28 @@ ImVec2 on_way(ImVec2 from, ImVec2 to, float share) {
   return {at.x, at.y - 30 * 4 * share * (1 - share)};
 }
 
+// By shard. Until all rows have landed, a shard has room for those it had and for those it will have.
+std::vector<std::size_t> places_taken(const ShardingStrategies& model, int side) {
+  std::vector<std::size_t> old(256), now(256);
+  for (const std::uint8_t shard : model.table(side).owners()) ++now[shard];
+  if (model.clock() >= model.departures(side).end()) return now;
+  for (const std::uint8_t shard : model.table(side).before()) ++old[shard];
+  for (std::size_t shard = 1; shard < now.size(); ++shard) {
+    now[shard] = std::max(now[shard], old[shard]);
+  }
+  return now;
+}
+
 class Painter {
  public:
   Painter(const Canvas& canvas, const std::vector<Box>& boxes, ImVec2 router,
           const ShardingStrategies& model, int side)
       : canvas_(canvas), router_(router), model_(model), side_(side) {
     for (const Box& box : boxes) rooms_.push_back(room_of(box));
-    std::vector<std::size_t> old(256), now(256);
-    for (std::size_t row = 0; row < after_.size(); ++row) {
-      ++old[before_[row]];
-      ++now[after_[row]];
-    }
-    for (std::size_t box = 1; box < now.size(); ++box) {
-      if (moves()) now[box] = std::max(now[box], old[box]);
-      most_ = std::max(most_, now[box]);
-    }
+    const std::vector<std::size_t> now = places_taken(model, side);
+    // One scale for both sides, so that they can be compared.
+    most_ =
+        std::max({most_, std::ranges::max(now), std::ranges::max(places_taken(model, 1 - side))});
     const auto first = now.begin() + 1;
     const auto least = std::min_element(first, first + static_cast<std::ptrdiff_t>(boxes.size()));
     emptiest_ = static_cast<std::size_t>(least - first);
@@ -95,7 +103,7 @@ class Painter {
       if (share >= 1) {
         draw({row, end, hue, grid.pitch * 0.4f, 0, from != 0});
         if (stood && moves()) {
-          canvas_.disc(begin, grid.pitch * 0.4f, faded(canvas_.theme().orange.fill, 0.3f));
+          draw_square(begin, grid.pitch * 0.4f, faded(canvas_.theme().orange.fill, 0.3f));
         }
       } else if (from != 0 || (share > 0 && !still)) {
         const Hue& sign = from != 0 ? canvas_.theme().orange : canvas_.theme().gold;
@@ -187,17 +195,24 @@ class Painter {
                       Align::centre);
   }
 
+  // Data are square; machines are round.
+  void draw_square(ImVec2 at, float half, ImU32 colour) const {
+    canvas_.rounded({at.x - half, at.y - half, 2 * half, 2 * half}, colour, half * 0.3f);
+  }
+
   // Where a query looks for rows, those that it has found stand out.
   void draw(const Dot& dot) const {
     const auto* asked = model_.searches() ? model_.asked_of(after_[dot.row], side_) : nullptr;
     const bool lit = asked && model_.now() >= asked->answered && model_.finds(dot.row);
     const float shown = lit || !model_.searches() ? 1 : 0.25f;
-    if (lit) canvas_.disc(dot.at, dot.radius + 2.5f, canvas_.theme().text);
+    if (lit) draw_square(dot.at, dot.radius + 1.5f, canvas_.theme().text);
     if (dot.radius > 3 && shown == 1) {
       const ImU32 edge = dot.moved ? canvas_.theme().orange.fill : dot.hue.edge;
-      canvas_.disc(dot.at, dot.radius, dot.hue.fill, edge, dot.moved ? 2.5f : 1);
+      draw_square(dot.at, dot.radius, edge);
+      draw_square(dot.at, dot.radius - (dot.moved ? std::min(2.5f, dot.radius / 2.5f) : 1),
+                  dot.hue.fill);
     } else {
-      canvas_.disc(dot.at, dot.radius, faded(dot.hue.fill, shown));
+      draw_square(dot.at, dot.radius, faded(dot.hue.fill, shown));
     }
     if (dot.label && dot.radius >= 7) {
       canvas_.text(dot.at, phrase({dot.label}), {TextSize::small, dot.hue.ink, Align::centre, 10});

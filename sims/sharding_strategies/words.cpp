@@ -77,9 +77,9 @@ std::vector<Fact> ShardingStrategies::lookups() const {
            static_cast<double>(router_.directory().out_of_date())}};
 }
 
-std::string ShardingStrategies::counter(int side) const {
+std::string ShardingStrategies::counter(int side, bool brief) const {
   const bool any = table(side).change().moved > 0;
-  return fill(texts::counter,
+  return fill(brief ? texts::counter_brief : texts::counter,
               {{"moved", any ? landed(side) : 0}, {"rows", table().users().size()}});
 }
 
