@@ -51,7 +51,6 @@ void CapTheorem::request(const char* id, Text label, std::uint32_t client, bool 
     });
   };
   Control& button = controls_.button(id, label, writes ? MarkKind::write : MarkKind::read, ask);
-  button.place = ControlPlace::picture;
   button.when([this] { return !full(); }, full_run);
 }
 

@@ -36,7 +36,7 @@ class CapTheorem : public ModelOfProtocol<CapTheorem, TwoSites> {
   const TwoSites& sites() const { return protocol_; }
   /// What the present rules come to on average, and those of the systems that they are modelled on.
   SiteStudy study() const { return study_of(protocol_.rules()); }
-  /// The same of other rules on the present network. Kept, since every frame of the drawer asks.
+  /// The same of other rules on the present network. Kept, since every frame of Experiments asks.
   SiteStudy study_of(const distributed::replication::SiteRules& rules) const;
   double uncertainty_ms() const { return uncertainty_ms_; }
 

@@ -1,5 +1,5 @@
-// Two sites with their clients, the network between them, and the triangle of what is left; in the
-// drawer what the same choices cost while the network is whole.
+// Two sites with their clients, the network between them, and the triangle of what is left. Under
+// Experiments: what the same choices cost while the network is whole.
 
 #include <algorithm>
 
@@ -8,10 +8,7 @@
 #include "replication/commit_wait.hpp"
 #include "stage/draw/charts.hpp"
 #include "stage/draw/cluster.hpp"
-#include "stage/draw/layout.hpp"
-#include "stage/draw/panel.hpp"
 #include "stage/draw/shapes.hpp"
-#include "stage/draw/table.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
 
@@ -22,28 +19,38 @@ using namespace distributed::replication;
 
 namespace t = cap_theorem_texts;
 
-constexpr float button_height = 44, client_radius = 17, inset = 8;
-constexpr float nodes_below = 50;  // the top of a site
 constexpr NodeId first_node[] = {0, TwoSites::larger, TwoSites::nodes};
 constexpr int client_lane[] = {0, TwoSites::nodes + 1};
 
 struct Places {
-  Box news, site[2], triangle, foot;
+  Box site[2], triangle;
+  bool beside;  // the triangle, of the sites; else it is below them
+  bool roomy;   // the sites, for their names
+  float nodes_y, node_radius, client_radius;
 };
 
 Places arrange(const Box& area) {
   const Box inner = area.middle(widest_row, 12);
   Places places;
-  places.news = {inner.x, inner.y + 2, inner.width, 50};
-  places.foot = {inner.x, inner.bottom() - 22, inner.width, 18};
-  const float gap = std::clamp(inner.width * 0.13f, 30.f, 110.f);
-  const float top = places.news.bottom() + 10, larger = (inner.width - gap) * 0.54f;
-  const float room = places.foot.y - top;
-  // No higher than what is in it: the rest is the triangle's.
-  const float height = std::min(room * 0.56f, 264.f);
-  places.site[0] = {inner.x, top, larger, height};
-  places.site[1] = {inner.x + larger + gap, top, inner.width - gap - larger, height};
-  places.triangle = {inner.x, top + height + 10, inner.width, room - height - 10};
+  Box sites{inner.x, inner.y + 4, inner.width, std::max(100.f, inner.height * 0.47f)};
+  places.beside = area.width >= narrow_page;
+  if (places.beside) {
+    const float width = std::max(284.f, inner.width * 0.37f);
+    const float height = std::min(inner.height - 20, 250.f), top = inner.centre().y - height / 2;
+    sites = {inner.x, top, inner.width - width - 12, height};
+    places.triangle = {inner.right() - width, top, width, height};
+  } else {
+    const float top = sites.bottom() + 4;
+    places.triangle = {inner.x, top, inner.width, inner.bottom() - top - 2};
+  }
+  const float gap = std::clamp(sites.width * 0.11f, 28.f, 80.f);
+  const float larger = (sites.width - gap) * 0.55f;
+  places.site[0] = {sites.x, sites.y, larger, sites.height};
+  places.site[1] = {sites.x + larger + gap, sites.y, sites.width - gap - larger, sites.height};
+  places.roomy = sites.height >= 170;
+  places.node_radius = std::min({25.f, larger * 0.12f, sites.height * 0.15f});
+  places.client_radius = std::clamp(places.node_radius * 0.75f, 12.f, 18.f);
+  places.nodes_y = sites.y + places.node_radius + (places.roomy ? sites.height * 0.3f : 25);
   return places;
 }
 
@@ -70,9 +77,8 @@ ClusterPicture picture_of(const Theme& theme, const Places& places, const CapThe
       const auto& cluster = model.sites().cluster();
       const auto value = static_cast<std::uint32_t>(cluster.value(node));
       picture.nodes[node + 1] = {
-          .centre = {box.x + pitch * (static_cast<float>(node - first) + 0.5f),
-                     box.y + nodes_below},
-          .radius = std::min(25.f, pitch * 0.4f),
+          .centre = {box.x + pitch * (static_cast<float>(node - first) + 0.5f), places.nodes_y},
+          .radius = places.node_radius,
           .hue = hue_of_value(theme, value),
           .label = model.value_words(value),
           .tip = fill(t::node_holds, {{"node", node_name(static_cast<int>(node))},
@@ -81,10 +87,12 @@ ClusterPicture picture_of(const Theme& theme, const Places& places, const CapThe
     const News& reply = model.reply(site);
     const bool told = !reply.head.empty(), bad = reply.tone == Tone::bad;
     const char* letter = site == 0 ? "A" : "B";
+    const float radius = places.client_radius, inset = places.roomy ? 16 : 6;
+    // With the longest reply beside it, a client is in the middle of its site.
+    const float aside = std::max(5.f, box.width / 2 - radius - 40);
     picture.nodes[client_lane[site]] = {
-        .centre = {box.x + inset + client_radius + 4,
-                   box.bottom() - inset - button_height - client_radius - 10},
-        .radius = client_radius,
+        .centre = {box.x + aside + radius, box.bottom() - inset - radius},
+        .radius = radius,
         .hue = theme.blue,
         .label = letter,
         .caption = !told ? fill(t::client, {{"client", letter}})
@@ -101,7 +109,7 @@ void draw_network(const Canvas& canvas, const Places& places, const CapTheorem& 
   const Theme& theme = canvas.theme();
   const auto& network = model.sites().cluster().network();
   const float left = places.site[0].right() + 3, right = places.site[1].x - 3;
-  const float middle = line_between(places), top = places.site[0].y + nodes_below;
+  const float middle = line_between(places), top = places.nodes_y, apart = places.node_radius;
   const auto way = [&](float y, NodeId from, NodeId to) {
     const Way line = from < to ? Way{{left, y}, {right, y}} : Way{{right, y}, {left, y}};
     if (network.connected(from, to)) {
@@ -110,9 +118,9 @@ void draw_network(const Canvas& canvas, const Places& places, const CapTheorem& 
       draw_dashes(canvas, line, faded(theme.red.text, 0.7f), 1.5f, 4);
     }
   };
-  way(top - 24, TwoSites::larger - 1, TwoSites::larger);
+  way(top - apart, TwoSites::larger - 1, TwoSites::larger);
   way(top, 0, TwoSites::larger);
-  way(top + 24, TwoSites::larger, 0);
+  way(top + apart, TwoSites::larger, 0);
   const float share = canvas.glide("cut", model.is_cut() ? 1.f : 0.f, 0.4f);
   const Box& site = places.site[0];
   if (share > 0) {
@@ -123,8 +131,13 @@ void draw_network(const Canvas& canvas, const Places& places, const CapTheorem& 
 
 void draw_sites(Canvas& canvas, const Places& places, const CapTheorem& model) {
   const Theme& theme = canvas.theme();
-  constexpr const char* buttons[2][2] = {{"write-a", "read-a"}, {"write-b", "read-b"}};
-  for (const Box& box : places.site) draw_card(canvas, box);
+  for (int site = 0; site < 2; ++site) {
+    const Box& box = places.site[site];
+    draw_card(canvas, box);
+    if (!places.roomy) continue;
+    canvas.text({box.centre().x, box.y + 18}, fill(t::site, {{"site", site == 0 ? "A" : "B"}}),
+                {.size = TextSize::strong, .align = Align::centre});
+  }
   ClusterPicture picture = picture_of(theme, places, model);
   // Between nodes they pass below those that stand between, each direction on its own side; what is lost
   // at the cut is seen to end there, half-way.
@@ -141,17 +154,8 @@ void draw_sites(Canvas& canvas, const Places& places, const CapTheorem& model) {
   };
   for (NodeId node = 0; node < TwoSites::nodes; ++node) {
     const DrawnNode& stand = picture.nodes[node + 1];
-    canvas.soft_text({stand.centre.x, stand.centre.y - stand.radius - 14},
+    canvas.soft_text({stand.centre.x, stand.centre.y - stand.radius - 12},
                      node_name(static_cast<int>(node)), Align::centre);
-  }
-  for (int site = 0; site < 2; ++site) {
-    const Box& box = places.site[site];
-    const float width = (box.width - 3 * inset) / 2;
-    for (int i = 0; i < 2; ++i) {
-      draw_control(canvas, model.controls(), buttons[site][i],
-                   {box.x + inset + (width + inset) * static_cast<float>(i),
-                    box.bottom() - inset - button_height, width, button_height});
-    }
   }
   draw_network(canvas, places, model);
   draw_messages(canvas, picture, model);
@@ -161,7 +165,7 @@ void draw_sites(Canvas& canvas, const Places& places, const CapTheorem& model) {
     if (reply.tone != Tone::bad) continue;
     const auto [x, y] = picture.nodes[static_cast<std::size_t>(client_lane[site])].centre;
     const float half = canvas.text_width(reply.head, TextSize::small) / 2 + 6;
-    draw_badge(canvas, {x + client_radius + 5 + half, y}, reply.head, theme.red);
+    draw_badge(canvas, {x + places.client_radius + 4 + half, y}, reply.head, theme.red);
   }
 }
 
@@ -173,35 +177,46 @@ struct Corner {
   bool lit, given_up;
 };
 
-void draw_corner(const Canvas& canvas, const Corner& corner, const Hue& lit, bool beside) {
+// Where the words of a corner stand; `around`: its name to the left of it, the rest to the right.
+enum class Labelled { below, above, around };
+
+void draw_corner(const Canvas& canvas, const Corner& corner, float radius, const Hue& lit,
+                 Labelled labelled) {
   const Theme& theme = canvas.theme();
-  constexpr float radius = 22;
   const Hue& hue = corner.given_up ? theme.red : corner.lit ? lit : theme.plain;
   if (corner.given_up) {
     // Its letter must stay legible.
     canvas.disc(corner.at, radius, theme.region, hue.text, 2.5f);
     canvas.text(corner.at, corner.letter,
                 {.size = TextSize::strong, .colour = hue.text, .align = Align::centre});
-    const ImVec2 sign{corner.at.x + radius * 0.8f, corner.at.y - radius * 0.8f};
-    canvas.disc(sign, 9, theme.red.fill);
-    draw_cross(canvas, sign, 4, theme.red.ink);
+    const ImVec2 sign{corner.at.x + radius * 0.6f + 6, corner.at.y - radius * 0.6f - 4};
+    canvas.disc(sign, 7, theme.red.fill);
+    draw_cross(canvas, sign, 3, theme.red.ink);
   } else {
     draw_node(canvas, corner.at, radius, {.hue = hue, .label = corner.letter});
   }
-  const Align align = beside ? Align::left : Align::centre;
-  const ImVec2 at = beside ? ImVec2{corner.at.x + radius + 10, corner.at.y - 10}
-                           : ImVec2{corner.at.x, corner.at.y + radius + 13};
-  canvas.text(at, corner.name, {.size = TextSize::strong, .align = align});
-  canvas.text({at.x, at.y + 18}, corner.words,
-              {.size = TextSize::small,
-               .colour = corner.given_up || corner.lit ? hue.text : theme.text_soft,
-               .align = align});
+  const auto [x, y] = corner.at;
+  TextStyle name{TextSize::strong, theme.text, Align::centre};
+  TextStyle words{TextSize::small, corner.given_up || corner.lit ? hue.text : theme.text_soft,
+                  Align::centre};
+  ImVec2 name_at{x, labelled == Labelled::above ? y - radius - 29 : y + radius + 11};
+  ImVec2 words_at{x, name_at.y + 16};
+  if (labelled == Labelled::around) {
+    name.align = Align::right;
+    words.align = Align::left;
+    name_at = {x - radius - 6, y - 4};
+    words_at = {x + radius + 6, y - 4};
+  }
+  canvas.text(name_at, corner.name, name);
+  canvas.text(words_at, corner.words, words);
 }
 
-void draw_triangle(const Canvas& canvas, const Box& box, const CapTheorem& model) {
+void draw_triangle(const Canvas& canvas, const Places& places, const CapTheorem& model) {
   const Theme& theme = canvas.theme();
-  const float middle = box.centre().x, reach = std::min(box.width * 0.28f, 180.f);
-  const float top = box.y + 26, base = box.bottom() - 68;
+  const Box& box = places.triangle;
+  const float radius = std::clamp(box.height * 0.1f, 12.f, 20.f);
+  const float middle = box.centre().x, reach = std::min(box.width / 2 - 66, 96.f);
+  const float top = box.y + radius + (places.beside ? 38 : 3), base = box.bottom() - radius - 35;
   const TwoSites::Measured& measured = model.sites().measured();
   // Without a read nothing is known of C, unless it has cost an answer.
   const bool judged = model.measured() && (model.has_read() || !model.available());
@@ -241,18 +256,20 @@ void draw_triangle(const Canvas& canvas, const Box& box, const CapTheorem& model
   }
   if (judged) {
     const std::string_view left = model.left();
-    const float y = top + (base - top) * 0.62f;
-    canvas.text(
-        {middle, y}, left,
-        {.size = left.size() > 2 ? TextSize::strong : TextSize::title, .align = Align::centre});
+    // A flat triangle has no room inside.
+    const bool inside = base - top > 64;
+    canvas.text({middle, inside ? top + (base - top) * 0.66f : base + 13}, left,
+                {.size = inside && left.size() <= 2 ? TextSize::title : TextSize::strong,
+                 .align = Align::centre});
   }
-  for (const Corner& corner : corners) {
-    const bool above = &corner == corners;
-    draw_corner(canvas, corner, above ? theme.accent : theme.green, above);
-  }
+  draw_corner(canvas, corners[0], radius, theme.accent,
+              places.beside ? Labelled::above : Labelled::around);
+  for (const int i : {1, 2}) draw_corner(canvas, corners[i], radius, theme.green, Labelled::below);
 }
 
-LineChart plane_of(const Theme& theme, const CapTheorem& model) {
+void draw_plane(const Canvas& canvas, const Box& box, const CapTheorem& model) {
+  const Theme& theme = canvas.theme();
+  canvas.answer().lines = {t::else_words, model.distance()};
   LineChart chart{{}, 10, 10, t::takes, t::percent_old};
   const Hue hues[] = {theme.orange, theme.teal, theme.purple, theme.blue};
   const auto add = [&](const SiteStudy& study, const Hue& hue) {
@@ -269,7 +286,7 @@ LineChart plane_of(const Theme& theme, const CapTheorem& model) {
   for (std::size_t i = 0; i < modelled_systems.size(); ++i) {
     add(model.study_of(modelled_systems[i].rules), hues[i]);
   }
-  return chart;
+  draw_line_chart(canvas, box, chart);
 }
 
 constexpr float waits_shown = 2.5f;  // times the uncertainty
@@ -281,15 +298,25 @@ std::vector<ImVec2> try_waits(float uncertainty) {
                [&](double wait) { return 100 * misordered(uncertainty, wait, 2000, chance); });
 }
 
-LineChart waits_of(const Theme& theme, float uncertainty, const std::vector<ImVec2>& tried) {
+void draw_commit_wait(const Canvas& canvas, const Box& box, const CapTheorem& model) {
+  const Theme& theme = canvas.theme();
+  canvas.answer().lines = {fill(t::commit_wait_words, {{"time", ms_text(model.uncertainty_ms())}})};
+  // Kept, since every frame asks.
+  static float uncertainty = 0;
+  static std::vector<ImVec2> tried;
+  if (const auto now = static_cast<float>(model.uncertainty_ms()); now != uncertainty) {
+    uncertainty = now;
+    tried = try_waits(now);
+  }
   const float most = waits_shown * uncertainty;
   const auto law = [&](double wait) { return 100 * misordered_by_law(uncertainty, wait); };
-  return {{{t::predicted, curve(0, most, 40, law), theme.purple, true},
-           {t::pairs, tried, theme.orange, false, true}},
-          most,
-          60,
-          t::writer_waits,
-          t::wrong_order};
+  draw_line_chart(canvas, box,
+                  {{{t::predicted, curve(0, most, 40, law), theme.purple, true},
+                    {t::pairs, tried, theme.orange, false, true}},
+                   most,
+                   60,
+                   t::writer_waits,
+                   t::wrong_order});
 }
 
 // Over the published distances.
@@ -303,68 +330,48 @@ std::vector<ImVec2> try_handovers(const ModelledSystem& system) {
   return points;
 }
 
-LineChart handovers_of(const Theme& theme, const std::vector<ImVec2>& ap,
-                       const std::vector<ImVec2>& cp) {
+void draw_handovers(const Canvas& canvas, const Box& box, const CapTheorem&) {
+  const Theme& theme = canvas.theme();
+  canvas.answer().lines = {t::news_words};
+  static const auto ap = try_handovers(modelled_systems[0]);
+  static const auto cp = try_handovers(modelled_systems[1]);
   constexpr float farthest = 160;
-  return {{{t::least, {{0, 0}, {farthest, farthest}}, theme.purple, true},
-           {"AP", ap, theme.orange, false, true},
-           {"CP", cp, theme.teal, false, true}},
-          farthest,
-          660,
-          t::between_sites,
-          t::write_and_read};
+  draw_line_chart(canvas, box,
+                  {{{t::least, {{0, 0}, {farthest, farthest}}, theme.purple, true},
+                    {"AP", ap, theme.orange, false, true},
+                    {"CP", cp, theme.teal, false, true}},
+                   farthest,
+                   660,
+                   t::between_sites,
+                   t::write_and_read});
 }
 
-TableCell system_cell(const CapTheorem& model, int row, int column) {
-  const SiteStudy study =
-      row == 0 ? model.study()
-               : model.study_of(modelled_systems[static_cast<std::size_t>(row - 1)].rules);
-  return {column == 0 ? study.pacelc() : CapTheorem::words_of(study.cut_off)};
+void tell_systems(const Canvas& canvas, const Box&, const CapTheorem& model) {
+  Answer& answer = canvas.answer();
+  answer = {{t::systems, t::systems_words}, {{{""}, {t::class_name}, {t::cut_off}}}};
+  const auto add = [&](Text name, const SiteStudy& study) {
+    answer.table.push_back({{name}, {study.pacelc()}, {CapTheorem::words_of(study.cut_off)}});
+  };
+  add(t::as_chosen, model.study());
+  for (const ModelledSystem& system : modelled_systems) {
+    add(system.names, model.study_of(system.rules));
+  }
 }
+
+constexpr Question questions[] = {
+    {"cuts", t::ask_cuts, "cut-kind,otherwise"},
+    {"heal", t::ask_heal, "at-heal"},
+    {"else", t::ask_else, "regions,steady", answer_by<draw_plane>, 220},
+    {"systems", t::ask_systems, "cp-reads", answer_by<tell_systems>},
+    {"news", t::ask_news, "", answer_by<draw_handovers>, 220},
+    {"commit-wait", t::ask_commit_wait, "uncertainty", answer_by<draw_commit_wait>, 220}};
 
 class CapTheoremView : public ViewOf<CapTheorem> {
   void draw(Canvas& canvas, const Box& area, const CapTheorem& model) override {
-    const Places places = arrange(area);
-    draw_status(canvas, places.news, model.news());
+    const Places places = arrange(draw_news(canvas, area, model.news()));
     draw_sites(canvas, places, model);
-    draw_triangle(canvas, places.triangle, model);
-    canvas.soft_text(places.foot.centre(), model.distance(), Align::centre, places.foot.width);
+    draw_triangle(canvas, places, model);
   }
-
-  void explore(Canvas& canvas, const Box& area, const CapTheorem& model) override {
-    const Theme& theme = canvas.theme();
-    const auto uncertainty = static_cast<float>(model.uncertainty_ms());
-    if (ap_.empty()) {
-      ap_ = try_handovers(modelled_systems[0]);
-      cp_ = try_handovers(modelled_systems[1]);
-    }
-    if (uncertainty != tried_uncertainty_) waits_ = try_waits(tried_uncertainty_ = uncertainty);
-    const bool narrow = area.width < narrow_page;
-    const auto lines = columns_or_stacked(area.shrunk(14), 2, 20, true);
-    const auto upper = columns_or_stacked(lines[0], 2, 24, narrow);
-    const auto lower = columns_or_stacked(lines[1], 2, 24, narrow);
-    draw_line_chart(canvas, draw_words(canvas, upper[0], t::else_head, {t::else_words}),
-                    plane_of(theme, model));
-    constexpr Text heads[] = {t::class_name, t::cut_off};
-    Text names[modelled_systems.size() + 1] = {t::as_chosen};
-    for (std::size_t i = 0; i < modelled_systems.size(); ++i) {
-      names[i + 1] = modelled_systems[i].names;
-    }
-    const auto cell = [&](int row, int column) { return system_cell(model, row, column); };
-    draw_table(canvas, draw_words(canvas, upper[1], t::systems, {t::systems_words}),
-               {heads, 2, names, static_cast<int>(std::size(names)), cell, 0.5f});
-    draw_line_chart(canvas, draw_words(canvas, lower[0], t::news_head, {t::news_words}),
-                    handovers_of(theme, ap_, cp_));
-    draw_line_chart(
-        canvas,
-        draw_words(canvas, lower[1], t::commit_wait,
-                   {fill(t::commit_wait_words, {{"time", ms_text(model.uncertainty_ms())}})}),
-        waits_of(theme, uncertainty, waits_));
-  }
-
-  // Experiments of the drawer, which every frame shows.
-  float tried_uncertainty_ = 0;
-  std::vector<ImVec2> waits_, ap_, cp_;
 };
 
 }  // namespace
@@ -373,10 +380,8 @@ extern const Sim cap_theorem;
 const Sim cap_theorem = sim_of<CapTheorem, CapTheoremView>({.id = "cap-theorem",
                                                             .title = cap_theorem_texts::title,
                                                             .texts = cap_theorem_texts::all_texts,
-                                                            .height = 740,
-                                                            .explore_height = 560,
                                                             .step = 0.5,
-                                                            .explore_height_narrow = 1080,
-                                                            .first = "write-a,read-b,cut"});
+                                                            .first = "write-a,read-b,cut",
+                                                            .questions = questions});
 
 }  // namespace microsims
