@@ -7,7 +7,7 @@
 //
 // It begins with one question: do I see my own write? The ladder of levels grows as a run decides more of
 // them. Only operations that ran under the chosen level are judged: another level begins with new copies.
-// In slow motion 40 ms of the network take a second. The drawer has a history that can be changed.
+// In slow motion 40 ms of the network take a second. Experiments has a history that can be changed.
 
 #include <string>
 #include <vector>
@@ -76,7 +76,7 @@ class ConsistencyLevels : public ModelOfProtocol<ConsistencyLevels, TunableStore
   /// Whether the chosen level promises that one of the ladder, on one register.
   bool promises(std::size_t level) const;
   const Named& level() const;
-  /// The one in the drawer, its chosen operation, and what it is an example of.
+  /// The one in Experiments, its chosen operation, and what it is an example of.
   const Judged& draft() const { return draft_; }
   int chosen() const { return operation_ - 1; }
   std::string draft_words() const;

@@ -1,11 +1,10 @@
-// Clients and copies, and one question above them; once it was answered, the ladder of levels beside
-// them. What happened stands below; in the drawer a history that can be changed, and who may be told which
-// score of a baseball game.
+// Clients and copies, and one question above them. What happened stands beside them, and once the
+// question was answered the ladder of levels. Under Experiments: what an answer costs, a history that
+// can be changed, and who may be told which score of a baseball game.
 //
-//   (A) (B) (C)        ✓ Linearizable
-//     \                ✓ Sequential ...
-//   (1) (2) (3)        Client A  [w 1]      [r 1]
-//                      Client B       [r 0]
+//   (A) (B) (C)        Client A  [w 1]      [r 1]
+//     \                Client B       [r 0]
+//   (1) (2) (3)        ✓ Linearizable    ✓ Sequential ...
 
 #include <algorithm>
 #include <bit>
@@ -16,7 +15,6 @@
 #include "consistency_levels/view_history.hpp"
 #include "stage/draw/cluster.hpp"
 #include "stage/draw/facts.hpp"
-#include "stage/draw/layout.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
 
@@ -26,6 +24,8 @@ namespace {
 namespace t = consistency_levels_texts;
 
 constexpr NodeId nodes = ConsistencyLevels::nodes, clients = ConsistencyLevels::clients;
+
+constexpr float lowest_cluster = 136, rung_height = 20, key_height = 18;
 
 int rows_of(unsigned ladder, int columns) {
   return (std::popcount(ladder) + columns - 1) / columns;
@@ -65,16 +65,19 @@ void draw_ladder(const Canvas& canvas, const Box& box, const Judged& judged, uns
   }
 }
 
-// Clients above, nodes below, each in the middle of its third: the row of clients is a choice. `alone`,
-// from 0 to 1: there is nothing else to see, and all is larger.
+// Clients above, nodes below, each in its third: the row of clients is a choice.
 void arrange(ClusterPicture& picture, const Box& box, const Canvas& canvas,
-             const ConsistencyLevels& model, float alone) {
+             const ConsistencyLevels& model) {
+  const float size = std::clamp((box.height - lowest_cluster) / 130, 0.f, 1.f);
+  const float radius = 16 + 12 * size;
+  // The last client needs room for what it did.
+  const float aside = std::max(0.f, 74 + 8 * size - box.width / 6);
   const Theme& theme = canvas.theme();
   const auto x = [&](NodeId i) { return box.x + box.width * (static_cast<float>(i) + 0.5f) / 3; };
   for (NodeId client = 0; client < clients; ++client) {
     constexpr const char* names[] = {"A", "B", "C"};
-    picture.nodes.push_back({.centre = {x(client), box.y + 22 + 10 * alone},
-                             .radius = 17 + 6 * alone,
+    picture.nodes.push_back({.centre = {x(client) - aside, box.y + 19 + 12 * size},
+                             .radius = 13 + 7 * size,
                              .hue = client == model.client() ? theme.accent : theme.plain,
                              .label = names[client],
                              .caption = model.last_words(client),
@@ -93,19 +96,20 @@ void arrange(ClusterPicture& picture, const Box& box, const Canvas& canvas,
     const std::uint32_t value = model.store().latest(node, model.key());
     const std::string name = node_name(static_cast<int>(node));
     // Messages between the outer two pass the middle one.
-    const float y = box.bottom() - (node == 1 ? 44.f : 78 + 8 * alone) - 16 * alone;
+    const float y = box.bottom() - 23 - 6 * size - radius - (node == 1 ? 0 : radius + 8);
     if (next && next->value == Value{phrase({node + 1})}) {
-      draw_next_step(canvas, "node", {x(node), y}, 24 + 8 * alone);
+      draw_next_step(canvas, "node", {x(node), y}, radius);
     }
     picture.nodes.push_back({.centre = {x(node), y},
-                             .radius = 24 + 8 * alone,
+                             .radius = radius,
                              .hue = value == newest ? theme.teal : theme.plain,
                              .label = number_text(value),
                              .caption = name,
                              .outlined = node == model.node(),
                              .tip = fill(t::take_node, {{"node", name}, {"value", value}})});
   }
-  if (model.cut()) picture.nodes.back().badges.push_back({t::cut_badge, theme.red, {0, -1.2f}});
+  if (model.cut())
+    picture.nodes.back().badges.push_back({t::cut_badge, theme.red, {1 + 15 / radius, 0}});
 }
 
 // A click on a client or a node takes it for the next operation.
@@ -129,15 +133,15 @@ void draw_held_back(const Canvas& canvas, const ClusterPicture& picture,
     }
     if (waits == 0) continue;
     const DrawnNode& stand = picture.nodes[clients + node];
-    draw_badge(canvas, {stand.centre.x, stand.centre.y - stand.radius - 17},
+    draw_badge(canvas, {stand.centre.x, stand.centre.y - stand.radius - 15},
                fill(t::held_back, {{"value", waits}}), canvas.theme().orange);
   }
 }
 
-void draw_cluster(Canvas& canvas, const Box& box, const ConsistencyLevels& model, float alone) {
+void draw_cluster(Canvas& canvas, const Box& box, const ConsistencyLevels& model) {
   ClusterPicture picture;
-  arrange(picture, box, canvas, model, alone);
-  canvas.place("client", {box.x, box.y, box.width, 44});
+  arrange(picture, box, canvas, model);
+  canvas.place("client", {box.x, box.y, box.width, 2 * (picture.nodes[0].centre.y - box.y)});
   const int asked = static_cast<int>(clients + model.node());
   draw_link(canvas, picture, static_cast<int>(model.client()), asked,
             {.colour = faded(canvas.theme().blue.text, 0.6f), .dashed = true, .arrow = false});
@@ -154,8 +158,9 @@ void draw_cluster(Canvas& canvas, const Box& box, const ConsistencyLevels& model
 
 // Which scores were told: a row for each sort of reader. Where there is little room, the visitors' runs
 // stand above the home team's.
-void draw_baseball(const Canvas& canvas, const Box& box) {
+void draw_baseball(const Canvas& canvas, const Box& box, const ConsistencyLevels&) {
   const Theme& theme = canvas.theme();
+  canvas.answer().lines = {t::baseball_words};
   constexpr std::size_t scores = 18, each = 6, readers = 6;
   const float names = 122, cell = (box.width - names) / scores;
   const bool narrow = cell < 28;
@@ -186,96 +191,121 @@ void draw_baseball(const Canvas& canvas, const Box& box) {
   }
 }
 
+// An operation is taken, and dragged in time; a click on the one that was taken lets it read the
+// next value.
+void drag_operations(Canvas& canvas, const HistoryRows& rows, const ConsistencyLevels& model) {
+  static int held = -1;  // the operation that is dragged, and where it was taken
+  static float grip = 0;
+  static bool still = false;  // it was taken before, and has not moved
+  // A pass that only fetches the words has a pointer that never moved; it must not end a drag.
+  const bool has_pointer = canvas.pointer().x != 0 || canvas.pointer().y != 0;
+  const History& history = model.draft().history;
+  for (int i = 0; i < static_cast<int>(history.size()); ++i) {
+    const auto place = static_cast<std::size_t>(i);
+    const Touch touch = canvas.touch(phrase({"operation ", i}), rows.bar(place));
+    const float x = canvas.pointer().x - rows.bar(place).x;
+    if (!touch.held) {
+      if (held == i && has_pointer) held = -1;
+    } else if (held != i) {
+      held = i;
+      grip = x;
+      still = i == model.chosen();
+      if (!still) canvas.set("operation", i + 1.);
+    } else if (i == model.chosen()) {
+      const Range room = model.controls().find("begins")->range();
+      const auto call = static_cast<double>(history[place].call);
+      const double wanted =
+          std::clamp(std::round(call + rows.time_of(x - grip)), room.min, room.max);
+      if (wanted != call) canvas.set("begins", wanted);
+      still = still && wanted == call;
+    }
+    if (!touch.clicked || !still || history[place].kind == Operation::write) continue;
+    const Control& reads = *model.controls().find("reads");
+    canvas.set("reads", history[place].value < reads.range().max ? history[place].value + 1. : 0.);
+  }
+}
+
+void draw_draft(Canvas& canvas, const Box& box, const ConsistencyLevels& model) {
+  const Judged& draft = model.draft();
+  canvas.answer().lines = {ConsistencyLevels::verdict(draft), model.draft_words()};
+  if (!canvas.on_paper()) canvas.answer().lines.emplace_back(t::drag);
+  const bool narrow = box.width < narrow_page;
+  const Box rows = narrow ? Box{box.x, box.y, box.width, 90}
+                          : Box{box.x, box.centre().y - 66, box.width - 210, 132};
+  const Box ladder = narrow ? Box{box.x, rows.bottom() + 6, box.width, 5 * rung_height}
+                            : Box{box.right() - 186, box.y, 186, box.height};
+  const HistoryRows history(canvas, rows, draft.history, clients);
+  history.draw(canvas, {.marked = draft.places, .chosen = model.chosen()});
+  draw_ladder(canvas, ladder, draft, all_rungs, narrow ? 2 : 1, nullptr);
+  drag_operations(canvas, history, model);
+}
+
+void tell_cost(const Canvas& canvas, const Box&, const ConsistencyLevels& model) {
+  if (model.live().history.empty()) {
+    canvas.answer().lines = {t::cost_unknown};
+  } else {
+    canvas.answer().table = table_of({"", model.facts(), t::last_operation});
+  }
+}
+
+void tell_needs(const Canvas& canvas, const Box&, const ConsistencyLevels&) {
+  canvas.answer().lines = {t::who_needs_words};
+}
+
+constexpr Question questions[] = {
+    {"cost", t::ask_cost, "lag,second-register,cut", answer_by<tell_cost>},
+    {"history", t::ask_history, "is,is-not,take-history,operation,begins,reads",
+     answer_by<draw_draft>, 220},
+    {"baseball", t::ask_baseball, "", answer_by<draw_baseball>, 220},
+    {"needs", t::ask_needs, "", answer_by<tell_needs>}};
+
+// What happened, unless it is given no height, and below it the levels that this has decided.
+void draw_judgement(const Canvas& canvas, const Box& box, const ConsistencyLevels& model,
+                    int columns, float pitch, float history_height) {
+  const Judged& live = model.live();
+  const auto rows = static_cast<float>(rows_of(model.ladder(), columns));
+  if (history_height > 0) {
+    HistoryRows(canvas, {box.x, box.y, box.width, history_height}, live.history, clients)
+        .draw(canvas, {.marked = live.places});
+  }
+  if (rows == 0) return;
+  const float top = box.y + history_height + (history_height > 0 ? pitch / 4 : 0);
+  const Box ladder{box.x, top, box.width, std::min(pitch * rows, box.bottom() - top)};
+  draw_ladder(canvas, ladder, live, model.ladder(), columns, &model);
+  if (ladder.bottom() + key_height > box.bottom() + 1) return;
+  canvas.soft_text({ladder.x, ladder.bottom() + key_height / 2},
+                   fill(t::promised, {{"level", model.level().label}}));
+}
+
 class ConsistencyLevelsView : public ViewOf<ConsistencyLevels> {
   void draw(Canvas& canvas, const Box& area, const ConsistencyLevels& model) override {
-    const bool narrow = area.width < narrow_page;
-    const Box inner = area.middle(widest_row, 12);
-    const Judged& live = model.live();
-    const Box status{inner.x, inner.y + 2, inner.width, 50};
-    draw_status(canvas, status, model.news());
-    const Box costs{inner.x, inner.bottom() - 46, inner.width, 42};
-    const float history_height = narrow ? 72 : 92;
-    const Box history{inner.x, costs.y - history_height - 6, inner.width, history_height};
-    const float top = status.bottom() + 12;
-    const Box field{inner.x, top, inner.width, history.y - top - 8};
-    // The ladder opens once there is something to judge, and grows by what is decided.
-    const float open = canvas.glide("ladder", model.ladder() ? 1.f : 0.f);
-    const int columns = narrow ? 2 : 1;
-    const float pitch = narrow ? 22 : 40, legend_height = 18;
-    const float ladder_height = pitch * static_cast<float>(rows_of(model.ladder(), columns));
-    const float taken = canvas.glide("rungs", ladder_height + legend_height);
-    const Box ladder = narrow ? Box{field.x, field.bottom() - ladder_height - legend_height,
-                                    field.width, ladder_height}
-                              : Box{field.right() - 200, field.y, 200, ladder_height};
-    const Box cluster{field.x, field.y, narrow ? field.width : field.width - 216 * open,
-                      narrow ? field.height - taken * open - 4 : field.height};
-    draw_cluster(canvas, cluster, model, 1 - open);
-    if (open == 1) {
-      draw_ladder(canvas, ladder, live, model.ladder(), columns, &model);
-      canvas.soft_text({ladder.x, ladder.bottom() + legend_height / 2},
-                       fill(t::promised, {{"level", model.level().label}}));
+    Box field = draw_news(canvas, area, model.news()).middle(widest_row, 12);
+    field.height -= 2;
+    const bool begun = !model.live().history.empty();
+    if (area.width >= narrow_page) {
+      // The cluster is in the middle until there is something to stand beside it.
+      const float open = canvas.glide("open", begun ? 1.f : 0.f), width = field.width / 2;
+      draw_cluster(canvas, {field.x + width / 2 * (1 - open), field.y + 4, width, field.height - 4},
+                   model);
+      if (open < 1) return;
+      const float top = field.y + field.height * 0.08f, pitch = field.height < 240 ? 22 : 26;
+      draw_judgement(canvas, {field.x + width + 16, top, width - 16, field.bottom() - top}, model,
+                     rows_of(model.ladder(), 1) > 3 ? 2 : 1, pitch,
+                     std::min(field.height * 0.4f, 108.f));
+      return;
     }
-    HistoryRows(canvas, history, live.history, clients).draw(canvas, {.marked = live.places});
-    std::vector<FactLine> lines;
-    for (const Fact& fact : model.facts())
-      lines.push_back({phrase({fact.label, ": ", value_text(fact)}), fact.tone});
-    if (!live.history.empty()) draw_fact_lines(canvas, costs, lines, false);
+    // The ladder comes first: the history is under Experiments, too.
+    constexpr float history_height = 66;
+    const auto rows = static_cast<float>(rows_of(model.ladder(), 2));
+    const float room = field.height - lowest_cluster - 2;
+    const float ladder = rows > 0 ? rung_height * (rows + 0.25f) + key_height : 0;
+    const float history = begun && history_height + ladder <= room ? history_height : 0;
+    const float wanted = std::min(history + ladder, room), taken = canvas.glide("taken", wanted);
+    draw_cluster(canvas, {field.x, field.y + 2, field.width, field.height - taken - 2}, model);
+    if (taken < wanted) return;
+    draw_judgement(canvas, {field.x, field.bottom() - wanted, field.width, wanted}, model, 2,
+                   rung_height, history);
   }
-
-  void explore(Canvas& canvas, const Box& area, const ConsistencyLevels& model) override {
-    const bool narrow = area.width < narrow_page;
-    const Judged& draft = model.draft();
-    const Box inner = area.middle(widest_row, 14);
-    const Box upper =
-        draw_words(canvas, {inner.x, inner.y + 8, inner.width, narrow ? 300.f : 216.f},
-                   ConsistencyLevels::verdict(draft),
-                   {model.draft_words(), std::string{canvas.invitation(t::drag)}});
-    const Box rows{upper.x, upper.y, narrow ? upper.width : upper.width - 216, 96};
-    const Box ladder = narrow ? Box{upper.x, rows.bottom() + 8, upper.width, 102}
-                              : Box{upper.right() - 200, inner.y + 14, 200, 194};
-    const HistoryRows history(canvas, rows, draft.history, clients);
-    history.draw(canvas, {.marked = draft.places, .chosen = model.chosen()});
-    draw_ladder(canvas, ladder, draft, all_rungs, narrow ? 2 : 1, nullptr);
-    change(canvas, history, model);
-    const Box middle{inner.x, upper.bottom() + 8, inner.width, narrow ? 290.f : 226.f};
-    draw_baseball(canvas, draw_words(canvas, middle, t::baseball, {t::baseball_words}));
-    draw_words(canvas, {inner.x, middle.bottom() + 8, inner.width, 0}, t::who_needs,
-               {t::who_needs_words});
-  }
-
-  // An operation is taken, and dragged in time; a click on the one that was taken lets it read the
-  // next value.
-  void change(Canvas& canvas, const HistoryRows& rows, const ConsistencyLevels& model) {
-    const History& history = model.draft().history;
-    for (int i = 0; i < static_cast<int>(history.size()); ++i) {
-      const auto place = static_cast<std::size_t>(i);
-      const Touch touch = canvas.touch(phrase({"operation ", i}), rows.bar(place));
-      const float x = canvas.pointer().x - rows.bar(place).x;
-      if (!touch.held) {
-        if (held_ == i) held_ = -1;
-      } else if (held_ != i) {
-        held_ = i;
-        grip_ = x;
-        still_ = i == model.chosen();
-        if (!still_) canvas.set("operation", i + 1.);
-      } else if (i == model.chosen()) {
-        const Range room = model.controls().find("begins")->range();
-        const auto call = static_cast<double>(history[place].call);
-        const double wanted =
-            std::clamp(std::round(call + rows.time_of(x - grip_)), room.min, room.max);
-        if (wanted != call) canvas.set("begins", wanted);
-        still_ = still_ && wanted == call;
-      }
-      if (!touch.clicked || !still_ || history[place].kind == Operation::write) continue;
-      const Control& reads = *model.controls().find("reads");
-      canvas.set("reads",
-                 history[place].value < reads.range().max ? history[place].value + 1. : 0.);
-    }
-  }
-
-  int held_ = -1;  // the operation that is dragged, and where it was taken
-  float grip_ = 0;
-  bool still_ = false;  // it was taken before, and has not moved
 };
 
 std::vector<KeyedSentence> texts_with_witness() {
@@ -291,10 +321,8 @@ const Sim consistency_levels =
     sim_of<ConsistencyLevels, ConsistencyLevelsView>({.id = "consistency-levels",
                                                       .title = consistency_levels_texts::title,
                                                       .texts = texts_with_witness,
-                                                      .height = 800,
-                                                      .explore_height = 560,
                                                       .step = 0.5,
-                                                      .explore_height_narrow = 740,
-                                                      .first = "write,node,read"});
+                                                      .first = "write,node,read",
+                                                      .questions = questions});
 
 }  // namespace microsims
