@@ -63,6 +63,13 @@ ReadReplicaLoad::ReadReplicaLoad(std::uint64_t seed)
 
 void ReadReplicaLoad::declare() {
   const auto apply_it = [this] { apply(); };
+  controls_.slider("rate", texts::rate, options_.traffic.mean_rate, {500, 20'000, 500}).changed =
+      apply_it;
+  controls_.slider("read-share", texts::read_share, read_percent_, {0, 100, 1}).changed = apply_it;
+  controls_.group(texts::group_reads);
+  controls_.choice("reads-go-to", texts::reads_go_to, options_.readers, readers).changed = apply_it;
+  controls_.group({});
+  // After the other settings, which is the order in which links apply them.
   Control& replicas =
       controls_.slider("replicas", texts::replicas, options_.replicas, {0, most_replicas, 1});
   replicas.changed = [this] {
@@ -71,14 +78,6 @@ void ReadReplicaLoad::declare() {
     most_seen_ = begins ? options_.replicas : std::max(most_seen_, options_.replicas);
     apply();
   };
-  replicas.place = ControlPlace::picture;
-  controls_.slider("rate", texts::rate, options_.traffic.mean_rate, {500, 20'000, 500}).changed =
-      apply_it;
-  controls_.slider("read-share", texts::read_share, read_percent_, {0, 100, 1}).changed = apply_it;
-  controls_.group(texts::group_reads);
-  controls_.choice("reads-go-to", texts::reads_go_to, options_.readers, readers).changed = apply_it;
-  // With the other buttons: beside the sliders it would leave them too short to hit a value.
-  controls_.group({});
   Control& measure = controls_.button("measure", texts::measure, [this] {
     test_.start();
     crowd_came_ = false;

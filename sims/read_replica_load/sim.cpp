@@ -1,12 +1,12 @@
 // Clients above, below them each node as a tank that fills with the share of its time that reads
-// and writes take, its line standing on it; beside them the slider that adds replicas, and on it what
-// each of them brings.
+// and writes take, its line standing on it; beside them what each replica brings. Under
+// Experiments: what was measured, routings, trouble, and a guess.
 //
 //            [ 8000 requests a second ]                    together: 10000 /s
 //          /       |       |       \      ways as wide                +2727
 //        | |      |#|     |#|     |#|     as what flows        +3273  [##]
 //        |/|      |//|    |//|    |//|                    4000  +0 [##]  ?  ?  ?
-//      Leader      1       2       3      / writes, # reads   o==o==o==O--o--o--o
+//      Leader      1       2       3      / writes, # reads    0   1   2   3  4  5  6
 //        '- - - - -^- - - -^- - - -^      the log
 
 #include <algorithm>
@@ -18,9 +18,7 @@
 #include "read_replica_load/view_tank.hpp"
 #include "stage/draw/charts.hpp"
 #include "stage/draw/facts.hpp"
-#include "stage/draw/layout.hpp"
 #include "stage/draw/legend.hpp"
-#include "stage/draw/panel.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
 
@@ -32,19 +30,21 @@ namespace texts = read_replica_load_texts;
 
 namespace {
 
-constexpr float clients_height = 36, under_tank = 40;
+constexpr float under_tank = 38;
 
 // Of the ways, the lines and the log; where there is little room, the tanks have it.
 struct Heights {
-  float flow = 62, line = 60, log = 34;
+  float flow, line, log;
 };
 Heights heights_in(const Box& area) {
-  return area.height < 400 ? Heights{34, 40, 0} : Heights{};
+  return {std::clamp(area.height * 0.2f - 6, 20.f, 36.f), area.height < 150 ? 26.f : 34.f,
+          area.height < 250 ? 0.f : 34.f};
 }
 
 struct Column {
   ImVec2 mouth;  // where requests come in, above its line
   Box line, tank;
+  float pitch;
 };
 
 Column column_of(const Box& area, int node, int nodes) {
@@ -56,7 +56,12 @@ Column column_of(const Box& area, int node, int nodes) {
   const float x = area.centre().x + pitch * (static_cast<float>(node) - (count - 1) / 2);
   return {{x, top - 2},
           {x - width / 2 + 4, top, width - 8, line},
-          {x - width / 2, tank_top, width, area.bottom() - tank_top - under_tank - log}};
+          {x - width / 2, tank_top, width, area.bottom() - tank_top - under_tank - log},
+          pitch};
+}
+
+std::string short_name_of(std::uint32_t node) {
+  return node == 0 ? texts::leader_short : fill(texts::replica_short, {{"number", node}});
 }
 
 void draw_node(const Canvas& canvas, const Column& column, const ReadReplicaLoad& model,
@@ -81,12 +86,12 @@ void draw_node(const Canvas& canvas, const Column& column, const ReadReplicaLoad
       full);
 
   const std::string name = ReadReplicaLoad::node_name(static_cast<int>(node));
-  const bool short_name = node > 0 && tank.width < 48;
-  canvas.text({tank.centre().x, tank.bottom() + 13},
-              model.nothing_measured() ? std::string{"–"} : percent_text(figures.busy(), 0),
-              {.size = TextSize::strong, .align = Align::centre});
-  canvas.text({tank.centre().x, tank.bottom() + 31},
-              short_name ? fill(texts::replica_short, {{"number", node}}) : name,
+  const bool short_name = column.pitch < (node > 0 ? 66 : 46);
+  canvas.text(
+      {tank.centre().x, tank.bottom() + 12},
+      model.nothing_measured() ? std::string{"–"} : percent_text(figures.busy(), 0),
+      {.size = column.pitch < 54 ? TextSize::small : TextSize::strong, .align = Align::centre});
+  canvas.text({tank.centre().x, tank.bottom() + 28}, short_name ? short_name_of(node) : name,
               {.size = TextSize::small, .align = Align::centre});
   const Box whole{tank.x, column.line.y, tank.width, tank.bottom() + under_tank - column.line.y};
   if (!canvas.pointed_at(whole)) return;
@@ -121,8 +126,8 @@ void draw_log(const Canvas& canvas, const Box& area, int nodes) {
 void draw_nodes(const Canvas& canvas, const Box& area, const ReadReplicaLoad& model) {
   const Theme& theme = canvas.theme();
   const auto& options = model.options();
-  const float width = std::min(area.width, 300.f), middle = area.centre().x;
-  const Box clients{middle - width / 2, area.y, width, clients_height};
+  const float width = std::min(area.width, 240.f), middle = area.centre().x;
+  const Box clients{middle - width / 2, area.y, width, area.height < 200 ? 24.f : 28.f};
   const bool fine = model.nothing_measured() || model.test().trouble() == LoadTest::Trouble::none;
   draw_status(canvas, clients, fill(texts::requests, {{"rate", options.traffic.mean_rate}}),
               fine ? theme.plain : theme.red);
@@ -133,7 +138,7 @@ void draw_nodes(const Canvas& canvas, const Box& area, const ReadReplicaLoad& mo
     const auto load = load_of(options, node);
     const Column column = column_of(below, static_cast<int>(node), model.nodes());
     const ImVec2 to = column.mouth;
-    const ImVec2 from{middle + (to.x - middle) * 0.45f, clients.bottom() + 3};
+    const ImVec2 from{middle + (to.x - middle) * 0.45f, clients.bottom() + 6};
     const float aside = node == 0 && load.reads > 0 ? 7.f : 0.f;
     const auto flow = [&](double rate, const Hue& hue, float by) {
       draw_flow(canvas, {{from.x + by, from.y}, {to.x + by, to.y}},
@@ -163,8 +168,7 @@ void draw_bar(const Canvas& canvas, const Box& bar, const ReadReplicaLoad& model
     if (y < bar.bottom()) canvas.ink().AddLine({bar.x, y}, {bar.right(), y}, theme.region, 1.5f);
     y -= height;
     if (height < 12.5f) continue;
-    canvas.text({bar.centre().x, y + height / 2},
-                node == 0 ? texts::leader_short : fill(texts::replica_short, {{"number", node}}),
+    canvas.text({bar.centre().x, y + height / 2}, short_name_of(node),
                 {.size = TextSize::small, .colour = theme.blue.ink, .align = Align::centre});
   }
 }
@@ -177,11 +181,10 @@ std::string gain_words(const ReadReplicaLoad& model, int replicas, double gain) 
                                   : fill(texts::gain_tip, {{"number", replicas}, {"gain", words}});
 }
 
-// What each replica adds to what all nodes can answer together, above the slider that adds it. Of one
-// that is not there yet nobody knows.
-void draw_gains(Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
-  constexpr float slider_height = 44, thumb = 10, title_height = 22, line = 18;
-  constexpr float around_slider = 6;  // for the frame that the keyboard's focus has
+// What each replica adds to what all nodes can answer together. Of one that
+// is not there yet nobody knows.
+void draw_gains(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
+  constexpr float line = 16;
   constexpr int most = ReadReplicaLoad::most_replicas;
   const Theme& theme = canvas.theme();
   const double asked = model.options().traffic.mean_rate;
@@ -191,11 +194,12 @@ void draw_gains(Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
   const std::string sum = number_text(together, 0);
   const bool storm =
       !model.nothing_measured() && model.test().trouble() == LoadTest::Trouble::storm;
+  const float title_height = roomy ? 26 : 18;
   canvas.text({box.x, box.y + title_height / 2},
               storm   ? fill(texts::together_if, {{"rate", sum}})
               : roomy ? fill(texts::together, {{"rate", sum}})
-                      : fill(texts::together_of, {{"rate", sum}, {"asked", asked}}),
-              {.size = TextSize::strong,
+                      : fill(texts::together_of, {{"rate", sum}, {"count", replicas}}),
+              {.size = roomy ? TextSize::strong : TextSize::small,
                .colour = enough ? theme.text : theme.red.text,
                .room = box.width});
   float top = box.y + title_height;
@@ -204,16 +208,17 @@ void draw_gains(Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
                      fill(model.has_slow_one() ? texts::times_if_not_slow : texts::times_leader,
                           {{"times", number_text(model.speedup(replicas), 2)}}),
                      Align::left, box.width);
+    top += 22;
+    // On one line with the key of the tanks.
     const std::string level = fill(texts::asked, {{"rate", asked}});
-    const float left = box.right() - canvas.text_width(level, TextSize::small);
-    canvas.soft_text({left, top + 8}, level);
-    draw_dashes(canvas, Way{{left - 26, top + 8}, {left - 6, top + 8}}, theme.text_soft, 1.25f);
-    top += 24;
+    const float left = box.right() - canvas.text_width(level, TextSize::small),
+                y = box.bottom() - 11;
+    canvas.soft_text({box.x, y}, texts::gains_x);
+    canvas.soft_text({left, y}, level);
+    draw_dashes(canvas, Way{{left - 26, y}, {left - 6, y}}, theme.text_soft, 1.25f);
   }
   const float pitch = box.width / static_cast<float>(most + 1);
-  const Box slider{box.x + pitch / 2 - thumb, box.bottom() - slider_height,
-                   pitch * static_cast<float>(most) + 2 * thumb, slider_height};
-  const float foot = slider.y - around_slider - line, room = foot - top - line;
+  const float foot = box.bottom() - line - (roomy ? 26 : 2), room = foot - top - line;
   const double highest = std::max(asked, model.borne(most));
   const auto height_of = [&](double rate) { return room * static_cast<float>(rate / highest); };
   const float level = foot - height_of(asked);
@@ -242,16 +247,11 @@ void draw_gains(Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
     }
   }
   canvas.ink().AddLine({box.x, foot}, {box.right(), foot}, theme.line, 1.25f);
-  draw_control(canvas, model.controls(), "replicas", slider);
 }
 
 void draw_routings(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
   const auto& trials = model.trials();
-  const Box chart = draw_words(
-      canvas, box, texts::routing_title,
-      {trials.empty()
-           ? phrase({texts::routing_question, canvas.invitation(texts::routing_invitation)})
-           : texts::routing_words});
+  canvas.answer().lines = {trials.empty() ? texts::routing_invitation : texts::routing_words};
   std::vector<Bar> bars;
   for (int routing = 0; routing < ReadReplicaLoad::routings; ++routing) {
     Bar bar{.label = ReadReplicaLoad::routing_label(routing),
@@ -267,14 +267,13 @@ void draw_routings(const Canvas& canvas, const Box& box, const ReadReplicaLoad& 
     }
     bars.push_back(bar);
   }
-  draw_bar_rows(canvas, chart, bars);
+  draw_bar_rows(canvas, box, bars);
 }
 
 void draw_seconds(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
   const bool bursts = model.options().traffic.seconds_off > 0;
-  const Box chart =
-      draw_words(canvas, box, texts::seconds_title,
-                 {bursts ? texts::seconds_bursts : texts::seconds_random, model.trouble_told()});
+  canvas.answer().lines = {bursts ? texts::seconds_bursts : texts::seconds_random,
+                           model.trouble_told()};
   const auto& seconds = model.test().seconds();
   Series attempts{texts::seconds_sent, {}, canvas.theme().orange, true};
   Series answered{texts::seconds_answered, {}, canvas.theme().blue};
@@ -285,7 +284,7 @@ void draw_seconds(const Canvas& canvas, const Box& box, const ReadReplicaLoad& m
     answered.points.push_back({x, answers});
     highest = std::max({highest, sent, answers});
   }
-  draw_line_chart(canvas, chart,
+  draw_line_chart(canvas, box,
                   {.series = {attempts, answered},
                    .x_max = std::max(10.f, static_cast<float>(seconds.size())),
                    .y_max = highest * 1.1f,
@@ -297,11 +296,8 @@ void draw_seconds(const Canvas& canvas, const Box& box, const ReadReplicaLoad& m
 // What was guessed of the last replica that was added by a guess.
 void draw_guess(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
   const auto& guess = model.guess();
-  const Box chart =
-      draw_words(canvas, box, texts::next_title,
-                 {guess ? model.guess_told()
-                        : phrase({texts::next_question, canvas.invitation(texts::next_invitation)}),
-                  model.told({"capacity"}), model.limit_told()});
+  canvas.answer().lines = {guess ? model.guess_told() : texts::next_invitation,
+                           model.told({"speedup", "capacity"}), model.limit_told()};
   const Theme& theme = canvas.theme();
   const auto row = [&](Text label, double share, const Hue& hue) {
     return Bar{.label = label,
@@ -311,7 +307,7 @@ void draw_guess(const Canvas& canvas, const Box& box, const ReadReplicaLoad& mod
   };
   const auto [number, guessed, law, measured] = guess.value_or(ReadReplicaLoad::Guess{});
   draw_bar_rows(
-      canvas, chart,
+      canvas, box,
       {row(texts::next_guessed, guessed, theme.blue), row(texts::next_predicted, law, theme.purple),
        row(texts::next_measured, measured, theme.green)});
 }
@@ -323,57 +319,44 @@ std::string how_far(const ReadReplicaLoad& model) {
   return measured == 0 ? texts::lines_settle : fill(texts::measured, {{"seconds", measured}});
 }
 
-void draw_measured(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
-  const std::string title = how_far(model);
-  const FactTable table{.title = title, .facts = model.table(), .law_name = texts::predicted};
-  draw_fact_table(canvas, box, table);
+void tell_measured(const Canvas& canvas, const Box&, const ReadReplicaLoad& model) {
+  canvas.answer() = {{how_far(model)},
+                     table_of({.title = "", .facts = model.table(), .law_name = texts::predicted})};
 }
 
-// Where there is no room for a table: the two figures that tell whether all is well.
-void draw_few_figures(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
-  canvas.text({box.x, box.y + 10}, how_far(model), {.size = TextSize::strong});
-  const auto facts = model.facts();
-  constexpr const char* shown[] = {"throughput", "meanLatencyMs"};
-  const float column = (box.width - 20) / 2, y = box.y + 32;
-  for (std::size_t i = 0; i < 2; ++i) {
-    const Fact& fact = find_fact(facts, shown[i]);
-    const float x = box.x + (column + 20) * static_cast<float>(i);
-    const std::string value = value_text(fact);
-    const float room = column - canvas.text_width(value, TextSize::strong) - 6;
-    canvas.text({x, y}, fact.label, {.size = TextSize::small, .room = room});
-    canvas.text({x + column, y}, value,
-                {.size = TextSize::strong,
-                 .colour = colour_of(canvas.theme(), fact.tone),
-                 .align = Align::right});
-  }
-}
+constexpr Question questions[] = {
+    {"latency", texts::ask_latency, "applying", answer_by<tell_measured>},
+    {"next-replica", texts::ask_next, "guess,compare-guess", answer_by<draw_guess>, 104},
+    {"routing", texts::ask_routing, "routing,compare-routings,slow-replica",
+     answer_by<draw_routings>, 184},
+    {"storm", texts::ask_storm, "bursts,retries,burst", answer_by<draw_seconds>, 220}};
 
 class ReadReplicaLoadView : public ViewOf<ReadReplicaLoad> {
   void draw(Canvas& canvas, const Box& area, const ReadReplicaLoad& model) override {
     const Theme& theme = canvas.theme();
     const bool beside = area.width >= three_abreast;
-    const Box inner = area.middle(widest_row, 12);
-    const float width = beside ? 310 : inner.width, right = inner.right() - width;
-    const float figures_height = beside ? 166 : 50;
-    const Box figures{right, area.bottom() - figures_height, width, figures_height};
-    const float gains_height = beside ? figures.y - area.y - 12 : 192;
-    const Box gains{right, figures.y - gains_height - (beside ? 10 : 4), width, gains_height};
-    const Box left{inner.x, area.y + 2, beside ? inner.width - width - 24 : inner.width,
-                   (beside ? area.bottom() : gains.y) - area.y - 30};
-    draw_nodes(canvas, left, model);
-    draw_legend(canvas, {left.x, left.bottom() + 2, left.width, 22},
-                {{Sign::square, theme.blue, texts::key_reads},
-                 {Sign::square, theme.orange, texts::key_writes},
-                 {Sign::dashes, theme.purple, texts::key_predicted}});
+    Box tanks = area.middle(widest_row, 12);
+    tanks.y += beside ? 8 : 4;
+    tanks.height -= beside ? 10 : 6;
+    Box gains = tanks;
+    if (beside) {
+      gains.width = std::max(300.f, tanks.width * 0.4f);
+      gains.x = tanks.right() - gains.width;
+      tanks.width -= gains.width + 24;
+    } else {
+      gains.height = tanks.height * 0.36f;
+      gains.y = tanks.bottom() - gains.height;
+      tanks.height -= gains.height + 2;
+    }
+    if (tanks.height >= 200) {
+      tanks.height -= 22;
+      draw_legend(canvas, {tanks.x, tanks.bottom(), tanks.width, 22},
+                  {{Sign::square, theme.blue, texts::key_reads},
+                   {Sign::square, theme.orange, texts::key_writes, texts::key_writes_short},
+                   {Sign::dashes, theme.purple, texts::key_predicted}});
+    }
+    draw_nodes(canvas, tanks, model);
     draw_gains(canvas, gains, model);
-    beside ? draw_measured(canvas, figures, model) : draw_few_figures(canvas, figures, model);
-  }
-
-  void explore(Canvas& canvas, const Box& area, const ReadReplicaLoad& model) override {
-    const auto parts = columns_or_stacked(area.shrunk(14), 3, 28, area.width < narrow_page);
-    draw_routings(canvas, parts[0], model);
-    draw_seconds(canvas, parts[1], model);
-    draw_guess(canvas, parts[2], model);
   }
 };
 
@@ -384,10 +367,8 @@ const Sim read_replica_load =
     sim_of<ReadReplicaLoad, ReadReplicaLoadView>({.id = "read-replica-load",
                                                   .title = read_replica_load_texts::title,
                                                   .texts = read_replica_load_texts::all_texts,
-                                                  .height = 780,
-                                                  .explore_height = 360,
                                                   .step = 1,
-                                                  .explore_height_narrow = 860,
-                                                  .first = "replicas,measure"});
+                                                  .first = "replicas,measure",
+                                                  .questions = questions});
 
 }  // namespace microsims

@@ -73,7 +73,9 @@ void draw_flow(const Canvas& canvas, const Way& way, float load, const Hue& hue,
   draw_line(canvas, way, faded(hue.fill, clock ? 0.55f : 0.3f), std::min(1.5f + 5 * load, 14.f));
   if (!clock) return;
   constexpr Milliseconds trip = 700ms;
-  const int seen = std::clamp(static_cast<int>(std::lround(4 * load)), 1, 5);
+  // On a short way more of them would hide each other.
+  const int room = std::clamp(static_cast<int>((way.to.y - way.from.y) / 11), 1, 5);
+  const int seen = std::clamp(static_cast<int>(std::lround(4 * load)), 1, room);
   for (int i = 0; i < seen; ++i) {
     const Milliseconds at = (*clock + trip * i / seen) % trip;
     draw_pulse(canvas, way, static_cast<float>(at.count()) / static_cast<float>(trip.count()), hue);
