@@ -68,7 +68,6 @@ void GrowADatabase::declare() {
     take_challenge();
   });
   Control& remedy = controls_.choice("remedy", texts::remedy, remedy_, texts::remedies);
-  remedy.place = ControlPlace::picture;
   remedy.changed = [this] { has_chosen_ = true; };
   controls_.button("apply", texts::apply, MarkKind::mend, [this] { apply(false); })
       .when([this] { return changes(remedy_, false); },

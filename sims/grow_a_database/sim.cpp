@@ -1,11 +1,11 @@
-// From top to bottom: five gauges; the customers, whose requests run to the machines; a column of machines for
-// each shard, the leader on top, each as full as it is busy, in the colours of what it is busy with; the remedies.
+// The customers, whose requests run to the machines; a column of machines for each shard, the leader on
+// top, each as full as it is busy, in the colours of what it is busy with. Beside them five gauges and
+// what the shop has; below, what the chosen remedy does.
 
 #include <algorithm>
 
 #include "grow_a_database/text_lists.hpp"
 #include "grow_a_database/view.hpp"
-#include "stage/draw/facts.hpp"
 #include "stage/draw/legend.hpp"
 #include "stage/draw/shapes.hpp"
 #include "stage/draw/view.hpp"
@@ -20,7 +20,7 @@ namespace {
 using distributed::growth::Setup, distributed::growth::works;
 using distributed::simulation::milliseconds;
 
-constexpr float gap = 6;
+constexpr float line_of_words = 16, key_line = 20;
 
 // In the order of Work.
 const Hue& hue_of(const Theme& theme, std::size_t work) {
@@ -28,98 +28,83 @@ const Hue& hue_of(const Theme& theme, std::size_t work) {
   return *hues[work];
 }
 
-std::string goal_text(const GrowADatabase& model, std::string_view gauge) {
-  const auto& goals = model.goals();
-  const auto at_most = [](const std::string& limit) {
-    return fill(texts::at_most, {{"value", limit}});
-  };
-  if (gauge == "answeredShare") {
-    return fill(texts::at_least, {{"value", percent_text(goals.answered_share)}});
-  }
-  if (gauge == "p99Ms") return at_most(ms_text(goals.p99_ms));
-  if (gauge == "staleShare") return at_most(percent_text(goals.stale_share, 0));
-  if (gauge == "atRisk") return at_most(stretch_text(goals.at_risk_seconds));
-  if (gauge != "costPerHour" || model.budget() == 0) return texts::no_goal;
-  return at_most(phrase({number_text(model.budget(), 2), " $"}));
-}
-
-// Boxes of one height in as many rows as it takes.
-std::vector<Box> grid(const Box& box, std::size_t count, std::size_t columns, float height) {
-  const float width = (box.width + gap) / static_cast<float>(columns) - gap;
-  std::vector<Box> boxes;
-  for (std::size_t i = 0; i < count; ++i) {
-    boxes.push_back({box.x + (width + gap) * static_cast<float>(i % columns),
-                     box.y + (height + gap) * static_cast<float>(i / columns), width, height});
-  }
-  return boxes;
-}
-
-// Side by side, or in two rows on a narrow page; returns where they end.
-float draw_gauges(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
+// A line of name, value and promise. Where there is no room for the promise, pointing tells it.
+void draw_gauge(const Canvas& canvas, const Box& row, const GrowADatabase& model,
+                const Fact& fact) {
   const Theme& theme = canvas.theme();
+  const std::string_view id = fact.id;
+  // The cost is known at once; all else belongs to the machines before until it is measured.
+  const bool old = model.measuring() && id != "costPerHour", bad = fact.tone == Tone::bad && !old;
+  const bool whole = row.width > 240;
+  const float y = row.centre().y;
+  if (bad)
+    canvas.rounded({row.x - 4, row.y + 1, row.width + 8, row.height - 2},
+                   faded(theme.red.fill, 0.2f), 4);
+  canvas.text({row.x, y}, fact.label, {TextSize::small, bad ? theme.text : theme.text_soft});
+  // Writes at risk are those of a stretch of time, which does not depend on how many there are.
+  canvas.text(
+      {row.right() - (whole ? 105 : 0), y},
+      id == "atRisk"
+          ? fill(texts::last, {{"time", stretch_text(model.present().gauges.at_risk_seconds)}})
+          : value_text(fact),
+      {row.height < 19 ? TextSize::small : TextSize::strong,
+       bad   ? theme.red.text
+       : old ? theme.text_soft
+             : theme.text,
+       Align::right});
+  const std::string goal =
+      id == "p99Ms" && bad && model.is_rising() ? texts::rising : goal_text(model, id);
+  if (whole) {
+    canvas.text({row.right() - 95, y}, goal, {TextSize::small, bad ? theme.text : theme.text_soft});
+  } else if (canvas.pointed_at(row)) {
+    canvas.tooltip(goal);
+  }
+}
+
+// One below the other. In a low box they stand in pairs, and only the last, the cost, has a whole line.
+void draw_gauges(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
   const std::vector<Fact> facts = model.facts();
-  const auto cards = grid(box, facts.size(), box.width < narrow_page ? 3 : facts.size(), 62);
+  const std::size_t columns = box.height < 90 ? 2 : 1,
+                    rows = (facts.size() + columns - 1) / columns;
+  const float pitch = box.height / static_cast<float>(rows), half = box.width / 2 - 6;
   for (std::size_t i = 0; i < facts.size(); ++i) {
-    const Box& card = cards[i];
-    const std::string_view id = facts[i].id;
-    // The cost is known at once; all else belongs to the machines before until it is measured.
-    const bool old = model.measuring() && id != "costPerHour",
-               bad = facts[i].tone == Tone::bad && !old;
-    canvas.framed(card, theme.card, bad ? theme.red.edge : theme.card_edge, 6, bad ? 2 : 1);
-    const float middle = card.centre().x, room = card.width - 8;
-    canvas.soft_text({middle, card.y + 11}, facts[i].label, Align::centre, room);
-    // Writes at risk are those of a stretch of time, which does not depend on how many there are.
-    canvas.text(
-        {middle, card.y + 31},
-        id == "atRisk"
-            ? fill(texts::last, {{"time", stretch_text(model.present().gauges.at_risk_seconds)}})
-            : value_text(facts[i]),
-        {TextSize::strong,
-         bad   ? theme.red.text
-         : old ? theme.text_soft
-               : theme.text,
-         Align::centre, room});
-    canvas.soft_text(
-        {middle, card.y + 51},
-        id == "p99Ms" && bad && model.is_rising() ? texts::rising : goal_text(model, id),
-        Align::centre, room);
+    Box row{box.x, box.y + pitch * static_cast<float>(i / columns), box.width, pitch};
+    if (columns == 2 && i + 1 < facts.size()) {
+      row = {i % 2 == 0 ? box.x : box.right() - half, row.y, half, pitch};
+    }
+    draw_gauge(canvas, row, model, facts[i]);
   }
-  return cards.back().bottom();
 }
 
-// What can be done: each remedy with how much of it there is.
-void draw_remedies(Canvas& canvas, const Box& box, const GrowADatabase& model) {
-  const Theme& theme = canvas.theme();
-  const std::size_t count = std::size(all_remedies);
-  const auto cards = grid(box, count, box.width < narrow_page ? (count + 1) / 2 : count, 44);
-  canvas.place("remedy", {box.x, box.y, box.width, cards.back().bottom() - box.y});
-  const Hint* next = canvas.next_step("remedy");
-  if (next && !next->value) {
-    draw_next_step(canvas, {box.x, box.y, box.width, cards.back().bottom() - box.y}, 6);
-  }
+// Each remedy that was applied, with how much of it there is.
+std::string equipment_of(const Setup& setup) {
+  std::string list = fill(texts::has_cores, {{"count", setup.cores}});
+  if (setup.replicas > 0)
+    append(list, {", ", fill(texts::has_replicas, {{"count", setup.replicas}})});
+  if (setup.shards > 1) append(list, {", ", fill(texts::has_shards, {{"count", setup.shards}})});
   for (const Remedy remedy : all_remedies) {
-    const auto i = static_cast<std::size_t>(remedy);
-    const Named& name = texts::remedies[i];
-    const Box& card = cards[i];
-    const Touch touch = canvas.touch(phrase({"remedy ", name.id}), card);
-    if (touch.clicked) canvas.set("remedy", Value{std::string{name.id}});
-    if (next && next->value == Value{std::string{name.id}}) draw_next_step(canvas, card, 6);
-    const bool chosen = model.remedy() == remedy;
-    canvas.framed(card, touch.hovered ? theme.hover : theme.card,
-                  chosen ? theme.accent.edge : theme.card_edge, 6, chosen ? 2.5f : 1);
-    const float middle = card.centre().x;
-    canvas.text({middle, card.y + 13}, name.label,
-                {TextSize::small, theme.text, Align::centre, card.width - 6});
-    const std::uint32_t amount = amount_of(model.database().setup(), remedy);
-    if (is_counted(remedy)) {
-      canvas.text({middle, card.y + 31}, phrase({amount}),
-                  {TextSize::strong, theme.text, Align::centre});
-    } else if (amount > 0) {
-      draw_tick(canvas, {middle, card.y + 31}, 7, theme.green.text);
-    } else {
-      canvas.soft_text({middle, card.y + 31}, texts::not_applied, Align::centre);
-    }
+    if (is_counted(remedy) || amount_of(setup, remedy) == 0) continue;
+    append(list, {", ", texts::remedies[static_cast<int>(remedy)].label});
   }
+  return fill(texts::shop_has, {{"list", list}});
+}
+
+// The works that can be seen in the machines; where one line has no room for all, the largest.
+void draw_works(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
+  const auto& load = model.load();
+  std::vector<LegendEntry> entries;
+  for (double least = 0.01;; least *= 2) {
+    entries.clear();
+    for (std::size_t work = 0; work < works; ++work) {
+      if (load.shares[work] <= least * load.busy()) continue;
+      entries.push_back({Sign::square, hue_of(canvas.theme(), work), texts::work_names[work],
+                         texts::short_names[work]});
+    }
+    if (entries.empty()) return;
+    const auto placed = lay_out_legend(canvas, box, entries);
+    if (placed.front().at.y == placed.back().at.y) break;
+  }
+  draw_legend(canvas, box, entries);
 }
 
 // Why a machine answers nobody, or not everybody; empty if it does.
@@ -164,7 +149,7 @@ void draw_machine(const Canvas& canvas, const Box& box, const GrowADatabase& mod
                      fill(database.is_far(machine) ? texts::far_machine : texts::machine_label,
                           {{"role", role}, {"cores", setup.cores}}),
                      Align::centre, box.width);
-  } else if (leads && setup.replicas > 0 && box.width > 20) {
+  } else if (leads && setup.replicas > 0 && box.width > 20 && box.height > 17) {
     draw_crown(canvas, {box.centre().x, box.y + 9}, 14);
   }
   if (!canvas.pointed_at(box)) return;
@@ -224,12 +209,12 @@ void draw_shop(const Canvas& canvas, const Box& box, const GrowADatabase& model)
   const Theme& theme = canvas.theme();
   const Setup& setup = model.database().setup();
   const float width = std::min(box.width, 300.f);
-  const Box customers{box.centre().x - width / 2, box.y, width, 28};
+  const Box customers{box.centre().x - width / 2, box.y, width, box.height < 100 ? 20.f : 26.f};
   draw_card(canvas, customers);
   canvas.text(customers.centre(), model.traffic(), {TextSize::small, 0, Align::centre, width - 12});
   const float top = customers.bottom() + std::min(44.f, box.height / 6);
   const float beside = setup.cache ? std::min(110.f, box.width / 5) : 0;
-  const Box cache{box.x, top, beside - 10, 40};
+  const Box cache{box.x, top, beside - 10, std::min(40.f, box.bottom() - top - 4)};
   const Box rest{box.x + beside, top, box.width - beside, box.bottom() - top};
   const auto [boxes, labelled] = places_in(rest, setup);
   for (std::uint32_t i = 0; i < boxes.size(); ++i) {
@@ -242,29 +227,43 @@ void draw_shop(const Canvas& canvas, const Box& box, const GrowADatabase& model)
   if (model.moving()) draw_requests(canvas, customers, boxes, cache, model);
 }
 
+constexpr Question questions[] = {
+    {"solutions", texts::ask_solutions, "challenge,keep", answer_by<tell_solutions>},
+    {"events", texts::ask_events, "event,happen,repair,by-itself"},
+    {"without", texts::ask_without, "", answer_by<draw_courses>, 220},
+    {"cheapest", texts::ask_cheapest, "write-share,core-price", answer_by<draw_map>, 220},
+    {"claims", texts::ask_claims, "", answer_by<tell_claims>},
+    {"assumptions", texts::ask_assumptions, "searches,joins,log-time,distance",
+     answer_by<tell_assumptions>}};
+
 class GrowADatabaseView : public ViewOf<GrowADatabase> {
   void draw(Canvas& canvas, const Box& area, const GrowADatabase& model) override {
-    const Box inner = area.middle(widest_row, 12);
-    const bool narrow = inner.width < narrow_page;
-    draw_status(canvas, {inner.x, inner.y + 2, inner.width, 50}, model.news());
-    const float below = draw_gauges(canvas, {inner.x, inner.y + 58, inner.width, 0}, model) + 8;
+    const Theme& theme = canvas.theme();
+    const Box inner = draw_news(canvas, area, model.news()).middle(widest_row, 12);
+    const bool beside = area.width >= narrow_page;
+    // As many lines as the longest of the remedies takes, so that choosing one moves nothing.
+    const float foot = inner.bottom() - 4 - line_of_words * (beside ? 1 : 2);
+    canvas.paragraph({beside ? inner.centre().x : inner.x, foot}, inner.width, model.remedy_words(),
+                     {TextSize::small, theme.text_soft, beside ? Align::centre : Align::left});
 
-    const float remedies = inner.bottom() - (narrow ? 134 : 70);
-    const Box key{inner.x, remedies - 30, inner.width, 26};
-    draw_shop(canvas, {inner.x, below, inner.width, key.y - below}, model);
-    std::vector<LegendEntry> entries;
-    for (std::size_t work = 0; work < works; ++work) {
-      entries.push_back({Sign::square, hue_of(canvas.theme(), work), texts::work_names[work],
-                         texts::short_names[work]});
+    const std::string has = equipment_of(model.database().setup());
+    const float width = beside ? 288 : inner.width;
+    const float has_height =
+        line_of_words * static_cast<float>(canvas.broken(has, width, TextSize::small).size());
+    Box gauges{inner.x, inner.y + 2, width, area.height < 340 ? 51.f : 100.f};
+    Box shop{inner.x, gauges.bottom() + 4, width, foot - has_height - gauges.bottom() - 4};
+    if (beside) {
+      shop = {inner.x, inner.y + 8, inner.width - width - 24, foot - inner.y - 12};
+      gauges = {inner.right() - width, shop.y, width, std::min(shop.height - 54, 170.f)};
     }
-    draw_legend(canvas, key, entries);
-    draw_remedies(canvas, {inner.x, remedies, inner.width, 0}, model);
-    canvas.paragraph({inner.x, inner.bottom() - (narrow ? 36 : 20)}, inner.width,
-                     model.remedy_words(), {TextSize::small, canvas.theme().text_soft});
-  }
-
-  void explore(Canvas& canvas, const Box& area, const GrowADatabase& model) override {
-    draw_exploration(canvas, area, model);
+    draw_gauges(canvas, gauges, model);
+    canvas.paragraph({gauges.x, beside ? gauges.bottom() + 8 : shop.bottom()}, width, has,
+                     {TextSize::small});
+    if (shop.height > 76) {
+      shop.height -= key_line;
+      draw_works(canvas, {shop.x, shop.bottom(), shop.width, key_line}, model);
+    }
+    draw_shop(canvas, shop, model);
   }
 };
 
@@ -275,10 +274,8 @@ const Sim grow_a_database =
     sim_of<GrowADatabase, GrowADatabaseView>({.id = "grow-a-database",
                                               .title = grow_a_database_texts::title,
                                               .texts = grow_a_database_texts::all_texts,
-                                              .height = 740,
-                                              .explore_height = 830,
                                               .step = 1,
-                                              .explore_height_narrow = 1900,
-                                              .first = "grow,remedy,apply,take-back,reset"});
+                                              .first = "grow,remedy,apply,take-back,reset",
+                                              .questions = questions});
 
 }  // namespace microsims

@@ -1,11 +1,18 @@
 #pragma once
-// The picture of the shop is in sim.cpp, that of the Explore drawer in view_explore.cpp.
+// The picture of the shop is in sim.cpp, the answers of Experiments are in view_explore.cpp.
 
 #include "grow_a_database/model.hpp"
 #include "stage/draw/canvas.hpp"
 
 namespace microsims {
 
-void draw_exploration(const Canvas& canvas, const Box& area, const GrowADatabase& model);
+/// What was promised of the fact with that id: "at most 10 ms". Empty if nothing was.
+std::string goal_text(const GrowADatabase& model, std::string_view gauge);
+
+void tell_solutions(const Canvas& canvas, const Box& box, const GrowADatabase& model);
+void tell_claims(const Canvas& canvas, const Box& box, const GrowADatabase& model);
+void tell_assumptions(const Canvas& canvas, const Box& box, const GrowADatabase& model);
+void draw_courses(const Canvas& canvas, const Box& box, const GrowADatabase& model);
+void draw_map(const Canvas& canvas, const Box& box, const GrowADatabase& model);
 
 }  // namespace microsims

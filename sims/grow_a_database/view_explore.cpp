@@ -6,9 +6,7 @@
 #include "grow_a_database/text_lists.hpp"
 #include "grow_a_database/view.hpp"
 #include "stage/draw/charts.hpp"
-#include "stage/draw/layout.hpp"
 #include "stage/draw/legend.hpp"
-#include "stage/draw/table.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -51,12 +49,30 @@ const Map& map_of(const Goals& goals, const Costs& costs) {
   return map;
 }
 
-void draw_map(const Canvas& canvas, const Box& part, const GrowADatabase& model) {
+}  // namespace
+
+std::string goal_text(const GrowADatabase& model, std::string_view gauge) {
+  const auto& goals = model.goals();
+  const auto at_most = [](const std::string& limit) {
+    return fill(texts::at_most, {{"value", limit}});
+  };
+  if (gauge == "answeredShare") {
+    return fill(texts::at_least, {{"value", percent_text(goals.answered_share)}});
+  }
+  if (gauge == "p99Ms") return at_most(ms_text(goals.p99_ms));
+  if (gauge == "staleShare") return at_most(percent_text(goals.stale_share, 0));
+  if (gauge == "atRisk") return at_most(stretch_text(goals.at_risk_seconds));
+  if (gauge != "costPerHour") return {};
+  if (model.budget() == 0) return texts::no_goal;
+  return at_most(phrase({number_text(model.budget(), 2), " $"}));
+}
+
+void draw_map(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
   const Theme& theme = canvas.theme();
-  const Box box = draw_words(canvas, part, texts::map_title, {texts::map_words});
+  canvas.answer().lines = {texts::map_words};
   const Hue* hues[] = {&theme.plain, &theme.teal, &theme.blue, &theme.orange};
   const Map& map = map_of(model.goals(), model.costs());
-  const Box plot{box.x + 34, box.y, box.width - 34, std::min(box.height - 62, 150.f)};
+  const Box plot{box.x + 34, box.y, box.width - 34, box.height - 58};
   const float width = plot.width / Map::columns, height = plot.height / Map::rows;
   for (int row = 0; row < Map::rows; ++row) {
     const float y = plot.bottom() - height * static_cast<float>(row + 1);
@@ -83,7 +99,7 @@ void draw_map(const Canvas& canvas, const Box& part, const GrowADatabase& model)
     if (std::count(first, first + Map::rows * Map::columns, kind) == 0) continue;
     entries.push_back({Sign::square, *hues[kind], texts::map_kinds[kind]});
   }
-  draw_legend(canvas, {part.x, plot.bottom() + 34, part.width, 24}, entries);
+  draw_legend(canvas, {box.x, plot.bottom() + 34, box.width, 24}, entries);
 }
 
 // Both courses of the run: with the chosen remedy, and if it had never been used.
@@ -96,54 +112,47 @@ void draw_courses(const Canvas& canvas, const Box& box, const GrowADatabase& mod
   const double most = std::max(*std::max_element(real.begin(), real.end()),
                                *std::max_element(other.begin(), other.end()));
   Text remedy = texts::remedies[static_cast<int>(model.remedy())].label;
+  canvas.answer().lines = {fill(texts::courses_words, {{"remedy", remedy}})};
   draw_line_chart(
-      canvas,
-      draw_words(canvas, box, texts::courses_title,
-                 {fill(texts::courses_words, {{"remedy", remedy}})}),
+      canvas, box,
       {series, static_cast<float>(std::max<std::size_t>(real.size(), 2) - 1),
        static_cast<float>(std::max(most, 100.)), texts::courses_x, texts::courses_y, 1});
 }
 
-// The present set-up, the kept one, the cheapest one.
-void draw_solutions(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
+// The present set-up, the kept one, the cheapest one, and what was promised.
+void tell_solutions(const Canvas& canvas, const Box&, const GrowADatabase& model) {
   const std::vector<Fact> columns[] = {model.comparison(model.present()),
                                        model.comparison(model.kept()),
                                        model.comparison(model.cheapest())};
-  const std::string best =
-      model.cheapest()
-          ? fill(texts::cheapest_has, {{"remedies", model.remedies_of(model.cheapest()->setup)}})
-          : "";
-  std::vector<Text> names;
-  for (const Named& row : texts::solution_rows) names.push_back(row.label);
-  const auto cell = [&](int row, int column) {
-    if (columns[column].empty()) return TableCell{"–"};
-    const Fact& fact = find_fact(columns[column], texts::solution_rows[row].id);
-    return TableCell{value_text(fact), fact.tone == Tone::bad};
-  };
-  draw_table(canvas,
-             draw_words(canvas, box, texts::solutions_title,
-                        {std::string{canvas.invitation(texts::solutions_words)}, best}),
-             {texts::solution_names, 3, names.data(), std::size(texts::solution_rows), cell});
+  auto& [lines, table] = canvas.answer();
+  if (!canvas.on_paper()) lines.emplace_back(texts::solutions_words);
+  if (model.cheapest()) {
+    lines.push_back(
+        fill(texts::cheapest_has, {{"remedies", model.remedies_of(model.cheapest()->setup)}}));
+  }
+  table = {{{""}}};
+  for (std::size_t column = 0; column < std::size(columns); ++column) {
+    if (!columns[column].empty()) table[0].push_back({texts::solution_names[column]});
+  }
+  table[0].push_back({texts::solution_promised});
+  for (const Named& row : texts::solution_rows) {
+    table.push_back({{row.label}});
+    for (const std::vector<Fact>& facts : columns) {
+      if (facts.empty()) continue;
+      const Fact& fact = find_fact(facts, row.id);
+      table.back().push_back({value_text(fact), fact.tone == Tone::bad ? Tone::bad : Tone::plain});
+    }
+    table.back().push_back({goal_text(model, row.id)});
+  }
 }
 
-}  // namespace
+void tell_claims(const Canvas& canvas, const Box&, const GrowADatabase& model) {
+  canvas.answer().lines = model.claims();
+}
 
-void draw_exploration(const Canvas& canvas, const Box& area, const GrowADatabase& model) {
-  const bool narrow = area.width < narrow_page;
-  const Box inner = area.shrunk(14);
-  const float upper = narrow ? 860 : 330;
-  const auto parts = columns_or_stacked({inner.x, inner.y, inner.width, upper}, 2, 28, narrow);
-  draw_solutions(canvas, parts[0], model);
-  const Box rest = draw_words(canvas, parts[1], texts::claims_title, model.claims());
-  const Box below =
-      draw_words(canvas, rest, texts::assumed_title,
-                 {texts::assumed_price, texts::assumed_work, texts::assumed_connections,
-                  texts::assumed_cache, texts::assumed_backup});
-  const float top = std::max(inner.y + upper + 14, below.y);
-  const auto charts =
-      columns_or_stacked({inner.x, top, inner.width, inner.bottom() - top}, 2, 28, narrow);
-  draw_courses(canvas, charts[0], model);
-  draw_map(canvas, charts[1], model);
+void tell_assumptions(const Canvas& canvas, const Box&, const GrowADatabase&) {
+  canvas.answer().lines = {texts::assumed_price, texts::assumed_work, texts::assumed_connections,
+                           texts::assumed_cache, texts::assumed_backup};
 }
 
 }  // namespace microsims
