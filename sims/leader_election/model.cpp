@@ -57,7 +57,7 @@ void LeaderElection::declare() {
   declare_links();
 }
 
-// They stand in the picture, and all links are mended there, too.
+// They stand in the picture; the button that mends all their links does not.
 void LeaderElection::declare_nodes() {
   for (NodeId node = 0; node < most_nodes; ++node) {
     const int number = static_cast<int>(node);
@@ -68,7 +68,6 @@ void LeaderElection::declare_nodes() {
         .when([this, node] { return node < protocol_.size(); }, texts::no_such_node);
   }
   Control& heal = action("heal", texts::mend_all, MarkKind::mend, &Electorate::heal);
-  heal.place = ControlPlace::picture;
   heal.when([this] { return !protocol_.is_whole(); }, texts::no_link_cut);
 }
 

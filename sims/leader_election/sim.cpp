@@ -1,6 +1,6 @@
 // The nodes in a ring, with their patience, their terms as colours and the messages between them; beside
-// them their logs, or what an election by Bully costs. In the drawer Ongaro's experiment, Bully's price
-// by the node that notices, and what Raft promises.
+// them their logs. Under Experiments: Ongaro's experiment, Bully's price by the node that notices, and what
+// Raft promises.
 
 #include <algorithm>
 #include <cmath>
@@ -10,11 +10,9 @@
 #include "leader_election/texts.hpp"
 #include "stage/draw/charts.hpp"
 #include "stage/draw/facts.hpp"
-#include "stage/draw/layout.hpp"
 #include "stage/draw/legend.hpp"
 #include "stage/draw/log_rows.hpp"
 #include "stage/draw/palette.hpp"
-#include "stage/draw/panel.hpp"
 #include "stage/draw/space_time.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
@@ -27,28 +25,38 @@ namespace {
 
 using Role = Electorate::Role;
 
-constexpr float around = 7;  // from a node to the ring of its patience
-constexpr float caption_height = 36;
-constexpr float log_key_height = 18;  // above the logs of a narrow page
-constexpr float beside_width = 250;   // of what stands beside the ring, where there is room
+constexpr float around = 6;  // from a node to the ring of its patience
+constexpr float key_height = 22, caption_pitch = 15;
 
 Hue hue_of(const Theme& theme, std::uint32_t allegiance) {
   return allegiance > 0 ? node_hue(theme, allegiance) : theme.plain;
 }
 
+// The room for words at each side of the ring: for one line, for two, or none. Crown, colour and
+// ballots say most of it, too.
+float caption_width(const Box& box, NodeId nodes) {
+  return box.width >= 560 ? 90 : box.width >= (nodes > 5 ? 380 : 270) ? 50 : 0;
+}
+
 ClusterPicture arrange(const Canvas& canvas, const Box& box, const LeaderElection& model) {
   const Electorate& nodes = model.nodes();
   ClusterPicture picture;
-  const float radius = box.width < 340 || nodes.size() > 5 ? 18.f : 22.f;
-  const float above = 2.1f * radius, below = radius + around + caption_height;  // with a crown
-  const float wide = std::min(box.width / 2 - 44, 220.f);
-  const float high = std::min((box.height - above - below) / 2, 200.f);
-  const ImVec2 middle{box.centre().x, box.centre().y + (above - below) / 2};
+  const float radius =
+      std::clamp(std::min(box.width, box.height) / (nodes.size() > 5 ? 13 : 11.5f), 14.f, 22.f);
+  const float above = 2.1f * radius, below = radius + around + 6;  // with a crown, and with ballots
+  // An odd number of nodes has none at the very bottom, and may reach further down instead.
+  const float lowest =
+      nodes.size() % 2 ? std::cos(3.1415927f / static_cast<float>(nodes.size())) : 1;
+  const float high = (box.height - above - below) / (1 + lowest);
+  const float wide =
+      std::min(box.width / 2 - below - caption_width(box, nodes.size()), 1.7f * high);
+  const float round = std::min(high, 1.2f * wide);
+  const ImVec2 middle{box.centre().x, box.y + above + round + (high - round) * (1 + lowest) / 2};
   for (NodeId node = 0; node < nodes.size(); ++node) {
     const float angle = 6.2831853f * static_cast<float>(node) / static_cast<float>(nodes.size());
     const bool up = nodes.up(node);
     DrawnNode stand;
-    stand.centre = {middle.x + wide * std::sin(angle), middle.y - high * std::cos(angle)};
+    stand.centre = {middle.x + wide * std::sin(angle), middle.y - round * std::cos(angle)};
     stand.radius = radius;
     stand.hue = hue_of(canvas.theme(), nodes.allegiance(node));
     stand.label = number_text(node + 1);
@@ -64,29 +72,32 @@ ClusterPicture arrange(const Canvas& canvas, const Box& box, const LeaderElectio
   return picture;
 }
 
-// What it is, or how many of the votes that it needs it has, over whatever runs behind it.
-void draw_caption(const Canvas& canvas, const DrawnNode& stand, const LeaderElection& model,
-                  NodeId node, bool crowded) {
-  // Crown and colour say it, too.
-  const Role role = model.nodes().role(node);
-  if (crowded && (role == Role::leader || role == Role::follower)) return;
+// What it is, outside the ring, where no link runs.
+void draw_caption(const Canvas& canvas, const Box& ring, const DrawnNode& stand,
+                  std::string_view words, float width) {
+  const bool left = stand.centre.x < ring.centre().x - 1;
+  const float x = stand.centre.x + (stand.radius + around + 6) * (left ? -1.f : 1.f);
+  const auto lines = canvas.broken(words, width, TextSize::small);
+  float y = stand.centre.y - caption_pitch * (static_cast<float>(lines.size()) - 1) / 2;
+  // Above and below, links leave to both sides.
+  if (std::abs(stand.centre.x - ring.centre().x) <= 1)
+    y += stand.centre.y < ring.centre().y ? -9.f : 7.f;
+  for (const std::string_view line : lines) {
+    canvas.text({x, y}, line,
+                {TextSize::small, stand.down ? canvas.theme().red.text : canvas.theme().text,
+                 left ? Align::right : Align::left});
+    y += caption_pitch;
+  }
+}
+
+// As many as a candidate needs; those that it has are filled.
+void draw_ballots(const Canvas& canvas, const DrawnNode& stand, std::size_t votes, NodeId nodes) {
   const Theme& theme = canvas.theme();
-  const std::string words = model.role_words(node);
-  const float width = canvas.text_width(words, TextSize::small) + 6;
-  const ImVec2 at{stand.centre.x, stand.centre.y + stand.radius + around + 11};
-  canvas.ink().AddRectFilled({at.x - width / 2, at.y - 8}, {at.x + width / 2, at.y + 8},
-                             theme.region, 3);
-  canvas.text(at, words,
-              {.size = TextSize::small,
-               .colour = stand.down ? theme.red.text : theme.text,
-               .align = Align::centre});
-  const std::size_t votes = model.votes(node);
-  if (votes == 0) return;
-  const std::size_t needed = distributed::election::majority_of(model.nodes().size());
+  const std::size_t needed = distributed::election::majority_of(nodes);
   for (std::size_t i = 0; i < needed; ++i) {
-    const float x = at.x + 13 * (static_cast<float>(i) - static_cast<float>(needed - 1) / 2);
-    canvas.disc({x, at.y + 15}, 5, i < votes ? theme.green.fill : theme.card, theme.green.text,
-                1.5f);
+    const float off = 12 * (static_cast<float>(i) - static_cast<float>(needed - 1) / 2);
+    canvas.disc({stand.centre.x + off, stand.centre.y + stand.radius + around}, 5,
+                i < votes ? theme.green.fill : theme.card, theme.green.text, 1.5f);
   }
 }
 
@@ -146,41 +157,45 @@ void take_link(Canvas& canvas, const ClusterPicture& picture, const LeaderElecti
 void draw_nodes(Canvas& canvas, const Box& box, const LeaderElection& model) {
   const Electorate& nodes = model.nodes();
   const ClusterPicture picture = arrange(canvas, box, model);
+  const float words = caption_width(box, nodes.size());
   draw_links(canvas, picture, model);
   draw_messages(canvas, picture, model);
   for (NodeId node = 0; node < nodes.size(); ++node) {
     const DrawnNode& stand = picture.nodes[node];
     const auto waited = static_cast<float>(nodes.waited(node));
     if (waited > 0) draw_patience(canvas, stand.centre, stand.radius + around, waited);
-    draw_caption(canvas, stand, model, node, nodes.size() > 5 && box.width < 340);
+    if (words > 0) draw_caption(canvas, box, stand, model.role_words(node), words);
   }
   draw_nodes(canvas, picture, model);
+  for (NodeId node = 0; node < nodes.size(); ++node) {
+    const std::size_t votes = model.votes(node);
+    if (votes > 0) draw_ballots(canvas, picture.nodes[node], votes, nodes.size());
+  }
   take_link(canvas, picture, model);
 }
 
-// In two columns where there is little room.
-void draw_logs(const Canvas& canvas, const Box& box, const LeaderElection& model) {
-  constexpr float gap = 3, names = 24;
+// Their latest entries, and in `key` the signs that are among them.
+void draw_logs(const Canvas& canvas, const Box& box, NodeId columns, const Box& key,
+               const LeaderElection& model) {
+  constexpr float gap = 3, names = 18;
+  const Theme& theme = canvas.theme();
   const auto& raft = model.nodes().raft();
-  const NodeId count = model.nodes().size();
-  const bool narrow = box.width > beside_width;
-  const NodeId per_column = narrow ? (count + 1) / 2 : count;
-  const float head = narrow ? log_key_height : 0;
-  const float pitch = std::min((box.height - head) / static_cast<float>(per_column), 40.f);
-  const float width = narrow ? 24.f : 28.f, height = std::min(pitch - 4, 24.f);
-  const float column = narrow ? box.width / 2 : box.width;
+  const NodeId count = model.nodes().size(), rows = (count + columns - 1) / columns;
+  const float pitch = std::min((box.height - key_height) / static_cast<float>(rows), 34.f);
+  const float column = box.width / static_cast<float>(columns);
+  const float width = column < 200 ? 24.f : 28.f, height = std::min(pitch - 3, 24.f);
   const auto cells = static_cast<std::size_t>((column - names) / (width + gap));
   std::size_t longest = 0;
   for (NodeId node = 0; node < count; ++node) longest = std::max(longest, raft.log(node).size());
   const std::size_t first = longest > cells ? longest - cells : 0;
-  const float top = box.centre().y + head / 2 - pitch * (static_cast<float>(per_column) - 1) / 2;
-  const TextStyle soft{.size = TextSize::small, .colour = canvas.theme().text_soft};
-  if (!narrow) canvas.text({box.x, top - pitch - 16}, texts::logs, {.size = TextSize::small});
-  canvas.text({box.x, top - (narrow ? pitch / 2 + 8 : pitch)}, texts::log_key, soft);
+  const float top = box.centre().y + key_height / 2 - pitch * static_cast<float>(rows) / 2;
+  canvas.soft_text({box.x, top - key_height / 2},
+                   box.width < 240 ? texts::log_key_short : texts::log_key);
+  bool open = false, doomed = false;
   for (NodeId node = 0; node < count; ++node) {
-    const float x = box.x + column * static_cast<float>(node / per_column);
-    const float y = top + pitch * static_cast<float>(node % per_column);
-    canvas.text({x + 7, y}, number_text(node + 1),
+    const float x = box.x + column * static_cast<float>(node / rows);
+    const float y = top + pitch * (static_cast<float>(node % rows) + 0.5f);
+    canvas.text({x + 5, y}, number_text(node + 1),
                 {.size = TextSize::strong, .align = Align::centre});
     const auto& log = raft.log(node);
     for (std::size_t entry = first; entry < log.size(); ++entry) {
@@ -189,15 +204,23 @@ void draw_logs(const Canvas& canvas, const Box& box, const LeaderElection& model
                                                      : LogCell::received,
                    log[entry].write ? number_text(log[entry].write)
                                     : fill(texts::term_begins, {{"term", log[entry].term}})};
-      cell.hue = hue_of(canvas.theme(), log[entry].term);
+      cell.hue = hue_of(theme, log[entry].term);
+      open |= cell.state == LogCell::received;
+      doomed |= cell.state == LogCell::lost;
       const float place = x + names + static_cast<float>(entry - first) * (width + gap);
       draw_log_cell(canvas, {place, y - height / 2, width, height}, cell);
     }
   }
+  std::vector<LegendEntry> signs{{Sign::square, hue_of(theme, 1), texts::key_committed}};
+  if (open) signs.push_back({Sign::outline, hue_of(theme, 1), texts::key_not_yet});
+  if (doomed) signs.push_back({Sign::cross, theme.red, texts::key_never});
+  if (open || doomed) draw_legend(canvas, key, signs);
 }
 
 // What was published are points: what lies between them is not known here.
-LineChart experiment_chart(const Theme& theme, const LeaderElection& model) {
+void draw_failover(const Canvas& canvas, const Box& box, const LeaderElection& model) {
+  const Theme& theme = canvas.theme();
+  canvas.answer().lines = {model.explored()};
   const auto published = distributed::election::published_failover(model.experiment_down());
   LineChart chart{{},
                   static_cast<float>(published.points.back().ms),
@@ -213,10 +236,17 @@ LineChart experiment_chart(const Theme& theme, const LeaderElection& model) {
     const ImVec2 point{static_cast<float>(ms), static_cast<float>(100 * within)};
     chart.series.push_back({std::exchange(name, ""), {point}, theme.purple, false, true});
   }
-  return chart;
+  draw_line_chart(canvas, box, chart);
 }
 
-BarChart price_chart(const Theme& theme, std::size_t nodes) {
+void draw_price(const Canvas& canvas, const Box& box, const LeaderElection& model) {
+  const Theme& theme = canvas.theme();
+  const NodeId nodes = model.nodes().size();
+  canvas.answer().lines = {texts::price_words};
+  if (!model.is_raft()) {
+    canvas.answer().table =
+        table_of({texts::messages_of_election, model.price(), texts::measured, texts::predicted});
+  }
   BarChart chart;
   chart.y_name = texts::price_y;
   chart.x_name = texts::price_x;
@@ -224,67 +254,47 @@ BarChart price_chart(const Theme& theme, std::size_t nodes) {
     chart.bars.push_back({number_text(node + 1),
                           double(distributed::election::bully_price(nodes, node)), theme.gold});
   }
-  return chart;
+  draw_bar_chart(canvas, box, chart);
 }
+
+void tell_promises(const Canvas& canvas, const Box&, const LeaderElection& model) {
+  if (!model.is_raft()) {
+    canvas.answer().lines = {texts::promises_of_raft_only};
+    return;
+  }
+  canvas.answer() = {{fill(texts::promises_checked, {{"steps", model.nodes().raft().events()}})},
+                     table_of({texts::five_promises, model.promises(), texts::so_far})};
+}
+
+constexpr Question questions[] = {
+    {"situations", texts::ask_situations,
+     "split-vote,stale-candidate,flapping-node,pre-vote,go-on"},
+    {"cuts", texts::ask_cuts, "two-sides,three-sides,link,cut-link,heal"},
+    {"failover", texts::ask_failover, "crashes,second-down", answer_by<draw_failover>, 220},
+    {"price", texts::ask_price, "", answer_by<draw_price>, 220},
+    {"promises", texts::ask_promises, "", answer_by<tell_promises>}};
 
 class LeaderElectionView : public ViewOf<LeaderElection> {
   void draw(Canvas& canvas, const Box& area, const LeaderElection& model) override {
-    const Theme& theme = canvas.theme();
-    const Box inner = area.middle(widest_row, 12);
-    Box status{inner.x, inner.y + 2, inner.width, 50};
-    if (!model.nodes().is_whole() && !canvas.on_paper()) {
-      constexpr float button = 100;
-      draw_control(canvas, model.controls(), "heal",
-                   {status.right() - button, status.y + 3, button, 44});
-      status.width -= button + 8;
-    }
-    draw_status(canvas, status, model.news());
-    const bool beside = area.width >= three_abreast - 100;
-    const float key_height = area.width < 340 ? 62 : 46, top = inner.y + 56;
-    const Box key{inner.x, inner.bottom() - key_height, inner.width, key_height};
-    const float below =
-        model.is_raft() ? log_key_height + 26 * static_cast<float>((model.nodes().size() + 1) / 2)
-                        : 138;
-    const Box side{beside ? inner.right() - beside_width : inner.x, beside ? top : key.y - below,
-                   beside ? beside_width : inner.width, beside ? key.y - top : below};
-    const Box ring{inner.x, top, beside ? inner.width - side.width - 16 : inner.width,
-                   (beside ? key.y : side.y) - top};
+    const bool narrow = area.width < narrow_page;
+    const Box rest = draw_news(canvas, area, model.news()).middle(widest_row, narrow ? 8 : 12);
+    Box ring{rest.x, rest.y + 3, rest.width, rest.height - 6};
     if (model.is_raft()) {
-      draw_logs(canvas, side, model);
-    } else {
-      const FactTable table{texts::messages_of_election, model.price(), texts::measured,
-                            texts::predicted};
-      draw_fact_table(canvas, {side.x, side.centre().y - height_of(table) / 2, side.width, 0},
-                      table);
+      Box key{ring.x, ring.bottom() - key_height, ring.width, key_height};
+      const float stacked = key_height + 24 * static_cast<float>((model.nodes().size() + 1) / 2);
+      // A phone has the logs below the ring, as long as that leaves it room.
+      if (narrow && key.y - ring.y - stacked >= 175) {
+        ring.height -= key_height + stacked;
+        draw_logs(canvas, {ring.x + 4, ring.bottom() + 4, ring.width - 4, stacked}, 2, key, model);
+      } else {
+        const float width = narrow ? 0.38f * ring.width : std::max(244.f, 0.33f * ring.width);
+        const Box logs{ring.right() - width, ring.y, width, key.y - ring.y};
+        ring.width -= width + 8;
+        if (narrow) ring.height -= key_height;
+        draw_logs(canvas, logs, 1, narrow ? key : Box{logs.x, key.y, width, key_height}, model);
+      }
     }
     draw_nodes(canvas, ring, model);
-    std::vector<LegendEntry> signs{{Sign::crown, theme.gold, texts::key_leader}};
-    if (model.is_raft()) {
-      const Hue any_term = hue_of(theme, 1);
-      signs.push_back({Sign::square, any_term, texts::key_committed});
-      signs.push_back({Sign::outline, any_term, texts::key_not_yet});
-      signs.push_back({Sign::cross, theme.red, texts::key_never});
-    }
-    draw_legend(canvas, {key.x, key.y, key.width, key.height - 20}, signs);
-    canvas.text({key.centre().x, key.bottom() - 12},
-                phrase({model.is_raft() ? texts::colour_is_term : texts::colour_is_leader,
-                        model.moving() ? std::string_view{texts::slow_motion}
-                                       : canvas.invitation(texts::click_anything)}),
-                {.size = TextSize::small, .colour = theme.text_soft, .align = Align::centre});
-  }
-
-  void explore(Canvas& canvas, const Box& area, const LeaderElection& model) override {
-    const Theme& theme = canvas.theme();
-    const auto parts = columns_or_stacked(area.shrunk(14), 3, 28, area.width < narrow_page);
-    draw_line_chart(canvas, draw_words(canvas, parts[0], texts::crashes, {model.explored()}),
-                    experiment_chart(theme, model));
-    draw_bar_chart(canvas, draw_words(canvas, parts[1], texts::price_title, {texts::price_words}),
-                   price_chart(theme, model.nodes().size()));
-    const std::string checked =
-        model.is_raft() ? fill(texts::promises_checked, {{"steps", model.nodes().raft().events()}})
-                        : texts::promises_of_raft_only;
-    const Box below = draw_words(canvas, parts[2], texts::promises_title, {checked});
-    if (model.is_raft()) draw_fact_table(canvas, below, {"", model.promises()});
   }
 };
 
@@ -295,10 +305,8 @@ const Sim leader_election =
     sim_of<LeaderElection, LeaderElectionView>({.id = "leader-election",
                                                 .title = leader_election_texts::title,
                                                 .texts = leader_election_texts::all_texts,
-                                                .height = 760,
-                                                .explore_height = 340,
                                                 .step = 0.5,
-                                                .explore_height_narrow = 900,
-                                                .first = "crash-leader,restart,reset"});
+                                                .first = "crash-leader,restart,reset",
+                                                .questions = questions});
 
 }  // namespace microsims
