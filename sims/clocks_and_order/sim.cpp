@@ -1,5 +1,5 @@
 // The run in space and time: a lane for each node, writes and messages at their true instants, each with the
-// stamp of the chosen clock, and at the right what each node has now. In the drawer what stamps are worth.
+// stamp of the chosen clock, and at the right what each node has now. Under Experiments: what stamps are worth.
 
 #include <algorithm>
 
@@ -9,11 +9,9 @@
 #include "random/generator.hpp"
 #include "replication/commit_wait.hpp"
 #include "stage/draw/charts.hpp"
-#include "stage/draw/layout.hpp"
 #include "stage/draw/legend.hpp"
 #include "stage/draw/shapes.hpp"
 #include "stage/draw/space_time.hpp"
-#include "stage/draw/table.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
 
@@ -29,12 +27,17 @@ using distributed::simulation::milliseconds, distributed::simulation::seconds,
 using Writes = ClocksAndOrder::Writes;
 using Event = StampedEvents::Event;
 
-constexpr float write_radius = 13, values_width = 56;
+constexpr float write_radius = 12, value_pitch = 2 * write_radius + 3;
 
 SpaceTime lay_out(const Box& box, const ClocksAndOrder& model) {
-  const float names = box.width < narrow_page ? 74 : 104;
+  const float names = box.width < narrow_page ? 88 : 104;
+  std::size_t most = 1;
+  for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
+    most = std::max(most, model.copies().values(node, model.stamp()).size());
+  }
+  const float values_width = std::max(52.f, 15 + value_pitch * static_cast<float>(most));
   SpaceTime view;
-  view.plot = {box.x + names, box.y + 18, box.width - names - values_width, box.height - 18};
+  view.plot = {box.x + names, box.y + 8, box.width - names - values_width, box.height - 8};
   view.lanes = {0, 1, 2};
   // The present stands at the right edge once the run is longer than the picture is wide.
   const auto span = std::max(7000ms, milliseconds_of(view.plot.width / 55));
@@ -59,12 +62,14 @@ struct Lanes {
     return {view.time.x(model.seen_at(event)), y(model.event(event).node)};
   }
   void draw_write(ImVec2 at, std::size_t write) const {
-    draw_node(canvas, at, write_radius,
-              {.hue = hue_of(model.event(write).node), .label = phrase({model.number(write)})});
+    const Hue& hue = hue_of(model.event(write).node);
+    canvas.framed({at.x - write_radius, at.y - write_radius, 2 * write_radius, 2 * write_radius},
+                  hue, 5);
+    canvas.text(at, phrase({model.number(write)}), {TextSize::strong, hue.ink, Align::centre});
   }
 
   void draw_names(float left) const {
-    const float room = view.plot.x - 10 - left;
+    const float room = view.plot.x - 4 - left;
     for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
       canvas.ink().AddLine({view.plot.x, y(node)}, {view.plot.right(), y(node)},
                            faded(theme.line, 0.6f), 1.5f);
@@ -106,49 +111,120 @@ struct Lanes {
     }
   }
 
-  // The latest first: where they are too close, the older one is left out.
+  // Where stamps are too close, that of a write stays rather than that of an arrival, and then the latest.
   void draw_stamps() const {
-    float free[ClocksAndOrder::nodes];  // left of this place the lane has no stamp yet
-    std::fill(std::begin(free), std::end(free), view.plot.right());
-    for (std::size_t i = model.copies().events().events().size(); i-- > 0;) {
-      const Event& event = model.event(i);
-      const std::string stamp = event.kind == Event::send ? "" : model.stamp_text(i);
-      const float half = canvas.text_width(stamp, TextSize::small) / 2;
-      const ImVec2 at{place_of(i).x, y(event.node) + write_radius + 9};
-      if (stamp.empty() || at.x + half > free[event.node] || at.x - half < view.plot.x - 8)
-        continue;
-      free[event.node] = at.x - half - 5;
-      canvas.rounded({at.x - half - 2, at.y - 7, 2 * half + 4, 14}, theme.region, 3);
-      canvas.text(at, stamp,
-                  {TextSize::small, event.kind == Event::write ? theme.text : theme.text_soft,
-                   Align::centre});
-    }
-  }
-
-  void draw_values() const {
-    const float x = view.plot.right() + values_width / 2, height = std::min(68.f, pitch() - 6);
-    canvas.soft_text({x, view.plot.y - 8}, texts::has_now, Align::centre);
-    for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
-      const Writes values = model.copies().values(node, model.stamp());
-      canvas.framed({x - 21, y(node) - height / 2, 42, height}, theme.card, theme.card_edge, 6);
-      const auto count = static_cast<float>(values.size());
-      float top = y(node) - std::min(30.f, 60 / count) * (count - 1) / 2;
-      for (const std::size_t value : values) {
-        draw_write({x, top}, value);
-        top += std::min(30.f, 60 / count);
+    std::vector<Box> taken;
+    for (const auto kind : {Event::write, Event::receive}) {
+      for (std::size_t i = model.copies().events().events().size(); i-- > 0;) {
+        if (model.event(i).kind != kind) continue;
+        const std::string stamp = model.stamp_text(i);
+        const float width = canvas.text_width(stamp, TextSize::small) + 4;
+        const auto [x, lane] = place_of(i);
+        const Box box{std::max(x - width / 2, view.plot.x - 8), lane + write_radius + 2, width, 14};
+        const auto meets = [&box](const Box& other) {
+          return other.y == box.y && other.x < box.right() + 2 && box.x < other.right() + 2;
+        };
+        if (stamp.empty() || x < view.plot.x || box.right() > view.plot.right() ||
+            std::any_of(taken.begin(), taken.end(), meets)) {
+          continue;
+        }
+        taken.push_back(box);
+        canvas.rounded(box, theme.region, 3);
+        canvas.text(
+            box.centre(), stamp,
+            {TextSize::small, kind == Event::write ? theme.text : theme.text_soft, Align::centre});
       }
     }
   }
+
+  void draw_values(float right) const {
+    constexpr float height = 2 * write_radius + 10;
+    const float left = view.plot.right() + 6, middle = (left + right) / 2;
+    canvas.soft_text({middle, y(0) - height / 2 - 9}, texts::has_now, Align::centre);
+    for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
+      const Writes values = model.copies().values(node, model.stamp());
+      canvas.framed({left, y(node) - height / 2, right - left, height}, theme.card, theme.card_edge,
+                    6);
+      float x = middle - value_pitch * (static_cast<float>(values.size()) - 1) / 2;
+      for (const std::size_t value : values) {
+        draw_write({x, y(node)}, value);
+        x += value_pitch;
+      }
+    }
+  }
+
+  void draw_key(const Box& box) const {
+    if (model.copies().events().events().empty()) return;
+    const auto stamp = static_cast<int>(model.stamp());
+    const Sign signs[] = {Sign::outline, Sign::outline, Sign::dashes, Sign::outline, Sign::square};
+    const Hue* hues[] = {&theme.plain, &theme.plain, &theme.green, &theme.plain, &theme.gold};
+    std::vector<LegendEntry> entries{
+        {Sign::square, theme.blue, texts::key_write},
+        {signs[stamp], *hues[stamp], texts::key_stamps[stamp], texts::short_stamps[stamp]}};
+    if (!model.gone().empty())
+      entries.push_back({Sign::cross, theme.red, texts::key_lost, texts::key_lost_short});
+    draw_legend(canvas, box, entries);
+  }
 };
+
+void tell_stamps(const Canvas& canvas, const Box&, const ClocksAndOrder& model) {
+  auto& [lines, table] = canvas.answer();
+  lines = {texts::study_words};
+  table = {{{""}}};
+  for (const Text head : texts::study_columns) table[0].push_back({head});
+  const auto bad_share = [](double share) {
+    return Cell{percent_text(share, 0), share > 0 ? Tone::bad : Tone::plain};
+  };
+  constexpr const char* bytes[] = {"8", "8", "24", "8", "16"};
+  for (std::size_t stamp = 0; stamp < std::size(bytes); ++stamp) {
+    const distributed::StampStudy study = model.studies()[stamp];
+    const Writes lost = model.copies().events().lost_writes(static_cast<Stamp>(stamp));
+    table.push_back({{texts::stamp_heads[stamp]},
+                     bad_share(study.reversed),
+                     {percent_text(study.told, 0)},
+                     bad_share(study.lost),
+                     {phrase({lost.size()}), lost.empty() ? Tone::plain : Tone::bad},
+                     {bytes[stamp]}});
+  }
+}
+
+void draw_gap_chart(const Canvas& canvas, const Box& box, const ClocksAndOrder& model) {
+  const int skew = std::max(model.skew(), 10);
+  distributed::Generator chance{1};
+  const auto law = [&](double gap) { return 100 * misordered_by_law(skew / 2.0, gap); };
+  const auto run = [&](double gap) { return 100 * misordered(skew / 2.0, gap, 2000, chance); };
+  const auto longest = static_cast<float>(skew) * 1.2f;
+  const auto series = law_beside_run(canvas.theme(), texts::by_law, curve(0, longest, 60, law),
+                                     texts::simulated, curve(0, longest, 12, run));
+  canvas.answer().lines = {fill(texts::gap_words, {{"time", ms_text(skew)}})};
+  draw_line_chart(canvas, box, {series, longest, 50, texts::gap_x, texts::gap_y});
+}
+
+void draw_wait_chart(const Canvas& canvas, const Box& box, const ClocksAndOrder&) {
+  const auto error = [](double at) {
+    return to_milliseconds(distributed::BoundedClock{}.uncertainty(seconds(at)));
+  };
+  const auto wait = [&](double at) { return 2 * error(at); };
+  const std::vector<Series> series{
+      {texts::wait_error, curve(0, 90, 180, error), canvas.theme().purple},
+      {texts::wait_wait, curve(0, 90, 180, wait), canvas.theme().gold}};
+  canvas.answer().lines = {texts::wait_words};
+  draw_line_chart(canvas, box, {series, 90, 15, texts::wait_x, texts::wait_y});
+}
+
+constexpr Question questions[] = {{"messages", texts::ask_messages, "tell,to,send"},
+                                  {"stamps", texts::ask_stamps, "", answer_by<tell_stamps>},
+                                  {"gap", texts::ask_gap, "skew", answer_by<draw_gap_chart>, 220},
+                                  {"wait", texts::ask_wait, "", answer_by<draw_wait_chart>, 220}};
 
 class ClocksAndOrderView : public ViewOf<ClocksAndOrder> {
   void draw(Canvas& canvas, const Box& area, const ClocksAndOrder& model) override {
     const Theme& theme = canvas.theme();
-    const Box inner = area.middle(widest_row, 12);
-    draw_status(canvas, {inner.x, inner.y + 2, inner.width, 50}, model.news());
-    const Box key{inner.x, inner.bottom() - 26, inner.width, 26};
+    const Box inner =
+        draw_news(canvas, area, model.news()).middle(widest_row, area.width < narrow_page ? 8 : 12);
+    const Box key{inner.x, inner.bottom() - 24, inner.width, 22};
     const Lanes lanes{canvas, model,
-                      lay_out({inner.x, inner.y + 58, inner.width, key.y - inner.y - 62}, model)};
+                      lay_out({inner.x, inner.y, inner.width, key.y - inner.y - 3}, model)};
     const Box& plot = lanes.view.plot;
     lanes.draw_names(inner.x);
     canvas.ink().PushClipRect({plot.x - 8, inner.y}, {plot.right(), key.y}, true);
@@ -160,15 +236,8 @@ class ClocksAndOrderView : public ViewOf<ClocksAndOrder> {
     lanes.draw_events();
     lanes.draw_stamps();
     canvas.ink().PopClipRect();
-    lanes.draw_values();
-    const auto stamp = static_cast<int>(model.stamp());
-    const Sign signs[] = {Sign::outline, Sign::outline, Sign::dashes, Sign::outline, Sign::square};
-    const Hue* hues[] = {&theme.plain, &theme.plain, &theme.green, &theme.plain, &theme.gold};
-    draw_legend(
-        canvas, key,
-        {{Sign::disc, theme.blue, texts::key_write},
-         {Sign::cross, theme.red, texts::key_lost},
-         {signs[stamp], *hues[stamp], texts::key_stamps[stamp], texts::short_stamps[stamp]}});
+    lanes.draw_values(inner.right());
+    lanes.draw_key(key);
   }
 
   // A click on a lane writes there; a drag to another one sends a message.
@@ -201,48 +270,6 @@ class ClocksAndOrderView : public ViewOf<ClocksAndOrder> {
     draw_arrow(canvas, Way{{x, *lanes.view.y(held)}, canvas.pointer()}, lanes.theme.accent.fill);
   }
 
-  void explore(Canvas& canvas, const Box& area, const ClocksAndOrder& model) override {
-    const auto parts = columns_or_stacked(area.shrunk(14), 3, 28, area.width < narrow_page);
-    const auto& studies = model.studies();
-    const auto cell = [&](int row, int column) {
-      const distributed::StampStudy& of = studies[static_cast<std::size_t>(row)];
-      const double shares[] = {of.reversed, of.told, of.lost};
-      if (column == 4) return TableCell{row == 2 ? "24" : row == 4 ? "16" : "8"};
-      if (column < 3)
-        return TableCell{percent_text(shares[column], 0), column != 1 && shares[column] > 0};
-      const Writes lost = model.copies().events().lost_writes(static_cast<Stamp>(row));
-      return TableCell{phrase({lost.size()}), !lost.empty()};
-    };
-    draw_table(canvas, draw_words(canvas, parts[0], texts::study_title, {texts::study_words}),
-               {texts::study_columns, 5, texts::stamp_heads, 5, cell});
-    draw_gap_chart(canvas, parts[1], std::max(model.skew(), 10));
-    draw_wait_chart(canvas, parts[2]);
-  }
-
-  static void draw_gap_chart(const Canvas& canvas, const Box& box, int skew) {
-    distributed::Generator chance{1};
-    const auto law = [&](double gap) { return 100 * misordered_by_law(skew / 2.0, gap); };
-    const auto run = [&](double gap) { return 100 * misordered(skew / 2.0, gap, 2000, chance); };
-    const auto longest = static_cast<float>(skew) * 1.2f;
-    const auto series = law_beside_run(canvas.theme(), texts::by_law, curve(0, longest, 60, law),
-                                       texts::simulated, curve(0, longest, 12, run));
-    const std::string words = fill(texts::gap_words, {{"time", ms_text(skew)}});
-    draw_line_chart(canvas, draw_words(canvas, box, texts::gap_title, {words}),
-                    {series, longest, 50, texts::gap_x, texts::gap_y});
-  }
-
-  static void draw_wait_chart(const Canvas& canvas, const Box& box) {
-    const auto error = [](double at) {
-      return to_milliseconds(distributed::BoundedClock{}.uncertainty(seconds(at)));
-    };
-    const auto wait = [&](double at) { return 2 * error(at); };
-    const std::vector<Series> series{
-        {texts::wait_error, curve(0, 90, 180, error), canvas.theme().purple},
-        {texts::wait_wait, curve(0, 90, 180, wait), canvas.theme().gold}};
-    draw_line_chart(canvas, draw_words(canvas, box, texts::wait_title, {texts::wait_words}),
-                    {series, 90, 15, texts::wait_x, texts::wait_y});
-  }
-
   int from_ = nobody;  // the lane on which a drag began
 };
 
@@ -253,10 +280,8 @@ const Sim clocks_and_order =
     sim_of<ClocksAndOrder, ClocksAndOrderView>({.id = "clocks-and-order",
                                                 .title = clocks_and_order_texts::title,
                                                 .texts = clocks_and_order_texts::all_texts,
-                                                .height = 620,
-                                                .explore_height = 340,
                                                 .step = 0.4,
-                                                .explore_height_narrow = 960,
-                                                .first = "node,write,stamp,reset"});
+                                                .first = "node,write,stamp,reset",
+                                                .questions = questions});
 
 }  // namespace microsims

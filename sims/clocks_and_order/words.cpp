@@ -157,7 +157,7 @@ std::string ClocksAndOrder::describe() const {
 }
 
 distributed::StampStudies ClocksAndOrder::studies() const {
-  static int known = -1;  // the drawer asks in every frame, and a study takes milliseconds
+  static int known = -1;  // it is asked for in every frame, and a study takes milliseconds
   static distributed::StampStudies last;
   if (known != skew_)
     last = distributed::study_stamps(distributed::simulation::milliseconds(skew_));
