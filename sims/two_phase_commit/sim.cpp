@@ -8,9 +8,8 @@ const Sim two_phase_commit = sim_of<two_phase_commit_sim::TwoPhaseCommit, NodesV
     .id = "two-phase-commit",
     .title = two_phase_commit_texts::title,
     .texts = two_phase_commit_texts::all_texts,
-    .height = 640,
-    .explore_height = 0,
     .step = 0.2,
+    .first = "begin,reset,coordinator,node-1,node-2,node-3,node-4,node-5",
 });
 
 }  // namespace microsims
