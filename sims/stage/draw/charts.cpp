@@ -217,7 +217,9 @@ int draw_bar_chart(const Canvas& canvas, const Box& box, const BarChart& chart) 
     // Where bars stand too close for words, pointing at them still tells.
     const float value_width = canvas.text_width(value, TextSize::small);
     if (value_width <= places.pitch) {
-      const float y = upper - line / 2;
+      // Above the dash of a law that would strike it through.
+      const float dash = bar.law ? places.y(*bar.law) : upper;
+      const float y = (dash < upper && dash > upper - line ? dash : upper) - line / 2;
       if (!chart.levels.empty()) {
         // Room beside it, so that the dashes of a level do not read as its sign.
         const float side = std::min(value_width / 2 + 7, places.pitch * 0.63f);

@@ -7,7 +7,8 @@
 namespace microsims {
 namespace {
 
-constexpr float gap = 3, cell_height = 24, least_cell = 27, widest_cell = 36, widest_row_pitch = 92;
+constexpr float cell_gap = 3, log_head_width = 164, least_cell = 27, widest_cell = 36,
+                widest_row_pitch = 92;
 
 }  // namespace
 
@@ -51,29 +52,31 @@ void draw_log_cell(const Canvas& canvas, const Box& box, const LogCell& cell) {
                       theme.orange.text, 1.5f);
   }
   if (cell.ticked) {
-    const ImVec2 at{box.right() - 2, box.y};
+    // A low cell has words close above it.
+    const ImVec2 at{box.right() - 2, box.y + (box.height < 24 ? 4.f : 0.f)};
     canvas.disc(at, 6, theme.green.fill, theme.region, 1.25f);
     draw_tick(canvas, at, 3, theme.green.ink);
   }
 }
 
-LogRows::LogRows(const Box& box, int nodes, std::size_t longest) : box_(box), nodes_(nodes) {
-  const bool narrow = box.width < narrow_page - 24;
+LogRows::LogRows(const Box& box, int nodes, std::size_t longest)
+    : box_(box), nodes_(nodes), narrow_(box.width < three_abreast - 24) {
   pitch_ = std::min(box.height / static_cast<float>(nodes), widest_row_pitch);
-  radius_ = narrow ? 16.f : 20.f;
-  leader_x_ = box.x + (narrow ? 84.f : 135.f);
-  replica_x_ = leader_x_ + (narrow ? 42.f : 90.f);
-  logs_x_ = replica_x_ + radius_ + 10;
+  radius_ = std::min(narrow_ ? 16.f : 20.f, pitch_ * 0.36f);
+  leader_x_ = box.x + box.width * (narrow_ ? 0.2f : 0.18f);
+  replica_x_ = leader_x_ + box.width * (narrow_ ? 0.19f : 0.15f);
+  heads_x_ = replica_x_ + radius_ + 10;
+  logs_x_ = heads_x_ + (narrow_ ? 0 : log_head_width);
   const float width = box.right() - logs_x_;
-  cells_ = static_cast<std::size_t>((width + gap) / (least_cell + gap));
-  cell_ = std::min((width + gap) / static_cast<float>(cells_) - gap, widest_cell);
+  cells_ = static_cast<std::size_t>((width + cell_gap) / (least_cell + cell_gap));
+  cell_ = std::min((width + cell_gap) / static_cast<float>(cells_) - cell_gap, widest_cell);
   first_ = longest > cells_ ? longest - cells_ : 0;
 }
 
 void LogRows::arrange(const Canvas& canvas, ClusterPicture& cluster, Text client, const Hue& hue,
                       int leader) const {
   cluster.nodes.push_back(
-      {.centre = {box_.x + radius_ + 6, y(0) + pitch_ * 0.5f * (static_cast<float>(nodes_) - 1)},
+      {.centre = {box_.x + radius_ + 3, y(0) + pitch_ * 0.5f * (static_cast<float>(nodes_) - 1)},
        .radius = radius_ + 3,
        .hue = hue,
        .label = client});
@@ -91,13 +94,26 @@ void LogRows::arrange(const Canvas& canvas, ClusterPicture& cluster, Text client
 
 void LogRows::draw(const Canvas& canvas, int node, const Head& head,
                    Callback<LogCell(std::size_t entry)> cell) const {
-  canvas.text({logs_x_, y(node) - 20}, head.name, {.size = TextSize::small});
-  const float room = box_.right() - logs_x_ - 10 - canvas.text_width(head.name, TextSize::small);
-  canvas.text(
-      {box_.right(), y(node) - 20}, head.words,
-      {.size = TextSize::small, .colour = head.colour, .align = Align::right, .room = room});
-  Box place{logs_x_, y(node) - 6, cell_, cell_height};
-  for (std::size_t i = 0; i < cells_; ++i, place.x += cell_ + gap) {
+  const TextStyle name{.size = TextSize::small};
+  TextStyle words{.size = TextSize::small, .colour = head.colour};
+  Box place{logs_x_, y(node) - 13, cell_, 26};
+  if (narrow_) {
+    place.height = std::clamp(pitch_ - 26, 17.f, 24.f);
+    place.y = y(node) + 6 - place.height / 2;
+    const float line = place.y - (pitch_ < 50 ? 9.f : 13.f);
+    words.align = Align::right;
+    words.room = box_.right() - heads_x_;
+    // The name gives way: the node beside it has its number.
+    const float both =
+        canvas.text_width(head.name, name.size) + canvas.text_width(head.words, words.size);
+    if (both + 8 <= words.room) canvas.text({heads_x_, line}, head.name, name);
+    canvas.text({box_.right(), line}, head.words, words);
+  } else {
+    words.room = log_head_width - 4;
+    canvas.text({heads_x_, y(node) - 8}, head.name, name);
+    canvas.text({heads_x_, y(node) + 9}, head.words, words);
+  }
+  for (std::size_t i = 0; i < cells_; ++i, place.x += cell_ + cell_gap) {
     draw_log_cell(canvas, place, cell(first_ + i));
   }
 }

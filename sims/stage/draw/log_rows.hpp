@@ -40,7 +40,7 @@ class LogRows {
   void arrange(const Canvas& canvas, ClusterPicture& cluster, Text client, const Hue& hue,
                int leader) const;
 
-  /// What stands above the cells, at their left and their right end.
+  /// What stands before the cells, or above them in a narrow box.
   struct Head {
     std::string name, words;
     ImU32 colour;  // of the words
@@ -53,7 +53,8 @@ class LogRows {
 
   Box box_;
   int nodes_;
-  float pitch_, radius_, leader_x_, replica_x_, logs_x_, cell_;
+  bool narrow_;
+  float pitch_, radius_, leader_x_, replica_x_, heads_x_, logs_x_, cell_;
   std::size_t cells_, first_;
 };
 
