@@ -1,5 +1,5 @@
-// The ring with a card of signs beside it and a histogram below it. In the drawer the last change by other
-// methods, and how the load evens out as virtual nodes grow, each with the law beside what was measured.
+// The ring with its counter, and a histogram below the buttons. Under Experiments: the last change by
+// other methods, and how the load evens out as virtual nodes grow, each with the law beside it.
 
 #include <algorithm>
 #include <cmath>
@@ -8,7 +8,6 @@
 #include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view_ring.hpp"
 #include "stage/draw/charts.hpp"
-#include "stage/draw/layout.hpp"
 #include "stage/draw/palette.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
@@ -18,72 +17,66 @@ namespace {
 
 namespace texts = consistent_hash_ring_texts;
 
-constexpr float histogram_height = 86, counter_height = 24;
+constexpr float line_pitch = 24, move_width = 124;
 
-// "k2  A → F" for each key that moved, as many as there is room for.
+// "k2  A → F" for each key that moved, if there is room for all of them.
 void draw_moves(const Canvas& canvas, const Box& box, const ConsistentHashRing& model) {
   const Theme& theme = canvas.theme();
-  constexpr float line = 22;
-  float x = box.x, y = box.y + line / 2;
-  for (std::size_t i = 0; i < model.keys().size() && y + line / 2 <= box.bottom(); ++i) {
+  const int columns = static_cast<int>(box.width / move_width);
+  if (model.change().moved > columns * static_cast<int>(box.height / line_pitch)) return;
+  int drawn = 0;
+  for (std::size_t i = 0; i < model.keys().size(); ++i) {
     const auto& key = model.keys()[i];
     if (!key.changes_hands()) continue;
+    const int row = drawn / columns, column = drawn++ % columns;
+    const float x = box.x + move_width * static_cast<float>(column);
+    const float y = box.y + line_pitch * (static_cast<float>(row) + 0.5f);
     canvas.text({x, y}, key_label(i), {.size = TextSize::small});
-    draw_node(canvas, {x + 42, y}, 9,
+    draw_node(canvas, {x + 42, y}, 10,
               {.hue = node_hue(theme, key.from), .label = node_label(key.from)});
-    draw_arrow(canvas, Way{{x + 55, y}, {x + 71, y}}, theme.text_soft, 1.25f);
-    draw_node(canvas, {x + 84, y}, 9,
+    draw_arrow(canvas, Way{{x + 56, y}, {x + 72, y}}, theme.text_soft, 1.25f);
+    draw_node(canvas, {x + 86, y}, 10,
               {.hue = node_hue(theme, key.owner), .label = node_label(key.owner)});
-    const bool row_is_full = x > box.x;
-    x = row_is_full ? box.x : box.centre().x;
-    if (row_is_full) y += line;
   }
 }
 
-// Beside the ring, where there is room: what the signs mean, and what the last change did.
-void draw_card(const Canvas& canvas, const Box& box, const ConsistentHashRing& model) {
-  draw_card(canvas, box);
+TextStyle counter_style(const Canvas& canvas, const ConsistentHashRing& model, Align align) {
+  const bool moving = model.moving() && model.arrived() < model.change().moved;
+  return {TextSize::strong, moving ? canvas.theme().orange.text : canvas.theme().text, align};
+}
+
+// Beside the ring of a wide scene: what the signs mean, the counter, and the keys that it counts.
+void draw_beside(const Canvas& canvas, const Box& box, const ConsistentHashRing& model) {
   const Theme& theme = canvas.theme();
-  const Hue a = node_hue(theme, 1), e = node_hue(theme, 5);
+  const Hue hue = node_hue(theme, 1);
+  const float x = box.x + 12, words_x = box.x + 34;
+  float y = box.centre().y - 3 * line_pitch;
   const bool clickable = model.can_remove() && !canvas.on_paper();
-  const std::pair<NodeStyle, Text> signs[] = {
-      {{.hue = a, .label = ""}, clickable ? texts::sign_clickable : texts::sign_node},
-      {{.hue = e, .label = "", .outlined = model.can_remove()},
-       model.can_remove() ? texts::sign_removable : texts::sign_staying},
-      {{.hue = a, .label = "A"}, texts::sign_key},
-      {{.hue = theme.orange, .label = ""}, texts::sign_moving}};
-  float y = box.y + 24;
-  for (const auto& [sign, words] : signs) {
-    draw_node(canvas, {box.x + 28, y}, sign.outlined ? 8 : 10, sign);
-    canvas.text({box.x + 54, y}, words, {.size = TextSize::small});
-    y += 27;
+  draw_key_sign(canvas, {x, y}, "", hue);
+  canvas.soft_text({words_x, y}, texts::sign_key);
+  y += line_pitch;
+  draw_node(canvas, {x, y}, 9, {.hue = hue, .label = ""});
+  canvas.soft_text({words_x, y}, clickable ? texts::sign_clickable : texts::sign_node);
+  y += line_pitch;
+  if (model.can_remove()) {
+    draw_node(canvas, {x, y}, 6, {.hue = node_hue(theme, 5), .label = "", .outlined = true});
+    canvas.soft_text({words_x, y}, texts::sign_removable);
   }
-  canvas.fill({box.x + 14, y - 5, 14, 10}, a.fill);
-  canvas.fill({box.x + 29, y - 5, 14, 10}, node_hue(theme, 2).fill);
-  canvas.text({box.x + 54, y}, texts::sign_arc, {.size = TextSize::small});
-  y += 20;
-  canvas.ink().AddLine({box.x + 14, y}, {box.right() - 14, y}, theme.card_edge);
-  const auto key = model.example();
-  draw_moves(
-      canvas,
-      draw_words(canvas, {box.x + 16, y + 6, box.width - 32, box.bottom() - y - 12},
-                 key ? fill(texts::where_is, {{"key", key_label(*key)}}) : texts::last_change,
-                 model.change_in_lines()),
-      model);
+  y += 42;
+  canvas.text({box.x, y}, model.counter(), counter_style(canvas, model, Align::left));
+  draw_moves(canvas, {box.x, y + 16, box.width, box.bottom() - y - 16}, model);
 }
 
-// Bars, with a line where all would be even. `is_seen`: this is not the first picture. Returns the node
-// whose bar is pointed at, or 0.
-distributed::NodeId draw_histogram(const Canvas& canvas, const Box& box,
-                                   const ConsistentHashRing& model, const Focus& focus,
-                                   bool is_seen) {
+// Bars, with a line where all would be even. `is_seen`: this is not the first picture.
+void draw_histogram(const Canvas& canvas, const Box& box, const ConsistentHashRing& model,
+                    distributed::NodeId pointed, bool is_seen) {
   const auto loads = model.loads();
   BarChart chart{.bars = {}, .widest_bar = 52};
   double sum = 0;
   const bool background = model.counts_background();
   for (const auto& [node, keys, copies] : loads) {
     sum += keys + copies;
-    if (node == focus.node) chart.dim_but = static_cast<int>(chart.bars.size());
+    if (node == pointed) chart.dim_but = static_cast<int>(chart.bars.size());
     chart.bars.push_back(
         {.label = node_label(node),
          .value = keys,
@@ -109,23 +102,10 @@ distributed::NodeId draw_histogram(const Canvas& canvas, const Box& box,
     chart.levels.push_back(
         {static_cast<double>(*most), model.capacity_in_words(), canvas.theme().red.text});
   }
-  const int pointed = draw_bar_chart(canvas, box, chart);
-  return pointed < 0 ? 0 : loads[static_cast<std::size_t>(pointed)].node;
-}
-
-void draw_counter(const Canvas& canvas, const Box& box, const ConsistentHashRing& model) {
-  const Theme& theme = canvas.theme();
-  const float y = box.centre().y;
-  if (model.counts_background()) {
-    return canvas.text({box.x, y}, texts::per_node_of_10000, {.size = TextSize::strong});
-  }
-  const std::string counter = model.counter();
-  const bool moving = model.moving() && model.arrived() < model.change().moved;
-  canvas.text({box.x, y}, counter, {TextSize::strong, moving ? theme.orange.text : theme.text});
-  Text what = model.replicas() > 1 ? texts::per_node_and_copies : texts::per_node;
-  const float room = box.width - canvas.text_width(counter, TextSize::strong) - 16;
-  if (canvas.text_width(what, TextSize::small) > room) return;
-  canvas.soft_text({box.right(), y}, what, Align::right);
+  chart.y_name = background             ? texts::per_node_of_10000
+                 : model.replicas() > 1 ? texts::per_node_and_copies
+                                        : texts::per_node;
+  draw_bar_chart(canvas, box, chart);
 }
 
 // The shares of 10,000 keys that each method moves, and what theory says.
@@ -146,11 +126,11 @@ void draw_methods(const Canvas& canvas, const Box& box, const ConsistentHashRing
          .law = worst ? change.hash_mod_law() : change.least(),
          .value_words = phrase({percent_text(share), " | ", number_text(fullest, 2), "×"})});
   }
-  draw_bar_rows(
-      canvas,
-      draw_words(canvas, box, model.has_changed_nodes() ? texts::same_change : texts::if_joined,
-                 model.methods_in_words()),
-      bars);
+  std::vector<std::string>& lines = canvas.answer().lines;
+  lines = model.change().of_membership() ? model.change_in_lines() : std::vector<std::string>{};
+  if (!model.has_changed_nodes()) lines.push_back(texts::if_joined);
+  for (const std::string& line : model.methods_in_words()) lines.push_back(line);
+  draw_bar_rows(canvas, box, bars);
 }
 
 void draw_evenness(const Canvas& canvas, const Box& box, const ConsistentHashRing& model) {
@@ -163,7 +143,11 @@ void draw_evenness(const Canvas& canvas, const Box& box, const ConsistentHashRin
   });
   float highest = expected.front().y;  // from there on it falls
   for (const ImVec2 at : measured) highest = std::max(highest, at.y);
-  draw_line_chart(canvas, draw_words(canvas, box, texts::how_uneven, {model.spread_in_words()}),
+  if (model.change().kind == ConsistentHashRing::Kind::vnodes) {
+    canvas.answer().lines = model.change_in_lines();
+  }
+  canvas.answer().lines.push_back(model.spread_in_words() + ".");
+  draw_line_chart(canvas, box,
                   {.series = {{texts::spread_law, expected, canvas.theme().blue, true},
                               {texts::this_ring, measured, canvas.theme().orange}},
                    .x_max = 50,
@@ -172,27 +156,60 @@ void draw_evenness(const Canvas& canvas, const Box& box, const ConsistentHashRin
                    .y_name = "%"});
 }
 
+// A small ring has no room for the letters of all copies.
+void tell_copies(const Canvas& canvas, const Box&, const ConsistentHashRing& model) {
+  constexpr std::size_t most_rows = 12;
+  auto& [lines, table] = canvas.answer();
+  lines = {texts::copies_rule};
+  if (model.replicas() == 1) return;
+  table = {{{texts::head_key}, {texts::head_owner}, {texts::head_copies}}};
+  for (std::size_t i = 0; i < std::min(model.keys().size(), most_rows); ++i) {
+    const auto nodes = model.copies_of(model.keys()[i]);
+    std::vector<std::string> others;
+    for (std::size_t copy = 1; copy < nodes.size(); ++copy)
+      others.push_back(node_label(nodes[copy]));
+    table.push_back({{key_label(i)}, {node_label(nodes.front())}, {list_of(others)}});
+  }
+}
+
+void tell_limit(const Canvas& canvas, const Box&, const ConsistentHashRing& model) {
+  const bool changed = model.change().kind == ConsistentHashRing::Kind::bound;
+  canvas.answer().lines = {changed ? model.change_in_lines().front() : std::string{texts::limited}};
+}
+
+constexpr Question questions[] = {
+    {"methods", texts::ask_methods, "", answer_by<draw_methods>, 160},
+    {"evenness", texts::ask_evenness, "histogram", answer_by<draw_evenness>, 220},
+    {"copies", texts::ask_copies, "replicas", answer_by<tell_copies>},
+    {"limit", texts::ask_limit, "bound", answer_by<tell_limit>}};
+
 class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
   void draw(Canvas& canvas, const Box& area, const ConsistentHashRing& model) override {
+    // The counter stands where it leaves the larger ring: beside it, or below it.
     const bool wide = area.width >= three_abreast;
-    const float below = histogram_height + counter_height + 14;
-    const float side = std::min(area.height - below - 4, area.width - 16);
-    const float card_width = std::min(area.width - side - 56, 320.f);
-    const float all = wide ? side + 32 + card_width : area.width - 24;
-    const float left = area.centre().x - all / 2;
-    const ImVec2 centre{wide ? left + side / 2 : area.centre().x, area.y + side / 2};
+    const float words = wide ? 300 : 146, gap = wide ? 44 : 8, counter_height = 24;
+    const float if_beside = std::min(area.height - 4, area.width - words - gap - 12);
+    const float if_below = std::min(area.height - counter_height - 4, area.width - 8);
+    const bool beside = wide || if_beside > if_below;
+    const float side = beside ? if_beside : if_below;
+    const Box square{area.centre().x - (beside ? side + gap + words : side) / 2,
+                     area.centre().y - (beside ? side : side + counter_height) / 2, side, side};
 
-    RingPicture ring{canvas, model, centre, side / 2};
-    Focus pointed = ring.pointed_at();
-    const auto bar =
-        draw_histogram(canvas, {left, area.bottom() - histogram_height - 6, all, histogram_height},
-                       model, pointed, std::exchange(is_seen_, true));
-    if (!pointed.on_something()) pointed.node = bar;
+    RingPicture ring{canvas, model, square.centre(), side / 2};
+    const Focus pointed = ring.pointed_at();
+    pointed_node_ = pointed.node;
     ring.draw(pointed.on_something() ? pointed : at_rest(canvas, model),
               wide && model.can_remove());
-    canvas.place("follow-key", {centre.x - side / 2, centre.y - side / 2, side, side});
-    draw_counter(canvas, {left, area.y + side + 2, all, counter_height}, model);
-    if (wide) draw_card(canvas, {left + side + 32, area.y + 4, card_width, side - 8}, model);
+    canvas.place("follow-key", square);
+    if (wide) {
+      draw_beside(canvas, {square.right() + gap, area.y, words, area.height}, model);
+    } else if (beside) {
+      canvas.paragraph({square.right() + gap, area.centre().y - canvas.line_height()}, words,
+                       model.counter(), counter_style(canvas, model, Align::left));
+    } else {
+      canvas.text({area.centre().x, square.bottom() + counter_height / 2 - 1}, model.counter(),
+                  counter_style(canvas, model, Align::centre));
+    }
 
     if (pointed.node != 0) canvas.tooltip(model.node_words(pointed.node));
     if (!pointed.key) return;
@@ -205,10 +222,9 @@ class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
     }
   }
 
-  void explore(Canvas& canvas, const Box& area, const ConsistentHashRing& model) override {
-    const auto parts = columns_or_stacked(area.shrunk(14), 2, 28, area.width < three_abreast);
-    draw_methods(canvas, parts[0], model);
-    draw_evenness(canvas, parts[1], model);
+  void below(Canvas& canvas, const Box& area, const ConsistentHashRing& model) override {
+    draw_histogram(canvas, area.shrunk(6).middle(680, 6), model, pointed_node_,
+                   std::exchange(is_seen_, true));
   }
 
   // The key that is followed, or one that shows the rule. Once, when the ring is seen for the first time,
@@ -222,6 +238,7 @@ class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
     return focus;
   }
 
+  distributed::NodeId pointed_node_ = 0;  // on the ring: its bar stands out
   bool is_seen_ = false, has_walked_ = false;
 };
 
@@ -232,12 +249,12 @@ const Sim consistent_hash_ring = sim_of<ConsistentHashRing, ConsistentHashRingVi
     .id = "consistent-hash-ring",
     .title = consistent_hash_ring_texts::title,
     .texts = consistent_hash_ring_texts::all_texts,
-    .height = 680,
-    .explore_height = 490,
     .step = 0.5,
-    .explore_height_narrow = 540,
     .first = "add-node,reset,remove-node-1,remove-node-2,remove-node-3,remove-node-4,remove-node-5,"
              "remove-node-6,remove-node-7,remove-node-8",
+    .specified = "add-node,remove-node,vnodes,reset",
+    .below_height = 130,
+    .questions = questions,
 });
 
 }  // namespace microsims

@@ -11,7 +11,7 @@
 namespace microsims {
 namespace {
 
-constexpr float turn = 6.28318531f, key_radius = 11;
+constexpr float turn = 6.28318531f, key_radius = 12, key_pitch = 28, letter_pitch = 14;
 
 // Of a point of the ring, or of the way between two of them.
 float angle_of(std::uint32_t point) {
@@ -38,18 +38,33 @@ void spread_out(std::vector<float*> angles, float least) {
 
 }  // namespace
 
+void draw_key_sign(const Canvas& canvas, ImVec2 centre, std::string_view name, const Hue& hue,
+                   float grown) {
+  const float half = std::max(11.f, canvas.text_width(name, TextSize::small) / 2 + 2);
+  const Box box = Box{centre.x - half, centre.y - 9, 2 * half, 18}.shrunk(-grown);
+  canvas.ink().AddRectFilled(box.low(), box.high(), hue.fill, 4);
+  canvas.ink().AddRect(box.low(), box.high(), hue.edge, 4, 0, 1.25f);
+  canvas.text(centre, name, {TextSize::small, hue.ink, Align::centre});
+}
+
 RingPicture::RingPicture(Canvas& canvas, const Model& model, ImVec2 centre, float outer_radius)
     : canvas_(canvas), model_(model), centre_(centre) {
   named_nodes_ = model.nodes().size() <= 16;
-  named_keys_ = model.keys().size() <= 16;
-  node_radius_ = named_nodes_ ? std::clamp(outer_radius * 0.095f, 13.f, 17.f) : 5.f;
-  band_ = std::clamp(outer_radius * 0.075f, 11.f, 14.f);
-  radius_ = outer_radius - 2 * node_radius_ - 8 - band_ / 2;
-  inner_ = radius_ - band_ / 2;
-  outer_ = radius_ + band_ / 2;
-  node_orbit_ = outer_ + 6 + node_radius_;
-  key_orbit_ = inner_ - 9 - key_radius;
-  dial_ = named_keys_ ? std::min(52.f, key_orbit_ - 35) : radius_ * 0.36f;
+  node_radius_ = named_nodes_ ? std::clamp(outer_radius * 0.095f, 11.f, 16.f) : 4.f;
+  band_ = std::clamp(outer_radius * 0.07f, 7.f, 12.f);
+  node_orbit_ = outer_radius - node_radius_ - 3;
+  outer_ = node_orbit_ - node_radius_ - (outer_radius < 125 ? 1.f : 4.f);
+  inner_ = outer_ - band_;
+  radius_ = outer_ - band_ / 2;
+  key_orbit_ = inner_ - key_radius - (outer_radius < 125 ? 3.f : 7.f);
+  const auto keys = static_cast<float>(model.keys().size());
+  named_keys_ = keys <= 12 || (keys <= 16 && keys * key_pitch <= turn * key_orbit_);
+  const int room = static_cast<int>((key_orbit_ - 44) / letter_pitch);
+  // Some of the copies would be taken for all of them.
+  letters_ = room >= model.replicas() ? model.replicas() : std::clamp(room, 0, 1);
+  if (!named_keys_ || !named_nodes_) letters_ = 0;
+  const float free = key_orbit_ - 22 - letter_pitch * static_cast<float>(letters_);
+  dial_ = std::min(52.f, named_keys_ ? free : radius_ * 0.36f);
   place_nodes();
   place_keys();
 }
@@ -84,7 +99,7 @@ void RingPicture::place_keys() {
   if (!named_keys_) return;
   std::vector<float*> angles;
   for (PlacedKey& key : keys_) angles.push_back(&key.angle);
-  spread_out(angles, (2 * key_radius + 9) / key_orbit_);
+  spread_out(angles, key_pitch / key_orbit_);
 }
 
 Focus RingPicture::pointed_at() const {
@@ -125,7 +140,7 @@ void RingPicture::draw(const Focus& focus, bool marks_removable) {
     hues_.push_back(faded(node_hue(canvas_.theme(), std::max(node, 1u)), back ? 0.16f : 1));
   }
   draw_band();
-  if (!shows_copies()) draw_dial();
+  if (letters_ <= 1) draw_dial();
   std::vector<std::size_t> under_way;
   for (std::size_t i = 0; i < keys_.size(); ++i) {
     const Model::Key& key = model_.keys()[i];
@@ -178,10 +193,14 @@ void RingPicture::draw_band() const {
   for (const float edge : {inner_, outer_}) {
     canvas_.ink().AddCircle(centre_, edge, canvas_.theme().line, 0, 1.25f);
   }
+  // Lines that lie close together would leave nothing of the colours.
+  const bool parted = few || 4 * static_cast<float>(tokens.size()) < turn * radius_;
   for (std::size_t i = 0; i < tokens.size() && marked; ++i) {
     const float angle = angle_of(tokens.points()[i]);
-    canvas_.ink().AddLine(at(angle, inner_), at(angle, outer_), canvas_.theme().region,
-                          few ? 2.f : 1.f);
+    if (parted) {
+      canvas_.ink().AddLine(at(angle, inner_), at(angle, outer_), canvas_.theme().region,
+                            few ? 2.f : 1.f);
+    }
     if (few || focus_.node == tokens.owner(i)) {
       canvas_.disc(at(angle, outer_ + 1), 3, hues_[tokens.owner(i)].edge);
     }
@@ -202,6 +221,12 @@ void RingPicture::draw_dial() const {
     canvas_.text({centre_.x, centre_.y - line}, name, {TextSize::strong, 0, Align::centre});
     canvas_.text({centre_.x, centre_.y + line}, figure, {TextSize::small, 0, Align::centre});
     return;
+  }
+  if (dial_ < 42) {
+    // Too small for four figures: where the degrees begin, and which way they go.
+    const float radius = std::min(dial_, 26.f), clear = 12 / radius;
+    canvas_.soft_text(at(0, radius), "0°", Align::centre);
+    return draw_way(clear, turn - 2 * clear, radius, faded(canvas_.theme().line, 0.7f), 1.5f);
   }
   const char* const names[] = {"0°", "90°", "180°", "270°"};
   for (int i = 0; i < 4; ++i) {
@@ -239,11 +264,6 @@ void RingPicture::draw_way_of(const Model::Key& key) const {
   }
 }
 
-// Further copies are small marks on the way in, with the colours and letters of their nodes.
-bool RingPicture::shows_copies() const {
-  return model_.replicas() > 1 && named_keys_ && named_nodes_ && key_orbit_ > 100;
-}
-
 // The share of its way that a key has behind it.
 float RingPicture::gone(const Model::Key& key) const {
   return ease_in_out((share_of(model_.clock(), key.departs, key.lands) - 0.1f) / 0.8f);
@@ -263,7 +283,10 @@ void RingPicture::draw_key(std::size_t i, bool away) const {
   canvas_.ink().AddLine(at(angle_of(key.point), inner_), at(angle, radius), hue.edge, 1.5f);
   if (away) {
     // Its place stays marked while the key is under way, and the way that is left shows where it goes.
-    canvas_.disc(at(angle, radius), key_radius, theme.region, hue.edge, 1.5f);
+    Hue empty = hue;
+    empty.fill = theme.region;
+    empty.ink = hue.text;
+    draw_key_sign(canvas_, at(angle, radius), key_label(i), empty);
     const float left = angle_of(key.way()) * (1 - gone(key));
     if (left * radius_ >= 26) {
       draw_way(angle_of(key.token) - left, left, radius_, faded(hue.edge, 0.9f), 2.5f);
@@ -271,17 +294,14 @@ void RingPicture::draw_key(std::size_t i, bool away) const {
   } else {
     // Two calm pulses call for attention before it departs.
     const float beat = still ? 0 : std::cos(2 * turn * share_of(now, 0ms, Model::departure));
-    draw_node(
-        canvas_, at(angle, radius), key_radius * (1 + 0.25f * fresh),
-        {.hue = hue, .label = node_label(model_.holder(key)), .glow = moves ? 1 - 0.5f * beat : 0});
+    draw_key_sign(canvas_, at(angle, radius), key_label(i), hue, moves ? 1 - beat : 2.5f * fresh);
   }
-  canvas_.text(at(angle, radius - key_radius - 11), key_label(i),
-               {TextSize::small, hue.text, Align::centre});
-  if (!shows_copies() || model_.moving()) return;
-  const auto copies = model_.copies_of(key);
-  for (std::size_t copy = 1; copy < copies.size(); ++copy) {
-    draw_node(canvas_, at(angle, radius - 28 - 15 * static_cast<float>(copy)), 7,
-              {.hue = hues_[copies[copy]], .label = node_label(copies[copy])});
+  // Letters say what the colour says, and further inside where the copies are.
+  const auto copies = model_.moving() ? std::vector{model_.holder(key)} : model_.copies_of(key);
+  for (int copy = 0; copy < std::min(letters_, static_cast<int>(copies.size())); ++copy) {
+    const NodeId node = copies[static_cast<std::size_t>(copy)];
+    canvas_.text(at(angle, radius - 21 - letter_pitch * static_cast<float>(copy)), node_label(node),
+                 {TextSize::small, hues_[node].text, Align::centre});
   }
 }
 
@@ -303,8 +323,7 @@ void RingPicture::draw_flight(std::size_t i) const {
       at(angle + (angle_of(key.point) - angle) * climb + angle_of(key.way()) * gone(key),
          radius + (radius_ - radius) * climb);
   if (!named_keys_) return draw_grain(i, place);
-  canvas_.disc(place, key_radius + 4, faded(canvas_.theme().region, 0.6f));
-  draw_node(canvas_, place, key_radius + 1, {.hue = canvas_.theme().orange, .label = key_label(i)});
+  draw_key_sign(canvas_, place, key_label(i), canvas_.theme().orange, 1);
 }
 
 void RingPicture::draw_nodes(bool marks_removable) const {

@@ -4,7 +4,7 @@
 //
 //       (A)───┐                nodes stand outside, at the hash of their name, pushed apart where
 //      ▓▓▓▓▓▓▓▓▓▓▓             they would overlap; a thin line leads to the true place
-//      ▓▓ ┌─(A) k2             keys inside, with the letter of their owner; many keys are dust
+//      ▓▓ ┌─[k2] A             keys inside, with their owners' letters where there is room; many are dust
 //      ▓▓   180°
 //
 // Angles are radians, clockwise from the top.
@@ -27,6 +27,10 @@ struct Focus {
 
   bool on_something() const { return node != 0 || key; }
 };
+
+/// A key is square, so that nobody takes it for a node.
+void draw_key_sign(const Canvas& canvas, ImVec2 centre, std::string_view name, const Hue& hue,
+                   float grown = 0);
 
 class RingPicture {
  public:
@@ -52,7 +56,6 @@ class RingPicture {
   ImVec2 at(float angle, float radius) const;
   void place_nodes();
   void place_keys();
-  bool shows_copies() const;
   float gone(const Model::Key& key) const;
 
   void draw_band() const;
@@ -72,8 +75,9 @@ class RingPicture {
   bool named_nodes_, named_keys_;
   float node_radius_, node_orbit_, key_orbit_;
   float band_, radius_, inner_, outer_;  // of the arcs
-  float dial_;                           // of the signs in the middle
-  std::vector<Hue> hues_;                // of nodes, by number, as far as they step back
+  int letters_;            // of the nodes that keep a key: as many as there is room for
+  float dial_;             // of the signs in the middle
+  std::vector<Hue> hues_;  // of nodes, by number, as far as they step back
   std::vector<PlacedNode> nodes_;
   std::vector<PlacedKey> keys_;
   Focus focus_;

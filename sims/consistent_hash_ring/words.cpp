@@ -139,11 +139,7 @@ std::string ConsistentHashRing::last_change_in_words() const {
 }
 
 std::vector<std::string> ConsistentHashRing::change_in_lines() const {
-  if (const auto key = example()) {
-    return {fill(texts::there_it_is, {{"node", node_label(keys_[*key].owner)}})};
-  }
-  if (change_.kind == Kind::none) return {texts::nothing_moved};
-  if (!change_.of_membership()) return {last_change_in_words(), spread_in_words()};
+  if (!change_.of_membership()) return {last_change_in_words()};
   const double fair = compared_.least() * static_cast<double>(keys_.size());
   return {last_change_in_words(),
           fill(texts::expected, {{"count", number_text(fair, 1)}, {"all", keys_.size()}}),
