@@ -47,7 +47,6 @@ void GossipProtocolSpread::declare() {
 
   controls_.explore();
   controls_.choice("exchange", texts::exchange, options_.exchange, exchanges).changed = reset;
-  controls_.explore(texts::cluster);
   controls_.slider("nodes", texts::nodes, options_.nodes, {12, 2000, 1}).changed = [this] {
     down_number_ = std::min(down_number_, options_.nodes);
     start_over();
@@ -56,16 +55,13 @@ void GossipProtocolSpread::declare() {
     run_fanout_ = 0;
     settings_changed();
   };
-  controls_.explore(texts::chart);
-  controls_.choice("topic", texts::chart, topic_, topics);
+  controls_.choice("topic", texts::chart, topic_, topics).place = ControlPlace::parameter;
   controls_.button("run-many", texts::run_many, [this] {
     topic_ = Topic::runs;
     trials_.begin(options_, trial_chance_());
     trials_left_ = time_for_trials;
   });
-  // After the choice that enables it: a link gives values in the order of declaration.
-  controls_.slider("threshold", texts::threshold, threshold_, {1, 12, 1})
-      .when([this] { return topic_ == Topic::suspicion; }, texts::threshold_of);
+  controls_.slider("threshold", texts::threshold, threshold_, {1, 12, 1});
   // A click on a node sets it. After the number of nodes, up to which it goes.
   Control& fails = controls_.slider("down-node", texts::down_node, down_number_, {});
   fails.range = [this] { return Range{1, static_cast<double>(options_.nodes), 1}; };

@@ -26,7 +26,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
  public:
   using Status = distributed::gossip::Status;
   using Exchange = distributed::gossip::Exchange;
-  /// What is shown in the Explore drawer.
+  /// Links and scripts may name one. It changes nothing: each chart has a question of its own.
   enum class Topic { runs, suspicion, repair };
 
   static constexpr Named exchanges[] = {{"push", gossip_protocol_spread_texts::push},
@@ -106,7 +106,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::uint32_t expected_from() const { return expected_from_; }
   const std::optional<Earlier>& earlier() const { return earlier_; }
 
-  Topic topic() const { return topic_; }
   /// Many runs of these settings, and how many of them have come in by now.
   const distributed::gossip::SpreadTrials& trials() const { return trials_; }
   std::uint32_t runs() const {
@@ -128,7 +127,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::string explored() const override;
   Hint hint() const override;
 
-  /// Of the run; those of the drawer by topic: mean rounds and messages until all know, seconds of
+  /// Of the run; those of Experiments: mean rounds and messages until all know, seconds of
   /// silence until Node 4 is suspected, what a rumor that stops leaves.
   std::vector<Fact> facts() const override;
   std::vector<Fact> costs(Exchange exchange) const;

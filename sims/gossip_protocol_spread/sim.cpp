@@ -1,10 +1,6 @@
-// The group, a key, the counter, and the curve of the informed below. The Explore drawer shows one topic at a
-// time, in two panes:
-//
-//   many runs       runs by number of rounds      what push, pull and push-pull cost
-//   phi accrual     suspicion with normal         and with exponential intervals
-//   anti-entropy    rumors that stop by           and what finds those who missed them
-//                   themselves
+// The counter, the group and its key, and below the buttons the curve of the informed. Under
+// Experiments: many runs and what they cost, the suspicion that comes before the gossip, and the
+// anti-entropy that comes after it.
 
 #include <algorithm>
 
@@ -98,13 +94,10 @@ void draw_distribution(const Canvas& canvas, const Box& box, const GossipProtoco
   const std::vector<std::uint32_t> runs =
       model.trials().tally(model.options().exchange, count).rounds;
   const auto& law = model.complete_law();
-  const Box pane = draw_words(
-      canvas, box,
-      fill(count == 0 ? texts::how_many_rounds : texts::rounds_in_runs, {{"count", count}}),
-      {model.rounds_in_words()});
-  if (count == 0 && law.empty()) {
-    return canvas.soft_text(pane.centre(), canvas.invitation(texts::press_run_many), Align::centre);
-  }
+  canvas.answer().lines = {
+      (count == 0 ? texts::press_for_runs : fill(texts::rounds_in_runs, {{"count", count}})) +
+      model.rounds_in_words()};
+  if (count == 0 && law.empty()) return;
   const auto chance = [&](std::size_t round) {
     if (round >= law.size()) return 0.0;
     return law[round] - (round > 0 ? law[round - 1] : 0);
@@ -138,13 +131,13 @@ void draw_distribution(const Canvas& canvas, const Box& box, const GossipProtoco
     chart.band = {push_rounds_lower(live) - from, push_rounds_upper(live) - from};
     chart.band_name = texts::bounds_name;
   }
-  draw_bar_chart(canvas, pane, chart);
+  draw_bar_chart(canvas, box, chart);
 }
 
 void draw_costs(const Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
   const Theme& theme = canvas.theme();
-  const Box pane = draw_words(canvas, box, texts::costs, {texts::costs_count});
-  const std::vector<Box> halves = columns_or_stacked(pane, 2, 10, true);
+  canvas.answer().lines = {model.runs() == 0 ? texts::costs_need_runs : texts::costs_count};
+  const std::vector<Box> halves = columns_or_stacked(box, 2, 10, true);
   for (std::size_t i = 0; i < halves.size(); ++i) {
     const Box& half = halves[i];
     std::vector<Bar> bars;
@@ -161,46 +154,47 @@ void draw_costs(const Canvas& canvas, const Box& box, const GossipProtocolSpread
   }
 }
 
-// How phi rises, with normal and with exponential intervals.
-void draw_phi(const Canvas& canvas, const std::vector<Box>& panes,
-              const GossipProtocolSpread& model) {
+// How phi rises, if intervals are taken for normal or for exponential.
+void draw_phi(const Canvas& canvas, const Box& box, const GossipProtocolSpread& model,
+              bool normal) {
   const Theme& theme = canvas.theme();
   const auto& suspicion = model.suspicion();
   const auto threshold = static_cast<float>(model.threshold());
   constexpr auto last = static_cast<float>(distributed::failure::Suspicion::last_sample);
   const float top = std::max(11.f, threshold + 2);
   const std::string level = fill(texts::threshold_line, {{"phi", model.threshold()}});
-  const std::vector<Fact> silences = model.silences();
-  const std::string laws[] = {
-      fill(texts::law_normal, {{"mean", number_text(suspicion.mean, 2)},
-                               {"deviation", number_text(suspicion.deviation, 2)},
-                               {"phi", model.threshold()}}),
-      fill(texts::law_exponential, {{"silence", law_text(find_fact(silences, "exponential"))},
-                                    {"mean", number_text(suspicion.counted_mean, 2)}})};
+  const Fact silence = find_fact(model.silences(), normal ? "normal" : "exponential");
+  canvas.answer().lines = {
+      fill(texts::suspected, {{"down", model.down_number()}, {"silence", value_text(silence)}}),
+      normal ? fill(texts::law_normal, {{"mean", number_text(suspicion.mean, 2)},
+                                        {"deviation", number_text(suspicion.deviation, 2)},
+                                        {"phi", model.threshold()}})
+             : fill(texts::law_exponential, {{"silence", law_text(silence)},
+                                             {"mean", number_text(suspicion.counted_mean, 2)}})};
   std::vector<ImVec2> beats;
   for (const double at : suspicion.heartbeats) beats.push_back({static_cast<float>(at), 0});
-  for (const std::size_t i : {0, 1}) {
-    const Fact& silence = find_fact(silences, i == 0 ? "normal" : "exponential");
-    const auto& course = i == 0 ? suspicion.normal : suspicion.exponential;
-    const Box pane = draw_words(
-        canvas, panes[i], i == 0 ? texts::normal : texts::exponential,
-        {fill(texts::suspected, {{"down", model.down_number()}, {"silence", value_text(silence)}}),
-         laws[i]});
-    const auto suspected = static_cast<float>(course.last_heartbeat + *silence.value);
-    std::vector<ImVec2> doubt = points_of(course.phi, 1, 0, static_cast<float>(course.every));
-    const auto out =
-        std::find_if(doubt.begin(), doubt.end(), [&](ImVec2 at) { return at.y > top; });
-    if (out != doubt.end()) doubt.erase(out + 1, doubt.end());
-    draw_line_chart(canvas, pane,
-                    {.series = {{level, {{0, threshold}, {last, threshold}}, theme.red, true},
-                                {"", beats, theme.green, false, true},
-                                {"φ", doubt, theme.blue},
-                                {"", {{suspected, threshold}}, theme.red, false, true}},
-                     .x_max = last,
-                     .y_max = top,
-                     .x_name = texts::seconds,
-                     .y_name = "φ"});
-  }
+  const auto& course = normal ? suspicion.normal : suspicion.exponential;
+  const auto suspected = static_cast<float>(course.last_heartbeat + *silence.value);
+  std::vector<ImVec2> doubt = points_of(course.phi, 1, 0, static_cast<float>(course.every));
+  const auto out = std::find_if(doubt.begin(), doubt.end(), [&](ImVec2 at) { return at.y > top; });
+  if (out != doubt.end()) doubt.erase(out + 1, doubt.end());
+  draw_line_chart(canvas, box,
+                  {.series = {{level, {{0, threshold}, {last, threshold}}, theme.red, true},
+                              {"", beats, theme.green, false, true},
+                              {"φ", doubt, theme.blue},
+                              {"", {{suspected, threshold}}, theme.red, false, true}},
+                   .x_max = last,
+                   .y_max = top,
+                   .x_name = texts::seconds,
+                   .y_name = "φ"});
+}
+
+void draw_normal_phi(const Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
+  draw_phi(canvas, box, model, true);
+}
+
+void draw_exponential_phi(const Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
+  draw_phi(canvas, box, model, false);
 }
 
 // The share without the news, cycle by cycle, and dashed what theory says.
@@ -222,93 +216,92 @@ void draw_residues(const Canvas& canvas, const Box& box, const std::vector<Resid
   draw_line_chart(canvas, box, chart);
 }
 
-// Rumors that stop by themselves, with k = 1 and k = 2, and what finds those who missed them.
-void draw_repair(const Canvas& canvas, const std::vector<Box>& panes,
-                 const GossipProtocolSpread& model) {
-  const Hue* hues[] = {&canvas.theme().orange, &canvas.theme().blue, &canvas.theme().green};
+// Rumors that stop by themselves, with k = 1 and k = 2.
+void draw_rumors(const Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
+  const Hue* hues[] = {&canvas.theme().orange, &canvas.theme().blue};
   const auto left = model.leftovers();
-  const auto& [rumors, repairs] = model.repair();
-  std::vector<Residue> stopped, repaired;
+  const auto& rumors = model.repair().rumors;
+  std::vector<Residue> stopped;
   for (const std::size_t i : {0, 1}) {
     const auto level = static_cast<float>(100 * rumors[i].law);
     const auto last = static_cast<float>(rumors[i].course.size() - 1);
     stopped.push_back({left[i].label, rumors[i].course, {{0, level}, {last, level}}, *hues[i]});
   }
+  canvas.answer().lines = {fill(texts::rumors_left, {{"first", value_text(left[0])},
+                                                     {"law", law_text(left[0])},
+                                                     {"second", value_text(left[1])},
+                                                     {"other", law_text(left[1])}})};
+  draw_residues(canvas, box, stopped);
+}
+
+// What finds those who missed a rumor.
+void draw_repair(const Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
+  const Hue* hues[] = {&canvas.theme().orange, &canvas.theme().blue, &canvas.theme().green};
+  const auto& repairs = model.repair().repairs;
+  std::vector<Residue> repaired;
   for (const std::size_t i : {2, 1, 0}) {
     repaired.push_back({GossipProtocolSpread::exchanges[i].id, repairs[i].course,
                         points_of(repairs[i].law, 100), *hues[i]});
   }
-  draw_residues(canvas,
-                draw_words(canvas, panes[0], texts::rumors,
-                           {fill(texts::rumors_left, {{"first", value_text(left[0])},
-                                                      {"law", law_text(left[0])},
-                                                      {"second", value_text(left[1])},
-                                                      {"other", law_text(left[1])}})}),
-                stopped);
-  draw_residues(canvas, draw_words(canvas, panes[1], texts::repair, {texts::repair_law}), repaired);
+  canvas.answer().lines = {texts::repair_law};
+  draw_residues(canvas, box, repaired);
 }
+
+constexpr Question questions[] = {
+    {"rounds", texts::ask_rounds, "run-many,nodes,loss", answer_by<draw_distribution>, 220},
+    {"costs", texts::ask_costs, "exchange", answer_by<draw_costs>, 220},
+    {"phi-normal", texts::ask_normal, "threshold", answer_by<draw_normal_phi>, 220},
+    {"phi-exponential", texts::ask_exponential, "", answer_by<draw_exponential_phi>, 220},
+    {"rumors", texts::ask_rumors, "", answer_by<draw_rumors>, 220},
+    {"anti-entropy", texts::ask_repair, "", answer_by<draw_repair>, 220}};
 
 class GossipProtocolSpreadView : public ViewOf<GossipProtocolSpread> {
   void draw(Canvas& canvas, const Box& area, const GossipProtocolSpread& model) override {
-    const Theme& theme = canvas.theme();
-    const float chart_height = std::clamp(area.height * 0.4f, 130.f, 200.f);
     const Box inner = area.middle(widest_row, 12);
-    const Box chart{inner.x, inner.bottom() - chart_height - 8, inner.width, chart_height};
+    const bool narrow = area.width < narrow_page;
+    const float top = area.y + (narrow ? 48.f : 30.f);
+    const Box key{area.x + 4, area.bottom() - 24, area.width - 8, 20};
+    group_.draw(canvas, {area.x + 6, top, area.width - 12, key.y - 2 - top}, model);
+
     const std::string counter = fill(texts::counter, {{"round", model.spread().round()},
                                                       {"informed", model.shown_informed()},
                                                       {"live", model.spread().live()}});
-    // Beside it, or below it where there is little room.
-    const float width = canvas.text_width(counter, TextSize::strong) + 24;
-    const float all =
-        width + canvas.text_width(fill(texts::calls, {{"count", 100}, {"vain", 100}}));
-    const bool stacked = all > inner.width;
-    const float y = chart.y - (stacked ? 36.f : 16.f), key_y = y - 36;
-    group_.draw(canvas, {area.x + 10, area.y, area.width - 20, key_y - 2 - area.y}, model);
-
     const auto [calls, in_vain] = model.shown_calls();
-    const bool waits = !model.running() && !group_.has_dots() && canvas.offers("down-node");
-    const std::string beside = calls > 0 ? fill(texts::calls, {{"count", calls}, {"vain", in_vain}})
-                               : waits   ? std::string{canvas.invitation(texts::choose_node)}
-                                         : "";
-    const ImVec2 middle{inner.centre().x, y};
-    const ImU32 colour = calls > 0 ? theme.text : theme.text_soft;
-    if (stacked) {
-      canvas.text(middle, counter, {TextSize::strong, 0, Align::centre});
-      canvas.text({middle.x, y + 20}, beside, {TextSize::body, colour, Align::centre});
+    const std::string cost =
+        calls > 0 ? fill(texts::calls, {{"count", calls}, {"vain", in_vain}}) : "";
+    const float y = area.y + 16;
+    if (narrow) {
+      canvas.text({inner.centre().x, y}, counter, {TextSize::strong, 0, Align::centre});
+      canvas.soft_text({inner.centre().x, y + 19}, cost, Align::centre);
     } else {
-      canvas.text({middle.x - all / 2, y}, counter, {.size = TextSize::strong});
-      canvas.text({middle.x - all / 2 + width, y}, beside, {.colour = colour});
+      canvas.text({inner.x, y}, counter, {.size = TextSize::strong});
+      canvas.soft_text({inner.right(), y}, cost, Align::right);
     }
-    draw_key(canvas, {inner.x, key_y, inner.width, 20}, model);
-    draw_curves(canvas, chart, model, area.width < narrow_page);
+    draw_key(canvas, key, model);
+  }
+
+  void below(Canvas& canvas, const Box& area, const GossipProtocolSpread& model) override {
+    draw_curves(canvas, area.shrunk(4).middle(widest_row, 8), model, area.width < narrow_page);
   }
 
   void draw_key(const Canvas& canvas, const Box& box, const GossipProtocolSpread& model) const {
     const Theme& theme = canvas.theme();
     const bool dots = group_.has_dots();
     std::vector<LegendEntry> entries{
-        {Sign::disc, theme.plain, texts::is_unknown, texts::sign_unknown_short, dots ? "" : "?"},
-        {Sign::disc, theme.orange, texts::sign_new, texts::sign_new_short, dots ? "" : "!"},
-        {Sign::disc, theme.green, texts::is_spread, texts::sign_spread_short}};
+        {Sign::disc, theme.plain, texts::is_unknown, texts::sign_unknown_short, dots ? "" : "?"}};
+    if (model.started()) {
+      entries.push_back(
+          {Sign::disc, theme.orange, texts::sign_new, texts::sign_new_short, dots ? "" : "!"});
+      entries.push_back({Sign::disc, theme.green, texts::is_spread, texts::sign_spread_short});
+    }
     // Dots have no words of their own.
     if (dots) {
       entries.push_back(
           {Sign::cross, theme.red,
-           fill(texts::down, {{"node", fill(texts::node, {{"number", model.down_number()}})}})});
+           fill(texts::down, {{"node", fill(texts::node, {{"number", model.down_number()}})}}),
+           texts::sign_down_short});
     }
     draw_legend(canvas, box, entries);
-  }
-
-  void explore(Canvas& canvas, const Box& area, const GossipProtocolSpread& model) override {
-    const auto panes = columns_or_stacked(area.shrunk(14), 2, 28, area.width < narrow_page);
-    if (model.topic() == GossipProtocolSpread::Topic::runs) {
-      draw_distribution(canvas, panes[0], model);
-      draw_costs(canvas, panes[1], model);
-    } else if (model.topic() == GossipProtocolSpread::Topic::suspicion) {
-      draw_phi(canvas, panes, model);
-    } else {
-      draw_repair(canvas, panes, model);
-    }
   }
 
   GroupPicture group_;
@@ -321,10 +314,10 @@ const Sim gossip_protocol_spread = sim_of<GossipProtocolSpread, GossipProtocolSp
     {.id = "gossip-protocol-spread",
      .title = gossip_protocol_spread_texts::title,
      .texts = gossip_protocol_spread_texts::all_texts,
-     .height = 660,
-     .explore_height = 350,
      .step = 0.25,
-     .explore_height_narrow = 600,
-     .first = "start,fanout,reset,down-node"});
+     .first = "start,fanout,reset,down-node",
+     .specified = "fanout,start,next-round,auto,reset",
+     .below_height = 150,
+     .questions = questions});
 
 }  // namespace microsims

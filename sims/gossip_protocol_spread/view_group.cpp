@@ -50,7 +50,7 @@ void GroupPicture::place_nodes(const Box& field, const Gossip& model) {
     }
   };
   spread_out();
-  radius_ = std::min(0.34f * best, 27.f);
+  radius_ = std::min(0.34f * best, 23.f);
   if (has_dots()) {
     below = 0;
     spread_out();
@@ -118,14 +118,17 @@ void GroupPicture::draw_nodes(Canvas& canvas, const Gossip& model, ClusterPictur
     stand.hue = *hues[int(status)];
     stand.label = labels[int(status)];
     stand.glow = status == Status::fresh ? 0.8f : 0;
-    stand.caption = pitch_ >= 84 ? fill(texts::node, {{"number", i + 1}}) : phrase({i + 1});
+    stand.caption = pitch_ >= 100 ? fill(texts::node, {{"number", i + 1}}) : phrase({i + 1});
     // What has just changed swells for a moment.
     const Milliseconds since = model.clock() - model.changed_at(i);
     const bool still = status == Status::unknown || since < 0ms || canvas.reduced_motion();
     stand.radius = radius_ + (still ? 0 : 3.5f * (1 - ease_out(share_of(since, 0ms, 450ms))));
     if (status != Status::down) continue;
-    stand.badges = {
-        {fill(texts::down, {{"node", stand.caption}}), theme.red, {0, 1 + 10 / radius_}}};
+    // At the edge of the field its badge moves inwards.
+    const std::string words = fill(texts::down, {{"node", stand.caption}});
+    const float half = canvas.text_width(words, TextSize::small) / 2 + 7, x = places_[i].x;
+    const float inwards = std::clamp(x, box_.x + half, box_.right() - half) - x;
+    stand.badges = {{words, theme.red, {inwards / radius_, 1 + 10 / radius_}}};
     stand.caption.clear();
   }
   microsims::draw_nodes(canvas, cluster, model);

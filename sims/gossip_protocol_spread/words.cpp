@@ -131,18 +131,6 @@ std::string GossipProtocolSpread::rounds_in_words() const {
 }
 
 std::string GossipProtocolSpread::explored() const {
-  if (topic_ == Topic::suspicion) {
-    const auto silence = silences();
-    return fill(texts::told_silence, {{"phi", number_text(threshold_)},
-                                      {"down", down_number()},
-                                      {"normal", value_text(silence[0])},
-                                      {"exponential", value_text(silence[1])}});
-  }
-  if (topic_ == Topic::repair) {
-    return fill(texts::told_repair, {{"share", value_text(find_fact(leftovers(), "k1"))},
-                                     {"nodes", RumorRepair::nodes},
-                                     {"cycles", std::ssize(repair_.repairs[1].course) - 1}});
-  }
   const std::uint32_t runs = this->runs();
   std::string text = runs == 0 ? texts::told_no_runs : fill(texts::told_runs, {{"count", runs}});
   text += rounds_in_words();
@@ -153,8 +141,14 @@ std::string GossipProtocolSpread::explored() const {
                                     {"rounds", value_text(cost[0])},
                                     {"messages", value_text(cost[1])}});
   }
-  text.pop_back();
-  return text;
+  const auto silence = silences();
+  text += fill(texts::told_silence, {{"phi", number_text(threshold_)},
+                                     {"down", down_number()},
+                                     {"normal", value_text(silence[0])},
+                                     {"exponential", value_text(silence[1])}});
+  return text + fill(texts::told_repair, {{"share", value_text(find_fact(leftovers(), "k1"))},
+                                          {"nodes", RumorRepair::nodes},
+                                          {"cycles", std::ssize(repair_.repairs[1].course) - 1}});
 }
 
 // What came of a run, beside the one before if both had one fanout and the same losses. In the last
