@@ -50,20 +50,17 @@ void QuorumCalculator::declare() {
                                      [this] { let_arrive(); });
   arrive.when([this] { return store_.late() > 0 && store_.last_write()->over; },
               texts::nothing_under_way);
-  arrive.place = ControlPlace::picture;
   declare_exploration();
 }
 
 void QuorumCalculator::declare_exploration() {
-  controls_.explore(texts::presets);
+  controls_.explore();
   controls_.button("preset-one", texts::preset_one, [this] { change(quorum_.n, 1, 1); });
   controls_.button("preset-quorum", texts::preset_quorum,
                    [this] { change(quorum_.n, quorum_.n / 2 + 1, quorum_.n / 2 + 1); });
   controls_.button("preset-all", texts::preset_all, [this] { change(quorum_.n, quorum_.n, 1); });
   controls_.button("preset-dynamo", texts::preset_dynamo, [this] { change(3, 2, 1); });
-  controls_.explore();
   controls_.choice("latency", texts::latency, latency_, latencies);
-  controls_.explore(texts::availability);
   controls_.slider("node-availability", texts::node_availability, node_percent_, {50, 99.5, 0.5});
   for (int i = 0; i < most_replicas; ++i) {
     Control& down = controls_.toggle(

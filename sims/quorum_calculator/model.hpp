@@ -54,7 +54,7 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   std::vector<Fact> facts() const override;
   /// One of the first four in words: "W + R = 6", "Write fault tolerance: can lose 2 nodes".
   static std::string said(const Fact& fact);
-  /// What the drawer tells of time, from wars(): from when on reads are fresh, in a sentence too, and
+  /// What Experiments tells of time, from wars(): from when on reads are fresh, in a sentence too, and
   /// how long reads and writes take.
   std::vector<Fact> waits() const;
   std::string freshness() const;

@@ -1,5 +1,5 @@
-// The client above its replicas, the key, and what follows from N, W and R; in the drawer what the
-// three numbers cost and what they leave open:
+// The client above its replicas, the key, and what follows from N, W and R; under Experiments what
+// the three numbers cost and what they leave open:
 //
 //   by counting          in time                by failures
 //   stale reads, k       WARS: fresh after t,   availability of reads and
@@ -15,9 +15,7 @@
 #include "stage/draw/charts.hpp"
 #include "stage/draw/easing.hpp"
 #include "stage/draw/facts.hpp"
-#include "stage/draw/layout.hpp"
 #include "stage/draw/legend.hpp"
-#include "stage/draw/panel.hpp"
 #include "stage/draw/view.hpp"
 
 namespace microsims {
@@ -37,9 +35,15 @@ void show_replicas(const Canvas& canvas, ClusterPicture& cluster, const Store& s
     const int version = store.version(i);
     DrawnNode& stand = cluster.nodes[static_cast<std::size_t>(i) + 1];
     stand.down = !store.up(i);
-    if (stand.down) stand.badges.push_back({texts::down, theme.red});
     stand.caption = phrase({"v", version});
     if (version == store.latest()) stand.caption_colour = theme.text;
+    if (stand.down && stand.radius >= 26) {
+      stand.badges.push_back({texts::down, theme.red});
+    } else if (stand.down) {
+      // A badge would hide a small node.
+      stand.caption = texts::down;
+      stand.caption_colour = theme.red.text;
+    }
     stand.control = phrase({node_id(i), "-down"});
     stand.tip = fill(stand.down ? texts::bring_up : texts::take_down,
                      {{"node", node_name(i)}, {"version", version}});
@@ -108,7 +112,27 @@ Status status_of(const Theme& theme, const QuorumCalculator& model) {
              : Status{fill(texts::read_latest, {{"version", request->version}}), theme.green};
 }
 
-// W + R and the guarantee, the tolerances beside them where there is room.
+// The colours that the nodes have by now.
+void draw_sets_key(const Canvas& canvas, const Box& box, const QuorumCalculator& model) {
+  const Theme& theme = canvas.theme();
+  const auto &write = model.store().last_write(), &read = model.store().last_read();
+  std::vector<LegendEntry> entries;
+  if (write)
+    entries.push_back({Sign::disc, theme.orange, texts::key_write, texts::key_write_short});
+  if (read) entries.push_back({Sign::disc, theme.blue, texts::key_read, texts::key_read_short});
+  if (write && read &&
+      std::find_first_of(write->answered.begin(), write->answered.end(), read->answered.begin(),
+                         read->answered.end()) != write->answered.end()) {
+    entries.push_back({Sign::disc, theme.green,
+                       model.must_meet()    ? texts::key_both
+                       : model.needs_luck() ? texts::key_both_by_luck
+                                            : texts::key_both_short,
+                       texts::key_both_short});
+  }
+  draw_legend(canvas, box, entries);
+}
+
+// W + R and the guarantee, and the tolerances beside them or, on a narrow page, below them.
 void draw_rule(const Canvas& canvas, const Box& box, const QuorumCalculator& model, bool narrow) {
   const Quorum& quorum = model.quorum();
   const auto line = [facts = model.facts()](const char* id) {
@@ -124,12 +148,44 @@ void draw_rule(const Canvas& canvas, const Box& box, const QuorumCalculator& mod
   if (model.down() > 0) {
     writes.rest = reads.rest = fill(texts::some_are_down, {{"down", model.down()}});
   }
-  draw_fact_lines(canvas, box, {sum, consistent, writes, reads}, narrow);
+  draw_card(canvas, box);
+  const Box inside = box.shrunk(4).middle(720, 8);
+  const float pitch = inside.height / (narrow ? 4.f : 2.f);
+  const bool small = narrow && (pitch < 20 || inside.width < 310);
+  const float right_x = inside.x + inside.width * 0.49f;
+  int place = 0;
+  for (const auto& [words, tone, sign, rest] : {sum, consistent, writes, reads}) {
+    const bool right = !narrow && place >= 2;
+    const auto row = static_cast<float>(right ? place - 2 : place);
+    ++place;
+    ImVec2 at{right ? right_x : inside.x, inside.y + pitch * (row + 0.5f)};
+    const ImU32 colour = colour_of(canvas.theme(), tone);
+    if (sign) {
+      tone == Tone::good ? draw_tick(canvas, {at.x + 6, at.y}, 5, colour)
+                         : draw_cross(canvas, {at.x + 6, at.y}, 4.5f, colour);
+      at.x += 20;
+    }
+    TextSize size = tone != Tone::plain ? TextSize::strong
+                    : small             ? TextSize::small
+                                        : TextSize::body;
+    const float end = (narrow || right ? box.right() : right_x) - 4;
+    if (at.x + canvas.text_width(words, size) + canvas.text_width(rest, TextSize::small) > end) {
+      size = TextSize::small;
+    }
+    canvas.text(at, words, {size, colour});
+    at.x += canvas.text_width(words, size);
+    // What stands behind a line only adds to it, and gives way.
+    const TextSize rest_size = sign && !small ? TextSize::body : TextSize::small;
+    if (canvas.text_width(rest, rest_size) > end - at.x) continue;
+    canvas.text(at, rest, {rest_size, canvas.theme().text_soft});
+  }
 }
 
 // What stale reads remain: the chance to miss the last k versions. Where no read is stale: what
 // another R would make of it, or another W if each would do.
-void draw_counting(const Canvas& canvas, const Box& box, const Quorum& quorum, const Fact& stale) {
+void draw_counting(const Canvas& canvas, const Box& box, const QuorumCalculator& model) {
+  const Quorum& quorum = model.quorum();
+  const Fact stale = find_fact(model.facts(), "staleReadProbability");
   const bool remain = *stale.value > 0, of_reads = quorum.w < quorum.n;
   const char* letter = remain ? "k" : of_reads ? "R" : "W";
   std::vector<Bar> bars;
@@ -147,24 +203,20 @@ void draw_counting(const Canvas& canvas, const Box& box, const Quorum& quorum, c
     (of_reads ? other.r : other.w) = count;
     bar(count, distributed::stale_read_probability(other), other == quorum);
   }
-  const Box chart = draw_words(
-      canvas, box, texts::right_after,
-      {remain ? fill(texts::miss_by_counting, {{"share", value_text(stale)}}) : texts::none_misses,
-       remain ? texts::miss_last_versions : fill(texts::miss_with_other, {{"letter", letter}})});
-  draw_bar_chart(canvas, chart, {.bars = bars, .decimals = 1});
+  canvas.answer().lines = {
+      remain ? fill(texts::miss_by_counting, {{"share", value_text(stale)}}) : texts::none_misses,
+      remain ? texts::miss_last_versions : fill(texts::miss_with_other, {{"letter", letter}})};
+  draw_bar_chart(canvas, box, {.bars = bars, .decimals = 1});
 }
 
 void draw_time(const Canvas& canvas, const Box& box, const QuorumCalculator& model) {
   const std::vector<Fact> waits = model.waits();
-  const Box chart = draw_words(canvas, box, texts::as_they_arrive,
-                               {fill(texts::trials, {{"sentence", model.freshness()}}),
-                                facts_in_words(pick(waits, {"slowReads", "slowWrites"})),
-                                facts_in_words(pick(waits, {"halfOfReads", "halfOfWrites"}))});
+  canvas.answer().lines = {fill(texts::trials, {{"sentence", model.freshness()}}),
+                           facts_in_words(pick(waits, {"slowReads", "slowWrites"})),
+                           facts_in_words(pick(waits, {"halfOfReads", "halfOfWrites"}))};
   const double end = std::max(1.0, *find_fact(waits, "freshAfter").value * 1.1);
   const auto fresh = [&](double t) { return 100 * model.wars().fresh_probability(t); };
-  // A flat line would say nothing that the words do not.
-  if (fresh(0) > 95) return;
-  draw_line_chart(canvas, chart,
+  draw_line_chart(canvas, box,
                   {.series = {{"", curve(0, end, 60, fresh), canvas.theme().blue}},
                    .x_max = static_cast<float>(end),
                    .y_max = 100,
@@ -172,12 +224,13 @@ void draw_time(const Canvas& canvas, const Box& box, const QuorumCalculator& mod
                    .y_name = texts::fresh_percent});
 }
 
-void draw_availability(const Canvas& canvas, const Box& box, const QuorumCalculator& model,
-                       const Fact& writes, const Fact& reads) {
+void draw_availability(const Canvas& canvas, const Box& box, const QuorumCalculator& model) {
+  const auto facts = model.facts();
+  const Fact& writes = find_fact(facts, "writeAvailability");
+  const Fact& reads = find_fact(facts, "readAvailability");
   const double up = model.node_availability();
-  const Box chart = draw_words(canvas, box, texts::while_nodes_fail,
-                               {fill(texts::with_each_up, {{"share", percent_text(up)}}),
-                                facts_in_words({writes}), facts_in_words({reads})});
+  canvas.answer().lines = {fill(texts::with_each_up, {{"share", percent_text(up)}}),
+                           facts_in_words({writes, reads})};
   LineChart lines{
       .series = {}, .x_max = 50, .y_max = 100, .x_name = texts::down_percent, .y_name = "%"};
   const auto add = [&](Text name, const Fact& now, const Hue& hue, auto availability) {
@@ -190,24 +243,30 @@ void draw_availability(const Canvas& canvas, const Box& box, const QuorumCalcula
   };
   add(texts::writes, writes, canvas.theme().orange, distributed::write_availability);
   add(texts::reads, reads, canvas.theme().blue, distributed::read_availability);
-  draw_line_chart(canvas, chart, lines);
+  draw_line_chart(canvas, box, lines);
 }
+
+constexpr Question questions[] = {
+    {"stale", texts::ask_stale, "preset-one,preset-quorum,preset-all,preset-dynamo",
+     answer_by<draw_counting>, 200},
+    {"fresh", texts::ask_fresh, "latency", answer_by<draw_time>, 220},
+    {"availability", texts::ask_availability, "node-availability", answer_by<draw_availability>,
+     220}};
 
 class QuorumCalculatorView : public ViewOf<QuorumCalculator> {
   void draw(Canvas& canvas, const Box& area, const QuorumCalculator& model) override {
-    const Theme& theme = canvas.theme();
     const bool narrow = area.width < narrow_page;
-    const float rule_height = narrow ? 98 : 72;
-    const Box inner = area.middle(widest_row, 12);
-    const Box rule{inner.x, inner.bottom() - rule_height - 10, inner.width, rule_height};
-    const Box legend{inner.x, rule.y - 28, inner.width, 24};
-    // Where there is no room beside the client, a button takes its place in it.
-    constexpr float usual = 330, button_width = 144, button_gap = 8;
-    const bool shares = area.width < usual + 2 * (button_width + button_gap + 12);
-    const float client_width =
-        shares ? std::min(area.width - 24, usual + button_width + button_gap) : usual;
-    const Box client{area.centre().x - client_width / 2, area.y + 2, client_width, 44};
-    const Box row{area.x + 12, client.bottom(), area.width - 24, legend.y - client.bottom()};
+    // In a low scene the key goes first: the letters at the nodes say the same.
+    const bool low = area.height < (narrow ? 280 : 230);
+    const float rule_height = !narrow ? 52.f : area.height < 320 ? 76.f : 96.f;
+    const float margin = low ? 4 : 8, key_height = low ? 0 : 24;
+    const Box inner = area.middle(760, narrow ? 8 : 12);
+    const Box rule{inner.x, inner.bottom() - rule_height - margin, inner.width, rule_height};
+    const Box key{inner.x, rule.y - key_height - 2, inner.width, key_height};
+    Box client = inner.middle(400);
+    client.y += margin;
+    client.height = low ? 26 : 32;
+    const Box row{inner.x, client.bottom(), inner.width, key.y - client.bottom()};
 
     ClusterPicture cluster;
     arrange_fan(canvas, cluster, client, row, model.quorum().n);
@@ -217,49 +276,23 @@ class QuorumCalculatorView : public ViewOf<QuorumCalculator> {
     draw_messages(canvas, cluster, model);
     draw_copies(canvas, cluster, model);
     draw_nodes(canvas, cluster, model);
-    const Status status = status_of(theme, model);
-    Box words = client;
-    constexpr const char* arrive = "let-them-arrive";
-    if (model.controls().find(arrive)->is_enabled() && canvas.offers(arrive) &&
-        !canvas.on_paper()) {
-      const float left = shares ? client.right() - button_width : client.right() + button_gap;
-      const Box button{left, client.y, button_width, client.height};
-      draw_control(canvas, model.controls(), arrive, button);
-      if (shares) words.width -= button_width + button_gap;
-    }
-    draw_status(canvas, words, status.words, status.hue);
-    draw_legend(canvas, legend,
-                {{Sign::disc, theme.orange, texts::key_write, texts::key_write_short},
-                 {Sign::disc, theme.blue, texts::key_read, texts::key_read_short},
-                 {Sign::disc, theme.green,
-                  model.must_meet()    ? texts::key_both
-                  : model.needs_luck() ? texts::key_both_by_luck
-                                       : texts::key_both_short,
-                  texts::key_both_short}});
+    const Status status = status_of(canvas.theme(), model);
+    draw_status(canvas, client, status.words, status.hue);
+    if (!low) draw_sets_key(canvas, key, model);
     draw_rule(canvas, rule, model, narrow);
-  }
-
-  void explore(Canvas& canvas, const Box& area, const QuorumCalculator& model) override {
-    const auto parts = columns_or_stacked(area.shrunk(14), 3, 28, area.width < narrow_page);
-    const auto facts = model.facts();
-    draw_counting(canvas, parts[0], model.quorum(), find_fact(facts, "staleReadProbability"));
-    draw_time(canvas, parts[1], model);
-    draw_availability(canvas, parts[2], model, find_fact(facts, "writeAvailability"),
-                      find_fact(facts, "readAvailability"));
   }
 };
 
 }  // namespace
 
 extern const Sim quorum_calculator;
-const Sim quorum_calculator =
-    sim_of<QuorumCalculator, QuorumCalculatorView>({.id = "quorum-calculator",
-                                                    .title = quorum_calculator_texts::title,
-                                                    .texts = quorum_calculator_texts::all_texts,
-                                                    .height = 620,
-                                                    .explore_height = 330,
-                                                    .step = 0.5,
-                                                    .explore_height_narrow = 930,
-                                                    .first = "simulate-write,simulate-read,r"});
+const Sim quorum_calculator = sim_of<QuorumCalculator, QuorumCalculatorView>(
+    {.id = "quorum-calculator",
+     .title = quorum_calculator_texts::title,
+     .texts = quorum_calculator_texts::all_texts,
+     .step = 0.5,
+     .first = "simulate-write,simulate-read,r",
+     .specified = "n,w,r,simulate-write,simulate-read,simulate-stale-read",
+     .questions = questions});
 
 }  // namespace microsims

@@ -10,8 +10,8 @@ void arrange_fan(const Canvas& canvas, ClusterPicture& cluster, const Box& clien
                  int nodes) {
   const auto count = static_cast<float>(nodes);
   const float pitch = std::min(row.width / count, 150.f);
-  const float radius = std::clamp(std::min(pitch * 0.34f, row.height * 0.16f), 16.f, 40.f);
-  const float y = row.bottom() - canvas.line_height(TextSize::small) - radius - 10;
+  const float radius = std::clamp(std::min(pitch * 0.34f, row.height * 0.16f), 15.f, 32.f);
+  const float y = row.bottom() - canvas.line_height(TextSize::small) - radius - 8;
   cluster.nodes.push_back({.centre = client.centre(), .hidden = true});
   for (int i = 0; i < nodes; ++i) {
     const std::string number = number_text(i + 1);
@@ -22,9 +22,11 @@ void arrange_fan(const Canvas& canvas, ClusterPicture& cluster, const Box& clien
                              .label = number});
   }
   // Leaving the client side by side keeps the ways apart.
-  cluster.way = [&cluster, middle = client.centre().x, bottom = client.bottom()](int from, int to) {
+  const float spread = std::min(0.8f, (client.width - 48) / (pitch * (count - 1)));
+  cluster.way = [&cluster, spread, middle = client.centre().x, bottom = client.bottom()](int from,
+                                                                                         int to) {
     const DrawnNode& stand = cluster.nodes[static_cast<std::size_t>(std::max(from, to))];
-    const ImVec2 mouth{middle + (stand.centre.x - middle) * 0.3f, bottom};
+    const ImVec2 mouth{middle + (stand.centre.x - middle) * spread, bottom};
     const Bow way = way_between(mouth, 4, stand.centre, stand.radius + 5);
     return from == 0 ? way : way.back();
   };
@@ -32,6 +34,7 @@ void arrange_fan(const Canvas& canvas, ClusterPicture& cluster, const Box& clien
 
 void mark_sets(const Canvas& canvas, ClusterPicture& cluster, const NodeSet& left,
                const NodeSet& right, const Hue& both) {
+  const bool close = cluster.nodes[2].centre.x - cluster.nodes[1].centre.x < 62;
   for (std::size_t i = 1; i < cluster.nodes.size(); ++i) {
     DrawnNode& stand = cluster.nodes[i];
     const auto lit_in = [node = static_cast<int>(i) - 1](const NodeSet& set) {
@@ -41,8 +44,14 @@ void mark_sets(const Canvas& canvas, ClusterPicture& cluster, const NodeSet& lef
     stand.glow = canvas.glide(phrase({"lit ", stand.label}), first || second ? 1.f : 0.f, 0.3f);
     if (stand.down || !(first || second)) continue;
     stand.hue = first && second ? both : first ? left.hue : right.hue;
-    if (first) stand.badges.push_back({left.letter, left.hue, {-0.8f, 0.8f}});
-    if (second) stand.badges.push_back({right.letter, right.hue, {0.8f, 0.8f}});
+    if (close) {
+      append(stand.caption, {" ", first ? left.letter : "", second ? right.letter : ""});
+      continue;
+    }
+    // The letters keep clear of the number of a small node.
+    const ImVec2 side = stand.radius < 21 ? ImVec2{1.15f, 0.7f} : ImVec2{0.8f, 0.8f};
+    if (first) stand.badges.push_back({left.letter, left.hue, {-side.x, side.y}});
+    if (second) stand.badges.push_back({right.letter, right.hue, side});
   }
 }
 

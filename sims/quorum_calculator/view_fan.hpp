@@ -26,7 +26,7 @@ struct NodeSet {
   Hue hue;
 };
 /// Lights up the nodes of a fan that are in one of two sets, or in both, with the letters of their
-/// sets at their feet, as letters say what colours say. One that is down has no colour.
+/// sets at their feet or, where they stand close, in their captions, as letters say what colours say. One that is down has no colour.
 void mark_sets(const Canvas& canvas, ClusterPicture& cluster, const NodeSet& left,
                const NodeSet& right, const Hue& both);
 
