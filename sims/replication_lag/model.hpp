@@ -34,8 +34,8 @@ class ReplicationLag : public ModelOfProtocol<ReplicationLag, ReplicaSet> {
   }
 
   const ReplicaSet& set() const { return protocol_; }
-  /// What the drawer's experiments come to under the present settings. Kept until others are asked
-  /// for, since every frame of the drawer asks.
+  /// What the experiments come to under the present settings. Kept until others are asked
+  /// for, since their charts ask in every frame.
   const distributed::replication::LagStudy& study() const;
   /// Its means beside their laws: writes lost, and, if replicas keep up, lag, reads missed, waits.
   std::vector<Fact> averages() const;

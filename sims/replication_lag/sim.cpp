@@ -60,8 +60,9 @@ void draw_ways(const Canvas& canvas, const ClusterPicture& picture, const Replic
               {.colour = cut ? theme.red.text : 0, .dashed = cut, .arrow = !cut});
     if (model.read_from().value_or(node) != node) continue;
     draw_link(canvas, picture, 0, lane, {.colour = faded(theme.blue.text, 0.6f), .dashed = true});
-    const ImVec2 middle = way_of(picture, 0, lane).at(0.45f);
-    canvas.text({middle.x, middle.y - 10}, model.read_from() ? texts::reads : "",
+    // Below its way: the leader is above it more often than not.
+    const ImVec2 middle = way_of(picture, 0, lane).at(0.35f);
+    canvas.text({middle.x, middle.y + 13}, model.read_from() ? texts::reads : "",
                 {.size = TextSize::small, .colour = theme.blue.text, .align = Align::centre});
   }
 }
@@ -79,6 +80,35 @@ LogCell cell_of(const Theme& theme, const ReplicaSet& set, NodeId node, std::siz
   if (!set.cluster().up(node)) cell.hue = theme.plain;
   cell.ticked = node == set.leader() && write.acknowledged_at != distributed::simulation::never;
   return cell;
+}
+
+// The key names only what the logs show.
+struct SignsInUse {
+  bool received = false, lost = false, marked = false, ticked = false;
+
+  LogCell note(LogCell cell) {
+    received |= cell.state == LogCell::received;
+    lost |= cell.state == LogCell::lost;
+    marked |= cell.marked;
+    ticked |= cell.ticked;
+    return cell;
+  }
+};
+
+void draw_log_key(const Canvas& canvas, const Box& box, const SignsInUse& signs) {
+  const Theme& theme = canvas.theme();
+  std::vector<LegendEntry> entries{
+      {Sign::square, theme.teal, texts::key_applied, texts::key_applied_short}};
+  if (signs.received) entries.push_back({Sign::outline, theme.teal, texts::key_received});
+  if (signs.lost) entries.push_back({Sign::cross, theme.red, texts::key_lost});
+  if (signs.ticked) {
+    entries.push_back({Sign::tick, theme.green, texts::key_told, texts::key_told_short});
+  }
+  // A phone's line holds four.
+  if (signs.marked && (entries.size() < 4 || box.width >= narrow_page)) {
+    entries.push_back({Sign::line, theme.orange, texts::key_yours});
+  }
+  draw_legend(canvas, box, entries);
 }
 
 void draw_course(const Canvas& canvas, const Box& box, const ReplicationLag& model) {
@@ -175,30 +205,29 @@ class ReplicationLagView : public ViewOf<ReplicationLag> {
   void draw(Canvas& canvas, const Box& area, const ReplicationLag& model) override {
     const Theme& theme = canvas.theme();
     const Box inner = draw_news(canvas, area, model.news()).middle(widest_row, 12);
-    const Box key{inner.x, inner.bottom() - 24, inner.width, 22};
-    const Box field{inner.x, inner.y + 6, inner.width, key.y - inner.y - 6};
+    const Box key{area.x + 2, inner.bottom() - 22, area.width - 4, 20};
+    const Box field{inner.x, inner.y + 4, inner.width, key.y - inner.y - 4};
     const LogRows rows(field, ReplicationLag::nodes, model.set().longest_log());
     ClusterPicture picture;
     rows.arrange(canvas, picture, texts::you, theme.blue, static_cast<int>(model.set().leader()));
     dress(canvas, picture, model);
     draw_ways(canvas, picture, model);
     draw_old_ways(canvas, picture, model);
+    SignsInUse signs;
     for (NodeId node = 0; node < ReplicationLag::nodes; ++node) {
       const bool leads = node == model.set().leader();
       const bool behind = model.set().cluster().unseen(node) > 0;
+      const auto noted_cell = [&](std::size_t entry) {
+        return signs.note(cell_of(theme, model.set(), node, entry));
+      };
       rows.draw(canvas, static_cast<int>(node),
                 {model.name(node), leads ? model.leader_words() : model.lag_words(node),
                  behind ? theme.red.text : theme.text_soft},
-                [&](std::size_t entry) { return cell_of(theme, model.set(), node, entry); });
+                [&noted_cell](std::size_t entry) { return noted_cell(entry); });
     }
     draw_messages(canvas, picture, model);
     draw_nodes(canvas, picture, model);
-    draw_legend(canvas, key,
-                {{Sign::square, theme.teal, texts::key_applied, texts::key_applied_short},
-                 {Sign::outline, theme.teal, texts::key_received},
-                 {Sign::cross, theme.red, texts::key_lost},
-                 {Sign::line, theme.orange, texts::key_yours},
-                 {Sign::tick, theme.green, texts::key_told}});
+    draw_log_key(canvas, key, signs);
   }
 };
 
