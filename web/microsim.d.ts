@@ -34,13 +34,13 @@ export interface Control {
   why?: string;
   /** Present if the control is hidden from the person, see MicroSim.only(). Scripts can still set it. */
   offered?: false;
-  /** Where the control is: in the picture, the panel, the timeline, the Explore drawer, or only in the address. */
+  /** Where it is: in the scene, on the first screen or under Settings ('panel'), in the timeline, under Experiments, or only in the address. */
   place: 'picture' | 'panel' | 'timeline' | 'explore' | 'parameter';
-  /** In the panel and in the drawer: the heading above it and its neighbours. */
+  /** What it and its neighbours are about. */
   section?: string;
   /** The value with its unit, in words. */
   valueText?: string;
-  /** Left, top, width and height in CSS pixels relative to the canvas; absent while not drawn. */
+  /** Left, top, width and height in CSS pixels relative to the scene's canvas; absent while it is not shown. */
   rect?: [number, number, number, number];
 }
 
@@ -48,7 +48,7 @@ export interface Control {
 export interface Hint {
   /** "Press Simulate Write." */
   words: string;
-  /** The id of the control that does it, which the panel highlights. Absent if the step is only to watch. */
+  /** The id of the control that does it, which the page highlights. Absent if the step is only to watch. */
   control?: string;
   /** The value to set; absent for a button, and if any other value will do. */
   value?: Value;
@@ -102,7 +102,7 @@ export interface MicroSim {
   hint(): Hint;
   /** Plain JSON; its members depend on the sim. */
   state(): object;
-  /** The state in words, as a screen reader finds it; with the figures of the Explore drawer if that is open. */
+  /** The state in words, as a screen reader finds it; with the figures of Experiments if that is open. */
   describe(): string;
   /** Lets simulated seconds pass, at once. */
   advance(seconds: number): void;

@@ -13,6 +13,7 @@ import { conformance } from './conformance.mjs';
 import { FIRST, LATER, laterOf } from './divide.mjs';
 import { openEngine, writtenOut } from './engine.mjs';
 import { json, put, root, text } from './files.mjs';
+import { firstScreen } from './first-screen.mjs';
 import { chapter, gallery } from './gallery.mjs';
 import { lessonHtml, lessonPage, pictureOf } from './lesson.mjs';
 import { licences } from './licences.mjs';
@@ -44,13 +45,15 @@ const { build, wasm, parts, names: partNames, script: engine } = marked(
   text(`${buildFolder}/web/microsims.js`),
   partsIn(join(built, 'parts')),
 );
+const drawing = await openEngine(engine, wasm);
+for (const sim of sims) Object.assign(sim, firstScreen(drawing, sim));
 const heights = Object.fromEntries(sims.map(({ id, height }) => [id, height]));
 const define = { BUILD: build };
 // Modules that a page loads later, or not at all.
 const later = {
   guide: 'web/page/guide.ts',
   manual: 'web/page/manual.ts',
-  reader: 'web/reader/reader.ts',
+  around: 'web/page/around.ts',
   story: 'web/page/story.ts',
   monkey: 'web/page/monkey.ts',
 };
@@ -60,7 +63,7 @@ const addresses = Object.fromEntries(
   Object.entries(apart).map(([name, code]) => [name.slice(0, -3), `./${named(name, code)}`]),
 );
 const [begin, page, wholePage, embed, style, galleryStyle, galleryScript, lessonScript, readingStyle] = await Promise.all([
-  bundle('web/module/begin.ts', { minify }),
+  bundle('web/page/begin.ts', { minify }),
   bundle('web/page/page.ts', { minify, define, apart: addresses }),
   bundle('web/page/page.ts', { minify, define }),
   bundle('web/host/embed.ts', { minify: true, define: { HEIGHTS: heights }, browsers: HOSTS_BROWSERS }),
@@ -102,13 +105,12 @@ for (const name of readdirSync(join(root, 'dist/sims/shared'))) {
   if (isNamed(name) && !(name in shared)) rmSync(join(root, 'dist/sims/shared', name));
 }
 
-const drawing = await openEngine(engine, wasm);
 // A page recognises a famous run by its short link, which people may have stored.
 for (const { id, about } of sims) {
   for (const run of about.runs ?? []) Object.assign(run, { short: run.link, link: writtenOut(drawing, id, run.link) });
 }
 for (const sim of sims) {
-  const { id, title, height, about } = sim;
+  const { id, title, height, about, page } = sim;
   const folder = `dist/sims/${id}`;
   const runs = (about.runs ?? []).map((run) => fill('run.html', run)).join('');
   const values = {
@@ -120,17 +122,18 @@ for (const sim of sims) {
     terms: termsOf(id, about),
     guide: insideData(about.guide),
   };
-  const main = withNames(fill('sim.html', values), names);
+  const main = withNames(fill('sim.html', { ...values, page: page(true) }), names);
   put(`${folder}/main.html`, main);
   put(
     `${folder}/offline.html`,
     fill('offline.html', {
       ...values,
+      page: page(false),
       style,
       licences: licenceText,
       wasm: wasm.toString('base64'),
       engine: insideScript(engine),
-      page: insideScript(wholePage),
+      script: insideScript(wholePage),
     }),
   );
   const data = `${JSON.stringify(metadata(sim, about), null, 2)}\n`;
@@ -180,7 +183,7 @@ for (const largest of new Set(minify ? [packed, (id) => packed(id) + packed(late
         'page.css': style,
         'main.html': text(`dist/sims/${largest.id}/main.html`),
       }),
-      later: byName({ ...partsOf(LATER, laterOf(largest.id)), 'reader.js': apart['reader.js'] }),
+      later: byName({ ...partsOf(LATER, laterOf(largest.id)), 'around.js': apart['around.js'] }),
       inside: { 'the typeface (wasm)': readFileSync(join(root, buildFolder, 'sims/stage/inter.face')) },
       apart: byName({ 'embed.js (host pages)': embed }),
     },

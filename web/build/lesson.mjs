@@ -195,6 +195,6 @@ ${frame(sim, `${sims}${sim.id}/main.html`)}
 \`\`\`
 
 Put the address of your own copy of the folder \`sims\` in place of \`${sims}\`. The script gives every sim of
-a page the height that it needs, also when Explore is opened, and makes it as light or dark as the page.
+a page the height that it needs, also when Experiments is opened, and makes it as light or dark as the page.
 If your site allows only frames, leave out the script: the sim then scrolls inside its frame.`;
 }

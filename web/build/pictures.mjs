@@ -6,7 +6,7 @@ import { png } from './png.mjs';
 const WIDTH = 700;
 const PIXEL_RATIO = 2;
 
-/** {light, dark}: the bytes of PNG files, drawn by the module. As on paper, there are no buttons. */
+/** {light, dark}: the bytes of PNG files, drawn by the module. As on paper, nothing invites a click. */
 export function pictures(engine, id, { settings, steps }) {
   openLink(engine, id, settings);
   for (const [op, value] of steps) {
@@ -17,7 +17,7 @@ export function pictures(engine, id, { settings, steps }) {
   return { light: drawn(false), dark: drawn(true) };
 }
 
-/** The heights of a sim on paper, without and with an open drawer. */
+/** The heights of a sim on paper, without and with Experiments. */
 export function heightsOnPaper(engine, id) {
   return ['', 'explore=true'].map((query) => {
     openLink(engine, id, query);

@@ -55,13 +55,12 @@ export function painter(buildFolder) {
   };
 }
 
-/** The height of a picture without its timeline, at a width of 700: the colour at its left edge changes there. */
+/** The height of a picture without its settings, at a width of 700: they have another colour at its left edge. */
 function drawHeightOf(picture) {
   const { width, height, data } = PNG.sync.read(picture);
-  const inset = 8; // inside its border
-  const edge = (y) => data.readUInt32BE(4 * (y * width + inset));
-  let bottom = inset;
-  while (bottom < height && edge(bottom) === edge(inset)) ++bottom;
+  const edge = (y) => data.readUInt32BE(4 * y * width);
+  let bottom = height;
+  while (bottom > 1 && edge(bottom - 1) === edge(height - 1)) --bottom;
   return (700 * bottom) / width;
 }
 

@@ -11,7 +11,8 @@ const LATER = 0.5; // seconds at most after a command, so that its effect is vis
 
 // In pixels.
 const WIDTH = 400;
-const TITLE_HEIGHT = 46; // cut off, because the page has a title
+const TITLE_HEIGHT = 98; // of title and sentence, which are cut off: each picture has a caption
+const NEWS_HEIGHT = 48; // may have any colour
 const HIGHEST = 600;
 const GAP = 16; // at least, between two charts
 
@@ -27,7 +28,7 @@ const LONGEST_ALT = 160;
  */
 
 /**
- * The pictures for the run of a link; `words` are HTML. If the link opens the drawer, the drawer comes last.
+ * The pictures for the run of a link; `words` are HTML. If the link opens Experiments, that comes last.
  * @returns {Still[]}
  */
 export function strip(engine, id, link) {
@@ -51,7 +52,7 @@ export function strip(engine, id, link) {
   if (exploring) {
     engine.set('explore', true);
     const found = sentencesOf(engine.explored());
-    stills.push({ words: escapeHtml(fitting(found, LONGEST_TEXT)), alt: 'The charts of Explore.', picture: shown(engine, true) });
+    stills.push({ words: escapeHtml(fitting(found, LONGEST_TEXT)), alt: 'The charts of Experiments.', picture: shown(engine, true) });
   }
   const pngs = smallPngs(stills.map(({ picture }) => picture));
   return stills.map(({ words, alt, picture: { width, height } }, i) => ({ words, alt, width, height, png: pngs[i] }));
@@ -139,27 +140,24 @@ function fitting([first, ...more], longest) {
   return text;
 }
 
-/**
- * The part of the picture below the title, or the drawer: each reaches down as far as the colour at its edge
- * stays the same.
- */
-function shown(engine, drawer = false) {
+/** The scene, or Experiments. The settings between them have another colour, which shows at the picture's edge. */
+function shown(engine, experiments = false) {
   const { width, height, data } = engine.picture(WIDTH, 1, false, true);
   const pixels = new Uint32Array(data.buffer, data.byteOffset, width * height);
-  const edge = (y) => pixels[y * width + 4];
-  const isRegion = (y) => edge(y) === edge(TITLE_HEIGHT);
+  const edge = (y) => pixels[y * width];
+  const isRegion = (y) => y < TITLE_HEIGHT + NEWS_HEIGHT || edge(y) === edge(0);
   let top = TITLE_HEIGHT;
   let bottom = top;
   const goDown = () => {
     while (bottom < height && isRegion(bottom)) ++bottom;
   };
   goDown();
-  if (drawer) {
+  if (experiments) {
     while (bottom < height && !isRegion(bottom)) ++bottom;
     top = bottom;
     goDown();
     const isEmpty = (y) => pixels.subarray(y * width + 4, (y + 1) * width - 4).every((pixel) => pixel === edge(y));
-    // The first charts of the drawer are enough: cuts at the last gap that is not too far down.
+    // The first charts are enough: cuts at the last gap that is not too far down.
     for (let gap = 0; bottom - top > HIGHEST || (gap > 0 && gap < GAP); --bottom) gap = isEmpty(bottom - 1) ? gap + 1 : 0;
   }
   return { width, height: bottom - top, data: Buffer.from(data.buffer, data.byteOffset + 4 * width * top, 4 * width * (bottom - top)) };

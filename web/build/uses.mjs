@@ -4,9 +4,9 @@
 import { parsed } from './wat.mjs';
 import { windowsOf } from './window.mjs';
 
-const WIDTHS = [360, 700, 1000, 1200];
+const WIDTHS = [360, 700, 1000, 300];
+const HEIGHTS = [200, 270, 380];
 const STEPS = 30;
-const MORE = ['explore', 'diagram']; // links with these wait for the whole module: web/page/parameters.ts
 const BYTES = 1024; // for the bits, at the beginning of the memory, which the module does not use
 
 /** The same module, but each function sets a bit when it runs. */
@@ -61,7 +61,7 @@ export async function usesOf(script, wasm) {
   for (const id of JSON.parse((await page()).engine.simIds())) {
     const { engine, open, turn, ran } = await page();
     engine.simIds();
-    for (const width of WIDTHS) for (const dark of [false, true]) open(id, { width, dark, contrast: dark });
+    for (const width of WIDTHS) for (const height of HEIGHTS) open(id, { width, height, dark: height > 300, contrast: height > 300 });
     for (const only of ['first', 'x']) open(id, { only, timeline: false, stored: true });
     for (const settings of settingsOf(JSON.parse(engine.controls()))) open(id, { settings });
     const first = ran();
@@ -82,7 +82,7 @@ export async function usesOf(script, wasm) {
  */
 function settingsOf(controls) {
   const given = (control, value) => [control.id, `${value}`];
-  const settable = controls.filter(({ id, value }) => !MORE.includes(id) && value !== undefined);
+  const settable = controls.filter(({ value }) => value !== undefined);
   const choices = settable.filter(({ options }) => options);
   return [
     ...settable.flatMap((control) => [...valuesOf(control), 'x'].map((value) => [given(control, value)])),
@@ -99,10 +99,11 @@ export function play(engine, turn, width) {
   const act = ({ id, value }) => (value === undefined ? engine.press(id) : engine.set(id, value));
   const look = () => {
     turn();
-    for (const question of ['controls', 'hint', 'facts', 'state', 'describe', 'explored', 'history', 'news', 'speak']) {
+    for (const question of ['controls', 'page', 'pointed', 'hint', 'facts', 'state', 'describe', 'explored', 'history', 'news', 'speak']) {
       engine[question]();
     }
     engine.messages(3);
+    engine.timeline(200);
     engine.link('moment');
   };
   const wait = () => {
@@ -119,13 +120,18 @@ export function play(engine, turn, width) {
   for (const isOpen of [true, false]) {
     engine.set('explore', isOpen);
     for (const control of JSON.parse(engine.controls())) {
-      if (control.id === 'explore') continue;
+      if (control.id === 'explore' || control.id === 'question') continue;
       for (const value of control.value === undefined ? [undefined] : valuesOf(control)) act({ id: control.id, value });
       wait();
-      for (const place of [0, 1]) engine.look(control.id, place);
+      for (const place of [0, 1]) engine.look(0, control.id, place);
+      if (isOpen) engine.set('explore', true); // Messages has closed it
     }
   }
-  engine.set('explore', true);
+  for (const opener of ['diagram', 'explore']) {
+    engine.set(opener, true);
+    look();
+    for (const pane of JSON.parse(engine.page()).panes.keys()) engine.look(pane, '', 0);
+  }
   engine.highlight('m1');
   engine.closeMenu();
   look();

@@ -25,9 +25,14 @@ export function windowsOf(script, paint = ignore) {
   const create = new Function(...Object.keys(browser), `${script}; return createMicroSims;`)(...Object.values(browser));
   return async (instantiate) => {
     let size = [];
+    let allPanes = false; // a page has the other canvases only after its first picture
     const engine = await create({
       onChanged: ignore,
-      surface: () => ({ size, showHand: ignore, paint }),
+      surface: () => ({
+        sizeOf: (pane) => (pane === 0 || allPanes ? size : [0, 0, 1]),
+        pointed: ignore,
+        paint: (_, picture) => paint(picture),
+      }),
       instantiateWasm: (imports, done) => {
         instantiate(imports).then(done);
         return {};
@@ -40,8 +45,9 @@ export function windowsOf(script, paint = ignore) {
       for (const frame of now) frame(clock);
     };
     /** Does the same as web/page/page.ts up to the first picture. */
-    const open = (id, { width = 700, dark = false, contrast = false, timeline = true, only = '', settings = [], stored = false } = {}) => {
-      size = [width, 620, dark ? 2 : 1];
+    const open = (id, { width = 700, height = 320, dark = false, contrast = false, timeline = true, only = '', settings = [], stored = false } = {}) => {
+      size = [width, height, dark ? 2 : 1];
+      allPanes = false;
       engine.start(id, 1);
       engine.chooseDefaults(stored ? 'link-version' : '');
       if (!timeline) engine.leaveTimelineOut();
@@ -56,9 +62,10 @@ export function windowsOf(script, paint = ignore) {
       engine.resized();
       turn();
       engine.setVisible(false);
-      engine.point(0, 5, 5);
+      engine.point(0, 0, 5, 5);
       turn();
-      for (const question of ['version', 'frames', 'height', 'now', 'end', 'controls']) engine[question]();
+      for (const question of ['version', 'frames', 'now', 'end', 'controls']) engine[question]();
+      allPanes = true;
     };
     return { engine, open, turn };
   };

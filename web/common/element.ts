@@ -10,3 +10,23 @@ export function element<Name extends keyof HTMLElementTagNameMap>(
   made.append(...children);
   return made;
 }
+
+const said = new WeakMap<Element, string>();
+
+/**
+ * Returns whether this is another content than the element was given last, and remembers it. The document's own text
+ * cannot tell: a browser may have translated it.
+ */
+export function isNews(place: Element, content: string): boolean {
+  const before = said.get(place) ?? place.textContent;
+  said.set(place, content);
+  return before !== content;
+}
+
+/** Sets a text if it has changed: a screen reader may be reading it, and a translation must stay. */
+export function say(place: Element, words: string): void {
+  if (isNews(place, words)) place.textContent = words;
+}
+
+/** The element of the page's own HTML that a selector names. */
+export const part = <Found extends HTMLElement>(selector: string): Found => document.querySelector<Found>(selector)!;

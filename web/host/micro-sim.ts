@@ -13,7 +13,7 @@ import { addressOf, dress, elements, heard, settingsIn, settingsOf, show, tell }
 import { AROUND, WIDE } from './paper';
 import type { FrameMessage, MicroSimElement, OwnGuide } from '../microsim';
 
-/** The heights of the sims without an open drawer, by their names. */
+/** The heights of the sims with nothing opened below, by their names. */
 declare const HEIGHTS: Record<string, number>;
 
 /** Attributes that any element may have: they are not parameters of a sim. */
@@ -205,8 +205,7 @@ export class Sim extends (globalThis.HTMLElement ?? Object) implements MicroSimE
     }
     const frame = this.#frame;
     frame.title = this.title || name.replace(/-/g, ' ');
-    const timeline = /^(0|false)$/.test(settings.timeline ?? '') ? 44 : 0;
-    frame.style.height = `${((HEIGHTS[name] ?? 600) - timeline) * +(settings.scale ?? 1)}px`;
+    frame.style.height = `${(HEIGHTS[name] ?? 520) * +(settings.scale ?? 1)}px`;
     address.hash = written(this.#wanted());
     this.#play(address.href);
     if (!HEIGHTS[name]) console.error(`There is no sim “${name}”. There are ${Object.keys(HEIGHTS).join(', ')}.`);

@@ -11,6 +11,7 @@
 #include <string>
 #include <utility>
 
+#include "stage/draw/page_json.hpp"
 #include "stage/model/announcer.hpp"
 #include "stage/model/controls_json.hpp"
 #include "stage/model/session.hpp"
@@ -24,7 +25,7 @@ using namespace microsims;
 
 namespace {
 
-// One sim per document, because SDL supports only one canvas.
+// One sim per document, because SDL has only one queue of events.
 std::unique_ptr<Session> session;
 std::unique_ptr<Stage> stage;
 std::optional<Announcer> announcer;
@@ -33,6 +34,7 @@ std::unique_ptr<Wording> wording;
 // clang-format off
 // In quotes, or the Closure Compiler renames the property.
 EM_JS(void, tell_page, (), { if (Module["onChanged"]) Module["onChanged"](); });
+EM_JS(void, tell_pointed, (), { Module["surface"]()["pointed"](); });
 EM_JS(emscripten::EM_VAL, copy_of, (const std::uint32_t* pixels, int width, int height), {
   const data = new Uint8ClampedArray(HEAPU8.slice(pixels, pixels + 4 * width * height).buffer);
   return Emval.toHandle({"width": width, "height": height, "data": data});
@@ -122,27 +124,21 @@ std::string use_texts(const std::string& table) {
 }
 
 void open_canvas() {
-  stage = std::make_unique<Stage>(*session, page_canvas());
+  stage = std::make_unique<Stage>(*session, page_canvases());
   stage->on_changed = tell_page;
+  stage->on_pointed = tell_pointed;
   run_loop(*stage);
 }
 
-/// The mouse or a finger, as SDL would report it: moved, pressed, released, left.
-void point(int what, int x, int y) {
+/// The mouse or a finger in a pane, as SDL would report it: moved, pressed, released, left.
+void point(unsigned pane, unsigned what, int x, int y) {
+  constexpr Uint32 types[] = {SDL_MOUSEMOTION, SDL_MOUSEBUTTONDOWN, SDL_MOUSEBUTTONUP,
+                              SDL_WINDOWEVENT};
   SDL_Event event{};
-  if (what == 0) {
-    event.type = SDL_MOUSEMOTION;
-    event.motion.x = x;
-    event.motion.y = y;
-  } else if (what == 3) {
-    event.type = SDL_WINDOWEVENT;
-    event.window.event = SDL_WINDOWEVENT_LEAVE;
-  } else {
-    event.type = what == 1 ? SDL_MOUSEBUTTONDOWN : SDL_MOUSEBUTTONUP;
-    event.button.button = SDL_BUTTON_LEFT;
-    event.button.x = x;
-    event.button.y = y;
-  }
+  event.type = types[what % 4];
+  event.motion.windowID = pane;
+  event.motion.x = x;
+  event.motion.y = y;
   SDL_PushEvent(&event);
   stage->wake();
 }
@@ -155,18 +151,41 @@ void write_rect(Json& json, const Box& box) {
   });
 }
 
+void write_placed(Json& json, const std::vector<const Control*>& controls) {
+  write_controls(json, controls, [&](const Control& control) {
+    if (!session->offers(control)) json.member("offered", false);
+    const Box* box = stage ? stage->scene().place_of(control.id) : nullptr;
+    if (box) write_rect(json, *box);
+  });
+}
+
 std::string controls() {
   Json json;
-  write_controls(json, session->controls(), [&](const Control& control) {
-    if (!session->offers(control)) json.member("offered", false);
-    if (const Box* box = stage ? stage->place_of(control.id) : nullptr) write_rect(json, *box);
+  write_placed(json, session->controls());
+  return json.text();
+}
+
+/// See write_page(); also "controls", without those whose options are all messages under way.
+std::string page() {
+  std::vector<const Control*> shown = session->controls();
+  std::erase_if(shown, [](const Control* control) { return !!Session::fault_of(control->id); });
+  Json json;
+  json.object([&] {
+    write_page(json, *session);
+    write_placed(json.key("controls"), shown);
   });
   return json.text();
 }
 
+std::string timeline(float width) {
+  Json json;
+  json.object([&] { write_timeline(json, *session, width); });
+  return json.text();
+}
+
 /// See Scene::look_at(): {"places": how many there are, "rect", "words"}.
-std::string look(const std::string& control, int place) {
-  const Sight sight = stage ? stage->look_at(control, static_cast<std::size_t>(place)) : Sight{};
+std::string look(unsigned pane, const std::string& control, int place) {
+  const Sight sight = stage ? stage->look_at(pane, control, static_cast<std::size_t>(place)) : Sight{};
   Json json;
   json.object([&] {
     json.member("places", sight.places);
@@ -261,6 +280,21 @@ void write_message(Json& json, const Message& message) {
       json.member(Session::id_of(fault), why.value_or(""));
     }
   });
+}
+
+/// See Scene::pointed(): {"pane", "rect", "words", "hand"}, and the "message" whose menu is open.
+std::string pointed() {
+  const Pointed at = stage->scene().pointed();
+  Json json;
+  json.object([&] {
+    json.member("pane", at.pane);
+    write_rect(json, at.box);
+    json.member("words", at.words);
+    json.member("hand", at.hand);
+    const Message* message = session->model().record().find(at.message);
+    if (message) write_message(json.key("message"), *message);
+  });
+  return json.text();
 }
 
 /// {"count": the number of messages under way, "messages": the first of them, as {"id", "words",
@@ -373,9 +407,6 @@ std::string hint() {
   });
   return json.text();
 }
-int height() {
-  return stage ? stage->height() : session->height();
-}
 double frames() {
   return stage ? static_cast<double>(stage->frames()) : 0;
 }
@@ -383,7 +414,7 @@ std::string version() {
   return MICROSIMS_VERSION;
 }
 
-/// {width, height, data}: the page in its present state, `width` CSS pixels wide, whatever the
+/// {width, height, data}: a still picture of the present state, `width` CSS pixels wide, whatever the
 /// window shows.
 val picture(int width, float pixel_ratio, bool dark, bool on_paper) {
   const Bitmap still = draw_still(*session, {width, pixel_ratio, dark, on_paper});
@@ -454,7 +485,9 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("describe", &describe);
   function("explored", &explored);
   function("frames", &frames);
-  function("height", &height);
+  function("page", &page);
+  function("timeline", &timeline);
+  function("pointed", &pointed);
   function("picture", &picture);
   function("setDark", &set_dark);
   function("setMoreContrast", &set_more_contrast);

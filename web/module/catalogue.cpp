@@ -14,7 +14,6 @@ int main() {
       json.object([&] {
         json.member("id", sim->id);
         json.member("title", sim->title.view());
-        json.member("height", session.height());
         json.key("controls");
         write_controls(json, session.controls());
       });

@@ -1,5 +1,7 @@
 // The WebAssembly module as the page sees it (bindings.cpp).
 
+import type { Control, Value } from '../microsim';
+
 /** Every call that can be refused returns '' or JSON: {"kind": "type" or "range", "reason": ...}. */
 export interface Engine {
   /** JSON: the ids of all sims. */
@@ -20,14 +22,20 @@ export interface Engine {
   useTexts(table: string): string;
   /** Begins to draw, on the Surface from loading.ts. */
   openWindow(): void;
-  /** The pointer, in CSS pixels of the canvas. */
-  point(what: Point, x: number, y: number): void;
+  /** The pointer, in CSS pixels of the pane. */
+  point(pane: number, what: Point, x: number, y: number): void;
   version(): string;
   /** JSON: Hint of the contract. */
   hint(): string;
   /** The controls that a person sees: "add-node,reset", "first" or all (''). */
   offerOnly(names: string): string;
   controls(): string;
+  /** JSON: Page. */
+  page(): string;
+  /** JSON: TimelineState, for a bar of that length. */
+  timeline(width: number): string;
+  /** JSON: Pointed. */
+  pointed(): string;
   set(id: string, value: unknown): string;
   press(id: string): string;
   advance(seconds: unknown): string;
@@ -50,14 +58,14 @@ export interface Engine {
   /** What a screen reader should say now; '' if nothing. */
   speak(): string;
   /** JSON: the tooltip at a place in the picture, see details.ts. */
-  look(control: string, place: number): string;
+  look(pane: number, control: string, place: number): string;
   /** JSON: {now: FactText[], other?: FactText[]}. */
   facts(): string;
   /** Highlights a message that is under way in the picture ("m17"); an empty text removes the highlight. */
   highlight(id: string): void;
   /** Closes the menu of a message; false if none was open. */
   closeMenu(): boolean;
-  /** Removes the timeline; its controls are then in the drawer or nowhere. */
+  /** Removes the timeline; Pause is then under Experiments. */
   leaveTimelineOut(): void;
   reset(): void;
   pause(): void;
@@ -66,14 +74,12 @@ export interface Engine {
   passTime(seconds: number): void;
   state(): string;
   describe(): string;
-  /** The figures of the Explore drawer in words; '' while it is closed. */
+  /** The figures of Experiments in words; '' while it is closed. */
   explored(): string;
   frames(): number;
-  height(): number;
   /**
-   * The page in its present state, `width` CSS pixels wide. This needs no window, and does not change the
-   * window's picture. `new ImageData(data, width, height)` makes it a picture for a canvas. On paper there
-   * are no buttons; the settings of the controls are below in words.
+   * A still picture of the present state, `width` CSS pixels wide, with title, sentence and settings. This needs no
+   * window. `new ImageData(data, width, height)` makes it a picture for a canvas. On paper nothing invites a click.
    */
   picture(width: number, pixelRatio: number, dark: boolean, onPaper: boolean): Picture;
   setDark(dark: boolean): void;
@@ -81,6 +87,75 @@ export interface Engine {
   setReducedMotion(reduced: boolean): void;
   setVisible(visible: boolean): void;
   resized(): void;
+}
+
+/** The pictures of a page; those of the questions follow (sims/stage/draw/scene.hpp). */
+export enum Pane {
+  scene,
+  below,
+  messages,
+  firstQuestion,
+}
+
+/** A pane, with the words and the table that go with it while it is open. */
+export interface PaneState {
+  /** 0: there is no picture now. */
+  height: number;
+  lines?: string[];
+  /** The first row names the columns. */
+  table?: [words: string, tone: '' | 'good' | 'bad'][][];
+}
+
+export interface QuestionState extends PaneState {
+  id: string;
+  words: string;
+  /** Their ids: "rate,burst". */
+  controls: string;
+  open: boolean;
+}
+
+/** The control that a sentence names, '' if none, and the value that it asks for. */
+export interface Named {
+  control: string;
+  value?: Value;
+}
+
+/** Everything that is HTML around the pictures, except the timeline. */
+export interface Page extends Named {
+  /** The two parts of the sentence: what there is to see, and what to do. */
+  news: string;
+  words: string;
+  /** The meaning of each term in the sentence. */
+  terms: Record<string, string>;
+  /** Says that time waits, at a decisive moment; else empty. */
+  waits: string;
+  /** The ids of the controls on the first screen. */
+  first: string[];
+  panes: [scene: PaneState, below: PaneState, messages: PaneState, ...questions: QuestionState[]];
+  controls: Control[];
+}
+
+export interface TimelineState {
+  time: string;
+  /** "slow motion", and what that means here. */
+  pace?: string;
+  paceMeans?: string;
+  marks: { x: number; shape: string; command: boolean; ahead: boolean; words: string }[];
+}
+
+/** A message under way. For each command it has the reason why that is impossible now, or an empty text. */
+export type Message = Record<'id' | 'words' | 'drop' | 'delay' | 'duplicate', string>;
+
+/** What the pointer is at in a picture. */
+export interface Pointed {
+  pane: number;
+  rect: number[];
+  /** Of its tooltip; may be empty. */
+  words: string;
+  /** Whether it can be clicked. */
+  hand: boolean;
+  /** The message whose menu is open. */
+  message?: Message;
 }
 
 export enum Point {

@@ -22,12 +22,12 @@ declare const createMicroSims: {
 
 /** What the module draws on. */
 export interface Surface {
-  /** Receives the changed parts of a picture: left, top, right, bottom of each, in pixels. */
-  paint(picture: ImageData, changed: Int32Array): void;
-  /** Width and height in CSS pixels, and the number of device pixels per CSS pixel. */
-  readonly size: readonly number[];
-  /** Whether the pointer is over something that can be clicked. */
-  showHand(hand: boolean): void;
+  /** Receives the changed parts of a pane's picture: left, top, right, bottom of each, in pixels. */
+  paint(pane: number, picture: ImageData, changed: Int32Array): void;
+  /** Width and height in CSS pixels, and the number of device pixels per CSS pixel; zeros if it is not shown. */
+  sizeOf(pane: number): readonly number[];
+  /** Called when Engine.pointed() has changed. */
+  pointed(): void;
 }
 
 /** Why there is no sim, and what may help. */

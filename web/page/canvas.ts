@@ -4,30 +4,6 @@
 import { Point } from '../module/engine';
 
 /**
- * After a click the keyboard goes on at the same place: the clicked control gets the focus. This must not
- * scroll the page.
- */
-export function focusWhereClicked(
-  canvas: HTMLCanvasElement,
-  controlAt: (x: number, y: number) => HTMLElement | undefined,
-): void {
-  // The ring around the focus is only for the keyboard. Browsers also show it when a click calls focus().
-  const pointed = (now: boolean) => document.documentElement.classList.toggle('pointed', now);
-  const focus = ({ offsetX, offsetY }: MouseEvent) => {
-    pointed(true);
-    (controlAt(offsetX, offsetY) ?? canvas).focus({ preventScroll: true });
-  };
-  window.addEventListener('keydown', (event) => event.defaultPrevented || pointed(false), true); // see keys.ts
-  canvas.addEventListener('pointerdown', (event) => {
-    // A finger may be going to scroll; if it was a tap, a click follows.
-    if (event.pointerType !== 'touch') focus(event);
-  });
-  canvas.addEventListener('click', focus);
-  // The browser moves the focus itself after pointerdown.
-  canvas.addEventListener('mousedown', (event) => event.preventDefault());
-}
-
-/**
  * Sends the pointer's events to the module. A finger that moves sideways drags, as the mouse does. One that
  * moves up or down scrolls the page (touch-action: pan-y), and the browser cancels its events.
  */
@@ -73,19 +49,17 @@ export function followPointer(
   on('leave', (event) => {
     if (event.pointerType !== 'touch') point(Point.left, event);
   });
+  // A finger stays where it has tapped, with its tooltip, until it taps somewhere else.
+  addEventListener('pointerdown', (event) => {
+    if (event.pointerType === 'touch' && event.target !== canvas) point(Point.left, event);
+  });
 }
 
-/** Calls back when the canvas or the size of a device pixel has changed. */
-export function watchSize(canvas: HTMLCanvasElement, changed: () => void): void {
-  new ResizeObserver(changed).observe(canvas);
-  const watchPixelRatio = () =>
-    matchMedia(`(resolution: ${devicePixelRatio}dppx)`).addEventListener(
-      'change',
-      () => {
-        changed();
-        watchPixelRatio();
-      },
-      { once: true },
-    );
-  watchPixelRatio();
+/** Calls back when the size of a device pixel has changed. */
+export function watchPixelRatio(changed: () => void): void {
+  const again = () => {
+    changed();
+    watchPixelRatio(changed);
+  };
+  matchMedia(`(resolution: ${devicePixelRatio}dppx)`).addEventListener('change', again, { once: true });
 }

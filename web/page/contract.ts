@@ -8,7 +8,8 @@ import type { Parameters } from './parameters';
 export class Contract implements MicroSim {
   private engine?: Engine;
   private acted = () => {};
-  private screen = { unit: 1 };
+  /** Where a control is on the page, relative to the scene's canvas. */
+  rectOf: (control: Control) => Control['rect'] = () => undefined;
   private settle!: { resolve: () => void; reject: (error: Error) => void };
   readonly ready = new Promise<void>((resolve, reject) => {
     this.settle = { resolve, reject };
@@ -23,14 +24,10 @@ export class Contract implements MicroSim {
     this.ready.catch(() => {});
   }
 
-  /**
-   * From now on the sim can be used. `acted` is called after each command. A pixel of the sim is `unit` pixels
-   * on the screen.
-   */
-  attach(engine: Engine, acted: () => void, screen: { readonly unit: number }): void {
+  /** From now on the sim can be used. `acted` is called after each command. */
+  attach(engine: Engine, acted: () => void): void {
     this.engine = engine;
     this.acted = acted;
-    this.screen = screen;
   }
 
   /** Settles `ready`. */
@@ -59,13 +56,15 @@ export class Contract implements MicroSim {
   }
 
   controls(): Control[] {
-    const controls = JSON.parse(this.running().controls()) as Control[];
-    for (const { rect } of controls) rect?.forEach((length, i) => (rect[i] = length * this.screen.unit));
-    return controls;
+    return this.declared().map((control) => {
+      const { rect: _, ...rest } = control;
+      const rect = this.rectOf(control);
+      return rect ? { ...rest, rect } : rest;
+    });
   }
 
   set(id: string, value: Value): void {
-    const control = this.controls().find((each) => each.id === id);
+    const control = this.declared().find((each) => each.id === id);
     if (control?.enabled && control.value === value) return;
     this.act((engine) => engine.set(idOf(id), value));
   }
@@ -120,6 +119,10 @@ export class Contract implements MicroSim {
     const answer = JSON.parse(this.running().link(String(what))) as { query: string } | Refusal;
     if ('reason' in answer) throw errorOf(answer);
     return this.parameters.addressOf(answer.query);
+  }
+
+  private declared(): Control[] {
+    return JSON.parse(this.running().controls()) as Control[];
   }
 
   private act(command: (engine: Engine) => string | void): void {

@@ -1,4 +1,4 @@
-// The guide below the sim: a few steps, each with an action and a condition that is then true. Some ask for a
+// The guide, in place of the sentence: a few steps, each with an action and a condition that is then true. Some ask for a
 // guess first, and show it beside what happened. The steps are data of the page, or an author's file. The guesses
 // are kept in this tab, so the guide goes on when the page is loaded again. The host page learns how many were right.
 
@@ -6,7 +6,7 @@ import { mended } from '../common/address';
 import { forgetPlace, keepPlace, keptPlace } from '../common/bookmark';
 import { holds, read } from './conditions';
 import { element } from '../common/element';
-import type { Engine } from '../module/engine';
+import type { Engine, Named } from '../module/engine';
 import { readGuide, WORDS, type GuideFile, type Prediction, type Step } from './guide-file';
 import { tableOf } from '../reader/happened';
 import { tellHost } from './host-page';
@@ -34,13 +34,13 @@ interface Place {
 
 const PAUSE_MS = 250;
 
-/** Adds the sim's guide to `main`, or the author's `own`. If that cannot be used, a notice in its place says why. */
-export async function openGuide(sim: MicroSim, engine: Engine, main: HTMLElement, own?: Promise<OwnGuide>): Promise<Guide | undefined> {
+/** Adds the sim's guide to `place`, or the author's `own`. If that cannot be used, a notice in its place says why. */
+export async function openGuide(sim: MicroSim, engine: Engine, place: HTMLElement, own?: Promise<OwnGuide>): Promise<Guide | undefined> {
   let content: GuideFile = { steps: JSON.parse(document.getElementById('guide-steps')!.textContent!) };
   let bookmark = sim.id;
   if (own) {
     const words = element('p', { role: 'status' }, 'The guide is waiting for its steps from <micro-sim guide="…">.');
-    const notice = main.appendChild(element('div', { className: 'notice' }, element('div', {}, words)));
+    const notice = place.appendChild(element('div', { className: 'notice' }, element('div', {}, words)));
     const offer = await own;
     try {
       content = readGuide(offer, sim);
@@ -52,7 +52,7 @@ export async function openGuide(sim: MicroSim, engine: Engine, main: HTMLElement
     bookmark += ` ${offer.file}`;
   }
   const guide = new Guide(sim, engine, content, bookmark);
-  main.append(guide.element);
+  place.append(guide.element);
   return guide;
 }
 
@@ -69,6 +69,8 @@ export class Guide {
   private place: Place = { at: 0, done: false, before: [], answers: {} };
   private guess = () => '';
   private timer = 0;
+  /** Called when the step, or what it still asks for, may have changed. */
+  onStep = () => {};
 
   constructor(
     private readonly sim: MicroSim,
@@ -83,7 +85,10 @@ export class Guide {
     const title = element('h2', { id: 'guide-title' }, this.words.title);
     const close = element('button', { type: 'button', className: 'round', textContent: '×' });
     close.setAttribute('aria-label', this.words.close);
-    close.addEventListener('click', () => leave(this.element));
+    close.addEventListener('click', () => {
+      leave(this.element);
+      document.documentElement.classList.remove('guided');
+    });
     addEventListener('pagehide', () => this.element.isConnected && this.keep(engine));
     this.element.setAttribute('aria-labelledby', title.id);
     this.outcome.setAttribute('role', 'status');
@@ -93,6 +98,7 @@ export class Guide {
       this.heading.focus({ preventScroll: true }); // the button is gone
     });
     this.sheet.append(element('header', {}, title, this.heading, close), this.body, this.outcome, this.next);
+    this.element.addEventListener('click', () => setTimeout(() => this.onStep()));
     this.goOn(engine);
     this.show();
   }
@@ -105,6 +111,14 @@ export class Guide {
     }, PAUSE_MS);
   }
 
+  /** The control that the step asks for now; undefined if the guide is over. */
+  named(): Named | undefined {
+    const step = this.steps[this.place.at];
+    if (!step || !this.element.isConnected) return undefined;
+    const [, control = '', value] = (this.place.done ? undefined : this.unplayed(step.play)[0]) ?? [];
+    return { control: `${control}`, ...(value !== undefined && { value }) };
+  }
+
   private begin(at: number): void {
     this.place = { ...this.place, at, done: false, before: this.commands() };
     this.show();
@@ -113,6 +127,7 @@ export class Guide {
   private show(): void {
     const { at, done } = this.place;
     this.next.hidden = true;
+    this.body.hidden = false;
     this.outcome.replaceChildren();
     const step = this.steps[at];
     const count = this.words.step.replace('{step}', `${at + 1}`).replace('{steps}', `${this.steps.length}`);
@@ -167,17 +182,26 @@ export class Guide {
 
   /** Whether the commands of the step have been done since it began, also by the person: so they are not done twice. */
   private isPlayed(play: Step['play']): boolean {
+    return play.some(isTraced) && !this.unplayed(play).length;
+  }
+
+  private unplayed(play: Step['play']): Step['play'] {
     const { before } = this.place;
     const now = this.commands();
     const goesOn = before.every(({ id, at }, i) => now[i]?.id === id && now[i].at === at); // no reset since then
     const since = goesOn ? now.slice(before.length) : now;
     const controls = this.sim.controls();
-    // Waiting and resetting leave no command in the history.
-    const traced = play.filter(([verb, id]) => verb !== 'advance' && id !== 'reset');
-    return traced.length > 0 && traced.every((command) => {
-      if (command[0] === 'set') return controls.find(({ id }) => id === command[1])?.value === command[2];
-      const times = play.filter((other) => other[0] === 'press' && other[1] === command[1]).length;
-      return since.filter(({ id }) => id === command[1]).length >= times;
+    return play.filter((command, i) => {
+      if (!isTraced(command)) return false;
+      if (command[0] === 'set') {
+        const [, control, value] = command;
+        // A later command of the step may have changed it again.
+        const wasSet = since.some((entry) => entry.id === control && entry.value === value);
+        const isLast = !play.slice(i + 1).some(([, id]) => id === control);
+        return controls.find(({ id }) => id === control)?.value !== value && (isLast || !wasSet);
+      }
+      const times = play.slice(0, i + 1).filter((other) => other[0] === 'press' && other[1] === command[1]).length;
+      return since.filter(({ id }) => id === command[1]).length < times;
     });
   }
 
@@ -220,10 +244,12 @@ export class Guide {
       ...(answers[at] ? [sideBySide(answers[at], this.words)] : []),
       element('p', {}, ...marked(this.steps[at]!.then)),
     );
-    for (const input of this.body.querySelectorAll('input')) input.disabled = true;
-    this.body.querySelector('button')!.ariaDisabled = 'true'; // it may have the focus
     this.next.textContent = at + 1 < this.steps.length ? this.words.next : this.words.finish;
     this.next.hidden = false;
+    // The outcome takes the room of the step.
+    if (this.body.contains(document.activeElement)) this.next.focus({ preventScroll: true });
+    this.body.hidden = true;
+    this.onStep();
   }
 
   private compare({ question, answers, outcome }: Prediction, state: object): Answer {
@@ -263,6 +289,9 @@ export class Guide {
   }
 }
 
+/** Waiting and resetting leave no command in the history. */
+const isTraced = ([verb, id]: Step['play'][number]): boolean => verb !== 'advance' && id !== 'reset';
+
 const sideBySide = ({ guess, happened }: Answer, words: typeof WORDS): HTMLElement =>
   element(
     'dl',
@@ -278,4 +307,4 @@ const isNear = (guess: number, happened: number): boolean => Math.abs(guess - ha
 
 /** Makes text between `**` strong. */
 const marked = (text: string): (string | HTMLElement)[] =>
-  text.split('**').map((part, i) => (i % 2 ? element('strong', { translate: false }, part) : part));
+  text.split('**').map((part, i) => (i % 2 ? element('strong', {}, part) : part));

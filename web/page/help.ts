@@ -1,4 +1,4 @@
-// The "?" button, its key, and the dialog that they open. The content is loaded only then (manual.ts).
+// The buttons “⋯” and “?”, the key “?”, and the dialog that they open. The content is loaded only then (manual.ts).
 
 import { element } from '../common/element';
 import type { Engine } from '../module/engine';
@@ -14,27 +14,33 @@ export interface HelpContent {
 }
 
 export class Help {
-  readonly button = element('button', { type: 'button', className: 'round help', textContent: '?' });
+  readonly buttons = [
+    this.button('share', '⋯', 'Links and picture'),
+    this.button('help', '?', 'Help and keys'),
+  ];
   readonly dialog = element('dialog', { id: 'help' });
   private hasKey = true;
 
   constructor(private readonly content: HelpContent) {
-    this.button.setAttribute('aria-label', 'Help, keys and link');
-    this.button.setAttribute('aria-haspopup', 'dialog');
-    this.button.addEventListener('click', () => this.open());
     this.dialog.setAttribute('aria-labelledby', 'help-title');
     // A click beside the dialog closes it: the backdrop counts as the dialog itself.
     this.dialog.addEventListener('click', (event) => {
       if (event.target === this.dialog) this.dialog.close();
     });
     // Only while the sim has the focus: elsewhere the key may mean something else, or come from speech input.
-    const hasFocus = ({ target }: Event) => this.button.parentElement!.contains(target as Node);
+    const hasFocus = ({ target }: Event) => !!(target as Element).closest?.('.page');
     window.addEventListener('keydown', (event) => {
       const plain = !event.ctrlKey && !event.metaKey && !event.altKey;
       if (event.key !== '?' || !plain || !this.hasKey || !hasFocus(event)) return;
       event.preventDefault();
-      this.open();
+      this.open('help');
     });
+  }
+
+  private button(what: 'share' | 'help', sign: string, ariaLabel: string): HTMLElement {
+    const button = element('button', { type: 'button', className: `round ${what}`, ariaLabel, ariaHasPopup: 'dialog' }, sign);
+    button.addEventListener('click', () => this.open(what));
+    return button;
   }
 
   private keySwitch(): HTMLElement {
@@ -43,10 +49,11 @@ export class Help {
     return element('label', { className: 'quiet' }, input, ' The key ? opens this help');
   }
 
-  private async open(): Promise<void> {
-    const { manual } = await import('./manual');
+  private async open(what: 'share' | 'help'): Promise<void> {
+    const { manual, sharing } = await import('./manual');
     if (this.dialog.open) return;
-    this.dialog.replaceChildren(manual(this.content, this.keySwitch(), () => this.dialog.close()));
+    const close = () => this.dialog.close();
+    this.dialog.replaceChildren(what === 'help' ? manual(this.content, this.keySwitch(), close) : sharing(this.content, close));
     this.dialog.showModal();
   }
 }

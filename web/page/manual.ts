@@ -1,23 +1,40 @@
-// The content of the help: famous runs, links, what happened, the keys and the controls.
+// The content of the two dialogs: the help, and links and picture.
 
 import { element } from '../common/element';
 import { historyTable } from '../reader/happened';
 import type { HelpContent } from './help';
 import { linkWithCopy } from './links';
-import type { Control, MicroSim } from '../microsim';
-import { withNames } from '../reader/names';
+import type { MicroSim } from '../microsim';
 import { savePicture } from './paper';
 import type { Parameters } from './parameters';
 import { comparison, famousRuns } from '../reader/runs';
 import { isDark } from './surroundings';
-import { TIMELINE_KEYS } from '../reader/timeline';
+import { TIMELINE_KEYS } from '../controls/timeline';
 
-/** The content of the help. `leave` closes the dialog around it. */
+function dialogBody(title: string, leave: () => void, ...content: HTMLElement[]): HTMLElement {
+  const close = element('button', { type: 'button', className: 'round', textContent: '×', ariaLabel: 'Close' });
+  close.addEventListener('click', leave);
+  const header = element('header', {}, element('h2', { id: 'help-title' }, title), close);
+  return element('div', { className: 'help-body' }, header, ...content);
+}
+
+/** The content behind “⋯”. `leave` closes the dialog around it. */
+export function sharing(content: HelpContent, leave: () => void): HTMLElement {
+  const { sim, parameters } = content;
+  return dialogBody(
+    'Links and picture',
+    leave,
+    linkWithCopy('Link to these settings', () => sim.link('settings')),
+    linkWithCopy('Link to this moment', () => sim.link('moment')),
+    element('p', {}, inWordsOrNot(sim, parameters)),
+    element('p', { className: 'quiet' }, `The random numbers come from seed ${parameters.seed}: the same link and the same steps give the same run.`),
+    ...part('Picture', pictureToSave(content)),
+  );
+}
+
+/** The content behind “?”. */
 export function manual(content: HelpContent, keySwitch: HTMLElement, leave: () => void): HTMLElement {
   const { title, about, sim, engine, parameters } = content;
-  const close = element('button', { type: 'button', className: 'round', textContent: '×' });
-  close.setAttribute('aria-label', 'Close');
-  close.addEventListener('click', leave);
   const controls = sim.controls();
   const runs = famousRuns(parameters.looks);
   const facts = comparison(engine);
@@ -25,28 +42,17 @@ export function manual(content: HelpContent, keySwitch: HTMLElement, leave: () =
   const hasTimeline = controls.some(({ id, place }) => id === 'time' && place === 'timeline');
   // The sim's guide begins with its first settings, and needs all of its controls.
   const guide = parameters.ownGuide || `guide=1${parameters.looks.replace(/&only=[^&]*/, '')}`;
-  return element(
-    'div',
-    { className: 'help-body' },
-    element('header', {}, element('h2', { id: 'help-title' }, title), close),
+  return dialogBody(
+    title,
+    leave,
     element('p', {}, about),
-    element('p', { className: 'prompt' }, ...withNames(sim.hint().words, controls)),
     element('p', {}, element('a', { href: `?${guide}`, className: 'wide' }, 'Guide me through it')),
     ...part('Famous runs', runs),
-    ...part(
-      'Links to what you see',
-      linkWithCopy('Link to these settings', () => sim.link('settings')),
-      linkWithCopy('Link to this moment', () => sim.link('moment')),
-      element('p', {}, inWordsOrNot(sim, parameters)),
-      element('p', { className: 'quiet' }, `The random numbers come from seed ${parameters.seed}: the same link and the same steps give the same run.`),
-    ),
-    ...part('Picture', pictureToSave(content)),
     ...part('In the address', remarks(parameters)),
     ...part('This run and the other run', facts),
     ...part('What happened', history.rows.length > 1 ? scrollable(history) : undefined),
     ...part('Keys', keys(KEYS), keySwitch),
     ...part('Keys on the bar of the timeline', hasTimeline ? keys(TIMELINE_KEYS) : undefined),
-    ...part('Controls now', controlTable(controls)),
     ...part('Words', terms()),
     licences(sim.version, leave),
   );
@@ -84,7 +90,7 @@ function scrollable(table: HTMLTableElement): HTMLElement {
 const KEYS: [keys: string[], effect: string][] = [
   [['Tab', 'Shift Tab'], 'to the next or previous control, and then out of the sim'],
   [['Space', 'Enter'], 'presses a button, ticks a box, opens a list'],
-  [['←', '→'], 'moves a slider by one step; Home and End go to its ends'],
+  [['←', '→'], 'moves a slider by one step, or takes the next option; Home and End go to the ends of a slider'],
   [['?'], 'opens this help while the sim has the focus'],
   [['Esc'], 'closes it'],
 ];
@@ -97,31 +103,10 @@ function keys(list: [keys: string[], effect: string][]): HTMLElement {
   return element('dl', {}, ...rows);
 }
 
-function controlTable(controls: Control[]): HTMLElement {
-  const rows = controls
-    .filter(({ offered }) => offered !== false)
-    .filter(({ place, rect }) => place === 'panel' || place === 'picture' || (place === 'explore' && rect))
-    .flatMap((control) => [
-      element('dt', { translate: false }, control.label),
-      element('dd', {}, situationOf(control)),
-    ]);
-  return element('dl', { className: 'controls' }, ...rows);
-}
-
 /** Explains the terms of this sim, with a list from the page. */
 function terms(): HTMLElement | undefined {
   const list = document.querySelector<HTMLTemplateElement>('#terms')?.content.firstElementChild;
   return list?.firstChild ? (list.cloneNode(true) as HTMLElement) : undefined;
-}
-
-function situationOf({ kind, value, valueText, min, max, options, optionLabels, enabled, why }: Control) {
-  const now = {
-    button: () => 'a button',
-    slider: () => `${valueText ?? value}, from ${min} to ${max}`,
-    toggle: () => (value ? 'on' : 'off'),
-    choice: () => optionLabels?.[options?.indexOf(String(value)) ?? -1] ?? String(value),
-  }[kind]();
-  return enabled ? now : `${now}, not available now${why ? `: ${why}` : ''}`;
 }
 
 /** A link to the present moment: without the picture if there is one, with it if there is none. */

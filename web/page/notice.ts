@@ -1,13 +1,9 @@
-// A notice above the sim, for instance about a parameter that was ignored, or a picture that cannot be drawn.
+// A notice over the scene's upper edge, for instance about a parameter that was ignored, or a picture that cannot be drawn.
 
 import { element } from '../common/element';
 
 /** Screen readers announce new text in an element only if the element has been in the page for a moment. */
 export const SOON_MS = 100;
-
-/** Where notices appear. */
-export const notices = element('div');
-notices.setAttribute('role', 'status');
 
 /** Shows the sentences until they are dismissed. */
 export function showNotice(sentences: (string | Node)[]): void {
@@ -20,7 +16,7 @@ export function showNotice(sentences: (string | Node)[]): void {
     dismiss,
   );
   dismiss.addEventListener('click', () => leave(notice));
-  setTimeout(() => notices.prepend(notice), SOON_MS);
+  setTimeout(() => document.querySelector('.notices')!.prepend(notice), SOON_MS);
 }
 
 /** Removes an element. If it had the focus, the help button gets it. */

@@ -1,38 +1,31 @@
 // The page of one sim, from its address to the running simulation:
 //
-//   load ──► start ──► settings ──► run of the address ──► first frame ──► mirror ──► ready
+//   words and buttons ──► load ──► start ──► settings ──► run of the address ──► first frame ──► the rest ──► ready
 //
-// The engine draws on the canvas. Everything else for people, screen readers, scripts and host pages is HTML
-// around it, and made here.
+// The engine draws the scene. Everything else is HTML: the first screen is in the file, and around.ts makes the rest.
 
 import { followAddress, ownParameters } from '../common/address';
 import { Contract } from './contract';
-import { element } from '../common/element';
+import { showEarly } from './early';
+import { element, part } from '../common/element';
 import type { Engine } from '../module/engine';
 import type { Guide } from './guide';
-import { askForHeight, TIMELINE_HEIGHT } from './height';
-import { Help } from './help';
+import { askForHeight } from './height';
 import { embedded, leaveBackToHost, offerOfHost, tellHost } from './host-page';
 import { shareKeys } from './keys';
-import { loadAgain, loadEngine, type LoadingError } from '../module/loading';
-import { focusWhereClicked, followPointer, watchSize } from './canvas';
+import { loadAgain, loadEngine, LoadingError } from '../module/loading';
 import { listenToHost, tellWatcher } from './messages';
 import { meta, nameHere } from '../module/meta';
-import { Mirror } from '../reader/mirror';
-import { notices, showNotice } from './notice';
+import { showNotice } from './notice';
 import { drawOthers, printAsPicture } from './paper';
 import { Parameters } from './parameters';
 import { remember } from '../common/played';
-import type { Reader } from '../reader/reader';
-import { letters, scaleOf } from './scale';
 import { Screen } from './screen';
 import { followTheme, followVisibility, followWishes, passTime, showTheme, whenIdle } from './surroundings';
-import type { Actions } from '../reader/native-controls';
 
-// While a person drags the timeline, content for screen readers is updated this often.
+// While a script or a drag sends many commands, the page follows them this often.
 const FOLLOW_MS = 100;
 
-const title = document.title;
 const root = document.documentElement;
 const said = ownParameters();
 const parameters = new Parameters(said);
@@ -40,30 +33,18 @@ const contract = new Contract(meta('microsim'), parameters);
 Object.defineProperty(window, 'microsim', { value: contract, enumerable: true });
 
 let changed = () => {};
+let acted = () => {};
 const loading = loadEngine(
   contract.id,
   () => changed(),
   () => screen,
 );
-const screen = new Screen(parameters.renderer);
-const { canvas } = screen;
-const [height, ...onPaper] = meta('microsim-height')
-  .split(' ')
-  .map((text) => Number(text) - (parameters.timeline ? 0 : TIMELINE_HEIGHT)) as [number, number, number];
-const fit = () => {
-  screen.scale = scaleOf(parameters.scale, height);
-  root.style.setProperty('--scale', `${screen.scale}`);
-  root.style.setProperty('--zoom', `${Math.max(1, screen.scale / letters())}`);
-};
-fit();
-canvas.style.height = `${height * screen.scale}px`;
-const stage = element('div', { className: 'stage' }, canvas);
-const heading = element('h1', {}, title);
-const main = document.querySelector('main')!;
-main.replaceChildren(heading, notices, stage); // a saved copy brings those of its sim
+showEarly();
+const screen = new Screen(parameters.renderer, parameters.scale);
+const [, ...onPaper] = meta('microsim-height').split(' ').map(Number) as [number, number, number];
+const main = part('main');
 main.setAttribute('aria-label', nameHere()); // a host page has a main part of its own
-root.classList.add('pictured');
-root.classList.toggle('embedded', embedded);
+root.classList.toggle('in-words', !!screen.missing);
 showTheme(parameters.theme);
 
 listenToHost(contract);
@@ -75,18 +56,16 @@ tellHost({ type: 'microsim-loading', id: contract.id });
 leaveBackToHost();
 followAddress(said);
 const settled = contract.ready.catch(() => {});
-// The height of an open drawer is known with the first frame.
-(parameters.exploring ? settled : Promise.resolve()).then(() =>
-  askForHeight(contract, main, onPaper, embedded && parameters.timeline ? giveWay : undefined),
-);
+(parameters.reshapes ? settled : Promise.resolve()).then(() => askForHeight(contract, main, onPaper));
 open().catch((error: LoadingError) => {
   isLoaded();
-  root.classList.remove('pictured');
+  root.classList.add('in-words');
+  for (const promise of document.querySelectorAll('.say, .controls, .foot, .below, .tabs')) (promise as HTMLElement).style.display = 'none';
   const offline = element('a', { href: `offline.html${location.search}${location.hash}` }, 'Open offline.html');
   showNotice(origin === 'null' && meta('microsim-module') ? [error.message, offline] : [error.message]);
   if (error.stale && loadAgain()) return;
   contract.failed(error);
-  main.append(element('p', { id: 'words' }, meta('description')));
+  part('.page').append(element('p', { id: 'words' }, meta('description')));
   console.error(error.message);
 });
 
@@ -99,7 +78,7 @@ async function open(): Promise<void> {
   if (!parameters.timeline) engine.leaveTimelineOut();
   parameters.beginWith(engine);
   parameters.play(engine);
-  contract.attach(engine, () => changed(), screen);
+  contract.attach(engine, () => acted());
   if (parameters.paused) engine.pause();
 
   if (screen.missing) showInWords(engine, screen.missing);
@@ -117,18 +96,21 @@ async function open(): Promise<void> {
         show();
         whenIdle(goOn);
       };
-      followVisibility(canvas, (seen) => {
+      followVisibility(main, (seen) => {
         visible = seen;
         show();
         if (!seen) changed();
       });
     });
     changed = () => {};
-    import('../reader/reader').catch(() => {}); // loads meanwhile; an error is reported below
+    import('./around').catch(() => {}); // loads meanwhile; an error is reported below
     await loadRest();
     stands = false;
     show();
   }
+  const { Around } = await import('./around').catch(() => {
+    throw new LoadingError('A script of this page is missing. Copy the whole folder “shared”.', true);
+  });
   isLoaded();
 
   // Not in a frame: there the browser may store it for the host's site, where the gallery does not see it.
@@ -139,86 +121,46 @@ async function open(): Promise<void> {
   for (const each of parameters.warnings) console.warn(each);
   if (parameters.remark) console.info(parameters.remark);
 
-  const actions: Actions = {
-    set: (id, value) => {
-      contract.set(id, value);
-      follow();
-    },
-    press: (id) => {
-      contract.press(id);
-      follow();
-    },
-    refuse: (why) => reader?.tell(why),
-  };
-  let reader: Reader | undefined;
-  const mirror = new Mirror(actions);
-  const help = new Help({
-    title,
-    about: meta('description'),
-    sim: contract,
-    engine,
-    parameters,
-  });
-  stage.prepend(help.button);
-  stage.append(mirror.element);
-  main.append(help.dialog);
-  canvas.setAttribute('role', 'img');
-  canvas.setAttribute('aria-label', title);
-  canvas.setAttribute('aria-describedby', 'words');
-  focusWhereClicked(canvas, (x, y) => mirror.at(x / screen.unit, y / screen.unit));
-
+  const around = new Around(contract, engine, screen, parameters);
   closeMenu = () => engine.closeMenu();
-
   if (!screen.missing) printAsPicture(engine, main);
   drawOthers(engine, loadOther);
 
-  const reading = import('../reader/reader').then(
-    ({ Reader }) => {
-      reader = new Reader(stage, meta('description'), engine, mirror, actions);
-      reader.changed();
-    },
-    (error) => console.error(error), // the picture works without it
-  );
-  const isReady = () => void reading.then(() => contract.isReady());
-
   let guide: Guide | undefined;
-  if (parameters.guide) {
-    void import('./guide').then(async ({ openGuide }) => {
-      guide = await openGuide(contract, engine, main, parameters.guide === 'own' ? ownGuide : undefined);
-    });
-  }
-
-  if (parameters.story) {
-    // Below the picture; without a picture, before everything else.
-    void import('./story').then(({ storyOf }) => (screen.missing ? notices : stage).after(storyOf(said) ?? ''));
-  }
-
-  if (parameters.fuzz) {
-    void import('./monkey').then(({ Monkey }) => main.append(new Monkey(contract, canvas, parameters.fuzz!).element));
-  }
-
+  let story: (() => void) | undefined;
+  let commanded = true;
   const follow = () => {
-    const drawn = engine.frames() > 0;
-    mirror.show(engine.controls(), engine.hint(), drawn);
-    reader?.changed();
+    around.show(commanded);
+    commanded = false;
     guide?.changed();
-    canvas.style.height = `${engine.height() * screen.scale}px`;
-    if (drawn || !visible || parameters.renderer === 'none') isReady();
+    story?.();
+    if (engine.frames() > 0 || !visible || parameters.renderer === 'none') contract.isReady();
     tellWatcher(contract);
   };
   follow();
   changed = atMostEvery(FOLLOW_MS, follow);
+  acted = () => {
+    commanded = true;
+    changed();
+  };
+
+  if (parameters.guide) {
+    void import('./guide').then(async ({ openGuide }) => {
+      guide = await openGuide(contract, engine, part('.say'), parameters.guide === 'own' ? ownGuide : undefined);
+      if (!guide) return;
+      around.guided = () => guide!.named();
+      guide.onStep = () => around.show();
+      around.show();
+    });
+  } else if (parameters.story) {
+    void import('./story').then(({ tellStory }) => (story = tellStory(said, contract)));
+  }
+  if (parameters.fuzz) {
+    void import('./monkey').then(({ Monkey }) => main.append(new Monkey(contract, part('#canvas'), parameters.fuzz!).element));
+  }
 
   await settled;
   tellHost({ type: 'microsim-ready', id: contract.id });
-}
-
-/** Hides the timeline, whether the sim has begun or not. */
-async function giveWay(): Promise<void> {
-  const { engine } = await loading;
-  engine.leaveTimelineOut();
-  engine.resized();
-  changed();
 }
 
 /** Removes the text that was shown while the sim was loading. */
@@ -231,18 +173,10 @@ function lookAfterWindow(engine: Engine): void {
   screen.open(engine);
   followTheme(engine);
   followWishes(engine);
-  followPointer(canvas, (what, x, y) => engine.point(what, x / screen.unit, y / screen.unit));
-  const resized = () => {
-    fit();
-    engine.resized();
-  };
-  addEventListener('resize', resized);
-  watchSize(canvas, resized);
 }
 
-/** Without a picture the words and the controls of the mirror are the sim. */
+/** Without a picture the words and the controls are the sim. */
 function showInWords(engine: Engine, why: string): void {
-  root.classList.remove('pictured');
   passTime(engine);
   if (parameters.renderer === 'none') return;
   showNotice([why, 'The sim works all the same, in words.']);

@@ -57,8 +57,9 @@ export function drawOthers(engine: Engine, load: (sim: string) => void): void {
  * a frame may not be allowed to save files.
  */
 export async function savePicture(engine: Engine, name: string, dark: boolean, outcome: HTMLElement): Promise<void> {
-  const { clientWidth, style } = document.documentElement;
-  const picture = drawn(engine, Math.round(clientWidth / Number(style.getPropertyValue('--scale'))), dark);
+  const { clientWidth } = document.getElementById('canvas')!;
+  const { style } = document.documentElement;
+  const picture = drawn(engine, Math.round(clientWidth / Number(style.getPropertyValue('--scale'))) || PAPER_WIDTH, dark);
   const file = await new Promise<Blob | null>((done) => picture.toBlob(done));
   const href = URL.createObjectURL(file!);
   element('a', { href, download: `${name}.png` }).click();

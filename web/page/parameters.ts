@@ -12,7 +12,7 @@
 import { LONGEST_SENT } from '../common/address';
 import type { Engine } from '../module/engine';
 import type { Control } from '../microsim';
-import { LARGEST_SCALE } from './scale';
+import { LARGEST_SCALE, scaleIn } from './scale';
 import { RENDERERS, type Renderer } from './screen';
 import { THEMES, type Theme } from './surroundings';
 
@@ -107,12 +107,12 @@ export class Parameters {
 
   /** Whether the first picture is that of a beginning, which needs the least of the module. */
   get begins(): boolean {
-    return !['do', 'at', 'play', 'explore', 'diagram'].some((name) => this.given.has(name));
+    return !['do', 'at', 'play'].some((name) => this.given.has(name));
   }
 
-  /** Whether the page begins with an open drawer. */
-  get exploring(): boolean {
-    return this.given.has('explore');
+  /** Whether the page begins with other parts than usual, so that its height is not known before the sim is. */
+  get reshapes(): boolean {
+    return ['explore', 'question', 'diagram', 'only'].some((name) => this.given.has(name));
   }
 
   /** The address with these parameters, and with the looks of the present one. */
@@ -165,11 +165,6 @@ function yesOrNo(text: string): boolean | undefined {
 
 function wholeSeed(text: string): number | undefined {
   return /^\d{1,10}$/.test(text) && Number(text) <= LARGEST_SEED ? Number(text) : undefined;
-}
-
-function scaleIn(text: string): number | undefined {
-  const scale = /^\d(\.\d{1,3})?$/.test(text) ? Number(text) : 0;
-  return scale >= 1 && scale <= LARGEST_SCALE ? scale : undefined;
 }
 
 function shortened(text: string): string {

@@ -1,10 +1,14 @@
-// The sentence of a famous run, beside the sim while the run plays and after it.
+// The sentence of a famous run, in place of the sim's own while the run plays and after it.
 
-import { element } from '../common/element';
+import { element, part } from '../common/element';
+import type { MicroSim } from '../microsim';
 import { leave, SOON_MS } from './notice';
 
-/** The sentence for the run in an address ("do=write@0&at=4&play=1&theme=dark"); none if the run has none. */
-export function storyOf(said: string): HTMLElement | undefined {
+/**
+ * Shows the sentence for the run in an address ("do=write@0&at=4&play=1&theme=dark"), if the run has one. Call the
+ * result when the sim has changed: the story ends when the run is no longer the same.
+ */
+export function tellStory(said: string, sim: MicroSim): (() => void) | undefined {
   const given = new URLSearchParams(said);
   const links = document.querySelector<HTMLTemplateElement>('#famous-runs')!.content.querySelectorAll('a');
   const [link] = [...links]
@@ -21,5 +25,8 @@ export function storyOf(said: string): HTMLElement | undefined {
   close.addEventListener('click', () => leave(story));
   const [name, ...sentence] = [...link.link.parentElement!.childNodes].map((node) => node.textContent!);
   setTimeout(() => words.append(element('strong', {}, name!), ...sentence), SOON_MS);
-  return story;
+  part('.say').append(story);
+  const commands = () => sim.history().filter(({ kind }) => kind === 'command').map(({ id, at }) => id + at).join();
+  const told = commands();
+  return () => story.isConnected && commands() !== told && story.remove();
 }

@@ -31,15 +31,15 @@ export function followWishes(engine: Engine): void {
   follow('(prefers-contrast: more), (forced-colors: active)', (more) => engine.setMoreContrast(more));
 }
 
-/** Lets the sim sleep while its page is hidden or the canvas is scrolled out of sight. */
-export function followVisibility(canvas: HTMLElement, setVisible: (visible: boolean) => void): void {
+/** Lets the sim sleep while its page is hidden or it is scrolled out of sight. */
+export function followVisibility(page: HTMLElement, setVisible: (visible: boolean) => void): void {
   let inSight = true;
   const tell = () => setVisible(inSight && document.visibilityState === 'visible');
   document.addEventListener('visibilitychange', tell);
   new IntersectionObserver((entries) => {
     inSight = entries.at(-1)!.isIntersecting;
     tell();
-  }).observe(canvas);
+  }).observe(page);
   tell();
 }
 

@@ -1,59 +1,40 @@
-// The sim for people who do not see the picture: a summary, what happened, messages under way, announcements
-// and the picture's tooltips. The first frame needs none of this, so it is a script of its own that loads after
-// the module.
+// The sim for people who do not see the picture: a summary, what happened, and announcements.
 
-import { Details } from './details';
-import { element } from '../common/element';
+import { element, part, say } from '../common/element';
 import type { Engine } from '../module/engine';
 import { Happened } from './happened';
-import type { Mirror } from './mirror';
 import { LiveRegion } from './live-region';
 import { Summary } from './summary';
-import type { Actions } from './native-controls';
-import { UnderWay } from './underway';
+
+/** The summary is not announced, so it need not follow every change at once. */
+const PAUSE_MS = 400;
 
 export class Reader {
   private readonly summary: Summary;
-  private readonly underWay: UnderWay;
   private readonly explored = element('p', { id: 'explored' });
   private readonly happened: Happened;
   private readonly liveRegion: LiveRegion;
+  private timer = 0;
 
-  /** `stage` contains the picture and its mirror. */
+  /** `isSaid` returns whether the person hears that text from another element. */
   constructor(
-    stage: HTMLElement,
     about: string,
     private readonly engine: Engine,
-    private readonly mirror: Mirror,
-    actions: Actions,
+    isSaid: (text: string) => boolean,
   ) {
     this.summary = new Summary(about, engine);
-    this.underWay = new UnderWay(
-      actions,
-      (id) => engine.highlight(id),
-      () => mirror.inputOf('pause'),
-    );
-    this.liveRegion = new LiveRegion(engine, (text) => this.isSaidByBar(text));
+    this.liveRegion = new LiveRegion(engine, isSaid);
     this.happened = new Happened(engine, (occasions) => this.liveRegion.changed(occasions));
-    stage.before(this.summary.element);
-    if (document.documentElement.matches('.pictured')) {
-      // After the panel, so that the controls are reached first.
-      const { element } = new Details(engine, mirror);
-      mirror.element.insertBefore(element, mirror.element.querySelector('fieldset:not(.panel)'));
-    }
-    stage.append(this.underWay.element, this.explored, this.happened.element, this.liveRegion.element);
+    part('.scene').before(this.summary.element);
+    part('.page').append(this.explored, this.happened.element, this.liveRegion.element);
+    this.update();
   }
 
-  /** Call it when the sim may have changed. */
-  changed(): void {
-    const { engine, explored } = this;
-    const stands = this.mirror.find('pause')?.value === true;
-    this.underWay.show(stands ? (most) => engine.messages(most) : undefined);
+  /** Call it when the sim may have changed; `atOnce` after a command. */
+  changed(atOnce: boolean): void {
     this.happened.changed();
-    this.summary.update();
-    const text = engine.explored();
-    explored.hidden = text === '';
-    if (explored.textContent !== text) explored.textContent = text;
+    if (atOnce) this.update();
+    else this.timer ||= window.setTimeout(() => this.update(), PAUSE_MS);
   }
 
   /** Announces the answer to a question of the person. */
@@ -61,10 +42,12 @@ export class Reader {
     this.liveRegion.tell(words);
   }
 
-  /** The bar of the timeline announces its own value while it has the focus. */
-  private isSaidByBar(text: string): boolean {
-    const { mirror } = this;
-    const where = mirror.find('time')?.valueText;
-    return mirror.inputOf('time') === document.activeElement && where !== undefined && text.startsWith(where);
+  private update(): void {
+    clearTimeout(this.timer);
+    this.timer = 0;
+    this.summary.update();
+    const text = this.engine.explored();
+    this.explored.hidden = text === '';
+    say(this.explored, text);
   }
 }

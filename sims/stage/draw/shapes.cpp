@@ -192,6 +192,16 @@ Box draw_news(const Canvas& canvas, const Box& area, const News& news) {
   TextStyle words{TextSize::small, plain ? theme.text_soft : hue.ink, Align::centre, room};
   ImVec2 head_at = strip.centre(), words_at = head_at;
   const bool both = !news.head.empty() && !news.words.empty();
+  const Box rest{area.x, strip.bottom(), area.width, area.height - height};
+  if (two_lines && 0.92f * canvas.text_width(news.words, words.size) > room) {
+    // Both as one small paragraph: a line that is shrunk to fit could not be read.
+    const std::string all = phrase({news.head, both ? " – " : "", news.words});
+    if (canvas.broken(all, room, words.size).size() <= 2) {
+      words.colour = head.colour;
+      canvas.paragraph({words_at.x, strip.y + 3}, room, all, words);
+      return rest;
+    }
+  }
   if (both && two_lines) {
     head_at.y -= 8;
     words_at.y += 10;
@@ -204,7 +214,7 @@ Box draw_news(const Canvas& canvas, const Box& area, const News& news) {
   }
   canvas.text(head_at, news.head, head);
   canvas.text(words_at, news.words, words);
-  return {area.x, strip.bottom(), area.width, area.height - height};
+  return rest;
 }
 
 }  // namespace microsims

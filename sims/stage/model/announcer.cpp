@@ -66,7 +66,7 @@ std::uint32_t Announcer::occasions() {
   for (const Mark& mark : model.record().marks_since(seen_marks_)) {
     occasion = occasion || mark.command || is_outcome(mark);
   }
-  // Figures that come with the drawer are there to be read.
+  // Figures that come with Experiments are there to be read.
   if (session_->exploring() && !exploring_) add_sentences(sentences_, session_->explored());
   exploring_ = session_->exploring();
   moving_ = model.moving();
@@ -79,9 +79,7 @@ std::uint32_t Announcer::occasions() {
 std::string Announcer::speak() {
   const Model& model = session_->model();
   const bool leapt = session_->leaps() != told_leaps_, moving = model.moving();
-  Hint hint = session_->hint();
-  // A person who does not see the sign for Play finds a box that is called Pause.
-  if (hint.control == "pause") hint.words = stage_texts::switch_pause_off;
+  const Hint hint = session_->hint();
   std::string prompt = hint.text();
   // At a decisive moment nothing goes on before the person does: the next step is told in any case.
   const bool held = session_->at_moment(), stopped = held && !held_told_;
@@ -116,7 +114,7 @@ std::string Announcer::speak() {
   }
   const bool waits = stopped || (acted && moving && session_->paused() && !held);
   if (waits && hint.control != "pause") {
-    news.push_back(stopped ? stage_texts::time_waits : stage_texts::switch_pause_off);
+    news.push_back(stopped ? stage_texts::time_waits : stage_texts::press_play);
   }
   if (leapt || !moving) sentences_ = std::move(now);
   outcome_told_ = outcome_told_ || (happened && !leapt);

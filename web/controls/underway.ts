@@ -1,9 +1,9 @@
-// The messages that are under way while the clock stands still, as a list: each can be dropped,
-// delayed or duplicated. In the picture it shows only the row that has the focus, and lights up its
-// message.
+// The messages that are under way while the clock stands still, as a list: each can be dropped, delayed or
+// duplicated. The row that has the focus or the mouse lights up its message in the pictures.
 
-import { element } from '../common/element';
-import type { Actions } from './native-controls';
+import { element, say } from '../common/element';
+import type { Message } from '../module/engine';
+import type { Actions } from './widgets';
 
 const MOST = 100;
 
@@ -13,15 +13,11 @@ const COMMANDS = [
   ['duplicate', 'Duplicate'],
 ] as const;
 
-/** A message. For each command it has the reason why that is impossible now, or an empty text. */
-type Message = { id: string; words: string } & Record<(typeof COMMANDS)[number][0], string>;
-
 export class UnderWay {
   private readonly list = element('ul');
   private readonly more = element('p');
   readonly element = element('section', { className: 'under-way', hidden: true }, this.list, this.more);
   private shown = '';
-  private messages: Message[] = [];
 
   /** `elsewhere` gets the focus when the last message is gone. */
   constructor(
@@ -30,11 +26,10 @@ export class UnderWay {
     private readonly elsewhere: () => HTMLElement | undefined,
   ) {
     this.element.setAttribute('aria-label', 'Messages under way');
-    this.list.addEventListener('focusin', ({ target }) => {
-      const row = (target as Element).closest('li');
-      if (row) this.highlight(row.dataset.message!);
-    });
-    this.list.addEventListener('focusout', () => this.highlight(''));
+    for (const type of ['focusin', 'mouseover']) {
+      this.list.addEventListener(type, ({ target }) => this.highlight((target as Element).closest('li')?.dataset.message ?? ''));
+    }
+    for (const type of ['focusout', 'mouseleave']) this.list.addEventListener(type, () => this.highlight(''));
   }
 
   /** `json` has the messages from Engine.messages(); there are none while the clock runs. */
@@ -45,39 +40,17 @@ export class UnderWay {
     const { messages, count } = now
       ? (JSON.parse(now) as { messages: Message[]; count: number })
       : { messages: [], count: 0 };
-    this.messages = messages;
     this.keepingFocus(() => {
       const rows = new Map([...this.list.children].map((row) => [(row as HTMLElement).dataset.message, row]));
-      const wanted = messages.map((message) => fill(rows.get(message.id) ?? this.row(message.id), message));
+      const wanted = messages.map((message) => fill(rows.get(message.id) ?? rowOf('li', message.id, this.actions), message));
       for (const row of rows.values()) if (!wanted.includes(row)) row.remove();
       // Rows that are there already are in order: moving the one in use would take its focus away.
       wanted.forEach((row, i) => {
         if (this.list.children[i] !== row) this.list.insertBefore(row, this.list.children[i] ?? null);
       });
-      this.more.textContent = count > messages.length ? `and ${count - messages.length} more` : '';
+      say(this.more, count > messages.length ? `and ${count - messages.length} more` : '');
       this.element.hidden = count === 0;
     });
-  }
-
-  private row(id: string): Element {
-    const buttons = COMMANDS.map(([command, label]) => {
-      const button = element('button', { type: 'button', className: command, textContent: label });
-      button.setAttribute('aria-label', `${label} ${id}`);
-      button.addEventListener('click', () => {
-        const message = this.messages.find((each) => each.id === id);
-        if (message && !message[command]) this.actions.set(command, id);
-      });
-      return button;
-    });
-    const row = element(
-      'li',
-      {},
-      element('span', { id: `words-${id}` }),
-      ...buttons,
-      element('small', { id: `why-${id}` }),
-    );
-    row.dataset.message = id;
-    return row;
   }
 
   /** Moves the focus to the same button of the row that takes the place of the removed one. */
@@ -92,17 +65,28 @@ export class UnderWay {
   }
 }
 
-function fill(row: Element, message: Message): Element {
-  const { id, words } = message;
-  const reasons = new Set<string>();
-  for (const [command] of COMMANDS) {
-    const why = message[command];
-    const button = row.querySelector(`.${command}`)!;
-    button.setAttribute('aria-disabled', String(why !== ''));
-    button.setAttribute('aria-describedby', why ? `words-${id} why-${id}` : `words-${id}`);
-    if (why) reasons.add(why);
-  }
-  row.querySelector('span')!.textContent = words;
-  row.querySelector('small')!.textContent = [...reasons].join(' ');
+function rowOf(tag: 'li' | 'div', id: string, actions: Actions): HTMLElement {
+  const buttons = COMMANDS.map(([command, label]) => {
+    const button = element('button', { type: 'button', className: command, ariaLabel: `${label} ${id}` }, label);
+    button.addEventListener('click', () => button.ariaDisabled === 'true' || actions.set(command, id));
+    return button;
+  });
+  const row = element(tag, { className: 'message' }, element('span', { id: `${tag}-words-${id}` }), ...buttons, element('small', { id: `${tag}-why-${id}` }));
+  row.dataset.message = id;
   return row;
 }
+
+function fill(row: Element, message: Message): Element {
+  const [words, why] = [row.querySelector('span')!, row.querySelector('small')!];
+  for (const [command] of COMMANDS) {
+    const button = row.querySelector(`.${command}`)!;
+    button.ariaDisabled = String(message[command] !== '');
+    button.setAttribute('aria-describedby', message[command] ? `${words.id} ${why.id}` : words.id);
+  }
+  say(words, message.words);
+  say(why, [...new Set(COMMANDS.map(([command]) => message[command]))].join(' ').trim());
+  return row;
+}
+
+/** The same for one message that was clicked in a picture. */
+export const menuOf = (message: Message, actions: Actions): Element => fill(rowOf('div', message.id, actions), message);

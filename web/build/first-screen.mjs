@@ -1,0 +1,58 @@
+// The part of a sim's page that can be read before any script has run: title, first sentence and first controls.
+
+import { bundle } from './bundle.mjs';
+import { openLink } from './engine.mjs';
+import { escapeHtml, fill } from './template.mjs';
+
+// Heights in web/page/page.css, at a width of 700 px.
+const FIRST_SCREEN = 520;
+const TABLE_ROW = 26;
+const TABS = 44;
+
+const script = await bundle('web/controls/markup.ts', { minify: false, format: 'esm' });
+/** @type {typeof import('../controls/markup')} */
+const { markupOf } = await import(`data:text/javascript,${encodeURIComponent(script)}`);
+
+/** @type {import('../controls/markup').Maker<{ html: string }>} */
+function tag(name, attributes, ...children) {
+  const written = Object.entries(attributes).map(([key, value]) => (value === false ? '' : value === true ? ` ${key}` : ` ${key}="${escapeHtml(value)}"`));
+  const content = children.map((child) => child.html ?? escapeHtml(child)).join('');
+  return { html: `<${name}${written.join('')}>${name === 'input' ? '' : `${content}</${name}>`}` };
+}
+
+/**
+ * The `height` of the page, and its HTML, with or without the link back to the lesson.
+ * @param {import('../module/engine').Engine} engine
+ * @returns {{ height: number, page: (withLink: boolean) => string }}
+ */
+export function firstScreen(engine, { id, title, about }) {
+  openLink(engine, id, '');
+  /** @type {import('../module/engine').Page} */
+  const { news, words, control: named, first, controls, panes } = JSON.parse(engine.page());
+  const { height: chart, table } = panes[1];
+  const below = chart + TABLE_ROW * (table?.length ?? 0);
+  const written = (control) =>
+    markupOf(tag, control, `first-${control.id}`)
+      .html.replace('class="control ', control.id === named ? '$&next ' : '$&')
+      .replace('<button', control.id === 'reset' ? '$& disabled' : '$&');
+  const needsSlot = controls.some(({ id, place }) => !first.includes(id) && (place === 'panel' || place === 'explore'));
+  const tabs = '<div class="tabs"></div>';
+  const values = {
+    title,
+    news,
+    words,
+    about: about.sentence,
+    kind: table ? ' specified' : '',
+    controls: controls.filter(({ id }) => first.includes(id)).map(written).join(''),
+    slot: needsSlot ? '' : ' hidden',
+    below,
+    // A chart stays close to its scene.
+    tabsAbove: below ? '' : tabs,
+    tabsBelow: below ? tabs : '',
+  };
+  const back = '<a class="back" href="." aria-label="Back to the lesson plan">Lesson plan</a>';
+  return {
+    height: FIRST_SCREEN + (below && below + TABS),
+    page: (withLink) => fill('first-screen.html', { ...values, back: withLink ? back : '' }).trimEnd(),
+  };
+}

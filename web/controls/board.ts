@@ -1,0 +1,112 @@
+// Gives each control its place: on the first screen, in the slot that is kept free for the control that the sentence
+// names, in the timeline, in a panel, or over its part of the scene.
+
+import { element, part } from '../common/element';
+import { Figure } from './figure';
+import type { Control } from '../microsim';
+import { Pane, type Engine, type Named, type Page } from '../module/engine';
+import type { Screen } from '../page/screen';
+import { Panels } from './panels';
+import type { Popups } from './popups';
+import { detailsOf, lookOnFocus } from '../reader/details';
+import { Timeline } from './timeline';
+import { Row, type Actions } from './widgets';
+
+/** They open parts of the page, and have buttons of their own. */
+const OPENERS = ['explore', 'question', 'diagram'];
+
+export class Board {
+  readonly timeline: Timeline;
+  private readonly panels: Panels;
+  private readonly first: Row;
+  private readonly slot: Row;
+  /** Invisible widgets over the parts of the scene, for the keyboard and screen readers. */
+  private readonly spots: Row;
+  private readonly below: Figure;
+  private slotted = '';
+  private isHeld = false; // a pointer is down in the slot
+  private unused: string | undefined; // the values of all controls, until the first command
+
+  constructor(
+    engine: Engine,
+    private readonly screen: Screen,
+    actions: Actions,
+    popups: Popups,
+  ) {
+    this.first = new Row(part('.controls'), actions);
+    this.slot = new Row(part('.slot'), actions, true);
+    this.spots = new Row(element('div', { className: 'spots', role: 'group', ariaLabel: 'In the picture' }), actions, true);
+    this.timeline = new Timeline(engine, actions, popups);
+    this.panels = new Panels(engine, screen, actions);
+    this.below = new Figure(Pane.below, 'Chart', engine, screen);
+    part('.below').append(this.below.element);
+    part('.scene').append(this.spots.element);
+    if (!screen.missing) {
+      part('.scene').append(detailsOf(Pane.scene, 'Details of the picture', engine, screen));
+      lookOnFocus(this.spots.element, engine);
+    }
+    this.slot.element.addEventListener('pointerdown', () => (this.isHeld = true));
+    for (const type of ['pointerup', 'pointercancel']) {
+      // Later than the click that follows.
+      addEventListener(type, () => this.isHeld && setTimeout(() => ((this.isHeld = false), actions.refresh())));
+    }
+  }
+
+  show(page: Page, next: Named): void {
+    const offered = page.controls.filter((control) => control.offered !== false);
+    const isFirst = ({ id }: Control) => page.first.includes(id);
+    const others = offered.filter((control) => !isFirst(control));
+    this.first.show(offered.filter(isFirst), next);
+    this.first.element.hidden = false;
+    this.timeline.show(page.controls, next);
+    this.showReset(page);
+    this.showSlot(others, next);
+    this.panels.show(page, others, next);
+    this.below.show(page.panes[Pane.below]);
+    this.showSpots(others, next);
+  }
+
+  /** Where a control is, relative to the scene's canvas. A widget counts more than a part of the scene. */
+  rectOf({ id, rect }: Control): Control['rect'] {
+    const input = this.shownInput(id);
+    const box = input?.getBoundingClientRect() ?? (rect && this.screen.inWindow(Pane.scene, rect));
+    const { left, top } = part('#canvas').getBoundingClientRect();
+    return box && !this.screen.missing ? [box.left - left, box.top - top, box.width, box.height] : undefined;
+  }
+
+  private shownInput(id: string): HTMLElement | undefined {
+    const widgets = [this.first, this.slot, ...this.panels.rows].map((row) => row.widgets.get(id)?.input);
+    const inputs = [...widgets, this.timeline.inputOf(id), this.panels.inputOf(id)];
+    return inputs.find((input) => input?.offsetParent && getComputedStyle(input).visibility === 'visible');
+  }
+
+  /** Before anything was done there is nothing to reset. */
+  private showReset({ controls }: Page): void {
+    const values = controls.map(({ id, value, enabled }) => (OPENERS.includes(id) ? '' : `${value}${enabled}`)).join();
+    this.unused ??= values;
+    if (values !== this.unused || part('.timeline').matches('.begun')) this.unused = '';
+    const reset = this.first.widgets.get('reset')?.input as HTMLButtonElement | undefined;
+    if (reset) reset.disabled = this.unused !== '';
+  }
+
+  /** A control stays in the slot until another one needs it, so that a person can go on using it. */
+  private showSlot(others: Control[], next: Named): void {
+    const needsIt = ({ id, place, rect }: Control) =>
+      !OPENERS.includes(id) && place !== 'timeline' && place !== 'picture' && !(place === 'parameter' && rect);
+    const candidates = others.filter(needsIt);
+    this.slot.element.hidden = !candidates.length;
+    if (!this.isHeld && candidates.some(({ id }) => id === next.control)) this.slotted = next.control;
+    const hadFocus = this.slot.element.contains(document.activeElement);
+    this.slot.show(candidates.filter(({ id }) => id === this.slotted), next);
+    if (hadFocus && !this.slot.element.contains(document.activeElement)) this.slot.widgets.get(this.slotted)?.focus();
+  }
+
+  private showSpots(others: Control[], next: Named): void {
+    const { screen, spots } = this;
+    const hasWidget = (id: string) => [this.slot, ...this.panels.rows].some((row) => row.widgets.has(id));
+    // Without a picture its parts are ordinary controls.
+    const shown = others.filter(({ id, place, rect }) => (screen.missing ? place === 'picture' : rect && !hasWidget(id)));
+    spots.show(shown, next);
+    for (const { id, rect } of shown) if (rect) screen.lay(spots.widgets.get(id)!.element, Pane.scene, rect);
+  }
+}

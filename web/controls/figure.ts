@@ -1,0 +1,49 @@
+// A pane outside the scene: its sentences, its table and its chart.
+
+import { element, isNews, say } from '../common/element';
+import type { Engine, PaneState } from '../module/engine';
+import type { Screen } from '../page/screen';
+import { detailsOf } from '../reader/details';
+
+export class Figure {
+  private readonly lines = element('div', { className: 'lines' });
+  private readonly table = element('table');
+  private readonly picture = element('div', { className: 'pane' });
+  readonly element = element('div', { className: 'figure' }, this.lines, this.table, this.picture);
+
+  /** `name` says what the chart shows. */
+  constructor(
+    private readonly pane: number,
+    private readonly name: string,
+    private readonly engine: Engine,
+    private readonly screen: Screen,
+  ) {}
+
+  show({ height, lines = [], table = [] }: PaneState): void {
+    fillIn(this.lines, lines, () => element('p'), say);
+    this.table.hidden = !table.length;
+    if (isNews(this.table, table.map((row) => row.length).join())) this.table.replaceChildren();
+    fillIn(this.table, table, () => element('tr'), (row, cells, y) =>
+      fillIn(row, cells, (x) => cellAt(x, y, !cells[x]![0]), (cell, [words, tone]) => {
+        say(cell, words);
+        if (cell.className !== tone) cell.className = tone;
+      }),
+    );
+    this.picture.hidden = !height || !!this.screen.missing;
+    if (this.picture.hidden) return;
+    this.picture.style.height = `calc(${height}px * var(--scale))`;
+    if (this.picture.firstChild) return;
+    const canvas = element('canvas', { role: 'img', ariaLabel: this.name });
+    this.picture.append(canvas, detailsOf(this.pane, `Details: ${this.name}`, this.engine, this.screen));
+    this.screen.add(this.pane, canvas);
+  }
+}
+
+const cellAt = (x: number, y: number, isEmpty: boolean): HTMLElement =>
+  (x && y) || isEmpty ? element('td') : element('th', { scope: y ? 'row' : 'col' });
+
+/** Gives an element a child for each item, and keeps the children that it has. */
+function fillIn<Item>(parent: Element, items: Item[], make: (i: number) => Element, fill: (child: Element, item: Item, i: number) => void): void {
+  while (parent.children.length > items.length) parent.lastChild!.remove();
+  items.forEach((item, i) => fill(parent.children[i] ?? parent.appendChild(make(i)), item, i));
+}

@@ -1,0 +1,137 @@
+// Settings, Messages and Experiments: three buttons, each of which opens its panel below. At most one is open.
+
+import { element, part, say } from '../common/element';
+import { Figure } from './figure';
+import type { Control } from '../microsim';
+import { Pane, type Engine, type Named, type Page, type QuestionState } from '../module/engine';
+import type { Screen } from '../page/screen';
+import { UnderWay } from './underway';
+import { Row, type Actions } from './widgets';
+
+/** The height of an opened panel that is scrolled into sight, at most. */
+const GLIMPSE = 220;
+
+/** A button, and the part of the page that it opens. */
+class Disclosure {
+  readonly button = element('button', { type: 'button', className: 'disclosure' });
+  readonly content: HTMLElement;
+
+  constructor(id: string, toggle: (open: boolean) => void, ...content: HTMLElement[]) {
+    this.content = element('div', { id, className: 'panel', hidden: true }, ...content);
+    this.button.setAttribute('aria-controls', id);
+    this.button.addEventListener('click', () => {
+      toggle(!!this.content.hidden);
+      if (!this.content.hidden) bringIntoSight(this.content);
+    });
+  }
+
+  /** Without a label there is nothing to open. */
+  show(label: string | undefined, open: boolean, isNext = false): void {
+    this.button.hidden = !label;
+    say(this.button, label ?? '');
+    if (this.button.ariaExpanded !== `${open}`) this.button.ariaExpanded = `${open}`;
+    this.button.classList.toggle('next', isNext);
+    this.content.hidden = !open;
+  }
+}
+
+/** Scrolls this page, never the host's. */
+function bringIntoSight(content: HTMLElement): void {
+  const { top, height } = content.getBoundingClientRect();
+  const lacks = top + Math.min(height, GLIMPSE) - innerHeight;
+  if (lacks > 0) (document.querySelector('.scrolls body') ?? window).scrollBy({ top: lacks });
+}
+
+export class Panels {
+  private readonly settingsRow: Row;
+  private readonly settings: Disclosure;
+  private readonly spaceTime: Figure;
+  private readonly underWay: UnderWay;
+  private readonly messages: Disclosure;
+  private readonly experiments: Disclosure;
+  private readonly questions: { disclosure: Disclosure; row: Row; figure: Figure }[] = [];
+  private setsUp = false; // Settings is open; the sim knows of the other two
+  private page!: Page;
+  private next!: Named;
+
+  constructor(
+    private readonly engine: Engine,
+    private readonly screen: Screen,
+    private readonly actions: Actions,
+  ) {
+    this.settingsRow = new Row(element('div', { className: 'row' }), actions);
+    this.settings = new Disclosure('settings', (open) => this.openSettings(open), this.settingsRow.element);
+    this.spaceTime = new Figure(Pane.messages, 'Messages in space and time', engine, screen);
+    this.messages = new Disclosure('messages', (open) => actions.set('diagram', open), this.spaceTime.element);
+    this.underWay = new UnderWay(actions, (id) => engine.highlight(id), () => this.messages.button);
+    this.messages.content.append(this.underWay.element);
+    this.experiments = new Disclosure('experiments', (open) => this.openExperiments(open));
+    const all = [this.settings, this.messages, this.experiments];
+    part('.tabs').append(...all.map(({ button }) => button));
+    part('.panels').append(...all.map(({ content }) => content));
+  }
+
+  /** The rows of widgets in the panels. */
+  get rows(): Row[] {
+    return [this.settingsRow, ...this.questions.map(({ row }) => row)];
+  }
+
+  /** The button of `explore`, `question` or `diagram`. */
+  inputOf(id: string): HTMLElement | undefined {
+    return id === 'diagram' ? this.messages.button : id === 'explore' || id === 'question' ? this.experiments.button : undefined;
+  }
+
+  /** `others`: the controls that are offered, and are not on the first screen. */
+  show(page: Page, others: Control[], next: Named): void {
+    this.page = page;
+    this.next = next;
+    const find = (id: string) => page.controls.find((control) => control.id === id);
+    const [diagram, explore] = [find('diagram'), find('explore')];
+    const [watches, explores] = [diagram?.value === true, explore?.value === true];
+    const settings = others.filter(({ id, place }) => place === 'panel' && id !== 'explore');
+    this.setsUp &&= !watches && !explores && settings.length > 0;
+    this.settings.show(settings.length ? 'Settings' : undefined, this.setsUp);
+    this.settingsRow.show(this.setsUp ? settings : [], next);
+
+    this.messages.show(watches || diagram?.place === 'timeline' ? diagram!.label : undefined, watches, next.control === 'diagram');
+    const [, , messages, ...questions] = page.panes;
+    this.spaceTime.show(messages);
+    this.underWay.show(watches && find('pause')?.value === true ? (most) => this.engine.messages(most) : undefined);
+
+    const asksForIt = !explores && ['explore', 'question'].includes(next.control);
+    this.experiments.show(explores || explore?.offered !== false ? explore?.label : undefined, explores, asksForIt);
+    if (explores) questions.forEach((question, i) => this.showQuestion(question, i, others));
+  }
+
+  private showQuestion(question: QuestionState, i: number, others: Control[]): void {
+    const { id, words, open } = question;
+    if (!this.questions[i]) {
+      const row = new Row(element('div', { className: 'row' }), this.actions);
+      const figure = new Figure(Pane.firstQuestion + i, words, this.engine, this.screen);
+      const toggle = (opens: boolean) => this.actions.set('question', opens ? id : 'none');
+      const disclosure = new Disclosure(`question-${id}`, toggle, row.element, figure.element);
+      this.experiments.content.append(element('h2', {}, disclosure.button), disclosure.content);
+      this.questions[i] = { disclosure, row, figure };
+    }
+    const { disclosure, row, figure } = this.questions[i];
+    disclosure.show(words, open, this.next.control === 'question' && this.next.value === id);
+    const own = question.controls.split(',').flatMap((name) => others.filter(({ id, place }) => id === name && place !== 'timeline'));
+    row.show(open ? own : [], this.next);
+    figure.show(question);
+  }
+
+  private openSettings(open: boolean): void {
+    const opened = this.page.controls.find(({ id, value }) => (id === 'explore' || id === 'diagram') && value);
+    if (opened) this.actions.set(opened.id, false);
+    this.setsUp = open;
+    this.actions.refresh();
+  }
+
+  /** A person gets the list of questions, or the one that the sentence is about. A guide's step may need all. */
+  private openExperiments(open: boolean): void {
+    const { control, value } = this.next;
+    const question = control === 'question' ? value! : control === 'explore' && control !== this.page.control ? 'all' : 'none';
+    if (open) this.actions.set('question', question);
+    this.actions.set('explore', open);
+  }
+}

@@ -1,0 +1,87 @@
+// What lies over the page for a while: a tooltip, and the menu of a message.
+
+import { element, part, say } from '../common/element';
+import type { Engine, Pointed } from '../module/engine';
+import type { Screen } from '../page/screen';
+import { menuOf } from './underway';
+import type { Actions } from './widgets';
+
+const REASON_MS = 3000;
+const GAP = 6;
+
+export class Popups {
+  private readonly page = part('.page');
+  private readonly tip = element('p', { className: 'tip', role: 'tooltip', hidden: true });
+  private readonly menu = element('div', { className: 'menu', role: 'group', ariaLabel: 'Message', hidden: true });
+  private timer = 0;
+
+  constructor(
+    private readonly engine: Engine,
+    private readonly screen: Screen,
+    private readonly actions: Actions,
+  ) {
+    this.page.append(this.tip, this.menu);
+    screen.pointed = () => this.follow();
+    addEventListener('keydown', ({ key }) => key === 'Escape' && this.tell(''));
+    addEventListener('pointerdown', ({ target }) => {
+      // A click in a picture closes the menu there, and must do nothing else.
+      if (!(target as Element).closest?.('.menu, canvas')) engine.closeMenu();
+    });
+  }
+
+  /** Shows words beside a place of the window; none: hides them. */
+  tell(words: string, beside?: DOMRect): void {
+    clearTimeout(this.timer);
+    say(this.tip, words);
+    this.tip.hidden = !words;
+    if (words && beside) this.place(this.tip, beside);
+  }
+
+  /** The same for a short time: a finger does not move away from what it has tapped. */
+  tellBriefly(words: string, beside: DOMRect): void {
+    this.tell(words, beside);
+    this.timer = window.setTimeout(() => this.tell(''), REASON_MS);
+  }
+
+  /** Shows the words for the place of the mouse or the finger within an element. */
+  explain(within: HTMLElement, wordsAt: (event: PointerEvent) => string): void {
+    const show = (event: PointerEvent) => {
+      const { top, height } = (event.target as Element).getBoundingClientRect();
+      const beside = new DOMRect(event.clientX, top, 0, height);
+      if (event.pointerType === 'touch') this.tellBriefly(wordsAt(event), beside);
+      else this.tell(event.buttons ? '' : wordsAt(event), beside);
+    };
+    within.addEventListener('pointermove', show);
+    within.addEventListener('pointerdown', show);
+    within.addEventListener('pointerleave', ({ pointerType }) => pointerType === 'touch' || this.tell(''));
+  }
+
+  private follow(): void {
+    const { pane, rect, words, hand, message } = JSON.parse(this.engine.pointed()) as Pointed;
+    this.screen.showHand(hand ? pane : undefined);
+    const beside = this.screen.inWindow(pane, rect);
+    this.tell(words, beside);
+    const { menu } = this;
+    if (!message && menu.contains(document.activeElement)) part('#canvas').focus({ preventScroll: true });
+    menu.hidden = !message;
+    if (!message) return menu.replaceChildren();
+    const set: Actions['set'] = (id, value) => {
+      this.actions.set(id, value);
+      this.engine.closeMenu();
+    };
+    menu.replaceChildren(menuOf(message, { ...this.actions, set }));
+    this.place(menu, beside);
+    menu.querySelector('button')!.focus({ preventScroll: true });
+  }
+
+  /** Below the place, or above it if the window or the page ends there. */
+  private place(popup: HTMLElement, beside: DOMRect): void {
+    const page = this.page.getBoundingClientRect();
+    popup.style.left = '0'; // or the page's edge would narrow it
+    const { width, height } = popup.getBoundingClientRect();
+    const fitsBelow = beside.bottom + GAP + height <= Math.min(page.bottom, innerHeight);
+    const top = fitsBelow ? beside.bottom + GAP : Math.max(0, page.top, beside.top - GAP - height);
+    const left = Math.max(GAP, Math.min(beside.left + beside.width / 2 - width / 2 - page.left, page.width - width - GAP));
+    Object.assign(popup.style, { left: `${left}px`, top: `${top - page.top}px` });
+  }
+}

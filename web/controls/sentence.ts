@@ -1,0 +1,44 @@
+// The one sentence: what there is to see, and what to do next. Its room is the same for every sentence.
+
+import { element, isNews, part, say } from '../common/element';
+import type { Page } from '../module/engine';
+import type { Popups } from './popups';
+
+/** Of the usual size; a long sentence takes the first at which it fits. */
+const SIZES = [1, 0.92, 0.84, 0.76];
+
+export class Sentence {
+  private readonly element = part('#sentence');
+
+  constructor(popups: Popups) {
+    popups.explain(this.element, ({ target }) => (target as HTMLElement).dataset.means ?? '');
+    addEventListener('resize', () => this.fit());
+  }
+
+  show({ news, words, terms, waits }: Page): void {
+    say(part('.waits'), waits);
+    if (!isNews(this.element, JSON.stringify([news, words]))) return;
+    this.element.replaceChildren(element('span', {}, ...withTerms(news, terms)), ' ', element('strong', {}, ...withTerms(words, terms)));
+    this.fit();
+  }
+
+  private fit(): void {
+    const room = parseFloat(getComputedStyle(this.element.parentElement!).minHeight);
+    for (const size of SIZES) {
+      this.element.style.setProperty('--size', `${size}`);
+      if (this.element.offsetHeight <= room) break;
+    }
+  }
+}
+
+/** The text in pieces, of which each term of the field carries its meaning. */
+function withTerms(text: string, terms: Page['terms']): (string | HTMLElement)[] {
+  const names = Object.keys(terms).sort((a, b) => b.length - a.length);
+  if (!names.length) return [text];
+  return text.split(new RegExp(`\\b(${names.map((name) => name.replace(/\W/g, '\\$&')).join('|')})\\b`)).map((piece, i) => {
+    if (i % 2 === 0) return piece;
+    const term = element('span', { className: 'term' }, piece);
+    term.dataset.means = `${piece}: ${terms[piece]}`;
+    return term;
+  });
+}

@@ -1,0 +1,153 @@
+// The timeline: it plays the run, goes from event to event, and is dragged to any instant. Commands are marks above
+// its bar, events are marks on it. It is invisible until there is a past.
+
+import { element, isNews, part, say } from '../common/element';
+import type { Control } from '../microsim';
+import type { Engine, Named, TimelineState } from '../module/engine';
+import type { Popups } from './popups';
+import type { Actions } from './widgets';
+
+const CALM_MS = 500;
+const NEAR = 9; // pixels from the pointer to a mark that explains itself
+
+/** The keys of the bar, for the help. */
+export const TIMELINE_KEYS: [keys: string[], effect: string][] = [
+  [['Space'], 'plays, or stops the clock'],
+  [['←', '→'], 'one event back or on'],
+  [['Page Up', 'Page Down'], 'one second on or back'],
+  [['Home', 'End'], 'to the beginning or the end of the run'],
+];
+
+const BUTTONS = ['time-back', 'pause', 'time-on', 'other-run'];
+
+export class Timeline {
+  private readonly element = part('.timeline');
+  private readonly buttons = new Map(BUTTONS.map((id) => [id, element('button', { type: 'button', className: `sign ${id}` })]));
+  private readonly bar = element('input', { type: 'range', step: '0.001' });
+  private readonly marks = element('div', { className: 'marks', ariaHidden: 'true' });
+  private readonly time = element('span');
+  private readonly pace = element('small');
+  private controls: Control[] = [];
+  private state: TimelineState = { time: '', marks: [] };
+  private length = 0; // of the bar between the ends of its thumb's way
+  private calm = 0;
+
+  constructor(
+    private readonly engine: Engine,
+    private readonly actions: Actions,
+    popups: Popups,
+  ) {
+    const { bar, buttons } = this;
+    const [back, pause, on, other] = buttons.values();
+    const track = element('div', { className: 'track' }, this.marks, bar);
+    const clock = element('p', { className: 'clock' }, this.time, this.pace);
+    Object.assign(this.element, { role: 'group', ariaLabel: 'Timeline' }).append(back!, pause!, on!, track, clock, other!);
+    for (const [id, button] of buttons) button.addEventListener('click', () => this.use(id));
+    bar.addEventListener('input', () => this.go(bar.valueAsNumber));
+    bar.addEventListener('keydown', (event) => {
+      if (event.ctrlKey || event.metaKey || event.altKey || !this.keyPressed(event.key)) return;
+      event.preventDefault();
+      this.showValue(); // a screen reader says the new moment
+    });
+    popups.explain(track, ({ clientX }) => {
+      const x = clientX - this.marks.getBoundingClientRect().left;
+      const near = this.state.marks.filter((mark) => Math.abs(mark.x - x) < NEAR);
+      return near.map(({ words }) => words).join('\n');
+    });
+    popups.explain(clock, () => this.state.paceMeans ?? '');
+    new ResizeObserver(() => {
+      this.length = this.marks.clientWidth;
+      this.showMarks();
+    }).observe(this.marks);
+  }
+
+  /** The element of one of the timeline's controls. */
+  inputOf(id: string): HTMLElement | undefined {
+    return id === 'time' ? this.bar : this.buttons.get(id);
+  }
+
+  show(controls: Control[], next: Named): void {
+    this.controls = controls;
+    this.element.hidden = this.find('time')?.place !== 'timeline';
+    const stands = this.find('pause')?.value === true;
+    const hasPast = stands || ['time', 'time-back', 'time-on', 'other-run'].some((id) => this.find(id)?.enabled);
+    this.element.classList.toggle('begun', hasPast);
+    if (this.element.hidden) return;
+    for (const [id, button] of this.buttons) {
+      const { label, enabled } = this.find(id)!;
+      const name = id === 'pause' && stands ? 'Play' : label;
+      if (isNews(button, name)) button.title = button.ariaLabel = name;
+      if (button.ariaDisabled !== `${!enabled}`) button.ariaDisabled = `${!enabled}`;
+      button.classList.toggle('next', next.control === id);
+    }
+    this.element.classList.toggle('stands', stands);
+    const { label } = this.find('time')!;
+    if (isNews(this.bar, label)) this.bar.ariaLabel = label;
+    // Screen readers announce each new value of the focused bar. So while time runs, it changes only at the end.
+    clearTimeout(this.calm);
+    if (!stands && this.bar.matches(':focus-visible')) this.calm = window.setTimeout(() => this.showValue(), CALM_MS);
+    else this.showValue();
+    this.showMarks();
+  }
+
+  /** Whether the bar has the focus, and so announces this text itself. */
+  says(text: string): boolean {
+    const where = this.find('time')?.valueText;
+    return this.bar === document.activeElement && where !== undefined && text.startsWith(where);
+  }
+
+  private find(id: string): Control | undefined {
+    return this.controls.find((each) => each.id === id);
+  }
+
+  private showValue(): void {
+    const { min, max, value, valueText, enabled } = this.find('time')!;
+    Object.assign(this.bar, { min, max, value, ariaValueText: valueText, ariaDisabled: `${!enabled}` });
+  }
+
+  private showMarks(): void {
+    if (!this.length) return;
+    const state = (this.state = JSON.parse(this.engine.timeline(this.length)) as TimelineState);
+    say(this.time, state.time);
+    say(this.pace, state.pace ?? '');
+    const { children } = this.marks;
+    while (children.length > state.marks.length) children[0]!.remove();
+    state.marks.forEach(({ x, shape, command, ahead }, i) => {
+      const mark = (children[i] ?? this.marks.appendChild(element('i'))) as HTMLElement;
+      const className = `${shape}${command ? ' command' : ''}${ahead ? ' ahead' : ''}`;
+      if (mark.className !== className) mark.className = className;
+      mark.style.left = `${x}px`;
+    });
+  }
+
+  private use(id: string): void {
+    const control = this.find(id)!;
+    if (id === 'pause') this.actions.set(id, control.value !== true);
+    else if (control.enabled) this.actions.press(id);
+  }
+
+  private go(seconds: number): void {
+    const { min = 0, max = 0, enabled } = this.find('time')!;
+    if (enabled) this.actions.set('time', Math.min(max, Math.max(min, Math.round(seconds * 1000) / 1000)));
+  }
+
+  /** Returns whether the key does something here. */
+  private keyPressed(key: string): boolean {
+    const now = Number(this.find('time')!.value);
+    const effects: Record<string, string | number> = {
+      ' ': 'pause',
+      ArrowLeft: 'time-back',
+      ArrowDown: 'time-back',
+      ArrowRight: 'time-on',
+      ArrowUp: 'time-on',
+      PageUp: now + 1,
+      PageDown: now - 1,
+      Home: 0,
+      End: Infinity,
+    };
+    const effect = effects[key];
+    if (typeof effect === 'string') this.use(effect);
+    if (typeof effect === 'number') this.go(effect);
+    return effect !== undefined;
+  }
+}

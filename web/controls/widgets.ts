@@ -1,0 +1,120 @@
+// A control as native HTML: it shows the control's state, and sends what a person does with it to the sim.
+
+import { say } from '../common/element';
+import { markupOf, type Maker } from './markup';
+import type { Control, Value } from '../microsim';
+import type { Named } from '../module/engine';
+import { valueIn } from '../page/early';
+
+/** The commands that widgets send to the sim. */
+export interface Actions {
+  set(id: string, value: Value): void;
+  press(id: string): void;
+  /** Shows the page anew. */
+  refresh(): void;
+  /** Says, beside an element, why nothing happens when it is used. */
+  refuse(why: string, beside: Element): void;
+}
+
+const node: Maker<HTMLElement> = (tag, attributes, ...children) => {
+  const made = document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) if (value !== false) made.setAttribute(name, value === true ? '' : `${value}`);
+  made.append(...children);
+  return made;
+};
+
+let made = 0;
+
+/** New HTML for a control; see markupOf(). */
+export const elementOf = (control: Control, compact = false): HTMLElement => markupOf(node, control, `options-${++made}`, compact);
+
+export class Widget {
+  /** The button, the input, the list or the group of options. */
+  readonly input: HTMLElement;
+  private shown = '';
+
+  constructor(
+    private control: Control,
+    actions: Actions,
+    readonly element = elementOf(control),
+  ) {
+    this.input = element.querySelector('button, [role=radiogroup], input, select')!;
+    this.input.addEventListener(control.kind === 'button' ? 'click' : 'input', ({ target }) => {
+      const { id, enabled, why, label } = this.control;
+      const value = valueIn(target as HTMLElement);
+      this.shown = '';
+      if (!enabled) actions.refuse(why ?? `${label} is not available now.`, this.input);
+      else if (value === undefined) actions.press(id);
+      else actions.set(id, value);
+      this.showValue(); // a refused value jumps back
+    });
+  }
+
+  /** `next`: what the sentence asks for. */
+  show(control: Control, next?: Named): void {
+    this.control = control;
+    const isNext = next?.control === control.id;
+    const wanted = isNext ? next.value : undefined;
+    const now = JSON.stringify([control, isNext, wanted]);
+    if (now === this.shown) return;
+    this.shown = now;
+    const { label, enabled, why = '', options = [], optionLabels = options } = control;
+    // Not `disabled`: a button that disables itself would lose the focus.
+    this.input.ariaDisabled = String(!enabled);
+    say(this.element.querySelector('.label')!, label);
+    this.showValue();
+    this.element.classList.toggle('next', isNext && enabled);
+    for (const radio of this.radios()) radio.classList.toggle('wanted', radio.value === wanted);
+    const asked = typeof wanted === 'boolean' ? (wanted ? 'on' : 'off') : optionLabels[options.indexOf(String(wanted))] ?? wanted;
+    const step = !isNext ? '' : asked === undefined ? 'Next step.' : `Next step: ${asked}.`;
+    this.input.title = [why, step].filter(Boolean).join(' ');
+  }
+
+  focus(): void {
+    (this.radios().find(({ checked }) => checked) ?? this.input).focus({ preventScroll: true });
+  }
+
+  private radios(): HTMLInputElement[] {
+    return [...this.input.querySelectorAll('input')];
+  }
+
+  private showValue(): void {
+    const { kind, value, valueText, min, max, step } = this.control;
+    const input = this.input as HTMLInputElement;
+    if (kind === 'toggle') input.checked = value === true;
+    if (kind === 'slider') {
+      Object.assign(input, { min, max, step, value, ariaValueText: valueText ?? null });
+      say(this.element.querySelector('b')!, valueText ?? `${value}`);
+    }
+    if (input.matches('select')) input.value = `${value}`;
+    for (const radio of this.radios()) radio.checked = radio.value === value;
+  }
+}
+
+/** Widgets in an element, in the order of their controls. They stay the same elements while they are wanted. */
+export class Row {
+  readonly widgets = new Map<string, Widget>();
+
+  constructor(
+    readonly element: HTMLElement,
+    private readonly actions: Actions,
+    private readonly compact = false,
+  ) {}
+
+  show(controls: Control[], next?: Named): void {
+    const present = (id: string) => this.element.querySelector<HTMLElement>(`:scope > [data-id="${id}"]`);
+    for (const child of this.element.querySelectorAll<HTMLElement>(':scope > .control')) {
+      if (controls.some(({ id }) => id === child.dataset.id)) continue;
+      child.remove();
+      this.widgets.delete(child.dataset.id!);
+    }
+    controls.forEach((control, i) => {
+      // Those of the first screen are in the page from the beginning.
+      const widget = this.widgets.get(control.id) ?? new Widget(control, this.actions, present(control.id) ?? elementOf(control, this.compact));
+      this.widgets.set(control.id, widget);
+      // Moving an element would take its focus away.
+      if (this.element.children[i] !== widget.element) this.element.insertBefore(widget.element, this.element.children[i] ?? null);
+      widget.show(control, next);
+    });
+  }
+}

@@ -1,0 +1,72 @@
+// Brings to life all that is HTML around the scene. The first picture needs none of it, so it is a script of its own
+// that loads beside the rest of the module.
+
+import { Board } from '../controls/board';
+import { part } from '../common/element';
+import type { Contract } from './contract';
+import { takeEarlyCommands } from './early';
+import type { Engine, Named, Page } from '../module/engine';
+import { Help } from './help';
+import { meta } from '../module/meta';
+import type { Parameters } from './parameters';
+import { Popups } from '../controls/popups';
+import { Reader } from '../reader/reader';
+import type { Screen } from './screen';
+import { Sentence } from '../controls/sentence';
+import type { Actions } from '../controls/widgets';
+
+export class Around {
+  /** The control that a guide asks for, in place of the sim's own sentence. */
+  guided: () => Named | undefined = () => undefined;
+  private readonly board: Board;
+  private readonly sentence: Sentence;
+  private readonly reader: Reader;
+
+  constructor(
+    sim: Contract,
+    private readonly engine: Engine,
+    screen: Screen,
+    parameters: Parameters,
+  ) {
+    // What the page shows may be a moment old: the sim can refuse what looks possible.
+    const attempt = (command: () => void) => {
+      try {
+        command();
+      } catch (refused) {
+        this.reader.tell((refused as Error).message);
+      }
+      this.show(true);
+    };
+    const actions: Actions = {
+      set: (id, value) => attempt(() => sim.set(id, value)),
+      press: (id) => attempt(() => sim.press(id)),
+      refresh: () => this.show(),
+      refuse: (why, beside) => {
+        this.reader.tell(why);
+        popups.tellBriefly(why, beside.getBoundingClientRect());
+      },
+    };
+    const about = meta('description');
+    const popups = new Popups(engine, screen, actions);
+    this.sentence = new Sentence(popups);
+    this.board = new Board(engine, screen, actions, popups);
+    this.reader = new Reader(about, engine, (text) => this.board.timeline.says(text));
+    const help = new Help({ title: document.title, about, sim, engine, parameters });
+    part('.first > header').append(...help.buttons);
+    part('main').append(help.dialog);
+    part('#canvas').setAttribute('aria-describedby', 'words');
+    sim.rectOf = (control) => this.board.rectOf(control);
+    for (const [id, value] of takeEarlyCommands()) value === undefined ? actions.press(id) : actions.set(id, value);
+  }
+
+  /** Call it when the sim may have changed; `commanded` after a command. */
+  show(commanded = false): void {
+    const page = JSON.parse(this.engine.page()) as Page;
+    const guided = this.guided();
+    this.sentence.show(page);
+    // Whatever the guide asks for, nothing goes on while the clock stands still.
+    this.board.show(page, guided && (guided.control || page.control !== 'pause') ? guided : page);
+    part('#sentence').hidden = false;
+    this.reader.changed(commanded);
+  }
+}
