@@ -26,6 +26,13 @@ namespace {
 
 using distributed::Quorum;
 
+struct FactLine {
+  std::string words;
+  Tone tone = Tone::plain;  // any other stands out
+  bool sign = false;        // before it a tick or a cross, by its tone
+  std::string rest{};       // behind it, softly
+};
+
 void show_replicas(const Canvas& canvas, ClusterPicture& cluster, const Store& store) {
   const Theme& theme = canvas.theme();
   const auto answered = [](const std::optional<Request>& request) {

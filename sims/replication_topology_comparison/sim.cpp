@@ -424,9 +424,9 @@ class ComparisonView : public ViewOf<Comparison> {
 
   // The scorecards, and from the first write on what was measured.
   void below(Canvas& canvas, const Box&, const Comparison& model) override {
-    const bool written = std::ranges::any_of(all_topologies, [&](Topology topology) {
-      return !model.clusters().of(topology).writes().empty();
-    });
+    const bool written = std::any_of(
+        all_topologies.begin(), all_topologies.end(),
+        [&](Topology topology) { return !model.clusters().of(topology).writes().empty(); });
     std::array<std::vector<Fact>, 3> columns;
     for (const Topology topology : all_topologies) {
       std::vector<Fact>& facts = columns[static_cast<std::size_t>(topology)];

@@ -45,7 +45,7 @@ void draw_contents(const Canvas& canvas, const std::vector<Box>& boxes,
     const auto fits = [&](const std::string& contents) {
       return canvas.text_width(contents, TextSize::small) <= (brief ? 1.15f : 1) * room;
     };
-    if (!std::ranges::all_of(words, fits)) continue;
+    if (!std::all_of(std::begin(words), std::end(words), fits)) continue;
     for (std::size_t i = 0; i < boxes.size(); ++i) {
       canvas.soft_text({boxes[i].centre().x, boxes[i].bottom() - 10}, words[i], Align::centre,
                        room);

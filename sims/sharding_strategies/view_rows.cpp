@@ -67,8 +67,9 @@ class Painter {
     for (const Box& box : boxes) rooms_.push_back(room_of(box));
     const std::vector<std::size_t> now = places_taken(model, side);
     // One scale for both sides, so that they can be compared.
-    most_ =
-        std::max({most_, std::ranges::max(now), std::ranges::max(places_taken(model, 1 - side))});
+    const std::vector<std::size_t> other = places_taken(model, 1 - side);
+    most_ = std::max({most_, *std::max_element(now.begin(), now.end()),
+                      *std::max_element(other.begin(), other.end())});
     const auto first = now.begin() + 1;
     const auto least = std::min_element(first, first + static_cast<std::ptrdiff_t>(boxes.size()));
     emptiest_ = static_cast<std::size_t>(least - first);

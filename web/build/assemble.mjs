@@ -58,10 +58,12 @@ const later = {
   monkey: 'web/page/monkey.ts',
 };
 const apart = {};
-for (const [name, path] of Object.entries(later)) apart[`${name}.js`] = await bundle(path, { minify, format: 'esm' });
-const addresses = Object.fromEntries(
-  Object.entries(apart).map(([name, code]) => [name.slice(0, -3), `./${named(name, code)}`]),
-);
+const addresses = {};
+// The manual comes before around.ts, which loads it by its address.
+for (const [name, path] of Object.entries(later)) {
+  const code = (apart[`${name}.js`] = await bundle(path, { minify, format: 'esm', apart: addresses }));
+  addresses[name] = `./${named(`${name}.js`, code)}`;
+}
 const [begin, page, wholePage, embed, style, galleryStyle, galleryScript, lessonScript, readingStyle] = await Promise.all([
   bundle('web/page/begin.ts', { minify }),
   bundle('web/page/page.ts', { minify, define, apart: addresses }),

@@ -185,7 +185,8 @@ std::string timeline(float width) {
 
 /// See Scene::look_at(): {"places": how many there are, "rect", "words"}.
 std::string look(unsigned pane, const std::string& control, int place) {
-  const Sight sight = stage ? stage->look_at(pane, control, static_cast<std::size_t>(place)) : Sight{};
+  const Sight sight =
+      stage ? stage->look_at(pane, control, static_cast<std::size_t>(place)) : Sight{};
   Json json;
   json.object([&] {
     json.member("places", sight.places);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "stage/draw/shapes.hpp"
 #include "stage/model/text.hpp"
 
 namespace microsims {
@@ -75,31 +74,6 @@ Table table_of(const FactTable& table) {
   for (const Fact& fact : table.facts)
     add(fact.label, law_text(fact), {value_text(fact), fact.tone});
   return rows;
-}
-
-void draw_fact_lines(const Canvas& canvas, const Box& box, const std::vector<FactLine>& lines,
-                     bool narrow) {
-  const Theme& theme = canvas.theme();
-  draw_card(canvas, box);
-  const std::size_t rows = narrow ? lines.size() : (lines.size() + 1) / 2;
-  const float pitch = (box.height - 6) / static_cast<float>(rows), top = box.y + 3 + pitch / 2;
-  for (std::size_t i = 0; i < lines.size(); ++i) {
-    const auto& [words, tone, sign, rest] = lines[i];
-    ImVec2 at{i < rows ? box.x + 14 : box.centre().x, top + pitch * static_cast<float>(i % rows)};
-    const ImU32 colour = colour_of(theme, tone);
-    if (sign) {
-      tone == Tone::good ? draw_tick(canvas, {at.x + 8, at.y}, 6, colour)
-                         : draw_cross(canvas, {at.x + 8, at.y}, 5, colour);
-      at.x += 24;
-    }
-    const TextSize size = tone == Tone::plain ? TextSize::body : TextSize::strong;
-    const float right = rows < lines.size() && i < rows ? box.centre().x : box.right();
-    const float words_width = canvas.text_width(words, size), rest_width = canvas.text_width(rest);
-    const float fit = std::min(1.f, (right - 12 - at.x) / (words_width + rest_width));
-    canvas.text(at, words, {.size = size, .colour = colour, .room = fit * words_width});
-    canvas.text({at.x + fit * words_width, at.y}, rest,
-                {.colour = theme.text_soft, .room = fit * rest_width});
-  }
 }
 
 }  // namespace microsims

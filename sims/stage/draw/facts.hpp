@@ -1,5 +1,5 @@
 #pragma once
-// Facts as tables, with label, value and what theory says, and as lines of a card.
+// Facts as tables, with label, value and what theory says.
 
 #include <string_view>
 #include <vector>
@@ -25,16 +25,5 @@ float height_of(const FactTable& table);
 void draw_fact_table(const Canvas& canvas, const Box& box, const FactTable& table);
 /// The same for an Answer.
 Table table_of(const FactTable& table);
-
-/// What follows from what, a line each.
-struct FactLine {
-  std::string words;
-  Tone tone = Tone::plain;  // any other stands out
-  bool sign = false;        // before it a tick or a cross, by its tone
-  std::string rest{};       // behind it, softly
-};
-/// A card of lines that share its height: in two columns, or in one on a narrow page.
-void draw_fact_lines(const Canvas& canvas, const Box& box, const std::vector<FactLine>& lines,
-                     bool narrow);
 
 }  // namespace microsims
