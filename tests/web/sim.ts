@@ -9,7 +9,7 @@ import type { Control } from '../../web/microsim';
 /** The ids of all sims of the build. */
 export const SIMS = readdirSync(join(__dirname, '../../dist/sims')).filter((id) => id !== 'shared');
 
-/** Those that have an Explore drawer. */
+/** Those that have Experiments. */
 export const EXPLORED = SIMS.filter((id) =>
   readFileSync(join(__dirname, `../../dist/sims/${id}/metadata.json`), 'utf8').includes('"id": "explore"'),
 );
@@ -50,7 +50,9 @@ export function simPage<State>(id: string) {
 
 /** Opens the help with its button; the key “?” works only while the sim has the focus. */
 export const openHelp = (page: Page | Frame): Promise<void> =>
-  page.getByRole('button', { name: 'Help, keys and link' }).click();
+  page.getByRole('button', { name: 'Help and keys' }).click();
+
+export const openLinks = (page: Page | Frame): Promise<void> => page.getByRole('button', { name: 'Links and picture' }).click();
 
 /** Opens a page of another site with the content `html`, and waits for the sim in its first frame. */
 export async function openHost(page: Page, html: string): Promise<Frame> {
@@ -109,12 +111,37 @@ export async function settle(page: Page | Frame): Promise<void> {
   });
 }
 
-/** Moves the mouse or finger: returns the middle of a control's widget on the screen. */
+/** The widget of a control that is not a part of the scene. */
+export const widget = (page: Page | Frame, id: string): Locator =>
+  page.locator(`:is(.controls, .panels) .control[data-id="${id}"]`).first();
+
+/** Opens Settings or Experiments if the control is there and is not shown. */
+export async function reveal(page: Page | Frame, id: string): Promise<void> {
+  const { place, rect } = (await controls(page)).find((each) => each.id === id)!;
+  if (rect) return;
+  if (place === 'panel') await page.getByRole('button', { name: 'Settings' }).click();
+  else await page.evaluate(() => (microsim.set('question', 'all'), microsim.set('explore', true)));
+  await widget(page, id).waitFor();
+}
+
+/** Where a control's widget or its part of the scene is in the window, after it was brought into sight. */
+export async function boxOf(page: Page, id: string): Promise<{ x: number; y: number; width: number; height: number }> {
+  await reveal(page, id);
+  return page.evaluate((id) => {
+    const inWindow = () => {
+      const { x, y } = document.getElementById('canvas')!.getBoundingClientRect();
+      const [left, top, width, height] = microsim.controls().find((each) => each.id === id)!.rect!;
+      return { x: x + left, y: y + top, width, height };
+    };
+    const { y, height } = inWindow();
+    if (y < 0 || y + height > innerHeight) scrollBy(0, y - innerHeight / 2);
+    return inWindow();
+  }, id);
+}
+
 export async function middleOf(page: Page, id: string): Promise<{ x: number; y: number }> {
-  const canvas = (await page.locator('canvas').boundingBox())!;
-  const control = (await controls(page)).find((each) => each.id === id)!;
-  const [left, top, width, height] = control.rect!;
-  return { x: canvas.x + left + width / 2, y: canvas.y + top + height / 2 };
+  const { x, y, width, height } = await boxOf(page, id);
+  return { x: x + width / 2, y: y + height / 2 };
 }
 
 /** How a control is used: by a person with a mouse or a finger, or by a program. */
@@ -128,21 +155,21 @@ export async function pressBy(page: Page, way: Way, id: string): Promise<void> {
   await (way === 'mouse' ? page.mouse.click(x, y) : page.touchscreen.tap(x, y));
 }
 
-/** Flips a toggle, in the panel or in the picture. */
+/** Flips a toggle, below the scene or in it. */
 export async function toggleBy(page: Page, way: Way, id: string): Promise<void> {
   if (way !== 'window.microsim') return pressBy(page, way, id);
   await page.evaluate((id) => microsim.set(id, !microsim.controls().find((each) => each.id === id)!.value), id);
 }
 
-/** Chooses an option of a control whose options stand side by side. */
+/** Chooses an option, from a list or of those that stand side by side. */
 export async function chooseBy(page: Page, way: Way, id: string, option: string): Promise<void> {
   if (way === 'window.microsim') {
     return page.evaluate(([id, option]) => microsim.set(id, option), [id, option] as const);
   }
-  const middle = await middleOf(page, id);
-  const { rect, options } = (await controls(page)).find((each) => each.id === id)!;
-  const x = middle.x + rect![2] * ((options!.indexOf(option) + 0.5) / options!.length - 0.5);
-  await (way === 'mouse' ? page.mouse.click(x, middle.y) : page.touchscreen.tap(x, middle.y));
+  await reveal(page, id);
+  const list = widget(page, id).locator('select');
+  if (await list.count()) return void (await list.selectOption(option));
+  await widget(page, id).locator(`input[value="${option}"]`)[way === 'mouse' ? 'click' : 'tap']();
 }
 
 /** Sets a slider by pointing at the value's place on its track. */
@@ -150,12 +177,11 @@ export async function slideBy(page: Page, way: Way, id: string, value: number): 
   if (way === 'window.microsim') {
     return page.evaluate(([id, value]) => microsim.set(id, value), [id, value] as const);
   }
-  const { y } = await middleOf(page, id);
-  const canvas = (await page.locator('canvas').boundingBox())!;
-  const { rect, min, max } = (await controls(page)).find((each) => each.id === id)!;
-  const [left, , width] = rect!;
+  const box = await boxOf(page, id);
+  const { min, max } = (await controls(page)).find((each) => each.id === id)!;
   // The thumb stays within the widget.
-  const x = canvas.x + left + 10 + ((width - 20) * (value - min!)) / (max! - min!);
+  const x = box.x + 8 + ((box.width - 16) * (value - min!)) / (max! - min!);
+  const y = box.y + box.height / 2;
   await (way === 'mouse' ? page.mouse.click(x, y) : page.touchscreen.tap(x, y));
 }
 

@@ -36,7 +36,10 @@ export function firstScreen(engine, { id, title, about }) {
       .html.replace('class="control ', control.id === named ? '$&next ' : '$&')
       .replace('<button', control.id === 'reset' ? '$& disabled' : '$&');
   const needsSlot = controls.some(({ id, place }) => !first.includes(id) && (place === 'panel' || place === 'explore'));
-  const tabs = '<div class="tabs"></div>';
+  // They are invisible, and keep the room of the buttons that replace them.
+  const hasSettings = controls.some(({ id, place }) => place === 'panel' && id !== 'explore' && !first.includes(id));
+  const labels = [hasSettings && 'Settings', ...['diagram', 'explore'].map((name) => controls.find(({ id }) => id === name)?.label)];
+  const tabs = tag('div', { class: 'tabs' }, ...labels.filter(Boolean).map((label) => tag('span', { class: 'disclosure' }, label))).html;
   const values = {
     title,
     news,

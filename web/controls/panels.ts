@@ -67,7 +67,7 @@ export class Panels {
     this.messages.content.append(this.underWay.element);
     this.experiments = new Disclosure('experiments', (open) => this.openExperiments(open));
     const all = [this.settings, this.messages, this.experiments];
-    part('.tabs').append(...all.map(({ button }) => button));
+    part('.tabs').replaceChildren(...all.map(({ button }) => button));
     part('.panels').append(...all.map(({ content }) => content));
   }
 

@@ -60,7 +60,7 @@ const settled = contract.ready.catch(() => {});
 open().catch((error: LoadingError) => {
   isLoaded();
   root.classList.add('in-words');
-  for (const promise of document.querySelectorAll('.say, .controls, .foot, .below, .tabs')) (promise as HTMLElement).style.display = 'none';
+  for (const promise of document.querySelectorAll('.say, .foot, .below, .tabs')) (promise as HTMLElement).style.display = 'none';
   const offline = element('a', { href: `offline.html${location.search}${location.hash}` }, 'Open offline.html');
   showNotice(origin === 'null' && meta('microsim-module') ? [error.message, offline] : [error.message]);
   if (error.stale && loadAgain()) return;
