@@ -1,7 +1,7 @@
 // A sim without a browser, for quick work on it: in a window, or as a picture. Controls begin with
 // their values; what is to be pressed, set, waited for and gone back to follows in its order.
-// With a picture no window is opened: set=explore:1 opens Experiments in it, set=diagram:1 shows the
-// space-time view, paper=1 leaves out the words that invite a click.
+// With a picture no window is opened: set=explore:1 opens Experiments in it, set=question:ID one of its
+// questions, set=diagram:1 Messages; paper=1 leaves out the words that invite a click.
 
 #include <cstdio>
 #include <cstdlib>
