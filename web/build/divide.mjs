@@ -22,8 +22,8 @@ export const FIRST = 'microsims';
 export const LATER = 'more';
 export const laterOf = (id) => `${id}-${LATER}`;
 
-// A function goes into the first part only if at most this many sims do without it. So a new sim adds nothing to the
-// first part.
+// A function goes into a part that all sims load only if at most this many sims do without it; otherwise it is copied
+// into the parts of those that need it. So a new sim adds nothing to the first part.
 const WITHOUT = 6;
 const MANY = 3;
 const FEW = 1 / 4; // of all sims
@@ -40,7 +40,7 @@ export function partsFor(uses, functions, usedByScript, { classes, mentions } = 
   const ids = [...uses.keys()];
   const parts = new Map([FIRST, LATER, ...ids, ...ids.map(laterOf)].map((name) => [name, new Set()]));
   const calls = callsIn(functions);
-  // A function that few sims need is copied into their parts, so that the others do not load it.
+  const areMost = (sims) => sims.length >= Math.max(MANY, ids.length - WITHOUT);
   const areFew = (sims) => sims.length <= Math.max(1, ids.length * FEW);
   // A sim needs what it was seen to use, and all that this could call.
   const needs = new Map(ids.map((id) => [id, new Set()]));
@@ -76,8 +76,8 @@ export function partsFor(uses, functions, usedByScript, { classes, mentions } = 
   for (const index of functions.keys()) {
     const first = ids.filter((id) => uses.get(id).first.has(index));
     const later = neededBy(index).filter((id) => !first.includes(id));
-    const shared = first.length >= Math.max(MANY, uses.size - WITHOUT) || usedByScript.has(index);
-    for (const part of shared ? [FIRST] : [...first, ...(areFew(later) ? later.map(laterOf) : [LATER])]) parts.get(part).add(index);
+    const shared = areMost(first) || usedByScript.has(index);
+    for (const part of shared ? [FIRST] : [...first, ...(areMost(later) ? [LATER] : later.map(laterOf))]) parts.get(part).add(index);
   }
   return parts;
 

@@ -126,7 +126,7 @@ const calling = (calls, count) =>
     text: [` (func $${i}`, ...(calls[i] ?? []).map((to) => `  (call $${to})`), ' )'].join('\n'),
   }));
 
-test('functions that many sims need first are shared, those that one sim needs are in its own part, and unused ones come later', () => {
+test('functions that many sims need first are shared, those that few need are in their own parts, and unused ones come later', () => {
   const uses = new Map(
     Object.entries({
       ring: { first: [0, 1], all: [0, 1, 4, 5] },
@@ -138,12 +138,12 @@ test('functions that many sims need first are shared, those that one sim needs a
   const own = Object.fromEntries([...parts].map(([part, places]) => [part, [...places]]));
   assert.deepEqual(own, {
     microsims: [0, 2],
-    more: [3, 5, 6],
+    more: [3, 6],
     ring: [1],
     lag: [],
     vote: [],
-    'ring-more': [4],
-    'lag-more': [],
+    'ring-more': [4, 5],
+    'lag-more': [5],
     'vote-more': [],
   });
 });
