@@ -94,9 +94,9 @@ void draw_distribution(const Canvas& canvas, const Box& box, const GossipProtoco
   const std::vector<std::uint32_t> runs =
       model.trials().tally(model.options().exchange, count).rounds;
   const auto& law = model.complete_law();
-  canvas.answer().lines = {
-      (count == 0 ? texts::press_for_runs : fill(texts::rounds_in_runs, {{"count", count}})) +
-      model.rounds_in_words()};
+  canvas.answer().lines = {(count == 0 ? std::string{canvas.invitation(texts::press_for_runs)}
+                                       : fill(texts::rounds_in_runs, {{"count", count}})) +
+                           model.rounds_in_words()};
   if (count == 0 && law.empty()) return;
   const auto chance = [&](std::size_t round) {
     if (round >= law.size()) return 0.0;
@@ -260,7 +260,8 @@ class GossipProtocolSpreadView : public ViewOf<GossipProtocolSpread> {
     const Box inner = area.middle(widest_row, 12);
     const bool narrow = area.width < narrow_page;
     const float top = area.y + (narrow ? 48.f : 30.f);
-    const Box key{area.x + 4, area.bottom() - 24, area.width - 8, 20};
+    const float key_height = area.width < 360 ? 36 : 20;  // two lines, or one
+    const Box key{area.x + 4, area.bottom() - 4 - key_height, area.width - 8, key_height};
     group_.draw(canvas, {area.x + 6, top, area.width - 12, key.y - 2 - top}, model);
 
     const std::string counter = fill(texts::counter, {{"round", model.spread().round()},

@@ -251,7 +251,8 @@ void draw_gains(const Canvas& canvas, const Box& box, const ReadReplicaLoad& mod
 
 void draw_routings(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
   const auto& trials = model.trials();
-  canvas.answer().lines = {trials.empty() ? texts::routing_invitation : texts::routing_words};
+  canvas.answer().lines = {std::string{trials.empty() ? canvas.invitation(texts::routing_invitation)
+                                                      : texts::routing_words.view()}};
   std::vector<Bar> bars;
   for (int routing = 0; routing < ReadReplicaLoad::routings; ++routing) {
     Bar bar{.label = ReadReplicaLoad::routing_label(routing),
@@ -296,8 +297,9 @@ void draw_seconds(const Canvas& canvas, const Box& box, const ReadReplicaLoad& m
 // What was guessed of the last replica that was added by a guess.
 void draw_guess(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
   const auto& guess = model.guess();
-  canvas.answer().lines = {guess ? model.guess_told() : texts::next_invitation,
-                           model.told({"speedup", "capacity"}), model.limit_told()};
+  canvas.answer().lines = {
+      guess ? model.guess_told() : std::string{canvas.invitation(texts::next_invitation)},
+      model.told({"speedup", "capacity"}), model.limit_told()};
   const Theme& theme = canvas.theme();
   const auto row = [&](Text label, double share, const Hue& hue) {
     return Bar{.label = label,

@@ -242,6 +242,7 @@ Hint ReadReplicaLoad::relief(std::string news, double busy_at_most) const {
     rate -= 500;
   } while (rate > 500 && !fits(easier));
   if (rate < 500) return {.news = std::move(hint.news)};
+  if (!fits(easier)) hint.promise = {};  // even the least rate may not end a storm
   hint.words = fill(texts::set_rate, {{"rate", rate}});
   hint.control = "rate";
   hint.value = rate;

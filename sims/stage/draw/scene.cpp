@@ -154,14 +154,14 @@ bool Scene::moving() const {
                      [](const PaneState& pane) { return pane.glides.moving(); });
 }
 
-Answer answer_of(const Session& session, Pane pane) {
+Answer answer_of(const Session& session, Pane pane, bool on_paper) {
   // The triangles are thrown away. The ink is kept, because its letters take long to set up.
   static Ink ink;
   ink.follow(1);
   ink.begin({0, 0});
   Scene scene{session};
   const auto height = static_cast<float>(height_of(session, pane));
-  scene.draw(pane, {0, 0, widest_row, height}, {}, ink);
+  scene.draw(pane, {0, 0, widest_row, height}, {.on_paper = on_paper}, ink);
   return scene.answer(pane);
 }
 

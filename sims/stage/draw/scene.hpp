@@ -104,6 +104,6 @@ class Scene {
 };
 
 /// The words and the table of a pane, without a window.
-Answer answer_of(const Session& session, Pane pane);
+Answer answer_of(const Session& session, Pane pane, bool on_paper = false);
 
 }  // namespace microsims

@@ -95,7 +95,7 @@ Bitmap draw_still(const Session& session, const Still& still) {
     y += static_cast<float>(height);
   };
   const auto draw_with_words = [&](Pane pane) {
-    y = std::ceil(draw_answer(canvas, column, y, answer_of(session, pane)));
+    y = std::ceil(draw_answer(canvas, column, y, answer_of(session, pane, still.on_paper)));
     draw_pane(pane, height_of(session, pane));
   };
   draw_pane(scene_pane, still.scene_height ? still.scene_height : height_of(session, scene_pane));
