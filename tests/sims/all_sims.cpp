@@ -11,6 +11,7 @@
 #include "play.hpp"
 #include "stage/draw/paper.hpp"
 #include "stage/draw/view.hpp"
+#include "stage/model/text.hpp"
 #include "tested_sims.hpp"
 
 using namespace microsims;
@@ -36,10 +37,10 @@ void use(Session& session, const Control& control) {
                                       : (void)session.set(control.id, other_value(control));
 }
 
-// With its drawer open; `later`: after the first thing that it asks for.
+// With Experiments open; `later`: after the first thing that it asks for.
 std::unique_ptr<Session> opened(const Sim& sim, bool later) {
   auto session = std::make_unique<Session>(sim, 1);
-  if (sim.explore_height > 0) play::set(*session, "explore", "true");
+  if (!sim.questions.empty()) play::set(*session, "explore", "true");
   const Hint hint = session->hint();
   if (later && !hint.value) {
     play::press(*session, hint.control);
@@ -77,6 +78,36 @@ TEST_CASE("Each sim is found by its id, which is that of its folder", "[all-sims
   }
   CHECK(find_sim("") == nullptr);
   CHECK(find_sim("no-sim") == nullptr);
+}
+
+TEST_CASE("Each control of Experiments is in one question, and lists name what there is",
+          "[all-sims]") {
+  for (const Sim* sim : tested_sims()) {
+    const auto session = opened(*sim, false);
+    const auto check_names = [&](std::string_view list) {
+      while (!list.empty()) {
+        const std::string_view name = take_until(list, ',');
+        if (!session->find(name)) FAIL_CHECK(sim->id << " has no control " << name);
+      }
+    };
+    check_names(sim->first);
+    check_names(sim->specified);
+    std::set<std::string_view> ids{"all", "none"};
+    for (const Question& question : session->questions()) {
+      INFO(sim->id << ", " << question.id);
+      CHECK(ids.insert(question.id).second);
+      CHECK((question.answer || question.chart_height == 0));
+      check_names(question.controls);
+    }
+    for (const Control* control : session->controls()) {
+      if (control->place != ControlPlace::explore || control->id == "question") continue;
+      INFO(sim->id << ", " << control->id);
+      const auto has_it = [&](const Question& each) {
+        return is_listed(control->id, each.controls);
+      };
+      CHECK(std::count_if(session->questions().begin(), session->questions().end(), has_it) == 1);
+    }
+  }
 }
 
 TEST_CASE("Whatever is done is announced, briefly, and so is what follows", "[all-sims]") {
@@ -139,8 +170,7 @@ TEST_CASE("What a click in a picture does, the keyboard can do there too", "[all
     for (const bool later : {false, true}) {
       const auto session = opened(*sim, later);
       const auto view = sim->make_view();
-      constexpr float width = 700;
-      const auto height = static_cast<float>(sim->height) - 200;
+      constexpr float width = 700, height = 320;
       Paper paper{width, height};
       std::set<std::string> placed, used;
       const auto draw = [&](Canvas& canvas) {

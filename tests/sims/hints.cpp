@@ -12,6 +12,7 @@
 #include "random/distributions.hpp"
 #include "sanitized.hpp"
 #include "stage/model/session.hpp"
+#include "stage/model/text.hpp"
 #include "tested_sims.hpp"
 
 using namespace microsims;
@@ -71,7 +72,10 @@ class Follower {
     REQUIRE(control->is_enabled());
     REQUIRE(session_.offers(*control));
     REQUIRE(control->place != ControlPlace::parameter);
-    REQUIRE((control->place != ControlPlace::explore || session_.exploring()));
+    for (const Question& question : session_.questions()) {
+      const bool charted = question.chart_height > 0 && is_listed(control->id, question.controls);
+      if (charted && control->place == ControlPlace::explore) REQUIRE(session_.is_open(question));
+    }
     look();  // at what came while there was only something to see
     followed_.push_back(hint.text());
     if (!hint.promise.empty()) announced_.emplace(hint.promise, followed_.size() - 1);

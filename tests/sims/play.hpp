@@ -16,16 +16,11 @@
 
 namespace play {
 
-/// A sim without its view, with an Explore drawer.
+/// A sim without its view, with Experiments.
 template <typename M>
 microsims::Sim sim_of_model(std::string_view id) {
-  microsims::Sim sim{.id = id,
-                     .title = "Title",
-                     .height = 1,
-                     .explore_height = 1,
-                     .step = 0.1,
-                     .make_model = nullptr,
-                     .make_view = nullptr};
+  static constexpr microsims::Question questions[] = {{"why", "Why?"}};
+  microsims::Sim sim{.id = id, .title = "Title", .step = 0.1, .questions = questions};
   sim.make_model = [](std::uint64_t seed) -> std::unique_ptr<microsims::Model> {
     return std::make_unique<M>(seed);
   };

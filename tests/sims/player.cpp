@@ -1,10 +1,12 @@
 #include "player.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 
 #include "chance.hpp"
 #include "promises.hpp"
+#include "stage/draw/scene.hpp"
 #include "stage/model/link.hpp"
 #include "stage/model/text.hpp"
 #include "stage/raster/still.hpp"
@@ -148,9 +150,31 @@ void Player::talk_nonsense() {
 // Everything that can be seen and heard of it, if the sim has a view.
 void Player::open_page() {
   if (!session_.sim().make_view) return;
-  expect(!has_no_number(session_.model().explored()), "its drawer tells what is no number");
-  const int widths[] = {320, 400, 700, 1200};
-  (void)draw_still(session_, {.width = widths[below(4)], .pixel_ratio = 0.25f, .dark = false});
+  const ImVec2 sizes[] = {{304, 240}, {400, 320}, {736, 200}, {1200, 400}};
+  const ImVec2 size = sizes[below(4)];
+  (void)draw_still(session_, {.width = static_cast<int>(size.x),
+                              .pixel_ratio = 0.25f,
+                              .scene_height = static_cast<int>(size.y)});
+
+  // Any pane, though it may be closed.
+  static Ink ink;
+  ink.follow(0.25f);
+  ink.begin(size);
+  Scene scene{session_};
+  const Pane pane = below(scene.panes());
+  scene.draw(pane, {0, 0, size.x, size.y}, {size}, ink);
+  for (const ImDrawVert& vertex : ink.triangles().VtxBuffer) {
+    if (!std::isfinite(vertex.pos.x + vertex.pos.y))
+      expect(false, phrase({"pane ", pane, " is drawn nowhere"}));
+  }
+  const auto& [lines, table] = scene.answer(pane);
+  std::string told;
+  for (const std::string& line : lines) told += line;
+  for (const auto& row : table) {
+    expect(row.size() == table[0].size(), phrase({"the table of pane ", pane, " is ragged"}));
+    for (const Cell& cell : row) told += cell.words;
+  }
+  expect(!has_no_number(told), phrase({"pane ", pane, " tells what is no number"}));
 }
 
 void Player::check() {

@@ -202,7 +202,9 @@ std::string broken(const ReadReplicaLoad& sim) {
       return phrase({"node ", node, " is busy ", busy, " of its time, predicted ", *predicted});
     }
   }
-  if (tally.stale > tally.reads || tally.wasted + tally.refused > tally.attempts + tally.timeouts) {
+  // Just after a change, late answers are to attempts that were counted before it.
+  const auto wasted = sim.test().measured() > 0 ? tally.wasted : 0;
+  if (tally.stale > tally.reads || wasted + tally.refused > tally.attempts + tally.timeouts) {
     return "requests are miscounted";
   }
   const auto facts = sim.facts();

@@ -74,12 +74,9 @@ TEST_CASE("After a rest in a link the milliseconds shown go on", "[cap]") {
   CHECK(record.shown_time(100'000) == 5000);
 }
 
-TEST_CASE("The panel has three controls of its own, the clients have their buttons in the picture",
-          "[cap]") {
-  const CapTheorem cap{1};
-  CHECK(play::controls_in(cap, ControlPlace::panel) == play::Ids{"choice", "cut", "heal"});
-  CHECK(play::controls_in(cap, ControlPlace::picture) ==
-        play::Ids{"write-a", "read-a", "write-b", "read-b"});
+TEST_CASE("The clients' buttons stand with the choice and the cut", "[cap]") {
+  CHECK(play::controls_in(CapTheorem{1}, ControlPlace::panel) ==
+        play::Ids{"write-a", "read-a", "write-b", "read-b", "choice", "cut", "heal"});
 }
 
 TEST_CASE("Under CP a cut costs the smaller side its answers: A is given up", "[cap]") {
@@ -199,7 +196,7 @@ TEST_CASE("Each class of PACELC can be had", "[cap]") {
   CHECK(letters("?choice=ap&cp-reads=majority&otherwise=waits") == "PA/EL");
 }
 
-TEST_CASE("The drawer's figures are told in words", "[cap]") {
+TEST_CASE("The figures of Experiments are told in words", "[cap]") {
   CapTheorem cap{1};
   const std::string words = cap.explored();
   CHECK_THAT(words, ContainsSubstring("MongoDB: PA/EC"));

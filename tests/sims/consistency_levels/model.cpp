@@ -133,7 +133,7 @@ TEST_CASE("It comes to rest when all nodes agree, and then all readers must",
     levels.advance(long_enough);
   }
   CHECK(levels.live().is(rung("eventual")));
-  // Changed in the drawer, one of them breaks even eventual consistency.
+  // Changed in Experiments, one of them breaks even eventual consistency.
   press(levels, "take-history");
   play::set(levels, "operation", "4");
   play::set(levels, "reads", "0");
@@ -182,7 +182,7 @@ TEST_CASE("For each pair of levels there is an example, or the one implies the o
   CHECK(examples == 50);
 }
 
-TEST_CASE("The drawer's baseball scores are all that Terry's table has, and no others",
+TEST_CASE("The baseball scores of Experiments are all that Terry's table has, and no others",
           "[consistency-levels]") {
   const int published[] = {1, 18, 8, 3, 6, 1};
   for (std::size_t reader = 0; reader < 6; ++reader) {

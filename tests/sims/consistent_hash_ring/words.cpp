@@ -189,7 +189,7 @@ TEST_CASE("The load limit is not said of copies", "[consistent-hash-ring]") {
   CHECK(sim.capacity_in_words() == "most: 2500");
 }
 
-TEST_CASE("The figures of the drawer in words", "[consistent-hash-ring]") {
+TEST_CASE("The figures of Experiments in words", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   // The laws of a fifth node's successor: 1/6, and 1 - 1/6 for hash mod N.
   CHECK_THAT(sim.explored(), ContainsSubstring("from 5 to 6 nodes"));

@@ -1,4 +1,4 @@
-// What the drawer measures.
+// What Experiments measures.
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>

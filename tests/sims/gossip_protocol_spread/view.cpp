@@ -6,7 +6,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../play.hpp"
-#include "stage/draw/scene.hpp"
+#include "../stage/draw/watched.hpp"
 #include "stage/raster/still.hpp"
 
 using namespace microsims;
@@ -28,50 +28,40 @@ const GossipProtocolSpread& gossip(const Session& session) {
 TEST_CASE("A click on a node lets that one fail, before a run and after it",
           "[gossip-protocol-spread]") {
   Session session{sim(), 1};
-  Scene scene{session};
-  Ink ink;
-  ink.follow(1);
-  const Look look{{760, 720}};
-  const auto click = [&](ImVec2 at) {
-    scene.pointer.move(at);
-    scene.pointer.press();
-    scene.pointer.release();
-    for (int frame = 0; frame < 4; ++frame) {
-      scene.pointer.begin_frame();
-      for (const Command& command : scene.draw(look, ink)) {
-        REQUIRE_FALSE(session.set(command.id, *command.value));
-      }
+  Watched watched{session};
+  const auto click = [&](std::size_t node) {
+    for (const Command& command : watched.click(watched.look_at(node - 1).box.centre())) {
+      REQUIRE_FALSE(session.set(command.id, *command.value));
     }
   };
-  scene.draw(look, ink);
-  click({215, 134});
+  click(2);
   CHECK(gossip(session).down_number() == 2);
   press(session, "start");
   REQUIRE_FALSE(session.advance(0.5));
-  click({309, 121});  // while it runs nothing else fails
+  click(3);  // while it runs nothing else fails
   CHECK(gossip(session).down_number() == 2);
   REQUIRE_FALSE(session.advance(play::long_enough));
-  click({309, 121});
+  click(3);
   CHECK(gossip(session).down_number() == 3);
   CHECK_FALSE(gossip(session).started());
 }
 
 TEST_CASE("On a phone no message runs over the key below the nodes", "[gossip-protocol-spread]") {
-  const Still phone{.width = 400};
+  const Still phone{.width = 400, .scene_height = 240};
   // The lines of pixels that the key takes.
   const auto key = [&](const Session& session) {
     Bitmap picture = draw_still(session, phone);
-    return std::vector<std::uint32_t>(picture.row(254), picture.row(269));
+    return std::vector<std::uint32_t>(picture.row(98 + 218), picture.row(98 + 236));
   };
   for (std::uint32_t seed = 1; seed <= 5; ++seed) {
     Session session{sim(), seed};
     set(session, "fanout", "4");
-    const auto before = key(session);
     press(session, "start");
+    const auto before = key(session);
     for (const double seconds : {2., 1.5, 1.5}) {
       REQUIRE_FALSE(session.advance(seconds));
       INFO("seed " << seed << ", after " << session.now() << " ms");
-      CHECK(key(session) == before);
+      CHECK((key(session) == before));
     }
   }
 }
@@ -79,15 +69,12 @@ TEST_CASE("On a phone no message runs over the key below the nodes", "[gossip-pr
 TEST_CASE("The curves of the chart begin with the first node that knows",
           "[gossip-protocol-spread]") {
   Session session{sim(), 1};
-  Scene scene{session};
-  Ink ink;
-  ink.follow(1);
-  const Look look{{760, 720}};
+  Watched watched{session, below_pane};
   const auto predicted = [&] {
-    scene.draw(look, ink);
-    const auto& vertices = ink.triangles().VtxBuffer;
+    watched.frame();
+    const auto& vertices = watched.ink.triangles().VtxBuffer;
     return std::count_if(vertices.begin(), vertices.end(), [&](const ImDrawVert& vertex) {
-      return vertex.col == look.theme().purple.text;
+      return vertex.col == watched.look.theme().purple.text;
     });
   };
   CHECK(predicted() == 0);
@@ -99,7 +86,7 @@ TEST_CASE("The curves of the chart begin with the first node that knows",
   REQUIRE_FALSE(session.advance(play::long_enough));
   const auto bitmap = [&] {
     Bitmap picture = draw_still(session, {.width = 760});
-    return std::vector<std::uint32_t>(picture.row(350), picture.row(500));
+    return std::vector<std::uint32_t>(picture.row(76 + 320), picture.row(76 + 470));
   };
   const auto before = bitmap();
   set(session, "fanout", "4");

@@ -67,15 +67,13 @@ TEST_CASE("After a run the hints lead to other fanouts, and compare them",
   CHECK(sim.hint().news.starts_with("All 11 knew after "));
 }
 
-TEST_CASE("The words tell what Explore shows", "[gossip-protocol-spread]") {
+TEST_CASE("The words tell what Experiments shows", "[gossip-protocol-spread]") {
   Gossip sim{1};
   press(sim, "run-many");
   sim.advance(5);
   CHECK_THAT(sim.explored(), ContainsSubstring("in 500 runs? Mean: 3."));
   CHECK_THAT(sim.explored(), ContainsSubstring("By push-pull: "));
-  set(sim, "topic", "phi-accrual");
   CHECK_THAT(sim.explored(), ContainsSubstring("threshold of 8 for phi, Node 4 is suspected"));
-  set(sim, "topic", "anti-entropy");
   CHECK_THAT(sim.explored(), ContainsSubstring("of 1000 nodes without the news"));
 }
 

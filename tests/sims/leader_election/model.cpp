@@ -64,11 +64,10 @@ TEST_CASE("Four nodes tolerate no more failures than three, and neither half of 
   CHECK(model.news().words == "No 3 of 4 nodes reach each other");
 }
 
-TEST_CASE("The main view has the controls of the page contract, five at most",
-          "[leader-election]") {
+TEST_CASE("The main view has the controls of the page contract", "[leader-election]") {
   const LeaderElection model{1};
   CHECK(play::controls_in(model, ControlPlace::panel) ==
-        play::Ids{"algorithm", "nodes", "crash-leader", "restart", "write"});
+        play::Ids{"algorithm", "nodes", "crash-leader", "restart", "write", "heal"});
 }
 
 TEST_CASE("A crash, an election, a write and a restart, told as they happen", "[leader-election]") {

@@ -373,7 +373,7 @@ TEST_CASE("The presets set the numbers that stores use", "[quorum-calculator]") 
   CHECK(sim.quorum() == distributed::Quorum{3, 2, 1});
 }
 
-TEST_CASE("The drawer's WARS figures are the published ones", "[quorum-calculator]") {
+TEST_CASE("The WARS figures of Experiments are the published ones", "[quorum-calculator]") {
   QuorumCalculator sim{3};
   set(sim, 3, 1, 1);
   REQUIRE_FALSE(sim.controls().set("latency", std::string{"lnkd-disk"}));
@@ -382,14 +382,14 @@ TEST_CASE("The drawer's WARS figures are the published ones", "[quorum-calculato
   CHECK_THAT(sim.wars().fresh_probability(10), WithinAbs(0.925, 0.01));
 }
 
-TEST_CASE("Looking at the drawer does not change the run", "[quorum-calculator]") {
+TEST_CASE("Looking at Experiments does not change the run", "[quorum-calculator]") {
   QuorumCalculator looked{4}, other{4};
   (void)looked.wars();
   for (QuorumCalculator* sim : {&looked, &other}) press(*sim, "simulate-write");
   CHECK(state(looked) == state(other));
 }
 
-TEST_CASE("The figures of the drawer in words", "[quorum-calculator]") {
+TEST_CASE("The figures of Experiments in words", "[quorum-calculator]") {
   QuorumCalculator sim{3};
   set(sim, 3, 1, 1);
   play::set(sim, "node-availability", "90");

@@ -261,7 +261,7 @@ TEST_CASE("A remedy of the client holds in the run too", "[replication-lag]") {
   CHECK(news("wait-for-position").tone == Tone::good);
 }
 
-TEST_CASE("The drawer's figures stand beside their laws in words", "[replication-lag]") {
+TEST_CASE("The figures of Experiments stand beside their laws in words", "[replication-lag]") {
   ReplicationLag lag{1};
   CHECK_THAT(lag.explored(), ContainsSubstring("predicted 25\u00a0ms"));
   CHECK_THAT(lag.explored(), ContainsSubstring("writes, predicted 1.2\u00a0writes"));
@@ -387,7 +387,7 @@ TEST_CASE("Picture, timeline and space-time view have one clock, in slow motion 
   CHECK(lag.record().clock().size() > 1);
 }
 
-TEST_CASE("The drawer's figures follow the settings", "[replication-lag]") {
+TEST_CASE("The figures of Experiments follow the settings", "[replication-lag]") {
   ReplicationLag lag{1};
   const auto missed = [&lag](const char* read_after) {
     play::set(lag, "read-after", read_after);
@@ -461,7 +461,7 @@ TEST_CASE("Synchronous is proposed once", "[replication-lag][hints]") {
     press(lag, command);
     lag.advance(long_enough);
   }
-  CHECK(lag.hint().text() == "Explore has more.");
+  CHECK(lag.hint().text() == "Experiments has more.");
 }
 
 TEST_CASE("A dropped log entry is sent again", "[replication-lag]") {

@@ -472,7 +472,8 @@ TEST_CASE("A card says why a figure is missing", "[replication-topology-comparis
   CHECK(sim.card(single_leader)[3].label == "Stale reads until then");
 }
 
-TEST_CASE("The laws and the settings of the drawer in words", "[replication-topology-comparison]") {
+TEST_CASE("The laws and the settings of Experiments in words",
+          "[replication-topology-comparison]") {
   Comparison sim{14};
   CHECK_THAT(sim.explored(),
              ContainsSubstring("Single-Leader, predicted: the client waits 10\u00a0ms"));

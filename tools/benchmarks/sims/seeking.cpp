@@ -32,7 +32,7 @@ std::string writes_and_failures() {
 
 void place_sought(benchmark::State& state, std::unique_ptr<Model> (*make_model)(std::uint64_t),
                   const std::string& query) {
-  Sim sim{.id = "any", .title = "Any", .height = 1, .explore_height = 1, .step = 1};
+  Sim sim{.id = "any", .title = "Any", .step = 1};
   sim.make_model = make_model;
   std::vector<std::string> warnings;
   const auto session = open_link(sim, query, warnings);

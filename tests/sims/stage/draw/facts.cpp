@@ -31,14 +31,14 @@ TEST_CASE("A table of facts is drawn, none for no facts", "[facts]") {
   CHECK(paper.vertices() > 0);
 }
 
-TEST_CASE("Lines of a card stand out by their tone and have a sign if asked", "[facts]") {
-  Paper paper;
-  const auto drawn = [&](const FactLine& line) {
-    draw_fact_lines(paper.canvas(), {0, 0, 400, 72}, {line}, false);
-    return paper.vertices();
-  };
-  const int plain = drawn({"W + R = 6"});
-  CHECK(plain > 0);
-  CHECK(drawn({"W + R = 6", Tone::good, true}) > plain);
-  CHECK(drawn({"W + R = 6", Tone::plain, false, " > N"}) > plain);
+TEST_CASE("As an answer a table of facts has a column of laws only where there is one", "[facts]") {
+  Fact stale{"c", "Stale reads", 0.1, share_unit, 0.12};
+  stale.tone = Tone::bad;
+  const Table table = table_of({"Reads", {stale}});
+  REQUIRE(table.size() == 2);
+  CHECK(table[0].at(1).words == "predicted");
+  CHECK(table[1].at(1).words == law_text(stale));
+  CHECK(table[1].at(2).words == value_text(stale));
+  CHECK(table[1].at(2).tone == Tone::bad);
+  CHECK(table_of({"Reads", {{"a", "Reads", 3, nodes_unit}}}).at(1).size() == 2);
 }

@@ -2,8 +2,6 @@
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "paper.hpp"
-
 using namespace microsims;
 
 TEST_CASE("Parts stand side by side or below each other and fill the box", "[layout]") {
@@ -18,14 +16,4 @@ TEST_CASE("Parts stand side by side or below each other and fill the box", "[lay
   CHECK(rows[0].height == 95);
   CHECK(rows[1].bottom() == box.bottom());
   CHECK(rows[1].width == box.width);
-}
-
-TEST_CASE("What a heading and its lines leave of a box lies below them", "[layout]") {
-  Paper paper;
-  const Box box{10, 20, 320, 200};
-  const Box one = draw_words(paper.canvas(), box, "Heading", {"a line"});
-  const Box two = draw_words(paper.canvas(), box, "Heading", {"a line", "another"});
-  CHECK(one.y > box.y + 20);
-  CHECK(two.y > one.y);
-  CHECK(two.bottom() == box.bottom());
 }

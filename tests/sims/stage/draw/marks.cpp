@@ -7,24 +7,9 @@
 
 using namespace microsims;
 
-TEST_CASE("Every kind of mark has a shape of its own and is drawn", "[marks]") {
-  std::set<MarkShape> shapes;
-  std::set<std::string_view> names;
-  Paper paper;
-  for (int kind = 0; kind <= static_cast<int>(MarkKind::settled); ++kind) {
-    const auto each = static_cast<MarkKind>(kind);
-    shapes.insert(shape_of(each));
-    names.insert(name_of(each));
-    const Canvas canvas = paper.canvas();
-    draw_mark(canvas, {50, 50}, 6, each);
-    CHECK(paper.vertices() > 0);
-  }
-  CHECK(shapes.size() == 9);
-  CHECK(names.size() == 9);
-}
-
-TEST_CASE("Every kind of mark is told from all others without colour", "[marks]") {
-  std::set<std::vector<int>> outlines;
+TEST_CASE("Every kind of mark has a shape that tells it from all others without colour",
+          "[marks]") {
+  std::set<std::vector<int>> outlines{{}};
   for (int kind = 0; kind <= static_cast<int>(MarkKind::settled); ++kind) {
     Paper paper;
     const Canvas canvas = paper.canvas();
@@ -38,14 +23,29 @@ TEST_CASE("Every kind of mark is told from all others without colour", "[marks]"
   }
 }
 
-TEST_CASE("The key has the kinds that occur in the run, and no others", "[marks]") {
+TEST_CASE("Crowded marks become one, of the weightiest kind, which tells the first of them",
+          "[marks]") {
   Record record;
-  CHECK(key_of(record).empty());
-  record.mark(0ms, MarkKind::write, "write", "It was written.");
-  record.mark(10ms, MarkKind::cut, "crash", "It crashed.");
-  const std::string key = key_of(record);
-  CHECK(key.find(std::string{"\n"} + sign_of(MarkKind::write) + "write\n") != key.npos);
-  CHECK(key.find(std::string{"\n"} + sign_of(MarkKind::cut) + "failure\n") != key.npos);
-  CHECK(key.find("conflict") == key.npos);
-  CHECK(kind_of(sign_of(MarkKind::cut)) == MarkKind::cut);
+  record.mark(0ms, MarkKind::act, "it", "It began");
+  record.mark(50ms, MarkKind::conflict, "it", "It clashed");
+  for (int i = 0; i < 4; ++i) record.mark(130ms, MarkKind::write, "it", "It was written");
+  // Close to the one before, but not to the first of its group.
+  for (const auto at : {200ms, 700ms, 710ms, 1001ms})
+    record.mark(at, MarkKind::act, "it", "It went on");
+  std::vector<Mark> marks = record.marks();
+  marks[8].command = true;
+  const TimeScale scale{0ms, 1000ms, 100, 100};  // 10 ms a pixel
+  const auto groups = group_marks(marks, false, scale, 14),
+             commands = group_marks(marks, true, scale, 14);
+  REQUIRE(groups.size() == 3);
+  CHECK(groups[0].count == 6);
+  CHECK(groups[0].kind == MarkKind::conflict);
+  CHECK(groups[1].first == 6);
+  CHECK(groups[2].x == 170);
+  CHECK(groups[2].count == 1);
+  REQUIRE(commands.size() == 1);
+  CHECK(commands[0].first == 8);
+  const std::string words = words_of(record, groups[0]);
+  CHECK(words.find(": It clashed\n") != words.npos);
+  CHECK(words.ends_with(": It was written\nand 2 more"));
 }

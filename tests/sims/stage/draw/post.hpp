@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "stage/draw/view.hpp"
 #include "stage/model/session.hpp"
 
 namespace microsims {
@@ -21,7 +22,14 @@ class Post : public ModelOf<Post> {
   Milliseconds busy() const override { return std::max<Milliseconds>(0ms, end_ - now()); }
   void state(Json& json) const override { json.member("sent", sent_); }
   std::string describe() const override { return "Letters."; }
-  Hint hint() const override { return {.words = "Send a letter."}; }
+  Hint hint() const override {
+    return {.news = sent_ > 0 ? "The leader has mail." : "",
+            .words = "Send a letter.",
+            .control = "send"};
+  }
+  std::string_view moment() const override {
+    return sent_ == 1 && now() == 500ms ? "half-way" : "";
+  }
   std::vector<Lane> lanes() const override {
     std::vector<Lane> names{{"Client"}, {"Node 1", true}, {"Node 2", true}};
     names.resize(static_cast<std::size_t>(lanes_), {"Node", true});
@@ -46,6 +54,8 @@ class Post : public ModelOf<Post> {
       record_.send({.from = lanes_ - 2, .to = lanes_ - 1, .sent = now(), .due = now() + 1s});
       end_ = now() + 40s;
     });
+    controls_.explore();
+    controls_.toggle("express", "Express", express_);
   }
   void pass(Milliseconds time) override {
     for (const Message& message : std::vector<Message>(record_.messages())) {
@@ -64,16 +74,27 @@ class Post : public ModelOf<Post> {
   }
 
   int lanes_ = 3, sent_ = 0;
+  bool express_ = false;
   Milliseconds end_ = 0ms;
 };
 
-inline const Sim post{.id = "post",
-                      .title = "Post",
-                      .height = 400,
-                      .explore_height = 0,
-                      .step = 0.5,
-                      .make_model = [](std::uint64_t seed) -> std::unique_ptr<Model> {
-                        return std::make_unique<Post>(seed);
-                      }};
+/// A stamp that sends, and a large desk.
+struct PostView : ViewOf<Post> {
+  void draw(Canvas& canvas, const Box&, const Post&) override {
+    constexpr Box stamp{20, 20, 40, 40}, desk{100, 0, 200, 200};
+    if (canvas.pointed_at(stamp)) canvas.tooltip("A stamp");
+    if (canvas.pointed_at(desk)) canvas.tooltip("The desk");
+    if (canvas.clicked("send", stamp)) canvas.press("send");
+    canvas.place("send", stamp);
+  }
+};
+
+inline void tell_price(Canvas& canvas, const Box&, const Model&) {
+  canvas.answer() = {{"It depends.", ""}, {{{"Letter"}, {"2", Tone::bad}}}};
+}
+
+inline constexpr Question post_questions[] = {{"price", "How much?", "express", tell_price, 100}};
+inline const Sim post = sim_of<Post, PostView>(
+    {.id = "post", .title = "Post", .first = "send,reset", .questions = post_questions});
 
 }  // namespace microsims

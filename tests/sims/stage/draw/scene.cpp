@@ -1,12 +1,15 @@
 #include "stage/draw/scene.hpp"
-#include "../../tested_sims.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <cstring>
 #include <map>
 #include <utility>
 
+#include "../../play.hpp"
+#include "../../tested_sims.hpp"
+#include "post.hpp"
 #include "stage/model/text.hpp"
+#include "watched.hpp"
 
 using namespace microsims;
 
@@ -72,194 +75,131 @@ std::vector<Box> cards_in(const Ink& ink, ImU32 colour) {
   return cards;
 }
 
-void check_lines(const Sim& sim, Scene& scene, Ink& ink, float width) {
-  const Look look{{width, 4000}};
-  scene.draw(look, ink);
-  const std::vector<Box> cards = cards_in(ink, look.theme().card);
-  for (const Line& line : lines_in(ink)) {
-    INFO(sim.id << " at " << width << " px: \"" << line.words << "\" from " << line.left << " to "
-                << line.right << " at height " << line.middle);
-    CHECK(line.left >= 0);
-    CHECK(line.right <= width);
-    for (const Box& card : cards) {
-      const bool begins = card.contains({line.left, line.middle});
-      if (begins) CHECK(line.right <= card.right());
-    }
+// Draws the scene in a size, and every other pane as wide as that, and shows each to `see`.
+template <typename See>
+void draw_panes(Session& session, Ink& ink, Look look, See see) {
+  const float scene_height = look.size.y;
+  Scene scene{session};
+  for (Pane pane = 0; pane < scene.panes(); ++pane) {
+    (void)session.set(pane == messages_pane ? "diagram" : "explore", true);
+    look.size.y = pane == scene_pane ? scene_height : static_cast<float>(height_of(session, pane));
+    if (look.size.y == 0) continue;
+    INFO(session.sim().id << ", pane " << pane << ", " << look.size.x << " x " << look.size.y);
+    ink.begin(look.size);
+    scene.draw(pane, {0, 0, look.size.x, look.size.y}, look, ink);
+    see(look);
   }
 }
 
-// A sim with a decisive moment after 10 ms.
-struct Held : ModelOf<Held> {
-  explicit Held(std::uint64_t) { declare(); }
-  Milliseconds busy() const override { return 1s; }
-  void state(Json&) const override {}
-  std::string describe() const override { return "Held."; }
-  std::string_view moment() const override { return now() >= 10ms ? "decided" : ""; }
-  Hint hint() const override { return {.words = "Press Reset.", .control = "reset"}; }
-
- protected:
-  void declare() override {}
-  void pass(Milliseconds) override {}
-};
-struct HeldView : ViewOf<Held> {
-  void draw(Canvas&, const Box&, const Held&) override {}
-};
+// Calls `see` at once, and after each button of the model.
+template <typename See>
+void press_each(Session& session, See see) {
+  see();
+  for (const Control& control : session.model().controls().all()) {
+    if (control.kind != ControlKind::button || session.press(control.id)) continue;
+    INFO("after " << control.id);
+    (void)session.advance(3);
+    see();
+  }
+}
 
 }  // namespace
 
-TEST_CASE("While the clock is held at a decisive moment, the page says so above the picture",
-          "[scene]") {
-  const Sim sim = sim_of<Held, HeldView>(
-      {.id = "held", .title = "Title", .height = 400, .explore_height = 0, .step = 1});
+TEST_CASE("No line of any sim leaves its card or its pane", "[scene]") {
   Ink ink;
   ink.follow(1);
-  // Where the words are; at 0 if they are not.
-  const auto words_in = [&](Scene& scene, std::string_view words, float width, bool on_paper) {
-    scene.draw({.size = {width, 500}, .on_paper = on_paper}, ink);
-    for (const Line& line : lines_in(ink)) {
-      if (line.words.find(words) != line.words.npos) return line;
+  const auto check_lines = [&](const Look& look) {
+    const std::vector<Box> cards = cards_in(ink, look.theme().card);
+    for (const auto& [left, right, middle, words] : lines_in(ink)) {
+      INFO('"' << words << "\" from " << left << " to " << right << " at height " << middle);
+      CHECK((left >= 0 && right <= look.size.x && middle >= 4 && middle <= look.size.y - 4));
+      for (const Box& card : cards) {
+        if (card.contains({left, middle})) CHECK(right <= card.right());
+      }
     }
-    return Line{0, 0, 0, {}};
   };
-  constexpr std::string_view held = "Time waits for you.";
-  for (const float width : {300.f, 400.f, 760.f, 1200.f}) {
-    INFO(width);
-    Session session{sim, 1};
-    Scene scene{session};
-    const auto seen = [&](std::string_view words, bool on_paper = false) {
-      return words_in(scene, words, width, on_paper);
-    };
-    CHECK(seen(held).right == 0);
-    CHECK(seen("Title").right > 0);
-    session.tick(0.05);
-    REQUIRE(session.at_moment());
-    const Line line = seen(held);
-    CHECK(line.left > 0);
-    CHECK(line.right > 200);
-    CHECK(line.right < width - corner_button);
-    CHECK(line.middle < 46);
-    CHECK(seen(held, true).right == 0);
-    CHECK(seen("Title", true).right > 0);
-    session.resume();
-    CHECK(seen(held).right == 0);
-  }
-}
-
-TEST_CASE("Why a control is disabled is told for three seconds, off the other controls",
-          "[scene]") {
-  const Sim* sim = find_sim("split-brain-scenario");
-  Ink ink;
-  ink.follow(1);
-  const Look look{{400, 900}};
-  Session session{*sim, 1};
-  Scene scene{session};
-  const auto told = [&] {
-    scene.pointer.begin_frame();
-    scene.draw(look, ink);
-    for (const Line& line : lines_in(ink)) {
-      if (line.words == "The network is whole.") return line;
-    }
-    return Line{0, 0, 0, {}};
-  };
-  CHECK(told().words.empty());
-  const ImVec2 heal = scene.place_of("heal")->centre();
-  scene.pointer.move(heal);
-  const Line line = told();
-  REQUIRE_FALSE(line.words.empty());
-  for (const Control* control : session.controls()) {
-    const Box* place = scene.place_of(control->id);
-    INFO(control->id);
-    if (place) CHECK_FALSE(place->contains({(line.left + line.right) / 2, line.middle}));
-  }
-  for (int i = 0; i < 29; ++i) {
-    scene.glides.advance(0.1f);
-    CHECK_FALSE(told().words.empty());
-    CHECK(scene.moving());
-  }
-  scene.glides.advance(0.2f);
-  CHECK(told().words.empty());
-  CHECK_FALSE(scene.moving());
-  scene.pointer.move({heal.x + 1, heal.y});
-  CHECK_FALSE(told().words.empty());
-}
-
-TEST_CASE("No line of any sim leaves its card or the page", "[scene]") {
-  Ink ink;
-  ink.follow(1);
   for (const Sim* sim : tested_sims()) {
     for (const bool most : {false, true}) {
       Session session{*sim, 1};
-      (void)session.set("explore", true);
-      const std::vector<const Control*> controls = session.controls();
-      for (const Control* control : controls) {
-        if (most && control->kind == ControlKind::slider &&
-            control->place != ControlPlace::timeline)
-          (void)session.set(control->id, control->range().max);
+      for (const Control& control : session.model().controls().all()) {
+        if (most && control.kind == ControlKind::slider)
+          (void)session.set(control.id, control.range().max);
       }
-      Scene scene{session};
-      const auto check = [&] {
-        for (const float width : {320.f, 400.f, 560.f, 640.f, 1000.f}) {
-          check_lines(*sim, scene, ink, width);
+      press_each(session, [&] {
+        for (const ImVec2 size :
+             {ImVec2{304, 240}, {400, 320}, {560, 240}, {640, 320}, {736, 200}, {1000, 400}}) {
+          draw_panes(session, ink, {size}, check_lines);
         }
-      };
-      check();
-      for (const Control* control : controls) {
-        const bool acts =
-            control->kind == ControlKind::button && control->place == ControlPlace::panel;
-        if (!acts || control->id == "reset" || session.press(control->id)) continue;
-        (void)session.advance(3);
-        check();
-      }
+      });
     }
   }
 }
 
-TEST_CASE("On paper stands what the controls are set to, and none of them", "[scene]") {
+TEST_CASE("No picture and no answer on paper asks for a press", "[scene]") {
   Ink ink;
   ink.follow(1);
   for (const Sim* sim : tested_sims()) {
-    INFO(sim->id);
     Session session{*sim, 1};
-    for (const bool exploring : {false, true}) {
-      (void)session.set("explore", exploring);
-      Scene live{session}, printed{session};
-      live.draw({{700, 4000}}, ink);
-      printed.draw({.size = {700, 4000}, .on_paper = true}, ink);
-      CHECK(live.place_of("reset"));
-      CHECK(printed.height() < live.height());
-      for (const Control* control : session.controls()) {
-        if (control->id != "time") CHECK(!printed.place_of(control->id));
+    std::size_t read = 0;
+    press_each(session, [&] {
+      draw_panes(session, ink, {.size = {700, 320}, .on_paper = true}, [&](const Look&) {
+        for (const Line& line : lines_in(ink)) {
+          if (asks_to_press(line.words)) FAIL_CHECK(line.words);
+          ++read;
+        }
+      });
+      for (Pane pane = 0; pane < first_question_pane + session.questions().size(); ++pane) {
+        for (const std::string& line : answer_of(session, pane, true).lines) {
+          if (asks_to_press(line)) FAIL_CHECK(sim->id << ": " << line);
+        }
       }
-    }
+    });
+    CHECK(read > 20);
   }
 }
 
-TEST_CASE("Nothing on paper asks for a press", "[scene]") {
-  Ink ink;
-  ink.follow(1);
-  std::size_t asked = 0;
-  for (const Sim* sim : tested_sims()) {
-    Session session{*sim, 1};
-    (void)session.set("explore", true);
-    Scene scene{session};
-    const auto commands_in = [&](bool on_paper) {
-      std::vector<std::string> commands;
-      scene.draw({.size = {700, 4000}, .on_paper = on_paper}, ink);
-      for (const Line& line : lines_in(ink)) {
-        if (asks_to_press(line.words)) commands.push_back(line.words);
-      }
-      return commands;
-    };
-    INFO(sim->id);
-    asked += commands_in(false).size();
-    CHECK(commands_in(true) == std::vector<std::string>{});
-    for (const Control* control : session.controls()) {
-      if (control->kind != ControlKind::button || session.press(control->id)) continue;
-      (void)session.advance(3);
-      INFO("after " << control->id);
-      asked += commands_in(false).size();
-      CHECK(commands_in(true) == std::vector<std::string>{});
-    }
-  }
-  CHECK(asked > 20);  // they can be read
+TEST_CASE("Words are about a small part of the scene, or stand beside the pointer", "[scene]") {
+  Session session{post, 1};
+  Watched watched{session};
+  const Pointed stamp = watched.point({25, 25}), desk = watched.point({150, 50});
+  CHECK((stamp.words == "A stamp" && stamp.hand && stamp.box.width == 40));
+  CHECK((desk.words == "The desk" && !desk.hand && desk.box.centre().x == 150));
+  CHECK(watched.point({500, 50}).words.empty());
+  CHECK(watched.click({25, 25}).at(0).id == "send");
+  REQUIRE_FALSE(session.offer_only("reset"));
+  CHECK(watched.click({25, 25}).empty());  // an author has left it out
+}
+
+TEST_CASE("The keyboard goes through the places of a scene, unless the mouse is in use",
+          "[scene]") {
+  const Session session{post, 1};
+  Watched watched{session};
+  CHECK(watched.look_at(0).places == 2);
+  CHECK(watched.look_at(1).words == "The desk");
+  CHECK(watched.look_at(2, "send").words == "A stamp");
+  CHECK(watched.scene.pointed().words == "A stamp");
+  CHECK(watched.look_at(2, "reset").words.empty());
+  CHECK(watched.scene.pointed().words.empty());
+  watched.scene.pointer(scene_pane).move({25, 25});
+  CHECK(watched.look_at(1).places == 0);
+}
+
+TEST_CASE("The menu of a message holds time, until a click beside it or the message's end",
+          "[scene]") {
+  const auto session = play::open(post, "?diagram=true&do=send@0&at=0.5");
+  Watched watched{*session, messages_pane};
+  ImVec2 at{0, 0};
+  while (at.y < 320 && !watched.point(at).hand)
+    at = at.x < 700 ? ImVec2{at.x + 8, at.y} : ImVec2{0, at.y + 8};
+  CHECK(watched.click(at).empty());
+  CHECK(watched.scene.pointed().message == 1);
+  CHECK(watched.scene.pointed().pane == messages_pane);
+  CHECK(watched.scene.pointed().box.contains(at));
+  CHECK(watched.scene.time_is_held());
+  watched.click({690, 310});
+  CHECK_FALSE(watched.scene.time_is_held());
+  watched.click(at);
+  REQUIRE(watched.scene.time_is_held());
+  REQUIRE_FALSE(session->advance(1));
+  CHECK(watched.point(at).message == 0);
 }

@@ -136,18 +136,18 @@ TEST_CASE("Where time stands still its cause is seen, unless it is long ago", "[
   CHECK(shown_from() > sent);
 }
 
-TEST_CASE("An empty view says what will appear, and how", "[space-time]") {
+TEST_CASE("An empty view says what will appear", "[space-time]") {
   const auto drawn = [](Session& session) {
     Paper paper;
     Canvas canvas = paper.canvas();
     draw_space_time(canvas, session, box);
-    return paper.vertices(light_theme().text);
+    return paper.vertices(light_theme().text_soft);
   };
   Session session{post, 1};
   const int empty = drawn(session);
   REQUIRE_FALSE(session.press("send"));
   // "Messages will appear here."
-  CHECK(drawn(session) <= empty - 4 * 23);
+  CHECK(drawn(session) <= empty - 4 * 20);
 }
 
 TEST_CASE("Below the lanes stand round values of the run's own clock", "[space-time]") {

@@ -82,7 +82,7 @@ TEST_CASE("A setting tells what it has changed, once it is at rest", "[announcer
   CHECK(listener.heard == Heard{"It has 17 W."});
 }
 
-TEST_CASE("Figures that come with the drawer are not told, what changes them is", "[announcer]") {
+TEST_CASE("Figures that come with Experiments are not told, what changes them is", "[announcer]") {
   Session session{lamp, 1};
   play::Listener listener{session};
   play::set(session, "explore", "true");
@@ -128,7 +128,7 @@ TEST_CASE("While time stands still, what is done says so", "[announcer]") {
   play::Listener listener{session};
   play::press(session, "on");
   listener.wait(1);
-  CHECK(listener.heard == Heard{"Time stands still until Pause is off."});
+  CHECK(listener.heard == Heard{"Time stands still: press Play."});
 }
 
 TEST_CASE("Where the clock waits at a decisive moment, it says so once, and what to do there",

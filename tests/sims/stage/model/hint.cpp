@@ -46,27 +46,34 @@ class Letter : public ModelOf<Letter> {
   Milliseconds left_ = 0ms;
 };
 
+constexpr Question letter_questions[] = {{"price", "How much?", "stamp", nullptr, 100}};
 const Sim letter{.id = "letter",
                  .title = "Letter",
-                 .height = 400,
-                 .explore_height = 200,
-                 .step = 0.5,
                  .make_model = [](std::uint64_t seed) -> std::unique_ptr<Model> {
                    return std::make_unique<Letter>(seed);
                  },
-                 .make_view = nullptr,
-                 .first = "send"};
+                 .first = "send",
+                 .questions = letter_questions};
 
 }  // namespace
 
-TEST_CASE("What a hint asks for in a closed drawer begins with opening it", "[hints]") {
+TEST_CASE("A hint first asks for the question whose chart shows what comes of it", "[hints]") {
   Session session{letter, 1};
-  CHECK(session.hint().control == "explore");
-  CHECK(session.hint().text() == "Open Explore. Switch Stamp on.");
-  REQUIRE_FALSE(session.set("explore", true));
+  CHECK(session.hint().control == "question");
+  CHECK(session.hint().value == Value{std::string{"price"}});
+  CHECK(session.hint().text() == "Open Experiments. Switch Stamp on.");
+  REQUIRE_FALSE(session.set_text("question", "time"));
+  CHECK(session.hint().control == "question");
+  REQUIRE_FALSE(session.set_text("question", "price"));
   CHECK(session.hint().control == "stamp");
   REQUIRE_FALSE(session.set("stamp", true));
   CHECK(session.hint().control == "send");
+
+  // Without a chart there is nothing to open.
+  constexpr Question without_chart[] = {{"price", "How much?", "stamp"}};
+  Sim plain = letter;
+  plain.questions = without_chart;
+  CHECK(Session{plain, 1}.hint().control == "stamp");
 }
 
 TEST_CASE("A disabled control says why it refuses", "[hints]") {

@@ -1,8 +1,11 @@
 #include "stage/model/session.hpp"
 
+#include <array>
 #include <catch2/catch_test_macros.hpp>
 #include <limits>
 
+#include "../../play.hpp"
+#include "../draw/post.hpp"
 #include "stage/model/text.hpp"
 
 using namespace microsims;
@@ -39,29 +42,37 @@ class Countdown : public ModelOf<Countdown> {
   Milliseconds left_ = 3000ms;
 };
 
-const Sim countdown{.id = "countdown",
-                    .title = "Countdown",
-                    .height = 400,
-                    .explore_height = 200,
-                    .step = 0.5,
-                    .make_model = [](std::uint64_t seed) -> std::unique_ptr<Model> {
-                      return std::make_unique<Countdown>(seed);
-                    },
-                    .make_view = nullptr};
+const Sim countdown = play::sim_of_model<Countdown>("countdown");
 
 std::string left(const Session& session) {
   return session.model().describe();
 }
 
+// What is open below the scene: "messages", or the questions.
+std::string open_parts(const Session& session) {
+  std::string open = session.shows_diagram() ? "messages " : "";
+  for (const Question& question : session.questions()) {
+    if (session.is_open(question)) append(open, {question.id, " "});
+  }
+  return open;
+}
+
 }  // namespace
 
-TEST_CASE("A session adds reset, the drawer and time to the controls of its model", "[session]") {
-  const Session session{countdown, 1};
-  std::string ids;
-  for (const Control* control : session.controls()) ids += control->id + " ";
-  CHECK(ids == "from again reset explore pause time-back time-on time other-run step speed ");
-  CHECK(session.find("reset"));
-  CHECK_FALSE(session.find("restart"));
+TEST_CASE("A session adds reset, the timeline and, with questions, Experiments", "[session]") {
+  const auto ids = [](const Sim& sim) {
+    const Session session{sim, 1};
+    std::string all;
+    for (const Control* control : session.controls()) all += control->id + " ";
+    CHECK(session.find("reset"));
+    CHECK_FALSE(session.find("restart"));
+    return all;
+  };
+  CHECK(ids(countdown) ==
+        "from again reset explore pause time-back time-on time other-run question step speed ");
+  Sim plain = countdown;
+  plain.questions = {};
+  CHECK(ids(plain) == "from again reset pause time-back time-on time other-run ");
 }
 
 TEST_CASE("Reset brings back the settings of the beginning, not the defaults", "[session]") {
@@ -117,15 +128,6 @@ TEST_CASE("Every change that was asked for is counted, a refused one is not", "[
   CHECK(session.changes() == before + 1);
 }
 
-TEST_CASE("A sim without an Explore drawer has reset and the timeline added", "[session]") {
-  Sim plain = countdown;
-  plain.explore_height = 0;
-  const Session session{plain, 1};
-  std::string ids;
-  for (const Control* control : session.controls()) ids += control->id + " ";
-  CHECK(ids == "from again reset pause time-back time-on time other-run ");
-}
-
 TEST_CASE("Speed lets more or less simulated time pass on the wall clock", "[session]") {
   Session session{countdown, 1};
   REQUIRE_FALSE(session.begin_with("from", "10"));
@@ -141,11 +143,11 @@ TEST_CASE("Speed lets more or less simulated time pass on the wall clock", "[ses
 TEST_CASE("Step pauses and lets one step of time pass", "[session]") {
   Session session{countdown, 1};
   REQUIRE_FALSE(session.press("step"));
-  CHECK(left(session) == "2.5 seconds left");
+  CHECK(left(session) == "2.9 seconds left");
   CHECK(session.paused());
 }
 
-TEST_CASE("Reset also brings back speed and pause, and leaves the drawer open", "[session]") {
+TEST_CASE("Reset also brings back speed and pause, and leaves Experiments open", "[session]") {
   Session session{countdown, 1};
   REQUIRE_FALSE(session.set("speed", std::string{"2"}));
   REQUIRE_FALSE(session.set("pause", true));
@@ -154,4 +156,51 @@ TEST_CASE("Reset also brings back speed and pause, and leaves the drawer open", 
   CHECK(std::get<std::string>(session.find("speed")->value()) == "1");
   CHECK_FALSE(session.paused());
   CHECK(session.exploring());
+}
+
+TEST_CASE("Messages or Experiments is open, never both; links and Reset keep it so", "[session]") {
+  const auto session = play::open(post, "?question=time");
+  for (const auto& [id, value, open] : {std::array{"question", "price", "price "},
+                                        {"diagram", "true", "messages "},
+                                        {"explore", "false", "messages "},
+                                        {"explore", "true", "price time "},
+                                        {"question", "none", ""},
+                                        {"question", "time", "time "},
+                                        {"diagram", "false", "time "},
+                                        {"explore", "false", ""}}) {
+    INFO(id << "=" << value);
+    play::set(*session, id, value);
+    CHECK(open_parts(*session) == open);
+    std::string link;
+    REQUIRE_FALSE(session->moment_query(link));
+    CHECK(open_parts(*play::open(post, link)) == open);
+    if (session->exploring())
+      CHECK(open_parts(*play::open(post, session->settings_query())) == open);
+    session->reset();
+    CHECK(open_parts(*session) == open);
+  }
+  CHECK(open_parts(*play::open(post, "?diagram=true&explore=true")) == "price time ");
+  CHECK(open_parts(*play::open(post, "?diagram=true&question=price")) == "price ");
+  CHECK(session->set_text("question", "weight"));
+}
+
+TEST_CASE("The first screen has the first or the specified controls, or an author's", "[session]") {
+  const auto first_screen = [](std::string_view first, std::string_view specified,
+                               std::string_view only) {
+    Sim sim = post;
+    sim.first = first;
+    sim.specified = specified;
+    Session session{sim, 1};
+    REQUIRE_FALSE(session.offer_only(only));
+    std::string ids;
+    for (const Control* control : session.controls()) {
+      if (session.on_first_screen(*control)) ids += control->id + " ";
+    }
+    return ids;
+  };
+  CHECK(first_screen("", "", "") == "lanes send send-far reset ");
+  CHECK(first_screen("send", "", "") == "send ");
+  CHECK(first_screen("send", "lanes,reset", "") == "lanes reset ");
+  CHECK(first_screen("send", "lanes,reset", "first") == "send ");
+  CHECK(first_screen("send", "", "send-far,express,explore,pause") == "send-far express ");
 }

@@ -13,3 +13,9 @@ TEST_CASE("A quotation is short and not cut within a character", "[text]") {
   CHECK(cut.substr(0, 4) == "ää");
   CHECK(cut.substr(cut.size() - 5) == "ä…");
 }
+
+TEST_CASE("A list has whole names only", "[text]") {
+  CHECK(is_listed("reset", "add-node,reset"));
+  CHECK_FALSE(is_listed("node", "add-node,node-1"));
+  CHECK_FALSE(is_listed("", ""));
+}
