@@ -122,8 +122,11 @@ void play_in(SDL_Renderer* renderer, Session& session, bool dark) {
   Stage stage{session, std::move(screen)};
   stage.set_dark(dark);
   for (;;) {
-    if (!stage.wants_frame()) SDL_WaitEvent(nullptr);
-    for (SDL_Event event; SDL_PollEvent(&event);) {
+    // Empties the queue: the stage would take what is left for its own events.
+    SDL_PumpEvents();
+    SDL_Event event;
+    while (SDL_PeepEvents(&event, 1, SDL_GETEVENT, SDL_FIRSTEVENT, SDL_LASTEVENT) > 0 ||
+           (!stage.wants_frame() && SDL_WaitEvent(&event))) {
       if (event.type == SDL_QUIT) return;
       ImGui_ImplSDL2_ProcessEvent(&event);
       stage.wake();
@@ -137,14 +140,16 @@ void play_in(SDL_Renderer* renderer, Session& session, bool dark) {
                  ImGuiWindowFlags_NoTitleBar | ImGuiWindowFlags_NoResize |
                      ImGuiWindowFlags_NoBringToFrontOnFocus);
     textures.width = std::max(1.f, ImGui::GetContentRegionAvail().x);
-    for (SDL_Event& event : textures.events) SDL_PushEvent(&event);
+    for (SDL_Event& inside : textures.events) SDL_PushEvent(&inside);
     textures.events.clear();
     stage.frame();
     const std::uint64_t changes = session.changes();
     page_widgets(session, stage, textures);
     ImGui::End();
     pointed_widgets(session, stage);
-    if (session.changes() != changes || !textures.events.empty()) stage.wake();
+    // Dear ImGui takes one click a frame, and keeps the others.
+    const bool waiting = !textures.events.empty() || !GImGui->InputEventsQueue.empty();
+    if (waiting || session.changes() != changes) stage.wake();
     ImGui::Render();
     const ImVec2 scale = ImGui::GetIO().DisplayFramebufferScale;
     SDL_RenderSetScale(renderer, scale.x, scale.y);
@@ -172,6 +177,13 @@ std::string run_window(Session& session, int width, bool dark) {
   if (!renderer) return SDL_GetError();
   ImGui::CreateContext();
   ImGui::GetIO().IniFilename = nullptr;
+  // Dear ImGui's own typeface has only Latin-1.
+  ImFont* font = ImGui::GetIO().Fonts->AddFontDefault();
+  ImGui::GetIO().Fonts->Build();
+  for (const auto& [sign, plain] :
+       {std::pair{u'“', u'"'}, {u'”', u'"'}, {u'’', u'\''}, {u'–', u'-'}}) {
+    font->AddRemapChar(sign, plain);
+  }
   dark ? ImGui::StyleColorsDark() : ImGui::StyleColorsLight();
   ImGui_ImplSDL2_InitForSDLRenderer(window, renderer);
   ImGui_ImplSDLRenderer2_Init(renderer);
