@@ -26,7 +26,7 @@ interface Place {
   at: number;
   /** The step's outcome is shown. */
   done: boolean;
-  /** The history of the sim when the step began. */
+  /** The history of the sim when the step began; empty after a reset. */
   before: Entry[];
   /** The guesses, for the steps that ask for one. */
   answers: Record<number, Answer>;
@@ -115,7 +115,11 @@ export class Guide {
   named(): Named | undefined {
     const step = this.steps[this.place.at];
     if (!step || !this.element.isConnected) return undefined;
-    const [, control = '', value] = (this.place.done ? undefined : this.unplayed(step.play)[0]) ?? [];
+    if (this.place.done) return { control: '' };
+    const since = this.sinceBeginning();
+    const [, first] = step.play[0]!;
+    if (first === 'reset' && this.place.before.length) return { control: first };
+    const [, control = '', value] = this.unplayed(step.play, since)[0] ?? [];
     return { control: `${control}`, ...(value !== undefined && { value }) };
   }
 
@@ -185,11 +189,15 @@ export class Guide {
     return play.some(isTraced) && !this.unplayed(play).length;
   }
 
-  private unplayed(play: Step['play']): Step['play'] {
-    const { before } = this.place;
+  /** The commands since the step began, or since the last reset in it. */
+  private sinceBeginning(): Entry[] {
     const now = this.commands();
-    const goesOn = before.every(({ id, at }, i) => now[i]?.id === id && now[i].at === at); // no reset since then
-    const since = goesOn ? now.slice(before.length) : now;
+    // Forgotten at once: after a reset the same commands may come again at the same times.
+    if (!this.place.before.every(({ id, at }, i) => now[i]?.id === id && now[i].at === at)) this.place.before = [];
+    return now.slice(this.place.before.length);
+  }
+
+  private unplayed(play: Step['play'], since = this.sinceBeginning()): Step['play'] {
     const controls = this.sim.controls();
     return play.filter((command, i) => {
       if (!isTraced(command)) return false;
