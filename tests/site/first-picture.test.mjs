@@ -96,17 +96,17 @@ test('the sentences can be exchanged while a sim runs', async () => {
   assert.notEqual(pictures.at(-1), english);
 });
 
-test('a press is kept if a frame comes while the sim waits for the rest of its module', async () => {
+test('a click in the scene is kept if a frame comes while the sim waits for the rest of its module', async () => {
   const { engine, open, turn } = await wholePage();
-  open('quorum-calculator');
-  const [x, y] = JSON.parse(engine.controls()).find(({ id }) => id === 'simulate-write').rect;
+  open('two-phase-commit');
+  const [x, y, width, height] = JSON.parse(engine.controls()).find(({ id }) => id === 'coordinator').rect;
   engine.setVisible(true); // requests a frame, which a busy machine delivers after the press
   engine.setVisible(false);
-  for (const what of [0, 1, 2]) engine.point(what, x + 10, y + 10);
+  for (const what of [0, 1, 2]) engine.point(0, what, x + width / 2, y + height / 2);
   turn();
   engine.setVisible(true);
   for (let frame = 0; frame < 4; ++frame) turn();
-  assert.equal(JSON.parse(engine.history())[0]?.id, 'simulate-write');
+  assert.equal(JSON.parse(engine.history())[0]?.id, 'coordinator');
 });
 
 for (const id of ids) {

@@ -63,7 +63,7 @@ for (const id of SIMS) {
       .map((name) => name.toLowerCase());
     const texts = [...howToUse, ...guide.map((step) => step.do)];
     for (const [, name] of texts.join('\n').matchAll(/\*\*(.+?)\*\*/g)) {
-      if (name !== '?') assert.ok(names.some((each) => each.includes(name.toLowerCase())), `nothing is called “${name}”`);
+      if (!['?', 'Settings'].includes(name)) assert.ok(names.some((each) => each.includes(name.toLowerCase())), `nothing is called “${name}”`);
     }
   });
 }

@@ -38,11 +38,11 @@ function watch(sim, seconds) {
   return sim.now > now;
 }
 
-/** A student can only press visible controls: those in the drawer need an open drawer. */
+/** A student can only press visible controls: those of Experiments need it to be open. */
 function assertInSight(sim, control) {
   const controls = sim.controls();
-  const [{ place } = {}, drawer] = [control, 'explore'].map((name) => controls.find(({ id }) => id === name));
-  assert.ok(place !== 'explore' || drawer.value, `${control} is in Explore, which is closed`);
+  const [{ place } = {}, experiments] = [control, 'explore'].map((name) => controls.find(({ id }) => id === name));
+  assert.ok(place !== 'explore' || experiments.value, `${control} is in Experiments, which is closed`);
 }
 
 /** Does everything with one seed, and returns the result of each finding. */

@@ -45,7 +45,7 @@ const has = (text, ...patterns) => patterns.every((pattern) => pattern.test(text
 function mainIsGood({ main }) {
   const addresses = [...main.matchAll(/\s(?:src|href)="([^"]*)"/g)].map(([, address]) => address);
   return (
-    has(main, /<html lang="en">/, /<title>[^<]+<\/title>/, /<main><\/main>/, /<a href="\.">/) &&
+    has(main, /<html lang="en">/, /<title>[^<]+<\/title>/, /<main><\/main>/, /<a [^>]*href="\."/) &&
     main.includes('<meta name="viewport" content="width=device-width, initial-scale=1">') &&
     main.includes('https://dmccreary.github.io/intelligent-textbooks/ns/microsim/v1') &&
     !addresses.some((address) => /^(?:\/|https?:)/.test(address))
