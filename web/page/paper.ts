@@ -1,7 +1,7 @@
 // The sim on paper and as a file: drawn again at twice the resolution, without buttons.
 
 import { mended } from '../common/address';
-import { element } from '../common/element';
+import { element, part } from '../common/element';
 import type { Engine } from '../module/engine';
 import { Parameters } from './parameters';
 
@@ -57,7 +57,7 @@ export function drawOthers(engine: Engine, load: (sim: string) => void): void {
  * a frame may not be allowed to save files.
  */
 export async function savePicture(engine: Engine, name: string, dark: boolean, outcome: HTMLElement): Promise<void> {
-  const { clientWidth } = document.getElementById('canvas')!;
+  const { clientWidth } = part('.page');
   const { style } = document.documentElement;
   const picture = drawn(engine, Math.round(clientWidth / Number(style.getPropertyValue('--scale'))) || PAPER_WIDTH, dark);
   const file = await new Promise<Blob | null>((done) => picture.toBlob(done));
