@@ -7,6 +7,7 @@ import { openLink } from '../../web/build/engine.mjs';
 import { eventually } from './wait.mjs';
 
 const SIM = 'quorum-calculator';
+const SIMS = readdirSync('dist/sims').filter((name) => name !== 'shared');
 
 const lines = (file) => readFileSync(`tests/golden/${file}`, 'utf8').trimEnd().split('\n');
 
@@ -19,21 +20,35 @@ const HASHES = new Map(
 );
 
 /** The famous runs of all sims, the states at their ends, and the hashes of some pictures there. */
-const RUNS = readdirSync('dist/sims')
-  .filter((name) => name !== 'shared')
-  .flatMap((sim) => {
-    // Name, link, state and words of each run, then an empty line.
-    const golden = lines(`runs/${sim}.txt`);
-    return golden.flatMap((link, i) =>
-      i % 5 === 1 ? [{ sim, link, state: golden[i + 1], hash: HASHES.get(sim + link) }] : [],
-    );
-  });
+const RUNS = SIMS.flatMap((sim) => {
+  // Name, link, state and words of each run, then an empty line.
+  const golden = lines(`runs/${sim}.txt`);
+  return golden.flatMap((link, i) => (i % 5 === 1 ? [{ sim, link, state: golden[i + 1], hash: HASHES.get(sim + link) }] : []));
+});
 
 function pictured(sim) {
   const run = RUNS.find((run) => run.sim === sim && run.hash);
   return run ?? assert.fail(`pictures.txt has no famous run of ${sim}`);
 }
-const { link, hash } = pictured(SIM);
+const { link } = pictured(SIM);
+
+/** Calls `look` with the whole module, after each of the runs: loading a page for each would take minutes. */
+async function afterEach(page, runs, look) {
+  await page.open(SIM, '', 'offline');
+  return page.evaluate(
+    `async (runs) => {
+      ${openLink}
+      ${hashOf}
+      const { textContent } = document.getElementById('microsims.wasm');
+      const engine = await createMicroSims({ wasmBinary: Uint8Array.from(atob(textContent.trim()), (c) => c.charCodeAt(0)) });
+      return runs.map(({ sim, link }) => {
+        openLink(engine, sim, link);
+        return (${look})(engine);
+      });
+    }`,
+    runs.map(({ sim, link }) => ({ sim, link })),
+  );
+}
 
 export const CHECKS = {
   async 'opens, and does not scroll sideways'(page) {
@@ -42,17 +57,32 @@ export const CHECKS = {
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
   },
 
-  async 'every sim has the same picture and state as elsewhere'(page) {
-    for (const sim of new Set(RUNS.map(({ sim }) => sim))) {
-      const { link, state, hash } = pictured(sim);
-      await page.open(sim, `${link}&renderer=software`);
-      await page.settle();
-      // On a busy machine the last frame may come late.
-      let seen;
-      const isSame = async () => (seen = await page.evaluate(hashOfPicture)) === hash;
-      await eventually(`${sim}${link} looks as elsewhere`, isSame, 5).catch(() => assert.equal(seen, hash, `${sim}${link}`));
+  async 'every sim shows its scene, and its first screen fits'(page) {
+    for (const { sim, link, state } of SIMS.map(pictured)) {
+      await page.open(sim, link);
       assert.deepEqual(await page.evaluate(() => microsim.state()), JSON.parse(state));
+      await eventually(`${sim} has a picture`, () => page.evaluate(showsScene));
+      assert.deepEqual(await page.evaluate(faultsOfLayout), [], sim);
     }
+  },
+
+  async 'every sim has the same still picture as elsewhere'(page) {
+    const runs = SIMS.map(pictured);
+    const hashes = await afterEach(page, runs, (engine) => hashOf(engine.picture(700, 1, false, false)));
+    for (const [i, { sim, link, hash }] of runs.entries()) assert.equal(hashes[i], hash, sim + link);
+  },
+
+  async 'a click in the scene stops a node'(page) {
+    await page.open('two-phase-commit');
+    await page.mouse(await middleOf(page, 'coordinator'));
+    await eventually('it is down', () => page.evaluate(() => !microsim.controls().find(({ id }) => id === 'coordinator').value));
+  },
+
+  async 'Experiments opens a question with its chart'(page) {
+    await page.open('consistent-hash-ring');
+    await page.mouse(await middleOf(page, 'explore'));
+    await page.evaluate(() => microsim.set('question', 'all'));
+    await eventually('a chart is drawn', () => page.evaluate(() => !!document.querySelector('#experiments canvas[width]')?.offsetHeight));
   },
 
   async 'a click presses a button'(page) {
@@ -66,14 +96,14 @@ export const CHECKS = {
   async 'the mouse drags a slider, even beyond its edge'(page) {
     await page.open(SIM);
     const [x, y] = await middleOf(page, 'n');
-    await page.mouse([x, y + 10], [x + 60, y + 10], [x + 120, y + 60]);
+    await page.mouse([x, y], [x + 60, y], [x + 120, y + 60]);
     await eventually('N is 7', () => page.evaluate(() => microsim.state().n === 7));
   },
 
   async 'Tab moves to the controls, and keys operate them'(page) {
     await page.open(SIM);
-    const focused = () => page.evaluate(() => document.activeElement.id);
-    for (let i = 0; i < 20 && (await focused()) !== 'control-n'; ++i) await page.key('Tab');
+    const focused = () => page.evaluate(() => document.activeElement.closest('.control')?.dataset.id);
+    for (let i = 0; i < 20 && (await focused()) !== 'n'; ++i) await page.key('Tab');
     assert.ok(await page.evaluate(() => document.activeElement.matches(':focus-visible')), 'nothing shows the focus');
     await page.key('End');
     assert.equal(await page.evaluate(() => microsim.state().n), 7);
@@ -91,30 +121,16 @@ export const CHECKS = {
   },
 
   async 'the picture follows the width of the window'(page) {
-    await page.open(SIM, `${link}&renderer=software`);
-    await page.resize(520, 900);
-    await page.settle();
-    assert.equal(await page.evaluate(() => document.querySelector('canvas').width), 520);
-    await page.resize(700, 900);
-    await page.settle();
-    assert.equal(await page.evaluate(hashOfPicture), hash);
+    await page.open(SIM, link);
+    for (const width of [520, 700]) {
+      await page.resize(width, 900);
+      await eventually(`the scene fills ${width} px`, () => page.evaluate(showsScene));
+      assert.deepEqual(await page.evaluate(faultsOfLayout), [], `${width} px`);
+    }
   },
 
   async 'all famous runs end in the same state, byte for byte'(page) {
-    await page.open(SIM, '', 'offline'); // it has the whole module
-    // In one module: loading a page for each run would take minutes.
-    const states = await page.evaluate(
-      `async (runs) => {
-        ${openLink}
-        const { textContent } = document.getElementById('microsims.wasm');
-        const engine = await createMicroSims({ wasmBinary: Uint8Array.from(atob(textContent.trim()), (c) => c.charCodeAt(0)) });
-        return runs.map(({ sim, link }) => {
-          openLink(engine, sim, link);
-          return engine.state();
-        });
-      }`,
-      RUNS.map(({ sim, link }) => ({ sim, link })),
-    );
+    const states = await afterEach(page, RUNS, (engine) => engine.state());
     for (const [i, { sim, link, state }] of RUNS.entries()) assert.equal(states[i], state, sim + link);
   },
 };
@@ -124,11 +140,31 @@ async function middleOf(page, control) {
   return [left + width / 2, top + height / 2];
 }
 
-/** The same hash as in tests/golden/pictures, of the module's own picture. */
-function hashOfPicture() {
-  const canvas = document.querySelector('canvas');
+/** Whether the canvas fills its place, pixel for pixel, and something is drawn on it. */
+function showsScene() {
+  const canvas = document.getElementById('canvas');
+  const { clientWidth, clientHeight } = canvas.parentElement;
   const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+  return canvas.width === clientWidth && canvas.height === clientHeight && new Set(new Uint32Array(data.buffer)).size > 50;
+}
+
+/** What is wrong with the first screen, in words. */
+function faultsOfLayout() {
+  const box = (element) => element.getBoundingClientRect();
+  const [first, scene] = ['.first', '.scene'].map((name) => box(document.querySelector(name)));
+  const parts = [...document.querySelectorAll('.foot :is(.control, .timeline, .disclosure)')].filter((part) => box(part).width);
+  const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+  return [
+    document.documentElement.scrollWidth > innerWidth && 'it scrolls sideways',
+    innerWidth >= 700 && first.height > 520.5 && `it is ${first.height} px high`,
+    scene.height < 150 && `the scene is ${scene.height} px high`,
+    ...parts.map((part, i) => [scene, ...parts.slice(0, i).map(box)].some((other) => overlap(box(part), other)) && `“${part.textContent}” covers something`),
+  ].filter(Boolean);
+}
+
+/** The same hash as in tests/golden/pictures. */
+function hashOf({ data }) {
   let hash = 2166136261;
-  for (const pixel of new Uint32Array(data.buffer)) hash = Math.imul(hash ^ pixel, 16777619);
+  for (const pixel of new Uint32Array(data.buffer, data.byteOffset, data.length / 4)) hash = Math.imul(hash ^ pixel, 16777619);
   return (hash >>> 0).toString(16).padStart(8, '0');
 }

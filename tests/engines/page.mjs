@@ -72,7 +72,7 @@ export class Page {
   /** The place of a control in the window: left, top, width and height. */
   placeOf(control) {
     return this.evaluate((id) => {
-      const { left, top } = document.querySelector('canvas').getBoundingClientRect();
+      const { left, top } = document.getElementById('canvas').getBoundingClientRect();
       const [x, y, width, height] = microsim.controls().find((each) => each.id === id).rect;
       return [left + x, top + y, width, height];
     }, control);

@@ -25,12 +25,12 @@ export async function readBook(browser, address, picture, { slide, widget, arriv
     assert.deepEqual(await sim.evaluate(() => [microsim.state().nodes.length, microsim.state().w]), [5, 2]);
     await eventually('a frame as high as the sim, or a sim that scrolls inside its slide', async () => {
       const [hidden, below] = await sim.evaluate(() => [
-        document.querySelector('main').offsetHeight - innerHeight,
+        Math.ceil(document.querySelector('main').getBoundingClientRect().height - 0.05) - innerHeight,
         document.body.scrollHeight - document.body.clientHeight,
       ]);
       if (!slide) return hidden === 0;
       const [end, edge] = (await Promise.all([place, page.locator(slide)].map((each) => each.boundingBox()))).map(({ y, height }) => y + height);
-      return end < edge + 1 && below >= hidden;
+      return end < edge + 1 && below >= hidden - 1;
     });
     await page.screenshot({ path: picture });
     if (!widget) await followLinks(page);

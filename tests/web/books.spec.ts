@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { settle, SIMS } from './sim';
+import { settle, SIMS, widget } from './sim';
 
 const ROOT = join(__dirname, '../..');
 const BOOK = 'http://book.test';
@@ -53,6 +53,7 @@ async function simIn(page: Page, name: string, index = 0): Promise<Frame> {
   const element = page.locator(`micro-sim[name=${name}], iframe[src*="${name}/main.html"], iframe[src="main.html"]`);
   await element.nth(index).scrollIntoViewIfNeeded();
   await expect.poll(() => frameOf(page, name, index)?.evaluate(() => window.microsim?.frames > 0)).toBe(true);
+  await frameOf(page, name, index)!.evaluate(() => microsim.ready);
   return frameOf(page, name, index)!;
 }
 
@@ -61,7 +62,8 @@ async function expectFit(frame: Frame, what: string): Promise<void> {
   const rest = () =>
     frame.evaluate(() => {
       const { scrollHeight, scrollWidth, clientWidth } = document.documentElement;
-      return [document.querySelector('main')!.offsetHeight - innerHeight, scrollHeight - innerHeight, scrollWidth - clientWidth];
+      const { height } = document.querySelector('main')!.getBoundingClientRect();
+      return [Math.ceil(height - 0.05) - innerHeight, scrollHeight - innerHeight, scrollWidth - clientWidth];
     });
   await expect.poll(rest, what).toEqual([0, 0, 0]);
 }
@@ -76,7 +78,7 @@ const CHAPTERS = {
   'gossip/': ['gossip-protocol-spread'],
 };
 
-test('the sims of a chapter have their height at any width, with Explore open and with a guide', async ({ page }) => {
+test('the sims of a chapter have their height at any width, with Experiments open and with a guide', async ({ page }) => {
   for (const [path, names] of Object.entries(CHAPTERS)) {
     await page.setViewportSize({ width: 1200, height: 900 });
     await openChapter(page, path);
@@ -174,7 +176,7 @@ test('slides of reveal.js: a sim scales with its slide and works by mouse, and t
   const frame = (await page.locator('micro-sim').boundingBox())!;
   const scale = frame.width / (await sim.evaluate(() => innerWidth));
   expect(scale).toBeGreaterThan(1.1);
-  const [left, top, width, height] = await sim.evaluate(() => microsim.controls().find(({ id }) => id === 'partition')!.rect!);
+  const { left, top, width, height } = await widget(sim, 'partition').evaluate((button) => button.getBoundingClientRect());
   await page.mouse.click(frame.x + scale * (left + width / 2), frame.y + scale * (top + height / 2));
   await expect.poll(() => sim.evaluate(() => (microsim.state() as { split: boolean }).split)).toBe(true);
   await page.keyboard.press('PageDown');

@@ -2,18 +2,17 @@
 
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { controls, openSim, QUORUM, SIMS } from './sim';
+import { openSim, QUORUM, SIMS } from './sim';
 
 test('the drawing region of every sim ends where its controls begin', async ({ page, request }) => {
   for (const id of SIMS) {
     const metadata = await (await request.get(`/sims/${id}/metadata.json`)).json();
     await openSim(page, '', `/sims/${id}/main.html`);
-    const tops = (await controls(page)).flatMap(({ rect, place }) => (rect && (place === 'timeline' || place === 'panel') ? [rect[1]] : []));
     const { drawHeight, controlHeight } = metadata.microsim.technical.regions;
     expect(drawHeight + controlHeight, id).toBe(metadata.canvasHeight);
-    const gap = Math.min(...tops) - drawHeight;
-    expect(gap, id).toBeGreaterThanOrEqual(0);
-    expect(gap, id).toBeLessThan(24);
+    const gap = (await page.locator('.foot').boundingBox())!.y - drawHeight;
+    expect.soft(gap, id).toBeGreaterThanOrEqual(0);
+    expect.soft(gap, id).toBeLessThan(24);
   }
 });
 
@@ -106,7 +105,7 @@ test('the gallery marks the sims that this browser has played, until a person cl
   await expect(page.getByRole('button', { name: 'Clear progress' })).toBeHidden();
   await page.getByRole('link', { name: 'Leader Election', exact: true }).click();
   await page.waitForFunction(() => window.microsim?.ready);
-  await page.locator('canvas').click({ position: { x: 5, y: 5 } });
+  await page.locator('#canvas').click({ position: { x: 5, y: 5 } });
   await page.goBack();
   await expect(page.getByRole('listitem').filter({ hasText: 'Leader Election' }).locator('.done')).toBeVisible();
   await expect(played).toHaveCount(1);
@@ -127,7 +126,7 @@ test('the gallery works if the browser stores nothing', async ({ page }) => {
     }),
   );
   await openSim(page);
-  await page.locator('canvas').click({ position: { x: 5, y: 5 } });
+  await page.locator('#canvas').click({ position: { x: 5, y: 5 } });
   await page.goto('/');
   await expect(page.locator('#played')).toBeHidden();
   expect(errors).toEqual([]);

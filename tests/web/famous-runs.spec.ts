@@ -38,7 +38,7 @@ for (const id of SIMS) {
     const end = await page.evaluate(() => ({ now: microsim.now, state: microsim.state(), words: microsim.describe() }));
     expect(end.now, name).toBe(endOf(link!));
     expect(end.state, name).toEqual(JSON.parse(state!));
-    // With Explore open, its figures follow the words.
+    // With Experiments open, its figures follow the words.
     expect(end.words.slice(0, words!.length), name).toBe(words);
     await expect(page.locator('.notice'), name).toHaveCount(0);
     expect(warnings.filter((text) => text.includes('left out') || text.includes('is ignored'))).toEqual([]);
@@ -85,7 +85,7 @@ test('a story is told again by Play, and its sentence can be closed', async ({ p
   await expect(story).toBeVisible();
   await story.getByRole('button', { name: 'Close the story' }).click();
   await expect(story).toHaveCount(0);
-  await expect(page.getByRole('button', { name: 'Help, keys and link' })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'Help and keys' })).toBeFocused();
 });
 
 test('in words the sentence of a story stands above what can be done', async ({ page }) => {

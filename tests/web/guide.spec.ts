@@ -1,9 +1,61 @@
-// The guide below a sim, as a person sees it. tests/site/guides.test.mjs plays every guide to its end,
-// without a browser.
+// The guide in place of a sim's sentence, as a person sees it. tests/site/guides.test.mjs checks what its steps say.
 
 import AxeBuilder from '@axe-core/playwright';
-import { expect, test } from '@playwright/test';
-import { openHelp, openSim, QUORUM } from './sim';
+import { expect, test, type Page } from '@playwright/test';
+import type { Value } from '../../web/microsim';
+import type { Step } from '../../web/page/guide-file';
+import { advance, controls, openHelp, openSim, SIMS } from './sim';
+
+/** Uses the control that is marked, with the pointer where it stands; a list and a slider are set. */
+async function useMarked(page: Page, id: string, value?: Value): Promise<void> {
+  const marked = page.locator(id === 'explore' ? '.tabs .next' : `.control.next[data-id="${id}"]`).first();
+  await expect(marked).toBeInViewport();
+  const has = async (selector: string) => (await marked.locator(selector).count()) > 0;
+  if (await marked.evaluate((element) => element.matches('.spots *'))) {
+    await expect(marked).not.toHaveCSS('outline-style', 'none');
+    await marked.click({ force: true }); // the pointer goes through it, to the scene
+  } else if (await has('select')) await marked.locator('select').selectOption(`${value}`);
+  else if (await has('[type=range]')) await marked.locator('input').fill(`${value}`);
+  else await ((await has('.wanted')) ? marked.locator('.wanted') : marked).click();
+  if (value !== undefined) await expect.poll(async () => (await controls(page)).find((each) => each.id === id)!.value).toBe(value);
+}
+
+for (const id of SIMS) {
+  test(`the guide of ${id} is done with the controls that it marks, and no button moves`, async ({ page }) => {
+    test.slow();
+    const sizes = [{ width: 390, height: 820 }, { width: 760, height: 660 }];
+    await page.setViewportSize(sizes[1]!);
+    await openSim(page, '?guide=1&paused=1', `/sims/${id}/main.html`);
+    const guide = page.getByRole('region', { name: 'Guide' });
+    const steps: Step[] = JSON.parse((await page.locator('#guide-steps').textContent())!);
+    const places = new Map<number, unknown>();
+    const expectNoMove = async (when: string) => {
+      for (const size of sizes) {
+        await page.setViewportSize(size);
+        const [now, bottom] = await page.evaluate(() => [
+          [...document.querySelectorAll('.scene, .controls > *, .tabs')].map((each) => Math.round(each.getBoundingClientRect().top + scrollY)),
+          document.querySelector('.foot')!.getBoundingClientRect().bottom + scrollY,
+        ] as const);
+        if (!places.has(size.width)) {
+          places.set(size.width, now);
+          expect.soft(bottom, `the last button at ${size.width} px`).toBeLessThanOrEqual(size.height);
+        }
+        expect.soft(now.join(), `${when} at ${size.width} px`).toBe(`${places.get(size.width)}`);
+      }
+    };
+    for (const [i, { play }] of steps.entries()) {
+      await expect(guide).toContainText(`Step ${i + 1} of`);
+      sizes.reverse(); // the steps are done in both by turns
+      await expectNoMove(`step ${i + 1}`);
+      for (const [verb, what, value] of play) await (verb === 'advance' ? advance(page, what) : useMarked(page, what, value));
+      const next = guide.getByRole('button', { name: /Next step|Finish/ });
+      await expect.poll(async () => (await next.isVisible()) || advance(page, 1), { intervals: [100], timeout: 20_000 }).toBe(true);
+      await expectNoMove(`the outcome of step ${i + 1}`);
+      await next.click();
+    }
+    await expectNoMove('the end');
+  });
+}
 
 test('a guide asks, waits until it is done, and shows the guess beside what happened', async ({ page }) => {
   const requested: string[] = [];
@@ -48,18 +100,6 @@ test('a guide asks, waits until it is done, and shows the guess beside what happ
 const READ = '/sims/read-replica-load/main.html';
 const SHARDING = '/sims/sharding-strategies/main.html';
 
-for (const path of [QUORUM, READ]) {
-  test(`picture and guide are in one view: ${path}`, async ({ page }) => {
-    await page.setViewportSize({ width: 1200, height: 800 });
-    await openSim(page, '?guide=1', path);
-    const task = page.getByRole('region', { name: 'Guide' }).getByRole('button', { name: 'Do it for me' });
-    await expect(task).toBeInViewport({ ratio: 1 });
-    const [button, canvas] = [(await task.boundingBox())!, (await page.locator('canvas').boundingBox())!];
-    expect(canvas.width).toBeGreaterThan(700);
-    expect(button.x).toBeGreaterThanOrEqual(canvas.x + canvas.width);
-  });
-}
-
 test('“Do it for me” does a step once, however often it is pressed', async ({ page }) => {
   await openSim(page, '?guide=1', SHARDING);
   const guide = page.getByRole('region', { name: 'Guide' });
@@ -68,13 +108,10 @@ test('“Do it for me” does a step once, however often it is pressed', async (
   expect(await deeds()).toEqual(['add-shard']);
   await page.evaluate(() => microsim.advance(10));
   await expect(guide.getByRole('button', { name: 'Next step' })).toBeVisible();
-  const outcome = await guide.getByRole('status').textContent();
-  await guide.getByRole('button', { name: 'Do it for me' }).click({ force: true });
-  expect(await deeds()).toEqual(['add-shard']);
-  await expect(guide.getByRole('status')).toHaveText(outcome!);
+  await expect(guide.getByRole('button', { name: 'Do it for me' })).toBeHidden();
 
   // The person was quicker.
-  await openSim(page, '?guide=1', READ);
+  await openSim(page, '?guide=1&paused=1', READ);
   await page.evaluate(() => microsim.press('measure'));
   await guide.getByRole('button', { name: 'Do it for me' }).click();
   await expect(guide.getByRole('status')).not.toContainText('disabled');

@@ -38,7 +38,7 @@ test('a guide in German runs in a sim of another site, and reports its score', a
   }
 });
 
-test('a file that cannot be used is named below a sim that works', async ({ page, site }) => {
+test('a file that cannot be used is named above a sim that works', async ({ page, site }) => {
   await site.open(SCRIPT + SIM);
   const frame = await simWith(page, { w: 2 });
   await expect(frame.locator('.notice')).toContainText(/my-steps\.json .*status 404/);

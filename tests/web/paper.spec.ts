@@ -5,7 +5,7 @@ import { expect, test, type Frame, type Page } from '@playwright/test';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { difference, FRAME, openHost, openSim, settle, SITE, untilReady } from './sim';
+import { difference, FRAME, openHost, openLinks, openSim, settle, SITE, untilReady } from './sim';
 
 const RUN = 'n=5&w=3&r=3&seed=2&do=simulate-write@0,simulate-read@2&at=3.1';
 
@@ -29,9 +29,9 @@ const pageOf = (pdf: Buffer, page: number, width: number): Buffer =>
 
 const print = (page: Page) => page.pdf({ format: 'A4', printBackground: true, margin: { top: '10mm', left: '10mm', right: '10mm', bottom: '10mm' } });
 
-/** The file that "Save picture" in the help saves. */
+/** The file that "Save picture" saves. */
 async function saved(page: Page): Promise<Buffer> {
-  await page.getByRole('button', { name: 'Help, keys and link' }).click();
+  await openLinks(page);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save picture' }).click();
   const file = await download;
@@ -80,7 +80,7 @@ test('the saved picture of a sim equals its printed picture, from any window and
   }
 });
 
-test('with Explore open it is printed on one page', async ({ page }) => {
+test('with Experiments open it is printed on one page', async ({ page }) => {
   await openSim(page, '?explore=true');
   await page.waitForLoadState('networkidle');
   const pictures = picturesIn(await print(page));
@@ -107,7 +107,7 @@ test('the sample chapter is printed with every sim, even those that nobody has s
   await expect(page.locator('main img')).toHaveCount(0);
 });
 
-test('a printed frame has the shape of its picture, with and without Explore', async ({ page }) => {
+test('a printed frame has the shape of its picture, with and without Experiments', async ({ page }) => {
   await page.setViewportSize({ width: 700, height: 1000 }); // the sim is no higher than a page
   const script = `<script src="${SITE}/sims/shared/embed.js" defer></script>`;
   const frame = await openHost(page, `${script}${FRAME.replace('<iframe', '<iframe class="microsim"')}`);
@@ -134,7 +134,7 @@ test('a page that is printed before its sim is loaded has a picture of the sim',
   await page.goto(`${SITE}/sims/quorum-calculator/main.html`);
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByText('had not loaded yet')).toBeVisible();
-  await expect(page.locator('canvas')).toBeHidden();
+  await expect(page.locator('#canvas')).toBeHidden();
 });
 
 test('a loaded sim draws the picture of a sim that nobody has scrolled to', async ({ page }) => {
