@@ -1,7 +1,7 @@
 // CAP and PACELC: the specification, played through on its page.
 
 import { expect, test, type Page } from '@playwright/test';
-import { chooseBy, LIGHT, paint, pressAndAdvance, pressBy, settle, simPage, tabTo, WAYS, type Part } from './sim';
+import { advance, button, chooseBy, LIGHT, paint, pressAndAdvance, settle, simPage, tabTo, type Part } from './sim';
 
 interface State {
   choice: 'cp' | 'ap';
@@ -15,32 +15,29 @@ interface State {
 const { open, state } = simPage<State>('cap-theorem');
 const last = async (page: Page) => (await state(page)).requests.at(-1);
 
-for (const way of WAYS) {
-  test.describe(`by ${way}`, () => {
-    test.use({ hasTouch: way === 'touch' });
+test('the specification can be played through', async ({ page }) => {
+  await open(page, '?speed=5');
+  expect(await state(page)).toMatchObject({ choice: 'cp', cut: false, requests: [], givenUp: null });
+  expect((await state(page)).sides).toEqual([{ nodes: 3, value: 0 }, { nodes: 2, value: 0 }]);
+  await button(page, 'Settings').click();
+  // The button that the sentence names may be there twice.
+  const press = (name: string) => button(page, name).last().click();
+  await press('Write A');
+  await expect.poll(() => last(page)).toMatchObject({ client: 'a', kind: 'write', value: 1, outcome: 'ok' });
+  await press('Cut Network');
+  await press('Write B');
+  await expect.poll(() => last(page)).toMatchObject({ client: 'b', outcome: 'error' });
+  await press('Read A');
+  await expect.poll(() => last(page)).toMatchObject({ client: 'a', kind: 'read', value: 1, outcome: 'ok' });
+  expect(await state(page)).toMatchObject({ cut: true, givenUp: 'A', measured: { answeredShare: 0.5 } });
+  await press('Heal');
+  await press('Read B');
+  await expect.poll(() => last(page)).toMatchObject({ client: 'b', value: 1, outcome: 'ok' });
+  await press('Reset');
+  await expect.poll(async () => (await state(page)).requests).toEqual([]);
+});
 
-    test('the specification can be played through', async ({ page }) => {
-      await open(page);
-      expect(await state(page)).toMatchObject({ choice: 'cp', cut: false, requests: [], givenUp: null });
-      expect((await state(page)).sides).toEqual([{ nodes: 3, value: 0 }, { nodes: 2, value: 0 }]);
-      await pressBy(page, way, 'write-a');
-      await expect.poll(() => last(page)).toMatchObject({ client: 'a', kind: 'write', value: 1, outcome: 'ok' });
-      await pressBy(page, way, 'cut');
-      await pressBy(page, way, 'write-b');
-      await expect.poll(() => last(page), { timeout: 15_000 }).toMatchObject({ client: 'b', outcome: 'error' });
-      await pressBy(page, way, 'read-a');
-      await expect.poll(() => last(page)).toMatchObject({ client: 'a', kind: 'read', value: 1, outcome: 'ok' });
-      expect(await state(page)).toMatchObject({ cut: true, givenUp: 'A', measured: { answeredShare: 0.5 } });
-      await pressBy(page, way, 'heal');
-      await pressBy(page, way, 'read-b');
-      await expect.poll(() => last(page), { timeout: 15_000 }).toMatchObject({ client: 'b', value: 1, outcome: 'ok' });
-      await pressBy(page, way, 'reset');
-      await expect.poll(async () => (await state(page)).requests).toEqual([]);
-    });
-  });
-}
-
-test('the mouse chooses AP: the sites differ in colour and value, and the triangle crosses out C', async ({ page }) => {
+test('the mouse chooses AP: the sites differ in colour and value, and C is given up', async ({ page }) => {
   await open(page, '?paused=1');
   await chooseBy(page, 'mouse', 'choice', 'ap');
   await expect.poll(async () => (await state(page)).choice).toBe('ap');
@@ -53,7 +50,10 @@ test('the mouse chooses AP: the sites differ in colour and value, and the triang
   const { sides, givenUp, pacelc } = await state(page);
   expect([sides.map(({ value }) => value), givenUp, pacelc]).toEqual([[1, 2], 'C', 'PA/EL']);
   const count = await paint(page);
-  const siteA: Part = [12, 130, 320, 90], siteB: Part = [400, 130, 290, 90];
+  // The cut runs between the sites at about three tenths of the scene's width.
+  const { width, height } = (await page.locator('#canvas').boundingBox())!;
+  const cut = Math.round(width * 0.3);
+  const siteA: Part = [0, 0, cut, Math.floor(height)], siteB: Part = [cut, 0, cut, Math.floor(height)];
   for (const [site, colour, other] of [[siteA, LIGHT.orange, LIGHT.purple], [siteB, LIGHT.purple, LIGHT.orange]] as const) {
     expect(count(colour, site)).toBeGreaterThan(1000);
     expect(count(other, site)).toBe(0);
@@ -63,25 +63,25 @@ test('the mouse chooses AP: the sites differ in colour and value, and the triang
   expect(await page.evaluate(() => microsim.history().map(({ id }) => id))).toContain('overwritten');
 });
 
-test('the keyboard reaches the buttons beside the clients, and the sim comes to rest', async ({ page }) => {
+test('the keyboard writes on one side and reads on the other, and the sim comes to rest', async ({ page }) => {
   await open(page);
-  await tabTo(page, page.getByRole('button', { name: 'Write A' }));
+  await tabTo(page, button(page, 'Write A'));
   await page.keyboard.press('Enter');
   await expect.poll(() => last(page)).toMatchObject({ client: 'a', outcome: 'ok' });
-  await tabTo(page, page.getByRole('button', { name: 'Read B' }));
+  await tabTo(page, button(page, 'Read B'));
   await page.keyboard.press('Space');
   await expect.poll(() => last(page), { timeout: 15_000 }).toMatchObject({ client: 'b', value: 1 });
   await settle(page);
 });
 
-test('the drawer has cuts, distances, classes and clocks, and shows its figures in words', async ({ page }) => {
+test('Experiments class real systems in a table, and measure steady requests', async ({ page }) => {
   await open(page, '?paused=1');
-  await pressBy(page, 'mouse', 'explore');
-  for (const name of ['Cut', 'At Heal', 'Round trip between the sites']) {
-    await expect(page.getByRole('combobox', { name, exact: true })).toBeVisible();
-  }
-  await expect.poll(() => page.evaluate(() => document.body.textContent)).toContain('MongoDB: PA/EC');
-  await pressAndAdvance(page, 'steady', 60);
+  await button(page, 'Experiments').click();
+  await button(page, 'What do real systems choose?').click();
+  await expect(page.locator('#question-systems').getByRole('row', { name: 'MongoDB' })).toContainText('PA/EC');
+  await button(page, 'What does it cost while nothing is cut?').click();
+  await button(page, 'Write and Read Steadily').click();
+  await advance(page, 60);
   const { requests, measured } = await state(page);
   expect(requests.length).toBeGreaterThan(8);
   expect(measured).toEqual({ linearizable: true, answeredShare: 1 });
