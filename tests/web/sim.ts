@@ -229,14 +229,20 @@ export const HUES: number[] = light.nodes.map(({ fill }: { fill: string }) => rg
 /** A part of the picture: left, top, width and height. */
 export type Part = readonly [number, number, number, number];
 
+/** The part of the picture that a control within the scene takes. */
+export async function partOf(page: Page, id: string): Promise<Part> {
+  const [left, top, width, height] = (await controls(page)).find((each) => each.id === id)!.rect!.map(Math.round);
+  return [left!, top!, width!, height!];
+}
+
 /**
- * Once nothing moves: counts the pixels of a colour (0xRRGGBB) in a part of the picture. Use it on a paused
- * page.
+ * Once nothing moves: counts the pixels of a colour (0xRRGGBB) in the scene or another canvas, or in a part of it. Use
+ * it on a paused page.
  */
-export async function paint(page: Page): Promise<(colour: number, part: Part) => number> {
+export async function paint(page: Page, canvas = '#canvas'): Promise<(colour: number, part?: Part) => number> {
   await settle(page);
-  const { width, data } = await pixels(page);
-  return (colour, [left, top, partWidth, partHeight]) => {
+  const { width, height, data } = PNG.sync.read(await page.locator(canvas).screenshot());
+  return (colour, [left, top, partWidth, partHeight] = [0, 0, width, height]) => {
     let found = 0;
     for (let y = top; y < top + partHeight; ++y) {
       for (let x = left; x < left + partWidth; ++x) {
