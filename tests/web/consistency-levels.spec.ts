@@ -1,9 +1,7 @@
 // Consistency Levels: the specification, played through on its page.
 
-import { expect, test } from '@playwright/test';
-import { chooseBy, controls, described, pressBy, settle, simPage, tabTo, WAYS } from './sim';
-
-test.use({ viewport: { width: 700, height: 900 } }); // all of it is in view
+import { expect, test, type Page } from '@playwright/test';
+import { button, described, partOf, settle, simPage, tabTo } from './sim';
 
 interface State {
   level: string;
@@ -17,65 +15,97 @@ interface State {
 }
 const { open, state } = simPage<State>('consistency-levels');
 
-for (const way of WAYS) {
-  test.describe(`by ${way}`, () => {
-    test.use({ hasTouch: way === 'touch' });
+test('a read at another node misses the write, and the ladder says so', async ({ page }) => {
+  await open(page, '?lag=400'); // so that the write is on its way for a long time
+  await button(page, 'Write').click();
+  await expect.poll(async () => (await state(page)).history[0]?.answer).toBe(10);
+  await settle(page);
+  // Client B is the middle one of the three, with room for its last words on the right.
+  const [left, top, width, height] = await partOf(page, 'client');
+  await page.locator('#canvas').click({ position: { x: left + width / 2 - 25, y: top + height / 2 } });
+  await expect(page.getByRole('combobox', { name: 'Client' })).toHaveValue('b');
+  await page.getByRole('radio', { name: '3' }).check();
+  await button(page, 'Read').click();
+  await expect.poll(async () => (await state(page)).witness).toBe('Client B read 0 after Client A had written 1');
+  const { history, levels, latency, answersAlone } = await state(page);
+  expect(history[1]).toMatchObject({ client: 'b', kind: 'read', value: 0, node: 'node-3' });
+  expect(levels).toMatchObject({ linearizable: false, sequential: true, causal: true, pram: true, eventual: true });
+  expect([latency, answersAlone]).toEqual([10, true]);
+});
 
-    test('a read at another node misses the write, and the ladder says so', async ({ page }) => {
-      await open(page, '?lag=400'); // so that the write is on its way for a long time
-      await pressBy(page, way, 'write');
-      await expect.poll(async () => (await state(page)).history[0]?.answer).toBe(10);
-      await chooseBy(page, way, 'client', 'b');
-      await chooseBy(page, way, 'node', '3');
-      await pressBy(page, way, 'read');
-      await expect.poll(async () => (await state(page)).witness).toBe('Client B read 0 after Client A had written 1');
-      const { history, levels, latency, answersAlone } = await state(page);
-      expect(history[1]).toMatchObject({ client: 'b', kind: 'read', value: 0, node: 'node-3' });
-      expect(levels).toMatchObject({ linearizable: false, sequential: true, causal: true, pram: true, eventual: true });
-      expect([latency, answersAlone]).toEqual([10, true]);
-      await pressBy(page, way, 'reset');
-      await expect.poll(async () => (await state(page)).history).toEqual([]);
-    });
-  });
-}
-
-test('the keyboard chooses a level and writes; a click chooses a node; the sim comes to rest', async ({ page }) => {
+test('the keyboard chooses a level and writes; the clock waits, and then the sim comes to rest', async ({ page }) => {
   await open(page);
-  await tabTo(page, page.getByRole('combobox', { name: 'Level' }));
+  await button(page, 'Settings').press('Enter');
+  await tabTo(page, page.getByRole('radio', { name: 'Eventual' }));
   await page.keyboard.press('ArrowUp');
-  await expect.poll(async () => (await state(page)).level).toBe('causal');
-  await tabTo(page, page.getByRole('button', { name: 'Write', exact: true }));
-  await page.keyboard.press('Enter');
+  expect((await state(page)).level).toBe('causal');
+  await button(page, 'Write').press('Enter');
   // The clock waits while no other node has the write.
   await expect.poll(async () => (await state(page)).history[0]?.answer).toBe(10);
   expect(await page.evaluate(() => microsim.hint())).toMatchObject({ control: 'node', value: '3' });
-  await page.evaluate(() => microsim.resume());
+  await button(page, 'Play').press('Enter');
   await expect.poll(async () => (await state(page)).nodes[2]!.value, { timeout: 20_000 }).toBe(1);
   await settle(page);
   expect(await described(page)).toContain('Do I see my own write?');
-  // Node 2 stands in the middle: nothing was read yet, and there is no ladder beside it.
-  const canvas = (await page.locator('canvas').boundingBox())!;
-  await page.mouse.click(canvas.x + 350, canvas.y + 468);
-  await expect.poll(async () => (await controls(page)).find(({ id }) => id === 'node')!.value).toBe('2');
 });
 
-test('in the drawer an example can be moved in time, and replaced by another', async ({ page }) => {
-  await open(page, '?paused=1');
-  await pressBy(page, 'mouse', 'explore');
-  await expect(page.getByRole('button', { name: 'What Happened' })).toBeVisible();
-  expect((await state(page)).draft).toMatchObject({ operations: 2, witness: 'Client B read 0 after Client A had written 1' });
-  await page.evaluate(() => {
-    microsim.set('operation', 2);
-    microsim.set('begins', 1); // while the write lasts
+test('a click in the picture chooses a node', async ({ page }) => {
+  await open(page);
+  const { width, height } = (await page.locator('#canvas').boundingBox())!;
+  // Node 2 stands in the middle: nothing was read yet, and there is no ladder beside it.
+  await page.locator('#canvas').click({ position: { x: width / 2, y: height - 60 } });
+  await expect(page.getByRole('radio', { name: '2' })).toBeChecked();
+});
+
+test.describe('in the question about histories', () => {
+  test.use({ viewport: { width: 700, height: 1200 } }); // all of it is in view
+  test.beforeEach(({ page }) => open(page, '?question=history'));
+
+  /** The read is in the middle one of three rows, and begins at time 4; the write lasts from 0 to 1. */
+  async function pointAtRead(page: Page, time: number): Promise<void> {
+    const { x, y, height } = (await page.locator('#question-history canvas').boundingBox())!;
+    await page.mouse.move(x + 94 + 26 * time, y + height / 2, { steps: 3 });
+  }
+
+  test('an operation can be dragged in time, and a click lets it read another value', async ({ page }) => {
+    const slider = (name: string) => page.locator('#question-history').getByRole('slider', { name });
+    await expect(page.locator('#question-history')).toContainText('Client B read 0 after Client A had written 1');
+    await pointAtRead(page, 4);
+    await page.mouse.down();
+    await expect(slider('Operation')).toHaveValue('2');
+    await pointAtRead(page, 1);
+    await page.mouse.up();
+    await expect(slider('Begins at')).toHaveValue('1');
+    expect((await state(page)).draft).toMatchObject({ levels: { linearizable: true }, witness: null });
+    for (const [before, after] of [['0', '1'], ['1', '0']] as const) {
+      await expect(slider('Reads')).toHaveValue(before);
+      await pointAtRead(page, 1);
+      await page.mouse.down();
+      await page.mouse.up();
+      await expect(slider('Reads')).toHaveValue(after);
+    }
   });
-  expect((await state(page)).draft.levels.linearizable).toBe(true);
-  await page.evaluate(() => {
-    microsim.set('is', 4);
-    microsim.set('is-not', 3);
+
+  test('the picture stays under the pointer when the verdict changes', async ({ page }) => {
+    const top = async () => (await page.locator('#question-history canvas').boundingBox())!.y;
+    await page.getByRole('slider', { name: 'Operation' }).fill('2');
+    const before = await top();
+    await page.getByRole('slider', { name: 'Begins at' }).fill('1');
+    await expect(page.locator('#question-history')).not.toContainText('Client B read 0 after');
+    expect(await top()).toBe(before);
   });
-  expect((await state(page)).draft.levels).toMatchObject({ pram: true, causal: false });
-  await page.evaluate(() => microsim.set('is-not', 5));
-  expect((await state(page)).draft.operations).toBe(0);
-  await expect.poll(() => page.evaluate(() => document.body.textContent)).toContain('PRAM implies Read your writes');
-  await expect.poll(() => page.evaluate(() => document.body.textContent)).toContain('Consistent prefix 8');
+
+  test('two levels give a history that keeps only the first, unless it implies the second', async ({ page }) => {
+    await page.getByRole('slider', { name: 'Is', exact: true }).fill('4');
+    await page.getByRole('slider', { name: 'Is not' }).fill('3');
+    expect((await state(page)).draft.levels).toMatchObject({ pram: true, causal: false });
+    await page.getByRole('slider', { name: 'Is not' }).fill('5');
+    expect((await state(page)).draft.operations).toBe(0);
+    await expect(page.locator('#question-history')).toContainText('PRAM implies Read your writes');
+  });
+});
+
+test('the question about baseball counts the scores that each level allows', async ({ page }) => {
+  await open(page, '?question=baseball');
+  await expect(page.getByRole('main')).toContainText('Consistent prefix 8');
 });

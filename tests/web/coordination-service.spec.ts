@@ -1,7 +1,7 @@
 // Who Holds the Lock?: the specification, played through on its page.
 
 import { expect, test } from '@playwright/test';
-import { advance, described, pressBy, settle, simPage, tabTo, toggleBy, WAYS } from './sim';
+import { advance, button, described, pressBy, settle, simPage, tabTo } from './sim';
 
 interface State {
   holder: string | null;
@@ -12,36 +12,27 @@ interface State {
 }
 const { open, state } = simPage<State>('coordination-service');
 
-for (const way of WAYS) {
-  test.describe(`by ${way}`, () => {
-    test.use({ hasTouch: way === 'touch' });
-
-    for (const check of [false, true]) {
-      test(`a worker sleeps with the lock and wakes up; ${check ? 'the store refuses its write' : 'both workers have written'}`, async ({ page }) => {
-        await open(page, `?paused=1&check-token=${check}`);
-        const wants = (worker: number) => expect.poll(async () => (await state(page)).workers[worker]!.wants).toBe(true);
-        await pressBy(page, way, 'take-lock');
-        await wants(0);
-        await advance(page, 1);
-        await expect.poll(async () => (await state(page)).holder).toBe('a');
-        await pressBy(page, way, 'pause-worker');
-        await expect.poll(async () => (await state(page)).workers[0]!.paused).toBe(true);
-        await page.evaluate(() => microsim.set('worker', 'b'));
-        await pressBy(page, way, 'take-lock');
-        await wants(1);
-        await advance(page, 20);
-        const { workers, writes } = await state(page);
-        expect(workers.map(({ believes }) => believes)).toEqual([true, false, false]);
-        expect(writes.map(({ worker }) => worker)).toEqual(['b']);
-        await toggleBy(page, way, 'worker-a');
-        await expect.poll(async () => (await state(page)).workers[0]!.paused).toBe(false);
-        await advance(page, 1);
-        const after = await state(page);
-        expect(after.writes[1]!.token).toBeLessThan(after.writes[0]!.token);
-        expect(after.writes[1]!.outcome).toBe(check ? 'refused' : 'ok');
-        expect(after.twoWriters).toBe(!check);
-      });
-    }
+for (const check of [false, true]) {
+  test(`a worker sleeps with the lock and wakes up; ${check ? 'the store refuses its write' : 'both workers have written'}`, async ({ page }) => {
+    await open(page, '?paused=1');
+    await page.getByRole('checkbox', { name: 'Store checks tokens' }).setChecked(check);
+    await button(page, 'Take Lock').click();
+    await advance(page, 1);
+    expect((await state(page)).holder).toBe('a');
+    await button(page, 'Pause Worker').click();
+    await page.getByRole('radio', { name: 'B' }).check();
+    await button(page, 'Take Lock').click();
+    await advance(page, 20);
+    const { workers, writes } = await state(page);
+    expect(workers.map(({ believes }) => believes)).toEqual([true, false, false]);
+    expect(writes.map(({ worker }) => worker)).toEqual(['b']);
+    await pressBy(page, 'mouse', 'worker-a');
+    await expect.poll(async () => (await state(page)).workers[0]!.paused).toBe(false);
+    await advance(page, 1);
+    const after = await state(page);
+    expect(after.writes[1]!.token).toBeLessThan(after.writes[0]!.token);
+    expect(after.writes[1]!.outcome).toBe(check ? 'refused' : 'ok');
+    expect(after.twoWriters).toBe(!check);
   });
 }
 

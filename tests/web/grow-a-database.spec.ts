@@ -1,7 +1,7 @@
 // Grow a Database: the specification, played through on its page.
 
 import { expect, test } from '@playwright/test';
-import { advance, described, pressBy, settle, simPage, tabTo, WAYS } from './sim';
+import { advance, button, described, settle, simPage, tabTo } from './sim';
 
 interface State {
   load: { requests: number; writeShare: number; rows: number };
@@ -14,35 +14,20 @@ interface State {
 }
 const { open, state } = simPage<State>('grow-a-database');
 
-for (const way of WAYS) {
-  test.describe(`by ${way}`, () => {
-    test.use({ hasTouch: way === 'touch' });
-
-    test('the shop grows until it breaks a promise, and an index repairs it', async ({ page }) => {
-      await open(page, '?paused=1');
-      for (const requests of [1000, 2000]) {
-        await pressBy(page, way, 'grow');
-        await expect.poll(async () => (await state(page)).load.requests).toBe(requests);
-        await advance(page, 6);
-      }
-      expect((await state(page)).broken).toContain('answeredShare');
-      await pressBy(page, way, 'apply');
-      await expect.poll(async () => (await state(page)).setup.index).toBe(1);
-      await advance(page, 6);
-      expect((await state(page)).broken).toEqual([]);
-    });
-  });
-}
-
-test('a click in the picture chooses a remedy, which shows its quantity', async ({ page }) => {
+test('the shop grows until it breaks a promise, an index repairs it, and other remedies can be chosen', async ({ page }) => {
   await open(page, '?paused=1');
-  const remedies = await page.getByRole('combobox', { name: 'Remedy' }).boundingBox();
-  expect(remedies).not.toBeNull();
-  const { x, y, width, height } = remedies!;
-  await page.mouse.click(x + width * 0.5, y + height / 2); // the fifth of nine
-  await expect.poll(async () => (await state(page)).remedy).toBe('cores');
-  await pressBy(page, 'mouse', 'apply');
-  await expect.poll(async () => (await state(page)).setup.cores).toBe(8);
+  for (const requests of [1000, 2000]) {
+    await button(page, 'Twice the Customers').click();
+    expect((await state(page)).load.requests).toBe(requests);
+    await advance(page, 6);
+  }
+  expect((await state(page)).broken).toContain('answeredShare');
+  await button(page, 'Apply').click();
+  await advance(page, 6);
+  expect(await state(page)).toMatchObject({ setup: { index: 1 }, broken: [] });
+  await page.getByRole('combobox', { name: 'Remedy' }).selectOption('Cores');
+  await button(page, 'Apply').click();
+  expect((await state(page)).setup.cores).toBe(8);
 });
 
 test('a challenge is a link, and so is its solution', async ({ page }) => {

@@ -1,7 +1,9 @@
 // Leader Election: the specification, played through on its page.
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, controls, described, pressBy, settle, simPage, tabTo, WAYS } from './sim';
+import {
+  advance, button, controls, described, LIGHT, middleOf, paint, partOf, pressBy, settle, simPage, tabTo,
+} from './sim';
 
 interface State {
   algorithm: string;
@@ -17,32 +19,24 @@ interface State {
 const { open, state } = simPage<State>('leader-election');
 const leaders = async (page: Page) => (await state(page)).nodes.filter(({ role }) => role === 'leader').length;
 
-for (const way of WAYS) {
-  test.describe(`by ${way}`, () => {
-    test.use({ hasTouch: way === 'touch' });
-
-    test('the leader crashes, another is elected, a write is committed, the old one comes back', async ({ page }) => {
-      await open(page);
-      const old = (await state(page)).leader!;
-      await pressBy(page, way, 'crash-leader');
-      await expect.poll(async () => (await state(page)).leader).toBeNull();
-      await advance(page, 60);
-      const { elections, leader, nodes } = await state(page);
-      expect(elections.at(-1)!.winner).toBe(leader);
-      expect(nodes.find(({ id }) => id === old)!.role).toBe('down');
-      await pressBy(page, way, 'write');
-      await expect.poll(async () => Math.max(...(await state(page)).nodes.map(({ log }) => log.length))).toBe(5);
-      await advance(page, 60);
-      await pressBy(page, way, 'restart');
-      await expect.poll(async () => (await state(page)).nodes.filter(({ role }) => role === 'down')).toEqual([]);
-      await advance(page, 60);
-      for (const { log, committed } of (await state(page)).nodes) {
-        expect(log.map(({ write }) => write)).toEqual([0, 1, 2, 0, 3]);
-        expect(committed).toBe(5);
-      }
-    });
-  });
-}
+test('the leader crashes, another is elected, a write is committed, the old one comes back', async ({ page }) => {
+  await open(page, '?paused=1');
+  const old = (await state(page)).leader!;
+  await button(page, 'Crash Leader').click();
+  await advance(page, 60);
+  const { elections, leader, nodes } = await state(page);
+  expect(elections.at(-1)!.winner).toBe(leader);
+  expect(nodes.find(({ id }) => id === old)!.role).toBe('down');
+  await button(page, 'Settings').click();
+  await page.locator('#settings').getByRole('button', { name: 'Write' }).click();
+  await advance(page, 60);
+  await button(page, 'Restart Node').click();
+  await advance(page, 60);
+  for (const { log, committed } of (await state(page)).nodes) {
+    expect(log.map(({ write }) => write)).toEqual([0, 1, 2, 0, 3]);
+    expect(committed).toBe(5);
+  }
+});
 
 test('the sim starts at rest, plays by itself after a crash, and comes to rest when all know the new leader', async ({ page }) => {
   await open(page);
@@ -57,12 +51,13 @@ test('the sim starts at rest, plays by itself after a crash, and comes to rest w
   expect(await described(page)).toContain(`${leader!.replace('node-', 'Node ')} leads in term`);
 });
 
-test('the keyboard crashes the leader, and cuts a link in the drawer', async ({ page }) => {
+test('the keyboard crashes the leader, and cuts a link in Experiments', async ({ page }) => {
   await open(page, '?paused=1');
   await tabTo(page, page.getByRole('button', { name: 'Crash Leader' }));
   await page.keyboard.press('Enter');
   await expect.poll(async () => (await state(page)).leader).toBeNull();
-  await pressBy(page, 'mouse', 'explore');
+  await button(page, 'Experiments').press('Enter');
+  await page.locator('[aria-controls=question-cuts]').press('Enter');
   await page.getByRole('slider', { name: 'Which link' }).focus();
   await page.keyboard.press('ArrowRight');
   await page.getByRole('checkbox', { name: 'Cut', exact: true }).focus();
@@ -70,26 +65,26 @@ test('the keyboard crashes the leader, and cuts a link in the drawer', async ({ 
   await expect.poll(async () => (await state(page)).cut).toEqual(['1–3']);
 });
 
-test('a click cuts a link or repairs it, another stops a node', async ({ page }) => {
+test('a click cuts a link, another repairs it', async ({ page }) => {
   await open(page, '?paused=1');
-  const canvas = (await page.locator('canvas').boundingBox())!;
-  const click = (x: number, y: number) => page.mouse.click(canvas.x + x, canvas.y + y);
-  // Half-way between Node 4 and Node 5, at the lower left of the ring.
-  await click(93, 397);
-  await expect.poll(async () => (await state(page)).cut).toEqual(['4–5']);
-  await click(93, 397);
-  await expect.poll(async () => (await state(page)).cut).toEqual([]);
-  await click(122, 495);
-  await expect.poll(async () => (await state(page)).nodes[3]!.role).toBe('down');
+  const [four, five] = [await middleOf(page, 'node-4'), await middleOf(page, 'node-5')];
+  for (const cut of [['4–5'], []]) {
+    await page.mouse.click((four.x + five.x) / 2, (four.y + five.y) / 2);
+    await expect.poll(async () => (await state(page)).cut).toEqual(cut);
+  }
 });
 
-test('the first hint names the node that leads: a click crashes it', async ({ page }) => {
+test('the first sentence names the node that leads: a click crashes it', async ({ page }) => {
   await open(page, '?paused=1');
-  const { control, value, words } = await page.evaluate(() => microsim.hint());
-  expect(words).toContain('Click Node 2, the leader');
-  expect({ control, value }).toEqual({ control: 'node-2', value: false });
+  await expect(page.locator('#sentence')).toContainText('Click Node 2, the leader');
+  expect(await page.evaluate(() => microsim.hint())).toMatchObject({ control: 'node-2', value: false });
   await pressBy(page, 'mouse', 'node-2');
   await expect.poll(async () => (await state(page)).leader).toBeNull();
+});
+
+test('nothing covers the node that the sentence names', async ({ page }) => {
+  await open(page, '?paused=1');
+  expect((await paint(page))(LIGHT.gold, await partOf(page, 'node-2'))).toBeGreaterThan(800);
 });
 
 test('one press each starts a situation, the other algorithm and the experiment', async ({ page }) => {

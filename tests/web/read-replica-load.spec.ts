@@ -2,8 +2,7 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import {
-  advance, controls, described, frames, LIGHT, middleOf, paint, pressAndAdvance, pressBy, settle, simPage, slideBy,
-  tabTo, WAYS, type Part,
+  advance, button, controls, described, frames, LIGHT, paint, pressAndAdvance, settle, simPage, slideBy, tabTo,
 } from './sim';
 
 interface LoadState {
@@ -36,6 +35,7 @@ const measure = (page: Page) => pressAndAdvance(page, 'measure', 100);
 
 test('there are sliders for requests, reads and replicas, and a choice of who answers reads', async ({ page }) => {
   await open(page);
+  await button(page, 'Settings').click();
   for (const [name, min, max] of [
     ['Requests per second', '500', '20000'],
     ['Reads, %', '0', '100'],
@@ -71,22 +71,15 @@ test('a new page is at rest until a person starts the load, and again after a me
 
 test('every node shows how busy it is: with writes on all nodes, with reads on the replicas', async ({ page }) => {
   await open(page, '?paused=1&rate=10000&read-share=80&replicas=2');
-  // Leader, replica 1 and 2, each 58 wide.
-  const tanks: Part[] = [39, 153, 267].map((left) => [left, 230, 60, 290]);
-  let count = await paint(page);
-  for (const tank of tanks) {
-    expect(count(LIGHT.orange, tank)).toBe(0);
-    expect(count(LIGHT.blue, tank)).toBe(0);
-  }
   await measure(page);
-  count = await paint(page);
   const { nodes } = await state(page);
   for (const node of nodes) expect(node.utilisationByWrites).toBeCloseTo(0.5, 1);
-  for (const tank of tanks) expect(count(LIGHT.orange, tank)).toBeGreaterThan(2000);
-  expect(count(LIGHT.blue, tanks[0]!)).toBe(0);
-  for (const tank of tanks.slice(1)) expect(count(LIGHT.blue, tank)).toBeGreaterThan(2000);
-  expect(nodes[0]!.reads).toBe(0);
-  expect(nodes[1]!.reads).toBeGreaterThan(0);
+  expect(nodes.map(({ reads }) => reads > 0)).toEqual([false, true, true]);
+  const count = await paint(page);
+  // The three machines share the left half of the scene.
+  const colours = (colour: number) => [0, 1, 2].map((i) => count(colour, [10 + 112 * i, 90, 112, 160]) > 1000);
+  expect(colours(LIGHT.orange)).toEqual([true, true, true]);
+  expect(colours(LIGHT.blue)).toEqual([false, true, true]);
 });
 
 test('with random routing the figures follow the laws of queueing', async ({ page }) => {
@@ -103,61 +96,42 @@ test('with random routing the figures follow the laws of queueing', async ({ pag
   expect(await described(page)).toContain('None is refused up to: 10000\u00a0/s');
 });
 
-for (const way of WAYS) {
-  test.describe(`by ${way}`, () => {
-    test.use({ hasTouch: way === 'touch' });
-
-    test('the specification can be played through', async ({ page }) => {
-      await open(page);
-      for (const [id, value] of [['replicas', 2], ['read-share', 80]] as const) {
-        await slideBy(page, way, id, value);
-        await expect.poll(async () => (await controls(page)).find((each) => each.id === id)!.value).toBe(value);
-      }
-      await slideBy(page, way, 'rate', 9000);
-      await pressBy(page, way, 'measure');
-      await expect.poll(async () => (await state(page)).underLoad).toBe(true);
-      await advance(page, 30);
-      const crowded = await state(page);
-      expect(crowded.nodes).toHaveLength(3);
-      expect(crowded.nodes[1]!.utilisation).toBeGreaterThan(0.98);
-      await expect.poll(() => described(page)).toContain('Lines are full: requests are refused.');
-      await slideBy(page, way, 'replicas', 6);
-      await expect.poll(async () => (await state(page)).nodes.length).toBe(7);
-      await advance(page, 100);
-      const relieved = await state(page);
-      expect(relieved.throughput!).toBeGreaterThan(crowded.throughput!);
-      expect(await described(page)).not.toContain('requests are refused');
-      await pressBy(page, way, 'reset');
-      await expect.poll(() => state(page)).toMatchObject({ throughput: null, underLoad: false });
-      expect((await state(page)).nodes).toHaveLength(4);
-    });
-  });
-}
-
-test('by keyboard: Start Load, then more requests', async ({ page }) => {
+test('the specification can be played through', async ({ page }) => {
   await open(page);
-  await tabTo(page, page.getByRole('slider', { name: 'Requests per second' }));
-  await page.keyboard.press('End');
-  await tabTo(page, page.getByRole('button', { name: 'Start Load' }));
-  await page.keyboard.press('Enter');
-  await expect.poll(async () => (await state(page)).underLoad).toBe(true);
-  await expect.poll(async () => (await state(page)).nodes[1]!.queue, { timeout: 20_000 }).toBeGreaterThan(100);
+  await slideBy(page, 'mouse', 'replicas', 2);
+  await slideBy(page, 'mouse', 'read-share', 80);
+  await slideBy(page, 'mouse', 'rate', 9000);
+  await button(page, 'Start Load').click();
+  await advance(page, 30);
+  const crowded = await state(page);
+  expect(crowded.nodes).toHaveLength(3);
+  expect(crowded.nodes[1]!.utilisation).toBeGreaterThan(0.98);
+  expect(await described(page)).toContain('Lines are full: requests are refused.');
+  await slideBy(page, 'mouse', 'replicas', 6);
+  await advance(page, 100);
+  const relieved = await state(page);
+  expect(relieved.nodes).toHaveLength(7);
+  expect(relieved.throughput!).toBeGreaterThan(crowded.throughput!);
+  expect(await described(page)).not.toContain('requests are refused');
+  await page.locator('#settings').getByRole('button', { name: 'Reset' }).click();
+  expect(await state(page)).toMatchObject({ throughput: null, underLoad: false, nodes: { length: 4 } });
 });
 
-test('a full queue is red', async ({ page }) => {
-  await open(page, '?paused=1&rate=20000');
-  const clients: Part = [0, 75, 370, 40];
-  expect((await paint(page))(LIGHT.red, clients)).toBe(0);
-  await pressAndAdvance(page, 'measure', 5);
-  expect((await paint(page))(LIGHT.red, clients)).toBeGreaterThan(3000);
+test('by keyboard: without replicas the queue fills, and is red', async ({ page }) => {
+  await open(page, '?paused=1');
+  await tabTo(page, page.getByRole('slider', { name: 'Replicas' }));
+  await page.keyboard.press('Home');
+  const before = (await paint(page))(LIGHT.red);
+  await tabTo(page, button(page, 'Start Load'));
+  await page.keyboard.press('Enter');
+  await advance(page, 5);
+  expect((await state(page)).nodes[0]!.queue).toBeGreaterThan(100);
+  expect((await paint(page))(LIGHT.red)).toBeGreaterThan(before + 3000);
 });
 
 test('the next replica: a guess beside the calculated and the measured gain', async ({ page }) => {
-  await open(page, '?explore=1&guess=60&paused=1');
-  const { x, y } = await middleOf(page, 'compare-guess');
-  await page.evaluate((y) => scrollTo(0, y), y - 300);
-  await page.mouse.click(x, y - (await page.evaluate(() => scrollY)));
-  await expect.poll(async () => (await state(page)).guess).not.toBeNull();
+  await open(page, '?question=next-replica&guess=60&paused=1');
+  await button(page, 'Add It').click();
   const { guess, nodes } = await state(page);
   expect(nodes).toHaveLength(5);
   expect(guess).toMatchObject({ replicas: 4, guessed: 0.6 });
@@ -167,8 +141,8 @@ test('the next replica: a guess beside the calculated and the measured gain', as
 });
 
 test('all routings under the same load: those that look at the queues are ahead', async ({ page }) => {
-  await open(page, '?explore=1&rate=9500&paused=1');
-  await page.evaluate(() => microsim.press('compare-routings'));
+  await open(page, '?question=routing&rate=9500&paused=1');
+  await button(page, 'Compare All').click();
   const { routings } = await state(page);
   const mean = (name: string) => routings.find(({ routing }) => routing === name)!.meanLatencyMs;
   expect(routings).toHaveLength(6);

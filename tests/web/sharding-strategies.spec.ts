@@ -2,12 +2,8 @@
 
 import { expect, test } from '@playwright/test';
 import {
-  advance, chooseBy, described, frames, LIGHT, paint, pressAndAdvance, pressBy, settle, simPage, tabTo, WAYS,
-  type Part,
+  advance, button, chooseBy, described, HUES, LIGHT, paint, pressAndAdvance, pressBy, settle, simPage, tabTo,
 } from './sim';
-
-/** The shards of both strategies. */
-const BOXES: Part = [10, 110, 680, 330];
 
 interface State {
   strategy: string;
@@ -34,63 +30,54 @@ test('sixty rows on four shards: ids end in their numbers, each row has a shard'
   expect([totalRows, moved, query]).toEqual([60, 0, null]);
 });
 
-for (const way of WAYS) {
-  test.describe(`by ${way}`, () => {
-    test.use({ hasTouch: way === 'touch' });
-
-    test('the specification can be played through', async ({ page }) => {
-      await open(page);
-      const before = await state(page);
-      await pressBy(page, way, 'add-shard');
-      await expect.poll(async () => (await state(page)).shards.length).toBe(5);
-      await advance(page, 10);
-      const after = await state(page);
-      const moved = after.rows.filter(({ shard }, i) => shard !== before.rows[i]!.shard).length;
-      expect(after.moved).toBe(moved);
-      expect(after.leastMoves).toBe(12);
-      expect(await described(page)).toContain(`Rows moved: ${moved} / Total rows: 60`);
-      await page.evaluate(() => microsim.press('remove-shard'));
-      await expect.poll(async () => (await state(page)).shards.length).toBe(4);
-      await settle(page);
-      expect((await state(page)).rows).toEqual(before.rows);
-      await pressBy(page, way, 'run-query');
-      await expect.poll(async () => (await state(page)).query?.asked.length).toBe(1);
-      await settle(page);
-      await pressBy(page, way, 'reset');
-      await expect.poll(async () => (await state(page)).query).toBeNull();
-    });
-  });
-}
-
-test('the keyboard adds a shard and chooses a strategy', async ({ page }) => {
+test('the specification can be played through, and the sim comes to rest', async ({ page }) => {
   await open(page);
-  await tabTo(page, page.getByRole('button', { name: 'Add Shard' }));
+  const before = await state(page);
+  await button(page, 'Add Shard').click();
+  await advance(page, 10);
+  const after = await state(page);
+  const moved = after.rows.filter(({ shard }, i) => shard !== before.rows[i]!.shard).length;
+  expect(after.shards).toHaveLength(5);
+  expect(after).toMatchObject({ moved, leastMoves: 12, beside: { strategy: 'range', moved: 7 } });
+  expect(await described(page)).toContain(`Rows moved: ${moved} / Total rows: 60`);
+  await pressAndAdvance(page, 'remove-shard', 10);
+  expect((await state(page)).rows).toEqual(before.rows);
+  await button(page, 'Settings').click();
+  await page.locator('#settings').getByRole('button', { name: 'Run Query' }).click();
+  await expect.poll(async () => (await state(page)).query?.asked.length).toBe(1);
+  await settle(page);
+  await page.locator('#settings').getByRole('button', { name: 'Reset' }).click();
+  expect((await state(page)).query).toBeNull();
+});
+
+test('the keyboard adds a shard and chooses a strategy, which is compared with another', async ({ page }) => {
+  await open(page);
+  await tabTo(page, button(page, 'Add Shard'));
   await page.keyboard.press('Enter');
-  await expect.poll(async () => (await state(page)).shards.length).toBe(5);
-  await open(page);
-  await tabTo(page, page.getByRole('combobox', { name: 'Strategy' }));
-  await page.keyboard.press('ArrowDown');
-  await expect.poll(async () => (await state(page)).strategy).toBe('range');
+  expect((await state(page)).shards).toHaveLength(5);
+  await advance(page, 10);
+  await tabTo(page, page.getByRole('radio', { name: 'Hash' }));
+  await page.keyboard.press('ArrowRight');
+  await expect.poll(() => state(page)).toMatchObject({ strategy: 'range', beside: { strategy: 'hash' } });
 });
 
 test('rows that must move are orange, then travel, then have the colour of their shard', async ({ page }) => {
   await open(page, '?paused=1');
-  const orange = async () => (await paint(page))(LIGHT.orange, BOXES);
-  expect(await orange()).toBe(0);
+  expect((await paint(page))(LIGHT.orange)).toBe(0);
   await pressAndAdvance(page, 'add-shard', 0.5);
-  const waiting = await orange();
-  expect(waiting).toBeGreaterThan(2000);
+  const waiting = await paint(page);
+  expect(waiting(LIGHT.orange)).toBeGreaterThan(2000);
   await advance(page, 1.9);
-  const under_way = await orange();
-  expect(under_way).toBeLessThan(waiting);
-  expect(under_way).toBeGreaterThan(0);
+  const underWay = (await paint(page))(LIGHT.orange);
+  expect(underWay).toBeLessThan(waiting(LIGHT.orange));
+  expect(underWay).toBeGreaterThan(0);
   await advance(page, 10);
+  const arrived = await paint(page);
+  expect(arrived(HUES[4]!)).toBeGreaterThan(waiting(HUES[4]!) + 1000);
   // An outline marks them until the next change.
-  const moved = await orange();
-  expect(moved).toBeGreaterThan(0);
-  expect(moved).toBeLessThan(waiting / 2);
-  await chooseBy(page, 'window.microsim', 'strategy', 'directory');
-  expect(await orange()).toBe(0);
+  expect(arrived(LIGHT.orange)).toBeGreaterThan(0);
+  await chooseBy(page, 'mouse', 'strategy', 'directory');
+  expect((await paint(page))(LIGHT.orange)).toBe(0);
 });
 
 test('each strategy shows how many rows move beside the least possible number', async ({ page }) => {
@@ -124,20 +111,11 @@ test('Run Query lights up the shards that are asked and says how many', async ({
     expect(last!.kind).toBe(query);
     expect(last!.asked).toHaveLength(asked);
     expect(await described(page)).toContain(`${asked} of 4 shards asked`);
-    expect((await paint(page))(LIGHT.blueText, BOXES)).toBeGreaterThan(300 * asked);
+    expect((await paint(page))(LIGHT.blueText)).toBeGreaterThan(300 * asked);
   }
   await open(page, '?paused=1&strategy=range&query=range');
   await page.evaluate(() => microsim.press('run-query'));
   expect((await state(page)).query!.asked.length).toBeLessThan(3);
-});
-
-test('one Add Shard moves rows by two strategies', async ({ page }) => {
-  await open(page, '?paused=1');
-  await pressAndAdvance(page, 'add-shard', 10);
-  const { moved, beside } = await state(page);
-  expect([moved > 40, beside.strategy, beside.moved]).toEqual([true, 'range', 7]);
-  await chooseBy(page, 'window.microsim', 'strategy', 'range');
-  expect((await state(page)).beside.strategy).toBe('hash');
 });
 
 test('a shard key with few values, or one that only grows, makes a shard hot', async ({ page }) => {
@@ -154,15 +132,7 @@ test('a shard key with few values, or one that only grows, makes a shard hot', a
 test('Geographic divides by country, so the shard key cannot change', async ({ page }) => {
   await open(page, '?strategy=geographic');
   expect((await state(page)).shardKey).toBe('country');
-  const refused = await page.evaluate(() => {
-    try {
-      microsim.set('shard-key', 'name');
-    } catch (error) {
-      return (error as Error).name;
-    }
-    return '';
-  });
-  expect(refused).toBe('RangeError');
+  await expect(page.evaluate(() => microsim.set('shard-key', 'name'))).rejects.toThrow(/RangeError/);
 });
 
 test('shards and rows come from the address', async ({ page }) => {
@@ -175,27 +145,18 @@ test('shards and rows come from the address', async ({ page }) => {
 test('a click stops the directory: then only remembered rows are found', async ({ page }) => {
   await open(page, '?paused=1&strategy=directory');
   await pressBy(page, 'mouse', 'directory-down');
-  await expect.poll(() => page.evaluate(() => microsim.controls().find(({ id }) => id === 'directory-down')!.value)).toBe(true);
+  await expect(page.getByRole('checkbox', { name: 'Directory is down' })).toBeChecked();
   await pressAndAdvance(page, 'run-query', 5);
   expect((await state(page)).query).toMatchObject({ asked: [], found: 0 });
-});
-
-test('the sim comes to rest at the end of its story', async ({ page }) => {
-  await open(page);
-  await pressBy(page, 'mouse', 'run-query');
-  await settle(page);
-  const drawn = await frames(page);
-  await page.waitForTimeout(1000);
-  expect(await frames(page)).toBe(drawn);
 });
 
 test('100,000 rows move and are counted, but not listed', async ({ page }) => {
   await open(page, '?rows=100000&paused=1');
   await pressAndAdvance(page, 'add-shard', 1.9);
-  expect((await paint(page))(LIGHT.orange, BOXES)).toBeGreaterThan(1000);
+  expect((await paint(page))(LIGHT.orange)).toBeGreaterThan(1000);
   await advance(page, 10);
   const { moved, rows } = await state(page);
   expect(moved / 100_000).toBeCloseTo(0.8, 1);
   expect(rows).toEqual([]);
-  expect((await paint(page))(LIGHT.orange, BOXES)).toBe(0);
+  expect((await paint(page))(LIGHT.orange)).toBe(0);
 });

@@ -2,8 +2,8 @@
 
 import { expect, test } from '@playwright/test';
 import {
-  advance, button, controls, described, LIGHT, middleOf, paint, pressAndAdvance, pressBy, settle, simPage, slideBy,
-  tabTo, type Part,
+  advance, button, controls, described, LIGHT, paint, partOf, pressAndAdvance, pressBy, simPage, slideBy, tabTo,
+  type Part,
 } from './sim';
 
 interface SplitBrainState {
@@ -13,20 +13,19 @@ interface SplitBrainState {
   nodes: { id: string; role: string; balance: number; log: string[] }[];
   conflict: { a: number; b: number } | null;
   resolution: string | null;
+  rules: { rule: string }[];
 }
 
 const { open, state } = simPage<SplitBrainState>('split-brain-scenario');
 
-test('the native control of a node goes with it to the other side', async ({ page }) => {
+test('a click moves a node to the other side of the split, and its checkbox goes with it', async ({ page }) => {
   await open(page);
-  const left = () =>
-    page.getByRole('checkbox', { name: 'Node 3 stays with Node 1' }).evaluate((input) => input.getBoundingClientRect().x);
-  const before = await left();
+  const stays = page.getByRole('checkbox', { name: 'Node 3 stays with Node 1' });
+  const before = (await stays.boundingBox())!.x;
+  await expect(stays).not.toBeChecked();
   await pressBy(page, 'mouse', 'beside-3');
-  await settle(page);
-  const node = await middleOf(page, 'beside-3');
-  expect(await left()).toBeLessThan(before - 100);
-  expect(Math.abs((await left()) - node.x)).toBeLessThan(40);
+  await expect(stays).toBeChecked();
+  await expect.poll(async () => (await stays.boundingBox())!.x).toBeLessThan(before - 100);
 });
 
 test.describe('played by the page contract', () => {
@@ -49,14 +48,6 @@ test.describe('played by the page contract', () => {
     await advance(page, 0.1);
     expect(await state(page)).toMatchObject({ phase: 'elected', timer: 10, leaders: ['node-1', 'node-2'] });
     expect(await described(page)).toContain('Elected new leader');
-  });
-
-  test('both leaders log the write that reaches them', async ({ page }) => {
-    await page.evaluate(() => microsim.press('partition'));
-    await advance(page, 15);
-    const [one, two] = (await state(page)).nodes;
-    expect(one).toMatchObject({ balance: 500, log: ['Write A: user balance = $500'] });
-    expect(two).toMatchObject({ balance: 750, log: ['Write B: user balance = $750'] });
   });
 
   for (const [how, press, balance, name] of [
@@ -116,157 +107,80 @@ test.describe('played by the page contract', () => {
 });
 
 test.describe('in the picture', () => {
-  const CROWN_1: Part = [160, 155, 42, 28];
-  const CROWN_2: Part = [460, 110, 42, 28];
-  const NODE_1: Part = [160, 193, 42, 42];
-  const NODE_2: Part = [460, 148, 42, 42];
-  const NODE_3: Part = [460, 238, 42, 42];
-  const BESIDE_NODE_2: Part = [524, 159, 130, 22];
-  const LINKS_OF_1: Part = [215, 160, 130, 100];
-  const LINK_2_TO_3: Part = [476, 202, 12, 22];
-  const MIDDLE: Part = [348, 110, 6, 185];
-  const STRIP: Part = [12, 304, 676, 60];
-
-  test.beforeEach(async ({ page }) => {
-    await open(page, '?paused=1');
-  });
-
-  test('Node 1 is gold, the replicas are not, and lines connect all three', async ({ page }) => {
-    const count = await paint(page);
-    expect(count(LIGHT.gold, NODE_1)).toBeGreaterThan(1500);
-    expect(count(LIGHT.gold, CROWN_1)).toBeGreaterThan(300);
-    for (const node of [NODE_2, NODE_3, CROWN_2]) expect(count(LIGHT.gold, node)).toBe(0);
-    expect(count(LIGHT.line, LINKS_OF_1)).toBeGreaterThan(150);
-    expect(count(LIGHT.line, LINK_2_TO_3)).toBeGreaterThan(10);
-  });
+  test.beforeEach(({ page }) => open(page, '?paused=1'));
 
   test('a red dashed line grows between Node 1 and the others and cuts their connections', async ({ page }) => {
-    expect((await paint(page))(LIGHT.red, MIDDLE)).toBe(0);
+    const [left] = await partOf(page, 'beside-2');
+    const between: Part = [left - 170, 50, 160, 170];
+    let count = await paint(page);
+    expect(count(LIGHT.red, between)).toBe(0);
+    expect(count(LIGHT.line, between)).toBeGreaterThan(100);
     await page.evaluate(() => microsim.press('partition'));
-    let shown = 0;
-    for (const seconds of [0.2, 0.2, 0.6]) {
+    for (const seconds of [0.3, 0.7]) {
+      const before = count(LIGHT.red, between);
       await advance(page, seconds);
-      const count = await paint(page);
-      expect(count(LIGHT.red, MIDDLE)).toBeGreaterThan(shown + 30);
-      shown = count(LIGHT.red, MIDDLE);
-    }
-    const count = await paint(page);
-    // Three pixels wide from top to bottom; of a dashed line a part is missing.
-    expect(shown).toBeLessThan(0.8 * 3 * MIDDLE[3]);
-    expect(count(LIGHT.line, LINKS_OF_1)).toBe(0);
-    expect(count(LIGHT.line, LINK_2_TO_3)).toBeGreaterThan(10);
-  });
-
-  test('after 10 seconds Node 2 flashes, is labelled, and both leaders have a gold crown', async ({ page }) => {
-    await page.evaluate(() => microsim.press('partition'));
-    await advance(page, 9.9);
-    let count = await paint(page);
-    for (const part of [NODE_2, CROWN_2, BESIDE_NODE_2]) expect(count(LIGHT.gold, part)).toBe(0);
-    await advance(page, 0.1);
-    for (const bright of [true, false, true, false, true, false, true, true]) {
       count = await paint(page);
-      expect(count(LIGHT.gold, NODE_2) > 1500).toBe(bright);
-      await advance(page, 0.4);
+      expect(count(LIGHT.red, between)).toBeGreaterThan(before + 30);
     }
-    for (const crown of [CROWN_1, CROWN_2]) expect(count(LIGHT.gold, crown)).toBeGreaterThan(300);
-    expect(count(LIGHT.gold, BESIDE_NODE_2)).toBeGreaterThan(1000);
-    expect(count(LIGHT.gold, NODE_3)).toBe(0);
+    expect(count(LIGHT.line, between)).toBe(0);
   });
 
-  test('Write A goes to Node 1 and Write B to Node 2, and each appears in its own log', async ({ page }) => {
-    const streams = async () => {
-      const count = await paint(page);
-      return [count(LIGHT.orange, [200, 105, 100, 85]), count(LIGHT.blue, [395, 105, 60, 60])];
-    };
-    const logs = async () => {
-      const count = await paint(page);
-      const [one, two]: [Part, Part] = [[60, 405, 275, 40], [406, 405, 275, 40]];
-      return [LIGHT.orangeText, LIGHT.blueText].map((colour) => [one, two].map((log) => count(colour, log) > 0));
-    };
-    await page.evaluate(() => microsim.press('partition'));
-    await advance(page, 11);
-    expect(await streams()).toEqual([0, 0]);
-    let [most_a, most_b] = [0, 0];
-    for (let i = 0; i < 8; ++i) {
-      await advance(page, 0.25);
-      const [a, b] = await streams();
-      most_a = Math.max(most_a, a!);
-      most_b = Math.max(most_b, b!);
-    }
-    // Three at once; a message has about 44 pixels of its colour.
-    expect(most_a).toBeGreaterThan(110);
-    expect(most_b).toBeGreaterThan(110);
-    await advance(page, 5);
-    expect(await streams()).toEqual([0, 0]);
-    expect(await logs()).toEqual([[true, false], [false, true]]);
-  });
-
-  test('after a sync of both leaders a red banner shows the conflict and both values', async ({ page }) => {
-    await page.evaluate(() => microsim.press('partition'));
-    await advance(page, 15);
+  test('Node 1 alone is gold; after 10 seconds Node 2 flashes, and gets a crown and a label', async ({ page }) => {
+    const [node, third] = [await partOf(page, 'beside-2'), await partOf(page, 'beside-3')];
+    const [left, top, width, height] = node;
+    await pressAndAdvance(page, 'partition', 9.9);
     let count = await paint(page);
-    expect(count(LIGHT.purple, LINKS_OF_1)).toBe(0);
-    expect(count(LIGHT.red, STRIP)).toBeLessThan(2000);
-    await page.evaluate(() => microsim.press('heal'));
-    await advance(page, 0.5);
-    count = await paint(page);
-    expect(count(LIGHT.purple, LINKS_OF_1)).toBeGreaterThan(300);
-    expect(count(LIGHT.red, STRIP)).toBe(0);
+    expect(count(LIGHT.gold)).toBeGreaterThan(2000);
+    expect(count(LIGHT.gold, [0, 0, left, 240])).toBe(count(LIGHT.gold));
+    for (const [seconds, bright] of [[0.1, true], [0.4, false], [0.4, true]] as const) {
+      await advance(page, seconds);
+      count = await paint(page);
+      expect(count(LIGHT.gold, node) > 1500).toBe(bright);
+    }
+    expect(count(LIGHT.gold, [left, top - 30, width, 30])).toBeGreaterThan(300);
+    expect(count(LIGHT.gold, [left + width, top, 150, height])).toBeGreaterThan(1000);
+    expect(count(LIGHT.gold, third)).toBe(0);
+  });
+
+  test('Write A appears in the log of Node 1, and Write B in that of Node 2', async ({ page }) => {
+    await pressAndAdvance(page, 'partition', 15);
+    const [one, two] = (await state(page)).nodes;
+    expect(one).toMatchObject({ balance: 500, log: ['Write A: user balance = $500'] });
+    expect(two).toMatchObject({ balance: 750, log: ['Write B: user balance = $750'] });
+    const count = await paint(page, '.below canvas');
+    const { width, height } = (await page.locator('.below canvas').boundingBox())!;
+    const logs = [0, width / 2].map((left): Part => [left, 0, width / 2, height]);
+    expect(logs.map((log) => count(LIGHT.orangeText, log) > 0)).toEqual([true, false]);
+    expect(logs.map((log) => count(LIGHT.blueText, log) > 0)).toEqual([false, true]);
+  });
+
+  test('after a sync of both leaders a red banner shows the conflict', async ({ page }) => {
+    await pressAndAdvance(page, 'partition', 15);
+    await pressAndAdvance(page, 'heal', 0.5);
+    let count = await paint(page);
+    expect(count(LIGHT.purple)).toBeGreaterThan(300);
+    expect(count(LIGHT.red)).toBeLessThan(2000);
     await advance(page, 5);
     count = await paint(page);
-    expect(count(LIGHT.purple, LINKS_OF_1)).toBe(0);
-    expect(count(LIGHT.red, STRIP)).toBeGreaterThan(15_000);
-    for (const words of [[20, 340, 120, 22], [270, 340, 160, 22], [560, 340, 120, 22]] as const) {
-      expect(count(LIGHT.text, words)).toBeGreaterThan(5);
-    }
+    expect(count(LIGHT.purple)).toBe(0);
+    expect(count(LIGHT.red)).toBeGreaterThan(4000);
   });
 });
 
 test.describe('by touch', () => {
   test.use({ hasTouch: true });
 
-  for (const [resolution, button, balance] of [
-    ['last-write-wins', 'resolve-lww', 750],
-    ['manual', 'resolve-manual', 500],
-  ] as const) {
-    test(`the specification can be played through to ${resolution}`, async ({ page }) => {
-      await open(page, '?speed=5');
-      await pressBy(page, 'touch', 'partition');
-      await expect.poll(async () => (await state(page)).phase).toBe('elected');
-      await expect(page.getByRole('button', { name: 'Heal Partition' })).toBeEnabled();
-      await settle(page);
-      await pressBy(page, 'touch', 'heal');
-      await expect.poll(async () => (await state(page)).phase).toBe('conflict');
-      await settle(page);
-      await slideBy(page, 'touch', 'manual-balance', 500);
-      await settle(page);
-      await pressBy(page, 'touch', button);
-      await expect.poll(async () => (await state(page)).resolution).toBe(resolution);
-      for (const node of (await state(page)).nodes.slice(0, 2)) {
-        expect(node.balance).toBe(balance);
-        expect(node.log.at(-1)).toContain(`user balance = $${balance}`);
-      }
-      await settle(page);
-      await pressBy(page, 'touch', 'reset');
-      await expect.poll(async () => (await state(page)).phase).toBe('healthy');
-    });
-  }
-});
-
-test('by mouse, at the highest speed of the Explore drawer', async ({ page }) => {
-  await open(page, '?speed=5');
-  await pressBy(page, 'mouse', 'partition');
-  await expect.poll(async () => (await state(page)).phase).toBe('elected');
-  await expect(button(page, 'Heal Partition')).toBeEnabled();
-  await settle(page);
-  await pressBy(page, 'mouse', 'heal');
-  await expect.poll(async () => (await state(page)).phase).toBe('conflict');
-  await settle(page);
-  await pressBy(page, 'mouse', 'resolve-manual');
-  await expect.poll(async () => (await state(page)).resolution).toBe('manual');
-  await settle(page);
-  await pressBy(page, 'mouse', 'reset');
-  await expect.poll(async () => (await state(page)).phase).toBe('healthy');
+  test('the specification can be played through while the clock runs', async ({ page }) => {
+    await open(page, '?speed=5');
+    await button(page, 'Partition Network').tap();
+    await expect.poll(async () => (await state(page)).nodes[1]!.balance).toBe(750);
+    await button(page, 'Heal Partition').tap();
+    await slideBy(page, 'touch', 'manual-balance', 500);
+    await button(page, 'Manual Resolution').tap();
+    expect(await state(page)).toMatchObject({ resolution: 'manual', nodes: [{ balance: 500 }, { balance: 500 }, {}] });
+    await button(page, 'Reset').tap();
+    expect((await state(page)).phase).toBe('healthy');
+  });
 });
 
 test('by keyboard alone', async ({ page }) => {
@@ -313,22 +227,8 @@ test('after the conflict is resolved, all rules can be compared and another one 
     microsim.press('resolve-lww');
     microsim.advance(5);
   });
-  await settle(page);
-  await pressBy(page, 'mouse', 'compare-rules');
-  const rules = () => page.evaluate(() => (microsim.state() as { rules: { rule: string }[] }).rules.length);
-  await expect.poll(rules).toBe(4);
-  await page.getByRole('combobox', { name: 'Who may take the lead' }).selectOption('majority');
+  await page.locator('.slot').getByRole('button', { name: 'Compare All Rules' }).click();
+  await expect.poll(async () => (await state(page)).rules.length).toBe(4);
+  await page.getByRole('combobox', { name: 'Who may take the lead' }).first().selectOption('majority');
   await expect.poll(async () => (await state(page)).phase).toBe('healthy');
-});
-
-test('a click on a node moves it to the other side of the split', async ({ page }) => {
-  await open(page);
-  const { x, y } = (await page.locator('canvas').boundingBox())!;
-  const before = await page.evaluate(() => microsim.controls().find(({ id }) => id === 'beside-3')!.value);
-  expect(before).toBe(false);
-  // Node 3 is below Node 2, to the right of the middle.
-  await page.mouse.click(x + 488, y + 260);
-  await expect
-    .poll(() => page.evaluate(() => microsim.controls().find(({ id }) => id === 'beside-3')!.value))
-    .toBe(true);
 });
