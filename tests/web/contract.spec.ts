@@ -1,14 +1,11 @@
 import { expect, test } from '@playwright/test';
-import { controls, frames, openHelp, openSim, settle, state } from './sim';
+import { button, controls, frames, openHelp, openSim, settle, state } from './sim';
 
 test.describe('window.microsim', () => {
   test.beforeEach(({ page }) => openSim(page));
 
-  test('is ready after the first frame', async ({ page }) => {
+  test('is ready after the first frame, and has the name and the version of the sim', async ({ page }) => {
     expect(await frames(page)).toBeGreaterThan(0);
-  });
-
-  test('has the name and the version of the sim', async ({ page }) => {
     expect(await page.evaluate(() => microsim.id)).toBe('quorum-calculator');
     expect(await page.evaluate(() => microsim.version)).toMatch(/^\d+\.\d+\.\d+$/);
     await openHelp(page);
@@ -31,36 +28,24 @@ test.describe('window.microsim', () => {
     expect(await state(page)).toMatchObject({ n: 5, w: 2, r: 3, sum: 5, consistent: false });
   });
 
-  for (const [what, id, value, kind] of [
-    ['a value outside the range', 'w', 6, 'RangeError'],
-    ['a value between two steps', 'w', 2.5, 'RangeError'],
-    ['not a number', 'w', NaN, 'RangeError'],
-    ['an unknown control', 'x', 1, 'RangeError'],
-    ['a text for a slider', 'w', '2', 'TypeError'],
-    ['true for a slider', 'w', true, 'TypeError'],
-    ['nothing for a slider', 'w', null, 'TypeError'],
-    ['an object for a slider', 'w', { valueOf: 2 }, 'TypeError'],
-    ['a number for an id', 3, 3, 'TypeError'],
-  ] as const) {
-    test(`refuses ${what} with a reason, and changes nothing`, async ({ page }) => {
-      const before = await state(page);
-      const error = await page.evaluate(
-        ([id, value]) => {
-          try {
-            microsim.set(id as string, value as number);
-            return undefined;
-          } catch (error) {
-            return { name: (error as Error).name, message: (error as Error).message };
-          }
-        },
-        [id, value] as const,
-      );
-      expect(error?.name).toBe(kind);
-      expect(error?.message.length).toBeGreaterThan(15);
-      expect(error?.message).not.toContain('Error:');
-      expect(await state(page)).toEqual(before);
-    });
-  }
+  test('says where a control is, from the corner of the scene, also if it is outside the scene', async ({ page }) => {
+    const scene = (await page.locator('#canvas').boundingBox())!;
+    const { x, y, width, height } = (await button(page, 'Simulate Write').boundingBox())!;
+    const { rect } = (await controls(page)).find(({ id }) => id === 'simulate-write')!;
+    expect(rect).toEqual([x - scene.x, y - scene.y, width, height].map((length) => expect.closeTo(length)));
+  });
+
+  test('refuses a wrong id or value with a reason, and changes nothing', async ({ page }) => {
+    const before = await state(page);
+    for (const [id, value, kind] of [
+      ['w', 6, 'Range'], ['w', 2.5, 'Range'], ['w', NaN, 'Range'], ['x', 1, 'Range'],
+      ['w', '2', 'Type'], ['w', true, 'Type'], ['w', null, 'Type'], ['w', { valueOf: 2 }, 'Type'], [3, 3, 'Type'],
+    ] as const) {
+      const setting = page.evaluate(([id, value]) => microsim.set(id as string, value as number), [id, value] as const);
+      await expect(setting, JSON.stringify([id, value])).rejects.toThrow(new RegExp(`: ${kind}Error: (?!.*Error:).{16}`));
+    }
+    expect(await state(page)).toEqual(before);
+  });
 
   test('presses a button, and refuses one that is disabled or unknown', async ({ page }) => {
     await page.evaluate(() => microsim.press('simulate-write'));
@@ -76,9 +61,7 @@ test.describe('window.microsim', () => {
       microsim.advance(60);
     });
     await settle(page);
-    const still = await frames(page);
-    await page.waitForTimeout(500);
-    expect(await frames(page)).toBe(still);
+    expect(await page.evaluate(() => microsim.now)).toBeGreaterThan(0);
     for (const bad of [-1, NaN, Infinity, '1']) {
       await expect(page.evaluate((s) => microsim.advance(s as number), bad)).rejects.toThrow(/Error/);
     }
@@ -91,8 +74,7 @@ test.describe('window.microsim', () => {
     });
     await settle(page);
     const still = await frames(page);
-    await page.waitForTimeout(1000);
-    expect(await frames(page)).toBe(still);
+    expect(await page.evaluate(() => microsim.now)).toBe(0);
     await page.evaluate(() => microsim.resume());
     await expect(async () => {
       expect(await frames(page)).toBeGreaterThan(still + 10);
@@ -141,26 +123,14 @@ test.describe('window.microsim', () => {
     expect(end).toBeGreaterThan(0.4);
   });
 
-  for (const [seconds, kind] of [
-    [-1, 'RangeError'], [1e6, 'RangeError'], [NaN, 'RangeError'], [Infinity, 'RangeError'],
-    ['0', 'TypeError'], [null, 'TypeError'], [undefined, 'TypeError'],
-  ] as const) {
-    test(`refuses to seek ${seconds}`, async ({ page }) => {
-      const [name, now] = await page.evaluate((seconds) => {
-        microsim.pause();
-        microsim.press('simulate-write');
-        microsim.advance(0.2);
-        try {
-          microsim.seek(seconds as number);
-        } catch (error) {
-          return [(error as Error).name, microsim.now] as const;
-        }
-        return ['', microsim.now] as const;
-      }, seconds);
-      expect(name).toBe(kind);
-      expect(now).toBe(0.2);
-    });
-  }
+  test('refuses to seek what is no moment of the run', async ({ page }) => {
+    await page.evaluate(() => (microsim.pause(), microsim.press('simulate-write'), microsim.advance(0.2)));
+    for (const seconds of [-1, 1e6, NaN, Infinity, '0', null, undefined]) {
+      const seeking = page.evaluate((seconds) => microsim.seek(seconds as number), seconds);
+      await expect(seeking, `${seconds}`).rejects.toThrow(typeof seconds === 'number' ? 'RangeError' : 'TypeError');
+    }
+    expect(await page.evaluate(() => microsim.now)).toBe(0.2);
+  });
 
   test('lists the commands in order, with their values', async ({ page }) => {
     const history = await page.evaluate(() => {
@@ -219,12 +189,4 @@ test.describe('window.microsim', () => {
     });
     expect(await page.evaluate(() => microsim.id)).toBe('quorum-calculator');
   });
-});
-
-test('a sim whose module cannot be loaded says so, and ready rejects', async ({ page }) => {
-  await page.route('**/microsims.*.wasm', (route) => route.abort());
-  await page.goto('/sims/quorum-calculator/main.html');
-  await expect(page.evaluate(() => microsim.ready)).rejects.toThrow(/could not be fetched/);
-  await expect(page.getByText(/could not be fetched/)).toBeVisible();
-  await expect(page.getByRole('heading', { name: 'Quorum Calculator' })).toBeVisible();
 });

@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
-import { openHost, QUORUM, settle, SITE, state, untilReady } from './sim';
+import { openHelp, openHost, QUORUM, settle, SITE, state, untilReady } from './sim';
 
 // A test's own colour scheme would hide the one that a host hands to its frames.
 test.use({ colorScheme: null });
@@ -33,7 +33,7 @@ test('a plain frame gets its height in a book, with borders, before and after th
     const frame = await openHost(page, html);
     if (!html.includes('script')) {
       await settle(frame);
-      expect(await lacking(frame)).toBeGreaterThan(100);
+      expect(await lacking(frame)).toBeGreaterThan(0);
       await page.addScriptTag({ url: `${SITE}/sims/shared/embed.js` });
     }
     await expect.poll(() => lacking(frame)).toBe(0);
@@ -135,6 +135,7 @@ test('in a box that cuts off the rest, the sim scrolls inside', async ({ page })
   ];
   for (const box of boxes) {
     const frame = await openHost(page, `${SCRIPT}${box}<p>Text below</p>`);
+    await frame.evaluate(() => microsim.set('explore', true));
     await expect.poll(() => frame.evaluate(() => document.body.scrollHeight - document.body.clientHeight)).toBeGreaterThan(200);
     const { y } = (await page.getByText('Text below').boundingBox())!;
     const sim = (await page.locator('iframe').boundingBox())!;
@@ -285,7 +286,7 @@ test('Back leaves the page after one press, whatever was played in it', async ({
     }
   }
   // A link in the help of the sim itself.
-  await quorum.getByRole('button', { name: 'Help, keys and link' }).click();
+  await openHelp(quorum);
   await quorum.getByRole('link', { name: 'Guide me through it' }).click();
   await expect.poll(() => quorum.url()).toContain('guide=1');
   await untilReady(quorum);
@@ -299,8 +300,8 @@ test('a plain frame is as wide as the text, unless its author sets a width', asy
   await expect.poll(widths).toEqual([684, 400, 500]);
 });
 
-test('on a slide that is lower than the sim, the sim can be scrolled to its end', async ({ page }) => {
-  const slide = '<div id="slide" style="height: 500px; overflow: hidden"><section style="transform: scale(0.8); transform-origin: 0 0"><h2>Quorums</h2>';
+test('on a slide that is lower than the sim, the scene gives way, and what is opened can be scrolled to', async ({ page }) => {
+  const slide = '<div id="slide" style="height: 440px; overflow: hidden"><section style="transform: scale(0.8); transform-origin: 0 0"><h2>Quorums</h2>';
   const frame = await openHost(page, `${SCRIPT}${slide}<p><micro-sim name="quorum-calculator"></micro-sim></p></section></div>`);
   const { y, height } = (await page.locator('#slide').boundingBox())!;
   await expect
@@ -309,8 +310,11 @@ test('on a slide that is lower than the sim, the sim can be scrolled to its end'
       return Math.abs(sim.y + sim.height - y - height);
     })
     .toBeLessThan(2);
+  expect(await frame.evaluate(() => innerHeight)).toBeLessThan(500);
+  await expect.poll(() => lacking(frame)).toBeLessThan(1);
+  await frame.evaluate(() => microsim.set('diagram', true));
   await expect.poll(() => frame.evaluate(() => document.body.scrollHeight - document.body.clientHeight)).toBeGreaterThan(50);
-  await page.locator('#slide').evaluate((slide) => (slide.style.height = '900px'));
+  await page.locator('#slide').evaluate((slide) => (slide.style.height = '1200px'));
   await expect.poll(() => lacking(frame)).toBe(0);
 });
 

@@ -1,31 +1,60 @@
-// What comes before the first picture, and what happens to a person's actions before the rest is loaded.
+// What a page shows before its module is there, and what happens to a person's actions meanwhile.
 
 import { expect, test, type Page } from '@playwright/test';
-import { middleOf, openSim, pixels, QUORUM, SIMS, state, untilReady } from './sim';
+import { button, pixels, QUORUM, SIMS, state, untilReady, widget } from './sim';
 
-/**
- * Holds back the later parts of the module. Returns a function that lets them through, and the names of those that
- * came.
- */
-async function withoutLater(page: Page): Promise<{ come: () => void; parts: string[] }> {
+const MODULE = /\.wasm$/;
+const LATER_PARTS = /more\.\w+\.wasm$/;
+
+/** Holds back files. Returns a function that lets them through. */
+async function holdBack(page: Page, files: RegExp): Promise<() => void> {
   let come = () => {};
   const coming = new Promise<void>((resolve) => (come = resolve));
-  const parts: string[] = [];
-  await page.route('**/*.wasm', async (route) => {
-    const part = /([\w-]+)\.\w+\.wasm/.exec(route.request().url())![1]!;
-    if (/more$/.test(part)) await coming;
-    else parts.push(part);
-    await route.continue().catch(() => {}); // the page may be gone
-  });
-  return { come, parts };
+  await page.route(files, (route) => coming.then(() => route.continue()).catch(() => {})); // the page may be gone
+  return come;
+}
+
+/** Opens a page, and waits only for its first script. */
+async function begin(page: Page, address: string): Promise<void> {
+  await page.goto(address, { waitUntil: 'commit' });
+  await page.locator('main .page').waitFor();
 }
 
 // A page that is not parsed yet has no loading text either.
 const pictured = (page: Page) => expect(page.locator('body:has(canvas):not(:has(.loading))')).toHaveCount(1);
 
+const shownControls = (page: Page) =>
+  page.locator('.controls > .control:visible').evaluateAll((all) => all.map(({ dataset }) => dataset.id));
+
+test('every file has an empty main, and without the module its page has title, sentence and a button', async ({ page, request }) => {
+  await holdBack(page, MODULE);
+  for (const id of SIMS) {
+    expect(await (await request.get(`/sims/${id}/main.html`)).text(), id).toContain('<main></main>');
+    await begin(page, `/sims/${id}/main.html`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(await page.title());
+    await expect(page.locator('#sentence:visible'), id).toHaveText(/\w+ \w+/);
+    await expect(page.getByRole('main').getByRole('button', { disabled: false }).first(), id).toBeVisible();
+  }
+});
+
+test('title and sentence need no script, and buttons come with the first one that can keep a press', async ({ page }) => {
+  const come = await holdBack(page, /\.(js|wasm)$/);
+  await page.goto(QUORUM, { waitUntil: 'commit' });
+  await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length);
+  await expect(page.getByRole('heading', { name: 'Quorum Calculator' })).toBeVisible();
+  await expect(page.getByText('Press Simulate Write')).toBeVisible();
+  await expect(page.getByText('is loading…')).toBeVisible();
+  expect(await shownControls(page)).toEqual([]);
+  come();
+  await untilReady(page);
+  await expect(page.locator('.loading')).toHaveCount(0);
+});
+
 test('a sim shows its picture before its later parts and those of other sims are loaded', async ({ page }) => {
   test.slow();
-  const { parts } = await withoutLater(page);
+  await holdBack(page, LATER_PARTS);
+  const parts: string[] = [];
+  page.on('response', (response) => parts.push(...(/[\w-]+(?=\.\w+\.wasm$)/.exec(response.url()) ?? [])));
   for (const id of SIMS) {
     parts.length = 0;
     await page.goto(`/sims/${id}/main.html`);
@@ -36,61 +65,52 @@ test('a sim shows its picture before its later parts and those of other sims are
   }
 });
 
-test.describe('an early action takes effect as soon as the sim is ready:', () => {
-  test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
-
-  test('a press', async ({ page }) => {
-    await openSim(page);
-    const { x, y } = await middleOf(page, 'simulate-write');
-    const { come } = await withoutLater(page);
-    await page.goto(QUORUM);
-    await pictured(page);
-    await page.mouse.click(x, y);
-    expect(await page.evaluate(() => microsim.frames)).toBe(1);
+for (const [what, files] of [['the main script', /page\.\w+\.js$/], ['the module', MODULE], ['the rest of the module', LATER_PARTS]] as const) {
+  test(`what a person does before ${what} is there is done once, and the focus stays`, async ({ page }) => {
+    const come = await holdBack(page, files);
+    await begin(page, `${QUORUM}?paused=1`);
+    if (files === LATER_PARTS) await pictured(page);
+    await widget(page, 'w').getByRole('slider').press('ArrowRight');
+    await button(page, 'Simulate Write').click();
     come();
     await untilReady(page);
-    await expect.poll(async () => (await state(page)).nodes.some(({ wrote }) => wrote)).toBe(true);
+    const done = () => page.evaluate(() => microsim.history().filter(({ kind }) => kind === 'command'));
+    expect(await done()).toMatchObject([{ id: 'w', value: 4 }, { id: 'simulate-write' }]);
+    await expect(button(page, 'Simulate Write')).toBeFocused();
+    await widget(page, 'r').getByRole('slider').press('ArrowLeft');
+    expect((await done()).slice(2)).toMatchObject([{ id: 'r', value: 2 }]);
   });
+}
 
-  test('a slider that is dragged', async ({ page }) => {
-    await openSim(page);
-    const { x, y } = await middleOf(page, 'w');
-    const { come } = await withoutLater(page);
-    await page.goto(QUORUM);
-    await pictured(page);
-    await page.mouse.move(x, y);
-    await page.mouse.down();
-    await page.mouse.move(x + 400, y, { steps: 5 });
-    await page.mouse.up();
-    come();
-    await untilReady(page);
-    await expect.poll(async () => (await state(page)).w).toBe(5);
-  });
+test('a slider stays in the hand that drags it while the module comes', async ({ page }) => {
+  const come = await holdBack(page, MODULE);
+  await begin(page, QUORUM);
+  const { x, y, width, height } = (await widget(page, 'w').getByRole('slider').boundingBox())!;
+  await page.mouse.move(x + width / 2, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width, y + height / 2);
+  come();
+  await untilReady(page);
+  await page.mouse.up();
+  expect(await state(page)).toMatchObject({ w: 5 });
 });
 
-test('a link to a moment, and an open drawer, wait for everything that they need', async ({ page }) => {
-  const { come } = await withoutLater(page);
+for (const query of ['do=simulate-write@0', 'at=0', 'only=w', 'guide=1', 'guide']) {
+  test(`?${query} shows no button that it may take away`, async ({ page }) => {
+    const come = await holdBack(page, MODULE);
+    await begin(page, `${QUORUM}?${query}`);
+    expect(await shownControls(page)).toEqual([]);
+    come();
+    await expect.poll(() => shownControls(page)).toContain('w');
+  });
+}
+
+test('a link to a moment waits for everything that it needs', async ({ page }) => {
+  const come = await holdBack(page, LATER_PARTS);
   await page.goto(`${QUORUM}?seed=1&do=simulate-write@0&at=4`);
-  await page.waitForLoadState();
   await expect(page.locator('.loading')).toBeVisible();
+  await expect(page.locator('#sentence')).toBeHidden();
   come();
   await untilReady(page);
   expect(await page.evaluate(() => microsim.now)).toBe(4);
-});
-
-test('every control works from the first moment, even over a slow connection', async ({ page, context }) => {
-  await openSim(page);
-  const buttons = ['simulate-write', 'simulate-read'];
-  const places = await Promise.all(buttons.map((id) => middleOf(page, id)));
-  const line = await context.newCDPSession(page);
-  await line.send('Network.setCacheDisabled', { cacheDisabled: true });
-  await line.send('Network.emulateNetworkConditions', { offline: false, latency: 150, downloadThroughput: 2e5, uploadThroughput: 1e5 });
-  for (const [i, { x, y }] of places.entries()) {
-    await page.goto(QUORUM, { waitUntil: 'commit' });
-    await pictured(page);
-    await page.mouse.click(x, y);
-    await untilReady(page);
-    const done = () => page.evaluate(() => microsim.history().map((entry) => entry.id));
-    await expect.poll(done).toContain(buttons[i]);
-  }
 });

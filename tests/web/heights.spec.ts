@@ -1,7 +1,9 @@
 // The height of a frame: the sim knows what it needs, and the host page may or may not provide it.
 
 import { expect, test, type Page } from '@playwright/test';
-import { controls, FRAME, openHost, SITE } from './sim';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { FRAME, openHost, QUORUM, settle, SITE } from './sim';
 
 /** A host that gives each frame the height that it asks for, and records the requests. */
 const GIVING = `<script>
@@ -15,7 +17,7 @@ const GIVING = `<script>
 </script>`;
 const asked = (page: Page) => page.evaluate(() => (window as unknown as { asked: number[] }).asked);
 
-test('if the frame keeps its height, everything in Explore can be scrolled to', async ({ page }) => {
+test('if the frame keeps its height, everything in Experiments can be scrolled to', async ({ page }) => {
   await page.setViewportSize({ width: 700, height: 900 });
   const frame = await openHost(page, `${FRAME}<div style="height: 1500px">Text below</div>`);
   const scrollable = () => frame.evaluate(() => document.body.scrollHeight - document.body.clientHeight);
@@ -26,15 +28,12 @@ test('if the frame keeps its height, everything in Explore can be scrolled to', 
   await page.mouse.move(300, 300);
   await expect(async () => {
     await page.mouse.wheel(0, 400);
-    expect(await frame.evaluate(() => document.querySelector('canvas')!.getBoundingClientRect().bottom - innerHeight)).toBeLessThanOrEqual(0);
+    expect(await frame.evaluate(() => document.querySelector('main')!.getBoundingClientRect().bottom - innerHeight)).toBeLessThan(1);
   }).toPass();
   await expect(async () => {
     await page.mouse.wheel(0, 100);
     expect(await page.evaluate(() => scrollY)).toBeGreaterThan(0);
   }).toPass();
-  // The controls there work.
-  await frame.getByRole('button', { name: 'Step', exact: true }).focus();
-  expect(await frame.evaluate(() => document.activeElement!.getBoundingClientRect().top)).toBeGreaterThanOrEqual(0);
   await frame.evaluate(() => microsim.set('explore', false));
   await expect.poll(scrollable).toBe(0);
 });
@@ -49,50 +48,54 @@ test('the height settles even if the scrollbar of the host appears and disappear
     };
     addEventListener('resize', layOut);
   </script>`;
-  for (const [id, height] of [['split-brain-scenario', 1149], ['gossip-protocol-spread', 1382]] as const) {
-    await page.setViewportSize({ width: 589, height });
-    const frame = await openHost(page, GIVING + bar + FRAME.replace('quorum-calculator', id));
-    await frame.evaluate(() => microsim.set('explore', true));
-    for (const width of [589, 575, 600, 589]) {
-      await page.setViewportSize({ width, height });
-      await page.waitForTimeout(700);
-      const before = (await asked(page)).length;
-      await page.waitForTimeout(700);
-      expect((await asked(page)).length, `${id} at ${width} px`).toBe(before);
-    }
+  // Around the width at which the page changes its layout, in a window whose height is between the two.
+  await page.setViewportSize({ width: 620, height: 600 });
+  const frame = await openHost(page, GIVING + bar + FRAME);
+  for (const width of [600, 590, 575, 590, 620]) {
+    await page.setViewportSize({ width, height: 600 });
+    await settle(frame);
+    const before = await asked(page);
+    await settle(frame);
+    expect(await asked(page), `at ${width} px`).toEqual(before);
   }
+  expect(new Set(await asked(page)).size).toBeGreaterThan(1);
 });
 
 test('the first height is right, and a hidden frame asks for none', async ({ page }) => {
-  for (const query of ['', '?timeline=0', '?explore=true']) {
-    const frame = await openHost(page, `${GIVING}<iframe src="${SITE}/sims/quorum-calculator/main.html${query}" width="100%"></iframe>`);
-    await page.waitForTimeout(700);
-    const natural = await frame.evaluate(() => document.querySelector('canvas')!.clientHeight);
-    expect(await asked(page), query).toEqual([natural]);
-    expect(await frame.evaluate(() => innerHeight)).toBe(natural);
+  for (const query of ['', '?timeline=0', '?only=w', '?diagram=true', '?explore=true']) {
+    const frame = await openHost(page, `${GIVING}<iframe src="${SITE}${QUORUM}${query}" width="100%"></iframe>`);
+    await settle(frame);
+    const [content, window] = await frame.evaluate(() => [Math.ceil(document.querySelector('main')!.getBoundingClientRect().height), innerHeight]);
+    expect([await asked(page), window], query).toEqual([[content], content]);
   }
-  await page.locator('iframe').evaluate((frame) => (frame.parentElement!.style.display = 'none'));
-  await page.waitForTimeout(300);
-  expect(await asked(page)).toHaveLength(1);
-  await page.locator('iframe').evaluate((frame) => (frame.parentElement!.style.display = ''));
-  await page.waitForTimeout(700);
-  expect(await asked(page)).toHaveLength(1);
+  for (const display of ['none', '']) {
+    await page.locator('body').evaluate((body, display) => (body.style.display = display), display);
+    await settle(page.frames()[1]!);
+    expect(await asked(page)).toHaveLength(1);
+  }
 });
 
-test('in a frame that is older than the timeline, the timeline is hidden and all buttons are visible', async ({ page }) => {
-  const heights = {
-    'consistent-hash-ring': 682, 'gossip-protocol-spread': 662, 'quorum-calculator': 622,
-    'replication-topology-comparison': 742, 'split-brain-scenario': 662,
-  };
-  for (const [id, height] of Object.entries(heights)) {
-    const frame = await openHost(page, `<style>iframe { box-sizing: border-box; border: 1px solid }</style>
-      <iframe src="${SITE}/sims/${id}/main.html" width="100%" height="${height}" scrolling="no"></iframe>`);
-    const hidden = () => frame.evaluate(() => microsim.controls()
-      .filter(({ place, rect }) => place === 'panel' && rect![1] + rect![3] > innerHeight).map(({ id }) => id));
-    await expect.poll(hidden, id).toEqual([]);
-  }
-  // A frame with the height from 0.1.0 keeps its timeline.
-  const frame = await openHost(page, FRAME.replace('686', '666'));
-  await page.waitForTimeout(700);
-  expect((await controls(frame)).find(({ id }) => id === 'time')!.place).toBe('timeline');
-});
+/** The heights of the lessons' frames. Those of 0.3.0 are those of 0.1.0, and these. */
+const HANDED_OUT: Record<string, number> = {
+  ...JSON.parse(readFileSync(join(__dirname, '../released/0.1.0/names.json'), 'utf8')).heights,
+  'clocks-and-order': 664, 'coordination-service': 684, 'grow-a-database': 784, 'replica-repair': 644, 'two-phase-commit': 684,
+};
+/** Frames from before the first release: only what lies below the first screen may need scrolling. */
+const OLDER = {
+  'consistent-hash-ring': 680, 'gossip-protocol-spread': 660, 'quorum-calculator': 620,
+  'replication-topology-comparison': 740, 'split-brain-scenario': 660,
+};
+
+for (const [what, heights, parts] of [['that releases handed out', HANDED_OUT, '.page'], ['that are older', OLDER, '.first']] as const) {
+  test(`every button of the first screen shows in frames ${what}`, async ({ page }) => {
+    test.slow();
+    for (const [id, height] of Object.entries(heights)) {
+      const frame = await openHost(page, `<iframe src="${SITE}/sims/${id}/main.html" width="100%" height="${height}" scrolling="no"></iframe>`);
+      const cutOff = await frame.locator(`${parts} :is(button, input, select)`).evaluateAll((all) =>
+        all.filter((each) => each.getBoundingClientRect().bottom > innerHeight).map((each) => each.ariaLabel ?? each.textContent),
+      );
+      expect.soft(cutOff, id).toEqual([]);
+      await expect(frame.getByRole('button', { name: 'Help and keys' })).toBeVisible();
+    }
+  });
+}

@@ -4,7 +4,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mended } from '../../web/common/address';
-import { openHelp, openHost, openSim, QUORUM, SIMS, SITE, state } from './sim';
+import { openHelp, openHost, openLinks, openSim, QUORUM, settle, SIMS, SITE, state } from './sim';
 
 const notice = (page: Page) => page.locator('.notice');
 const now = (page: Page) => page.evaluate(() => microsim.now);
@@ -37,7 +37,7 @@ for (const id of SIMS) {
     expect(await link(page)).toBe(first);
     // The clock stands still at the moment in the link.
     const stopped = await now(page);
-    await page.waitForTimeout(400);
+    await settle(page);
     expect(await now(page)).toBe(stopped);
     expect(await text(page)).toBe(shown);
   });
@@ -190,13 +190,13 @@ test('a link has at most 500 commands and 8 kB, and a longer one is refused with
   expect(await state(page)).toMatchObject({ w: 3 });
 });
 
-test('the help says when a run is too long for a link', async ({ page }) => {
+test('the page says when a run is too long for a link', async ({ page }) => {
   await openSim(page);
   await page.evaluate(() => {
     for (let i = 0; i < 501; ++i) microsim.set('w', 1 + (i % 3));
   });
   await expect(link(page)).rejects.toThrow(/at most 500 commands .* 501/);
-  await openHelp(page);
+  await openLinks(page);
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByLabel('Link to these settings', { exact: true })).toHaveValue(/w=3/);
   await expect(dialog.getByLabel('Link to this moment', { exact: true })).toHaveCount(0);

@@ -1,8 +1,7 @@
 // What a page says if its files do not come, or are not as they should be.
 
 import { expect, test, type Page } from '@playwright/test';
-import { mkdtempSync, cpSync, readFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { openSim, QUORUM, SITE, state, untilReady } from './sim';
 
@@ -17,7 +16,7 @@ function loads(page: Page): () => number {
   return () => count;
 }
 
-/** Opens the sim and waits for its error message. */
+/** Opens the sim and waits for its error message, which takes the place of sentence and buttons. */
 async function complaint(page: Page, path = QUORUM): Promise<string> {
   const count = loads(page);
   await page.goto(path);
@@ -25,6 +24,8 @@ async function complaint(page: Page, path = QUORUM): Promise<string> {
   const text = await page.locator('.notice').innerText();
   expect(text).not.toMatch(/Aborted|ASSERTIONS|undefined|Error:/);
   await expect(page.locator('.loading')).toHaveCount(0);
+  await expect(page.getByRole('heading', { name: 'Quorum Calculator' })).toBeVisible();
+  await expect(page.locator('.control:visible, #sentence:visible')).toHaveCount(0);
   expect(count(), 'loads').toBeLessThanOrEqual(2);
   return text;
 }
@@ -50,9 +51,24 @@ test.describe('helpful error messages:', () => {
     expect(await complaint(page)).toContain('“shared”');
   });
 
+  for (const [what, file] of [['the rest of the module', /shared\/more\.\w+\.wasm/], ['the script of the controls', /around\.\w+\.js/]] as const) {
+    test(`${what} is missing`, async ({ page }) => {
+      await page.route(file, (route) => route.fulfill({ status: 404 }));
+      expect(await complaint(page)).toContain('“shared”');
+    });
+  }
+
+  test('the main script is missing: no button is left', async ({ page }) => {
+    await page.route(/page\.\w+\.js/, (route) => route.fulfill({ status: 404 }));
+    await page.goto(QUORUM);
+    await expect(page.getByText('It needs the folder “shared” beside its own')).toBeVisible();
+    await expect(page.locator('.control:visible')).toHaveCount(0);
+  });
+
   test('the network is gone', async ({ page }) => {
     await page.route(MODULE, (route) => route.abort());
     expect(await complaint(page)).toContain('network');
+    await expect(page.evaluate(() => microsim.ready)).rejects.toThrow(/could not be fetched/);
   });
 
   for (const policy of ["script-src 'self'", "connect-src 'none'"]) {
@@ -81,15 +97,17 @@ test.describe('helpful error messages:', () => {
   });
 
   test('the shared folder was not copied, or scripts are off', async ({ page, browser }) => {
-    const copy = mkdtempSync(join(tmpdir(), 'sims-'));
+    const copy = test.info().outputPath();
     cpSync(join(dist(), 'sims/quorum-calculator'), join(copy, 'quorum-calculator'), { recursive: true });
     await page.goto(`file://${copy}/quorum-calculator/main.html`);
     await expect(page.getByText('It needs the folder “shared” beside its own')).toBeVisible();
+    await expect(page.getByRole('button')).toHaveCount(0);
     const silent = await browser.newPage({ javaScriptEnabled: false });
     await silent.goto(SITE + QUORUM);
     await expect(silent.locator('noscript')).toBeVisible();
     expect(await silent.locator('noscript').textContent()).toContain('It needs JavaScript');
     await expect(silent.getByText('is loading')).toBeHidden();
+    await expect(silent.getByRole('button')).toHaveCount(0);
     await silent.close();
   });
 });
@@ -101,22 +119,6 @@ test('the module may come with a wrong type', async ({ page }) => {
   });
   await openSim(page);
   expect(await state(page)).toMatchObject({ n: 5 });
-});
-
-test('on a slow network the page shows something at once', async ({ page }) => {
-  let release = () => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(/shared/, async (route) => {
-    await released;
-    await route.continue();
-  });
-  await page.goto(QUORUM, { waitUntil: 'commit' });
-  // Before any other file has come.
-  await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length);
-  await expect(page.getByText('Quorum Calculator is loading…')).toBeVisible();
-  release();
-  await untilReady(page);
-  await expect(page.locator('.loading')).toHaveCount(0);
 });
 
 test.describe('files of different builds', () => {
@@ -145,7 +147,7 @@ test.describe('files of different builds', () => {
     );
     const count = loads(page);
     expect(await complaint(page)).toContain('different builds');
-    await page.waitForTimeout(1500);
+    await page.waitForLoadState('networkidle');
     expect(count()).toBe(2);
   });
 });

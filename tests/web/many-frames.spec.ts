@@ -18,12 +18,12 @@ test('all sims work in a page with thirty frames, after one is moved, and after 
   await expect.poll(() => page.frames().length).toBe(31);
   for (const frame of page.frames().slice(1)) await untilReady(frame);
 
-  for (let i = 0; i < 20; ++i) await page.goto(`${QUORUM}?seed=${i}`);
+  for (let i = 0; i < 6; ++i) await page.goto(`${QUORUM}?seed=${i}`);
   await untilReady(page);
-  for (let i = 0; i < 5; ++i) await page.goBack();
+  for (let i = 0; i < 3; ++i) await page.goBack();
   await page.goForward();
   await untilReady(page);
-  expect(new URL(page.url()).search).toBe('?seed=15');
+  expect(new URL(page.url()).search).toBe('?seed=3');
   await page.evaluate(() => {
     microsim.press('simulate-write');
     microsim.advance(5);

@@ -27,11 +27,11 @@ const ask = async (page: Page, message: unknown) => {
 test('the frame says once that it is ready, and how high it is', async ({ page }) => {
   const frame = await openHost(page, LISTENING);
   await expect.poll(() => heard(page, 'microsim-ready')).toEqual([{ type: 'microsim-ready', id: ID }]);
-  const height = await frame.evaluate(() => document.querySelector('canvas')!.clientHeight);
+  const height = await frame.evaluate(() => document.querySelector('main')!.offsetHeight);
   await expect
     .poll(async () => (await heard(page, 'microsim-resize')).at(-1))
     .toEqual({ type: 'microsim-resize', id: ID, height, paper: expect.any(Number) });
-  await page.waitForTimeout(500);
+  await ask(page, { type: 'microsim', id: ID, op: 'reset' });
   expect(await heard(page, 'microsim-ready')).toHaveLength(1);
 });
 
@@ -76,7 +76,7 @@ test('the host page can go through the run, and ask for its history and its link
 
 test('a host page can ask for the height at any time, and has it in every answer', async ({ page }) => {
   const frame = await openHost(page, LISTENING);
-  const height = await frame.evaluate(() => document.querySelector('canvas')!.clientHeight);
+  const height = await frame.evaluate(() => document.querySelector('main')!.offsetHeight);
   const message = { type: 'microsim', id: ID };
   expect(await ask(page, { ...message, op: 'size' })).toMatchObject({ ok: true, op: 'size', height });
   expect(await ask(page, { ...message, op: 'press', control: 'launch' })).toMatchObject({ ok: false, height });
@@ -98,11 +98,11 @@ test('a host page can set light or dark, send a value in the form of the address
   await ask(page, { ...message, op: 'theme', theme: 'dark' });
   expect(await background()).not.toBe(light);
   await settle(frame);
-  const dark = await frame.locator('canvas').screenshot();
+  const dark = await frame.locator('#canvas').screenshot();
   await ask(page, { ...message, op: 'theme', theme: 'auto' });
   expect(await background()).toBe(light);
   await settle(frame);
-  expect((await frame.locator('canvas').screenshot()).equals(dark)).toBe(false);
+  expect((await frame.locator('#canvas').screenshot()).equals(dark)).toBe(false);
 
   expect(await ask(page, { ...message, op: 'set', control: 'w', text: '2' })).toMatchObject({ ok: true, state: { w: 2 } });
   expect(await ask(page, { ...message, op: 'set', control: 'w', text: 'two' })).toMatchObject({ ok: false });
@@ -148,6 +148,12 @@ test('a refusal is answered with the reason', async ({ page }) => {
   });
 });
 
+/** Messages are answered in their order, so the answer to one more must be the first. */
+async function expectNoEffect(page: Page, before: object): Promise<void> {
+  await ask(page, { type: 'microsim', id: ID, op: 'state' });
+  expect(await heard(page, 'microsim-reply')).toMatchObject([{ op: 'state', state: before }]);
+}
+
 test('malformed messages are ignored', async ({ page }) => {
   const frame = await openHost(page, LISTENING);
   await expect.poll(() => heard(page, 'microsim-ready')).toHaveLength(1);
@@ -164,9 +170,7 @@ test('malformed messages are ignored', async ({ page }) => {
   ]) {
     await page.evaluate((bad) => window.frames[0]!.postMessage(bad, '*'), bad);
   }
-  await page.waitForTimeout(500);
-  expect(await heard(page, 'microsim-reply')).toEqual([]);
-  expect(await state(frame)).toEqual(before);
+  await expectNoEffect(page, before);
 });
 
 test('only messages from the parent window count', async ({ page }) => {
@@ -180,7 +184,5 @@ test('only messages from the parent window count', async ({ page }) => {
     document.body.append(script);
   }, message);
   await frame.evaluate((message) => window.postMessage(message, '*'), message);
-  await page.waitForTimeout(500);
-  expect(await state(frame)).toEqual(before);
-  expect(await heard(page, 'microsim-reply')).toEqual([]);
+  await expectNoEffect(page, before);
 });

@@ -68,9 +68,7 @@ for (const id of SIMS) {
     const complaints: string[] = [];
     page.on('pageerror', (error) => complaints.push(String(error)));
     page.on('console', (message) => {
-      // A driver that draws in software warns that it is slow.
-      const driver = message.text().includes('GL Driver Message');
-      if (['error', 'warning'].includes(message.type()) && !driver) complaints.push(message.text());
+      if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
     });
     await page.addInitScript(watchMemory);
     const address = `${SITE}/sims/${id}/main.html?fuzz=${SEED}`;

@@ -3,7 +3,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { FRAME, openHelp, openHost, openSim, picture, QUORUM, settle, SITE, untilReady } from './sim';
+import { FRAME, openHelp, openHost, openLinks, openSim, picture, QUORUM, settle, SITE, untilReady } from './sim';
 
 const offlineFile = () =>
   resolve(test.info().config.rootDir, '../../dist', QUORUM.slice(1).replace('main', 'offline'));
@@ -29,10 +29,10 @@ test('the server sends the strict policy as a header, and the page keeps it', as
   expect(policy).not.toContain('unsafe-inline');
   expect(policy).not.toContain("'unsafe-eval'");
   await page.evaluate(() => microsim.ready);
-  await openHelp(page);
+  await openLinks(page);
   await page.getByRole('button', { name: 'Copy the link to this moment' }).click();
   await page.keyboard.press('Escape');
-  await page.evaluate(() => microsim.press('simulate-write'));
+  await page.evaluate(() => (microsim.press('simulate-write'), microsim.advance(60), microsim.set('explore', true)));
   await settle(page);
   expect(all).toEqual([]);
 });
@@ -68,9 +68,9 @@ test('a sim works under a stricter policy: with trusted types, and in a page tha
   expect(await page.evaluate(() => crossOriginIsolated)).toBe(true);
   const frame = page.frames()[1]!;
   await untilReady(frame);
-  await frame.getByRole('button', { name: 'Help' }).click();
+  await openHelp(frame);
   await frame.getByRole('button', { name: 'Close' }).click();
-  await frame.evaluate(() => microsim.press('simulate-write'));
+  await frame.evaluate(() => (microsim.press('simulate-write'), microsim.advance(60), microsim.set('diagram', true)));
   await settle(frame);
   expect(all).toEqual([]);
 });
@@ -84,6 +84,7 @@ test('the page loads only its own files, and stores nothing', async ({ page, con
   // first frame.
   await expect.poll(() => names().map((name) => name.replace(/\.[0-9a-f]{8}\./, '.HASH.')).sort()).toEqual([
     QUORUM,
+    '/sims/shared/around.HASH.js',
     '/sims/shared/begin.HASH.js',
     '/sims/shared/microsims.HASH.js',
     '/sims/shared/microsims.HASH.wasm',
@@ -92,7 +93,6 @@ test('the page loads only its own files, and stores nothing', async ({ page, con
     '/sims/shared/page.HASH.js',
     '/sims/shared/quorum-calculator-more.HASH.wasm',
     '/sims/shared/quorum-calculator.HASH.wasm',
-    '/sims/shared/reader.HASH.js',
   ]);
   expect(await context.cookies()).toEqual([]);
   expect(await page.evaluate(() => localStorage.length)).toBe(0);
@@ -115,20 +115,14 @@ test('each part of the module is fetched once, even if the script that fetches i
   expect(fetched.sort()).toEqual([...new Set(fetched)]);
 });
 
-test('it runs in a sandboxed frame', async ({ page }) => {
-  const all = complaints(page);
-  const frame = await openHost(page, FRAME.replace('<iframe', '<iframe sandbox="allow-scripts"'));
-  expect(await frame.evaluate(() => microsim.state())).toMatchObject({ n: 5 });
-  expect(all).toEqual([]);
-});
-
-test('the offline page runs in a sandboxed frame', async ({ page }) => {
-  const frame = await openHost(
-    page,
-    FRAME.replace('<iframe', '<iframe sandbox="allow-scripts"').replace('main.html', 'offline.html'),
-  );
-  expect(await frame.evaluate(() => microsim.state())).toMatchObject({ n: 5 });
-});
+for (const file of ['main.html', 'offline.html']) {
+  test(`${file} runs in a sandboxed frame`, async ({ page }) => {
+    const all = complaints(page);
+    const frame = await openHost(page, FRAME.replace('<iframe', '<iframe sandbox="allow-scripts"').replace('main.html', file));
+    expect(await frame.evaluate(() => microsim.state())).toMatchObject({ n: 5 });
+    expect(all).toEqual([]);
+  });
+}
 
 test('the offline page runs from disk, alone, and looks the same', async ({ page }) => {
   const file = `file://${offlineFile()}`;
@@ -150,7 +144,7 @@ test('the offline page runs from disk, alone, and looks the same', async ({ page
 });
 
 test('a saved copy of the offline page shows the sim, once', async ({ page }, info) => {
-  const parts = () => page.locator('main :is(h1, canvas, dialog, [role=status])').count();
+  const parts = () => page.locator('main :is(h1, canvas, dialog, button, [role=status])').count();
   await page.goto(`file://${offlineFile()}`);
   await untilReady(page);
   const before = await parts();

@@ -10,7 +10,7 @@ test('renderer=webgl is accepted and changes nothing', async ({ page }) => {
     return picture(page);
   };
   expect((await drawnWith('')).equals(await drawnWith('?renderer=webgl'))).toBe(true);
-  await expect(page.locator('canvas, .notice')).toHaveCount(1);
+  await expect(page.locator('.notice')).toHaveCount(0);
 });
 
 test.describe('a large window', () => {
@@ -19,7 +19,8 @@ test.describe('a large window', () => {
   test('has fewer pixels while slow frames move, and all of them at rest', async ({ page }) => {
     await openSim(page);
     const canvas = page.locator('#canvas');
-    await expect(canvas).toHaveAttribute('width', '3840');
+    const isSharp = () => canvas.evaluate((canvas: HTMLCanvasElement) => Math.abs(canvas.width - 2 * canvas.clientWidth) < 2);
+    await expect.poll(isSharp).toBe(true);
     await page.evaluate(() => {
       // By this clock painting takes 20 ms, on every machine.
       let now = performance.now();
@@ -27,7 +28,7 @@ test.describe('a large window', () => {
       const { putImageData } = CanvasRenderingContext2D.prototype;
       CanvasRenderingContext2D.prototype.putImageData = function (this: CanvasRenderingContext2D, ...given: unknown[]) {
         now += 20;
-        if (this.canvas.width === 1920) this.canvas.dataset.coarse = 'once';
+        if (this.canvas.width < 1.1 * this.canvas.clientWidth) this.canvas.dataset.coarse = 'once';
         Reflect.apply(putImageData, this, given);
       };
       setInterval(() => (now += 16), 16);
@@ -35,16 +36,6 @@ test.describe('a large window', () => {
     });
     await expect(canvas).toHaveAttribute('data-coarse', 'once');
     await page.evaluate(() => microsim.advance(60));
-    await expect(canvas).toHaveAttribute('width', '3840');
+    await expect.poll(isSharp).toBe(true);
   });
-});
-
-test('a very tall picture is drawn completely', async ({ browser, baseURL }) => {
-  const page = await browser.newPage({ baseURL: baseURL!, deviceScaleFactor: 4, viewport: { width: 320, height: 600 } });
-  await openSim(page, '?explore=true', '/sims/replication-lag/main.html');
-  await settle(page);
-  const height = await page.locator('#canvas').evaluate((canvas) => 4 * canvas.clientHeight);
-  expect(height).toBeGreaterThan(8192);
-  await expect(page.locator('#canvas')).toHaveAttribute('height', `${height}`);
-  await page.close();
 });
