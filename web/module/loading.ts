@@ -102,7 +102,6 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
       },
     }).then(resolve, failed);
   });
-  if (history.state === AGAIN) history.replaceState(null, '');
   if (!moduleInside()) for (const part of later) fetchPart(part).catch(() => {}); // loadRest reports it
   let rest: Promise<unknown> | undefined;
   const loadRest = () => (rest ??= Promise.all(later.map(async (part) => parts.add(part, await compiled(part)))));
@@ -171,4 +170,9 @@ export function loadAgain(): boolean {
     location.reload(),
   );
   return true;
+}
+
+/** Call it when all files are there, and no sooner: a page that lacks a later one would load again for ever. */
+export function allowLoadingAgain(): void {
+  if (history.state === AGAIN) history.replaceState(null, '');
 }

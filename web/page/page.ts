@@ -13,7 +13,7 @@ import type { Guide } from './guide';
 import { askForHeight } from './height';
 import { embedded, leaveBackToHost, offerOfHost, tellHost } from './host-page';
 import { shareKeys } from './keys';
-import { loadAgain, loadEngine, LoadingError } from '../module/loading';
+import { allowLoadingAgain, loadAgain, loadEngine, LoadingError } from '../module/loading';
 import { listenToHost, tellWatcher } from './messages';
 import { meta, nameHere } from '../module/meta';
 import { showNotice } from './notice';
@@ -112,6 +112,7 @@ async function open(): Promise<void> {
     throw new LoadingError('A script of this page is missing. Copy the whole folder “shared”.', true);
   });
   isLoaded();
+  allowLoadingAgain();
 
   // Not in a frame: there the browser may store it for the host's site, where the gallery does not see it.
   if (!embedded) addEventListener('pointerup', () => remember(contract.id), { once: true });
