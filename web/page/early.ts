@@ -27,21 +27,21 @@ export function showEarly(): void {
   if (window.microsimEarly !== undefined) return;
   window.microsimEarly = [];
   const given = new URLSearchParams(ownParameters());
-  const has = (...names: string[]) => names.some((name) => !/^(0|false)?$/.test(given.get(name) ?? ''));
+  const guided = !/^(0|false)$/.test(given.get('guide') ?? '0'); // without a value it means true
   const root = document.documentElement;
   root.classList.add('begun');
   root.classList.toggle('embedded', embedded);
-  root.classList.toggle('guided', has('guide'));
+  root.classList.toggle('guided', guided);
   root.dataset.theme = given.get('theme') ?? 'auto';
   enlarge(scaleIn(given.get('scale') ?? '') ?? 0);
   moveIntoMain();
   part('.below').style.minHeight = `calc(${part('.below').dataset.height}px * var(--scale))`;
   // These addresses have other words and buttons than the HTML.
-  const isElsewhere = has('do', 'guide') || given.has('at');
+  const isElsewhere = guided || !!given.get('do') || given.has('at');
   part('#sentence').hidden = isElsewhere;
   const controls = part('.controls');
-  controls.hidden = isElsewhere || has('only');
-  for (const type of ['click', 'change']) controls.addEventListener(type, keep);
+  controls.hidden = isElsewhere || !!given.get('only');
+  for (const type of ['click', 'input']) controls.addEventListener(type, keep);
   // Without the page's main script nothing would ever come of a press.
   addEventListener('load', () => window.microsim || (controls.hidden = true));
 }
@@ -54,7 +54,7 @@ function moveIntoMain(): void {
   if (!saved) {
     const original = Object.assign(document.createElement('template'), { id: 'original' });
     original.content.append(page.cloneNode(true));
-    document.body.append(original);
+    part('main').after(original); // before the scripts, which look for it
   }
   const focused = page.querySelector<HTMLElement>(':focus');
   part('main').replaceChildren(page);
@@ -65,7 +65,10 @@ function keep({ type, target }: Event): void {
   const input = (target as Element).closest<HTMLElement>(type === 'click' ? 'button' : 'input, select');
   const control = input?.closest<HTMLElement>('.control');
   if (!window.microsimEarly || !control || input!.closest('[aria-disabled=true]')) return;
-  window.microsimEarly.push([control.dataset.id!, valueIn(input!)]);
+  const [id, value] = [control.dataset.id!, valueIn(input!)];
+  // Of a slider's way only the end counts.
+  if (typeof value === 'number' && window.microsimEarly.at(-1)?.[0] === id) window.microsimEarly.pop();
+  window.microsimEarly.push([id, value]);
   control.classList.add('kept');
 }
 
