@@ -107,7 +107,7 @@ export class Parameters {
 
   /** Whether the first picture is that of a beginning, which needs the least of the module. */
   get begins(): boolean {
-    return !['do', 'at', 'play'].some((name) => this.given.has(name));
+    return !this.paused && !['do', 'at', 'play'].some((name) => this.given.has(name));
   }
 
   /** Whether the page begins with other parts than usual, so that its height is not known before the sim is. */
