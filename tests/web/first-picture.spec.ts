@@ -68,7 +68,7 @@ test('a sim shows its picture before its later parts and those of other sims are
 for (const [what, files] of [['the main script', /page\.\w+\.js$/], ['the module', MODULE], ['the rest of the module', LATER_PARTS]] as const) {
   test(`what a person does before ${what} is there is done once, and the focus stays`, async ({ page }) => {
     const come = await holdBack(page, files);
-    await begin(page, `${QUORUM}?paused=1`);
+    await begin(page, QUORUM);
     if (files === LATER_PARTS) await pictured(page);
     await widget(page, 'w').getByRole('slider').press('ArrowRight');
     await button(page, 'Simulate Write').click();
@@ -77,6 +77,7 @@ for (const [what, files] of [['the main script', /page\.\w+\.js$/], ['the module
     const done = () => page.evaluate(() => microsim.history().filter(({ kind }) => kind === 'command'));
     expect(await done()).toMatchObject([{ id: 'w', value: 4 }, { id: 'simulate-write' }]);
     await expect(button(page, 'Simulate Write')).toBeFocused();
+    await page.evaluate(() => microsim.advance(60));
     await widget(page, 'r').getByRole('slider').press('ArrowLeft');
     expect((await done()).slice(2)).toMatchObject([{ id: 'r', value: 2 }]);
   });

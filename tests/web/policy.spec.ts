@@ -144,14 +144,16 @@ test('the offline page runs from disk, alone, and looks the same', async ({ page
 });
 
 test('a saved copy of the offline page shows the sim, once', async ({ page }, info) => {
-  const parts = () => page.locator('main :is(h1, canvas, dialog, button, [role=status])').count();
+  const parts = () => page.locator('main :is(h1, canvas, dialog, button, [role=status])').evaluateAll((all) => all.map(({ tagName, className }) => tagName + className));
   await page.goto(`file://${offlineFile()}`);
   await untilReady(page);
+  await settle(page);
   const before = await parts();
   const copy = info.outputPath('copy.html');
   writeFileSync(copy, await page.content());
-  await page.goto(`file://${copy}?w=2`);
+  await page.goto(`file://${copy}?w=4`);
   await untilReady(page);
-  expect(await page.evaluate(() => microsim.state())).toMatchObject({ w: 2 });
-  expect(await parts()).toBe(before);
+  expect(await page.evaluate(() => microsim.state())).toMatchObject({ w: 4 });
+  await settle(page);
+  expect(await parts()).toEqual(before);
 });
