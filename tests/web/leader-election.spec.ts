@@ -2,7 +2,7 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import {
-  advance, button, controls, described, LIGHT, middleOf, paint, partOf, pressBy, settle, simPage, tabTo,
+  advance, button, controls, described, HUES, middleOf, paint, partOf, pressBy, settle, simPage, tabTo,
 } from './sim';
 
 interface State {
@@ -84,7 +84,9 @@ test('the first sentence names the node that leads: a click crashes it', async (
 
 test('nothing covers the node that the sentence names', async ({ page }) => {
   await open(page, '?paused=1');
-  expect((await paint(page))(LIGHT.gold, await partOf(page, 'node-2'))).toBeGreaterThan(800);
+  const count = await paint(page);
+  // All nodes have the colour of the first term.
+  for (const id of ['node-1', 'node-2']) expect(count(HUES[0]!, await partOf(page, id)), id).toBeGreaterThan(800);
 });
 
 test('one press each starts a situation, the other algorithm and the experiment', async ({ page }) => {
