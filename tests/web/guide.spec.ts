@@ -8,7 +8,9 @@ import { advance, controls, openHelp, openSim, SIMS } from './sim';
 
 /** Uses the control that is marked, with the pointer where it stands; a list and a slider are set. */
 async function useMarked(page: Page, id: string, value?: Value): Promise<void> {
-  const marked = page.locator(id === 'explore' ? '.tabs .next' : `.control.next[data-id="${id}"]`).first();
+  const isSet = async () => value !== undefined && (await controls(page)).find((each) => each.id === id)!.value === value;
+  if (await isSet()) return;
+  const marked = page.locator(`.control.next[data-id="${id}"]`).first();
   await expect(marked).toBeInViewport();
   const has = async (selector: string) => (await marked.locator(selector).count()) > 0;
   if (await marked.evaluate((element) => element.matches('.spots *'))) {
@@ -17,11 +19,11 @@ async function useMarked(page: Page, id: string, value?: Value): Promise<void> {
   } else if (await has('select')) await marked.locator('select').selectOption(`${value}`);
   else if (await has('[type=range]')) await marked.locator('input').fill(`${value}`);
   else await ((await has('.wanted')) ? marked.locator('.wanted') : marked).click();
-  if (value !== undefined) await expect.poll(async () => (await controls(page)).find((each) => each.id === id)!.value).toBe(value);
+  if (value !== undefined) await expect.poll(isSet).toBe(true);
 }
 
 for (const id of SIMS) {
-  test(`the guide of ${id} is done with the controls that it marks, and no button moves`, async ({ page }) => {
+  test(`the guide of ${id} is done with the controls that it marks, and neither scene nor button moves`, async ({ page }) => {
     test.slow();
     const sizes = [{ width: 390, height: 820 }, { width: 760, height: 660 }];
     await page.setViewportSize(sizes[1]!);
@@ -33,7 +35,7 @@ for (const id of SIMS) {
       for (const size of sizes) {
         await page.setViewportSize(size);
         const [now, bottom] = await page.evaluate(() => [
-          [...document.querySelectorAll('.scene, .controls > *, .tabs')].map((each) => Math.round(each.getBoundingClientRect().top + scrollY)),
+          [...document.querySelectorAll('.scene, .controls > *, .foot .tabs')].map((each) => Math.round(each.getBoundingClientRect().top + scrollY)),
           document.querySelector('.foot')!.getBoundingClientRect().bottom + scrollY,
         ] as const);
         if (!places.has(size.width)) {

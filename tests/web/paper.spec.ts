@@ -108,7 +108,7 @@ test('the sample chapter is printed with every sim, even those that nobody has s
 });
 
 test('a printed frame has the shape of its picture, with and without Experiments', async ({ page }) => {
-  await page.setViewportSize({ width: 700, height: 1000 }); // the sim is no higher than a page
+  await page.setViewportSize({ width: 700, height: 1500 }); // the sim is no higher than a page
   const script = `<script src="${SITE}/sims/shared/embed.js" defer></script>`;
   const frame = await openHost(page, `${script}${FRAME.replace('<iframe', '<iframe class="microsim"')}`);
   for (const exploring of [false, true]) {

@@ -53,6 +53,8 @@ export async function openGuide(sim: MicroSim, engine: Engine, place: HTMLElemen
   }
   const guide = new Guide(sim, engine, content, bookmark);
   place.append(guide.element);
+  guide.keepRoom();
+  addEventListener('resize', () => guide.keepRoom());
   return guide;
 }
 
@@ -67,7 +69,6 @@ export class Guide {
   private readonly steps: Step[];
   private readonly words: typeof WORDS;
   private place: Place = { at: 0, done: false, before: [], answers: {} };
-  private guess = () => '';
   private timer = 0;
   /** Called when the step, or what it still asks for, may have changed. */
   onStep = () => {};
@@ -137,33 +138,39 @@ export class Guide {
     const count = this.words.step.replace('{step}', `${at + 1}`).replace('{steps}', `${this.steps.length}`);
     this.heading.textContent = step ? count : this.words.end;
     if (!step) {
+      this.sheet.className = 'end';
+      this.body.tabIndex = 0; // it may scroll
       this.body.replaceChildren(...this.farewell());
       return;
     }
-    const help = element('button', { type: 'button', className: 'wide' }, this.words.doIt);
-    help.addEventListener('click', () => this.play(step));
-    this.body.replaceChildren(
-      element('p', {}, ...marked(step.text)),
-      ...(step.predict ? [this.ask(step.predict)] : []),
-      element('p', { className: 'task' }, element('span', {}, ...marked(step.do)), help),
-    );
+    this.body.replaceChildren(...this.partsOf(step));
     if (done) this.finish();
     else this.look();
   }
 
-  private ask({ question, answers }: Prediction): HTMLElement {
-    if (!answers) {
-      const input = element('input', { type: 'number', min: '0', step: 'any', id: 'guess' });
-      this.guess = () => input.value;
-      return element('p', { className: 'guess' }, element('label', { htmlFor: input.id }, question), input);
-    }
-    const list = element('fieldset', { className: 'guess' }, element('legend', {}, question));
-    for (const { label } of answers) {
-      const input = element('input', { type: 'radio', name: 'guess', value: label });
-      list.append(element('label', {}, input, label));
-    }
-    this.guess = () => list.querySelector<HTMLInputElement>(':checked')?.value ?? '';
-    return list;
+  private partsOf(step: Step): HTMLElement[] {
+    const help = element('button', { type: 'button', className: 'wide' }, this.words.doIt);
+    help.addEventListener('click', () => this.play(step));
+    return [
+      element('p', {}, ...marked(step.text)),
+      ...(step.predict ? [ask(step.predict)] : []),
+      element('p', { className: 'task' }, element('span', {}, ...marked(step.do)), help),
+    ];
+  }
+
+  /** Keeps the room of the highest step or outcome, so that neither the scene nor a button moves between them. */
+  keepRoom(): void {
+    if (!this.element.isConnected) return;
+    const outcomes = this.steps.map(({ predict, then }) => {
+      const [longest = '0'] = (predict?.answers ?? []).map(({ label }) => label).sort((a, b) => b.length - a.length);
+      const answer = predict && { question: '', guess: longest, happened: longest, right: true };
+      return [element('div', { className: 'outcome' }, ...outcomeOf(then, answer, this.words)), element('button', { className: 'wide' }, this.words.next)];
+    });
+    const samples = [...this.steps.map((step) => this.partsOf(step)), ...outcomes].map((parts) => element('div', {}, ...parts));
+    this.element.append(...samples);
+    const room = this.sheet.firstElementChild!.clientHeight + Math.max(...samples.map(({ offsetHeight }) => offsetHeight));
+    for (const sample of samples) sample.remove();
+    this.element.style.setProperty('--room', `${room + 1}px`); // the heights are rounded
   }
 
   private play({ play }: Step): void {
@@ -248,10 +255,7 @@ export class Guide {
   private finish(): void {
     const { at, answers } = this.place;
     this.place.done = true;
-    this.outcome.replaceChildren(
-      ...(answers[at] ? [sideBySide(answers[at], this.words)] : []),
-      element('p', {}, ...marked(this.steps[at]!.then)),
-    );
+    this.outcome.replaceChildren(...outcomeOf(this.steps[at]!.then, answers[at], this.words));
     this.next.textContent = at + 1 < this.steps.length ? this.words.next : this.words.finish;
     this.next.hidden = false;
     // The outcome takes the room of the step.
@@ -263,7 +267,7 @@ export class Guide {
   private compare({ question, answers, outcome }: Prediction, state: object): Answer {
     const value = read(state, outcome);
     const happened = answers?.find(({ is }) => is === value)?.label ?? String(Math.round(Number(value) * 100) / 100);
-    const guess = this.guess() || '–';
+    const guess = this.body.querySelector<HTMLInputElement>('[type=number], :checked')?.value || '–';
     const right = guess === happened || (!answers && isNear(Number(guess), Number(happened)));
     return { question, guess, happened, right };
   }
@@ -274,8 +278,8 @@ export class Guide {
     );
     const { question, guess, happened, farewell } = this.words;
     return [
-      ...(rows.length ? [tableOf('', [question, guess, happened], element('tbody', {}, ...rows))] : []),
       element('p', {}, farewell),
+      ...(rows.length ? [tableOf('', [question, guess, happened], element('tbody', {}, ...rows))] : []),
     ];
   }
 
@@ -299,6 +303,20 @@ export class Guide {
 
 /** Waiting and resetting leave no command in the history. */
 const isTraced = ([verb, id]: Step['play'][number]): boolean => verb !== 'advance' && id !== 'reset';
+
+function ask({ question, answers }: Prediction): HTMLElement {
+  if (!answers) {
+    const input = element('input', { type: 'number', min: '0', step: 'any', id: 'guess' });
+    return element('p', { className: 'guess' }, element('label', { htmlFor: input.id }, question), input);
+  }
+  const choices = answers.map(({ label }) => element('label', {}, element('input', { type: 'radio', name: 'guess', value: label }), label));
+  return element('fieldset', { className: 'guess' }, element('legend', {}, question), ...choices);
+}
+
+const outcomeOf = (then: string, answer: Answer | undefined, words: typeof WORDS): HTMLElement[] => [
+  ...(answer ? [sideBySide(answer, words)] : []),
+  element('p', {}, ...marked(then)),
+];
 
 const sideBySide = ({ guess, happened }: Answer, words: typeof WORDS): HTMLElement =>
   element(
