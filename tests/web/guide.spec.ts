@@ -34,6 +34,7 @@ for (const id of SIMS) {
     const expectNoMove = async (when: string) => {
       for (const size of sizes) {
         await page.setViewportSize(size);
+        await page.evaluate(() => new Promise(requestAnimationFrame)); // the page has learnt of it
         const [now, bottom] = await page.evaluate(() => [
           [...document.querySelectorAll('.scene, .controls > *, .foot .tabs')].map((each) => Math.round(each.getBoundingClientRect().top + scrollY)),
           document.querySelector('.foot')!.getBoundingClientRect().bottom + scrollY,
