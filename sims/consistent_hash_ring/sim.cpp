@@ -67,9 +67,11 @@ void draw_beside(const Canvas& canvas, const Box& box, const ConsistentHashRing&
   draw_moves(canvas, {box.x, y + 16, box.width, box.bottom() - y - 16}, model);
 }
 
-// Bars, with a line where all would be even. `is_seen`: this is not the first picture.
-void draw_histogram(const Canvas& canvas, const Box& box, const ConsistentHashRing& model,
-                    distributed::NodeId pointed, bool is_seen) {
+// Bars, with a line where all would be even. `is_seen`: this is not the first picture. Returns the node
+// whose bar is pointed at, or 0.
+distributed::NodeId draw_histogram(const Canvas& canvas, const Box& box,
+                                   const ConsistentHashRing& model, distributed::NodeId pointed,
+                                   bool is_seen) {
   const auto loads = model.loads();
   BarChart chart{.bars = {}, .widest_bar = 52};
   double sum = 0;
@@ -105,7 +107,8 @@ void draw_histogram(const Canvas& canvas, const Box& box, const ConsistentHashRi
   chart.y_name = background             ? texts::per_node_of_10000
                  : model.replicas() > 1 ? texts::per_node_and_copies
                                         : texts::per_node;
-  draw_bar_chart(canvas, box, chart);
+  const int bar = draw_bar_chart(canvas, box, chart);
+  return bar < 0 ? 0 : loads[static_cast<std::size_t>(bar)].node;
 }
 
 // The shares of 10,000 keys that each method moves, and what theory says.
@@ -196,8 +199,9 @@ class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
                      area.centre().y - (beside ? side : side + counter_height) / 2, side, side};
 
     RingPicture ring{canvas, model, square.centre(), side / 2};
-    const Focus pointed = ring.pointed_at();
+    Focus pointed = ring.pointed_at();
     pointed_node_ = pointed.node;
+    if (!pointed.on_something()) pointed.node = pointed_bar_;
     ring.draw(pointed.on_something() ? pointed : at_rest(canvas, model),
               wide && model.can_remove());
     canvas.place("follow-key", square);
@@ -211,7 +215,7 @@ class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
                   counter_style(canvas, model, Align::centre));
     }
 
-    if (pointed.node != 0) canvas.tooltip(model.node_words(pointed.node));
+    if (pointed_node_ != 0) canvas.tooltip(model.node_words(pointed_node_));
     if (!pointed.key) return;
     const std::size_t key = *pointed.key;
     canvas.tooltip(fill(texts::key_tip,
@@ -223,8 +227,9 @@ class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
   }
 
   void below(Canvas& canvas, const Box& area, const ConsistentHashRing& model) override {
-    draw_histogram(canvas, area.shrunk(6).middle(680, 6), model, pointed_node_,
-                   std::exchange(is_seen_, true));
+    pointed_bar_ = draw_histogram(canvas, area.shrunk(6).middle(680, 6), model, pointed_node_,
+                                  std::exchange(is_seen_, true));
+    if (pointed_bar_ != 0) canvas.tooltip(model.node_words(pointed_bar_));
   }
 
   // The key that is followed, or one that shows the rule. Once, when the ring is seen for the first time,
@@ -239,6 +244,7 @@ class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
   }
 
   distributed::NodeId pointed_node_ = 0;  // on the ring: its bar stands out
+  distributed::NodeId pointed_bar_ = 0;   // in the histogram: the ring shows its arcs alone
   bool is_seen_ = false, has_walked_ = false;
 };
 
