@@ -6,7 +6,7 @@ import { png } from './png.mjs';
 const WIDTH = 700;
 const PIXEL_RATIO = 2;
 
-/** {light, dark}: the bytes of PNG files, drawn by the module. As on paper, nothing invites a click. */
+/** {light, dark}: the bytes of PNG files, drawn by the module. As on paper, the scene invites no click. */
 export function pictures(engine, id, { settings, steps }) {
   openLink(engine, id, settings);
   for (const [op, value] of steps) {

@@ -169,7 +169,7 @@ class Controls {
     return choice(id, label, Place::of(value), table, count);
   }
 
-  /// Whatever is declared from now on has this heading under Settings.
+  /// Whatever is declared from now on has this `section`, which tells scripts what belongs together.
   void group(std::string_view heading);
 
   /// Whatever is declared from now on is under Experiments; Sim::questions says where.

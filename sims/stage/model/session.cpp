@@ -262,7 +262,20 @@ Hint Session::hint() const {
     hint.control = "pause";
     hint.value = false;
   }
-  return hint;
+  return hint.text().empty() ? hint_of_last_resort() : hint;
+}
+
+// An author has left out the next step, and the sim has no news: the page must still have a sentence.
+Hint Session::hint_of_last_resort() const {
+  if (model_->moving()) return {.words = stage_texts::watch};
+  for (const Control* control : controls_) {
+    if (control->kind != ControlKind::button || !on_first_screen(*control) ||
+        !control->is_enabled())
+      continue;
+    return {.words = fill(stage_texts::press, {{"button", control->label}}),
+            .control = control->id};
+  }
+  return {.words = stage_texts::at_rest};
 }
 
 std::optional<Refusal> Session::offer_only(std::string_view names) {

@@ -195,6 +195,7 @@ class Session {
   void declare_controls();
   void declare_timeline();
   void declare_experiments();
+  Hint hint_of_last_resort() const;
   void show(bool experiments, bool messages);
   void make();
   std::optional<Refusal> set_beginning(const Model& model, std::string* query = nullptr) const;

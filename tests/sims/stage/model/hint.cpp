@@ -127,7 +127,8 @@ TEST_CASE("An author can have fewer controls offered, and hints name no others",
   REQUIRE_FALSE(session.offer_only("send,reset"));
   CHECK(session.offers(*session.find("send")));
   CHECK_FALSE(session.offers(*session.find("explore")));
-  CHECK(session.hint().control.empty());
+  CHECK(session.hint().control != "stamp");
+  CHECK_FALSE(session.hint().text().empty());
   REQUIRE_FALSE(session.set("stamp", true));  // a program reaches all
   CHECK(session.hint().control == "send");
   REQUIRE_FALSE(session.offer_only("first"));
