@@ -318,7 +318,7 @@ const Sim gossip_protocol_spread = sim_of<GossipProtocolSpread, GossipProtocolSp
      .step = 0.25,
      .first = "start,fanout,reset,down-node",
      .specified = "fanout,start,next-round,auto,reset",
-     .below_height = 150,
+     .below_height = 140,
      .questions = questions});
 
 }  // namespace microsims
