@@ -11,7 +11,7 @@ export class Sentence {
   private readonly element = part('#sentence');
 
   constructor(popups: Popups) {
-    popups.explain(this.element, ({ target }) => (target as HTMLElement).dataset.means ?? '');
+    popups.explain(this.element, ({ target }) => (target as Element).closest<HTMLElement>('.term')?.dataset.means ?? '');
     addEventListener('resize', () => this.fit());
   }
 
