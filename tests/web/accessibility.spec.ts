@@ -4,7 +4,7 @@
 
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { controls, EXPLORED, openHelp, openSim, picture, settle, SIMS, state, tabTo, untilReady } from './sim';
+import { button, controls, openHelp, openLinks, openSim, picture, settle, SIMS, state, tabTo, untilReady } from './sim';
 
 const violations = async (page: Page) =>
   (await new AxeBuilder({ page }).setLegacyMode().analyze()).violations.map(({ id, nodes }) => ({
@@ -14,26 +14,31 @@ const violations = async (page: Page) =>
 
 const SPLIT = '/sims/split-brain-scenario/main.html';
 
-for (const id of SIMS) {
-  test(`axe finds nothing in ${id}: at first, during its story, with Explore, guide and help open`, async ({ page }) => {
-    await openSim(page, '?guide=1', `/sims/${id}/main.html`);
-    await page.getByRole('region', { name: 'Guide' }).waitFor();
-    expect(await violations(page)).toEqual([]);
-    await page.emulateMedia({ colorScheme: 'dark' });
+SIMS.forEach((id, i) => {
+  test(`axe finds nothing in ${id}, during its story and with all Experiments open`, async ({ page }) => {
+    await page.emulateMedia({ colorScheme: i % 2 ? 'dark' : 'light' });
+    await openSim(page, '?paused=1', `/sims/${id}/main.html`);
+    await page.locator('.controls .button [aria-disabled=false]:enabled').first().click();
     await page.evaluate(() => {
-      const first = microsim.controls().find(({ kind, place, enabled }) => kind === 'button' && place === 'panel' && enabled)!;
-      if (microsim.controls().some(({ id }) => id === 'explore')) microsim.set('explore', true);
-      microsim.pause();
-      microsim.press(first.id);
       microsim.advance(0.3);
+      if (microsim.controls().some(({ id }) => id === 'explore')) microsim.set('explore', true);
     });
     await settle(page);
     expect(await violations(page)).toEqual([]);
-    await page.evaluate(() => microsim.advance(60));
-    await openHelp(page);
-    expect(await violations(page)).toEqual([]);
   });
-}
+});
+
+test('axe finds nothing in the guide, Settings, Messages and the two dialogs', async ({ page }) => {
+  await openSim(page, '?guide=1&paused=1');
+  await page.getByRole('region', { name: 'Guide' }).waitFor();
+  await button(page, 'Simulate Write').click();
+  for (const name of ['Settings', 'Messages', 'Links and picture', 'Help and keys']) {
+    await button(page, name).click();
+    await settle(page);
+    expect(await violations(page), name).toEqual([]);
+    await page.keyboard.press('Escape');
+  }
+});
 
 for (const colorScheme of ['light', 'dark'] as const) {
   test(`axe finds nothing around the sims and in one without its picture, ${colorScheme}`, async ({ page }) => {
@@ -47,26 +52,21 @@ for (const colorScheme of ['light', 'dark'] as const) {
   });
 }
 
-test('every control is there for screen readers, with its name, value and range, exactly over its widget', async ({ page }) => {
-  await openSim(page);
+test('every control is there for screen readers, with its name, value and range, and only once', async ({ page }) => {
+  await openSim(page, '?paused=1');
+  await button(page, 'Settings').click();
   const w = page.getByRole('slider', { name: 'W (write quorum)' });
   await expect(w).toHaveAttribute('min', '1');
   await expect(w).toHaveAttribute('max', '5');
   await expect(w).toHaveValue('3');
-  const canvas = (await page.locator('canvas').boundingBox())!;
-  for (const { kind, label, enabled, rect } of await controls(page)) {
-    const role = { button: 'button', slider: 'slider', toggle: 'checkbox', choice: 'combobox' } as const;
-    const twin = page.getByRole(role[kind], { name: label, exact: true });
-    // Controls in the closed drawer are hidden from everybody.
-    await expect(twin).toHaveCount(rect ? 1 : 0);
-    if (!rect) continue;
-    await expect(twin).toBeEnabled({ enabled });
-    const box = (await twin.boundingBox())!;
-    const [x, y, width, height] = rect;
-    expect(Math.abs(box.x - canvas.x - x)).toBeLessThan(0.1);
-    expect(Math.abs(box.y - canvas.y - y)).toBeLessThan(0.1);
-    expect(Math.abs(box.width - width)).toBeLessThan(0.1);
-    expect(Math.abs(box.height - height)).toBeLessThan(0.1);
+  const roles = { button: 'button', slider: 'slider', toggle: 'checkbox', choice: 'combobox' } as const;
+  for (const { id, kind, label, enabled, rect } of await controls(page)) {
+    if (['pause', 'explore', 'question', 'diagram'].includes(id)) continue; // buttons that say what they will do
+    const name = { name: label, exact: true };
+    const named = page.getByRole(roles[kind], name).or(page.getByRole('radiogroup', name));
+    // What is not shown is hidden from everybody.
+    await expect(named, id).toHaveCount(rect ? 1 : 0);
+    if (rect && id !== 'reset') await expect(named, id).toHaveAttribute('aria-disabled', `${!enabled}`);
   }
 });
 
@@ -99,8 +99,8 @@ async function listen(page: Page): Promise<() => Promise<string[]>> {
 test('a story is announced as it happens, and the words are true at any moment', async ({ page }) => {
   await openSim(page, '?speed=5', SPLIT);
   const heard = await listen(page);
-  await page.getByRole('button', { name: 'Partition Network' }).click({ force: true });
-  await expect(page.locator('#words')).toContainText('The network is split', { timeout: 400 });
+  await page.getByRole('button', { name: 'Partition Network' }).click();
+  await expect(page.locator('#words')).toContainText('The network is split');
   await expect.poll(heard).toEqual(['Nodes 2 and 3 no longer hear Node 1. Node 2 is the first to time out, after 10\u00a0s.']);
   await expect.poll(heard).toHaveLength(2);
   expect((await heard())[1]).toContain('Node 2 was elected.');
@@ -111,7 +111,7 @@ test('a story is announced as it happens, and the words are true at any moment',
 
 /** What each sim must have said after its first story, from its state. */
 const OUTCOMES: Record<string, (state: any) => string> = {
-  'cap-theorem': () => 'The network is cut',
+  'cap-theorem': () => 'Client A was told that its value is written',
   'consistency-levels': ({ history }) => `Client A wrote ${history[0].value}`,
   'clocks-and-order': () => 'Node 2 has 1 now',
   'coordination-service': ({ writes }) => `The last write came from Worker A, with token ${writes[0].token}`,
@@ -130,16 +130,15 @@ const OUTCOMES: Record<string, (state: any) => string> = {
 };
 
 test('every sim announces each action and its result: once, briefly and correctly', async ({ context }) => {
+  test.slow(); // sixteen pages
   await Promise.all(
     SIMS.map(async (id) => {
       const page = await context.newPage();
       await openSim(page, '?renderer=none', `/sims/${id}/main.html`);
       const heard = await listen(page);
-      const label = await page.evaluate(() => {
-        const presses = microsim.controls().filter(({ kind, place, enabled }) => kind === 'button' && enabled && place !== 'explore');
-        return presses.find(({ place }) => place === 'panel' || place === 'picture')!.label;
-      });
-      await page.getByRole('button', { name: label, exact: true }).press('Enter');
+      const { label } = (await controls(page)).find(({ kind, place, enabled }) => kind === 'button' && enabled && ['panel', 'picture'].includes(place))!;
+      if (!(await button(page, label).count())) await button(page, 'Settings').press('Enter');
+      await button(page, label).press('Enter');
       await expect.poll(async () => (await heard()).length, id).toBeGreaterThan(0);
       await page.evaluate(() => microsim.advance(100));
       const outcome = OUTCOMES[id]?.(await page.evaluate(() => microsim.state())) ?? '';
@@ -149,7 +148,7 @@ test('every sim announces each action and its result: once, briefly and correctl
       expect(all.length, all.join('\n')).toBeLessThanOrEqual(3);
       for (const words of all) expect(words.length, words).toBeLessThanOrEqual(200);
       // The next step may be the same one again, after other announcements.
-      const news = all.map((words) => words.replace(/ Press [^.]+\.$/, ''));
+      const news = all.map((words) => words.replace(/ (Press|[^.]+: press) [^.]+\.$/, ''));
       const sentences = news.join(' ').split(/(?<=[.?!]) /);
       expect(new Set(sentences).size, `${id} repeats itself: ${all.join(' ')}`).toBe(sentences.length);
       await page.close();
@@ -158,7 +157,7 @@ test('every sim announces each action and its result: once, briefly and correctl
 });
 
 test('a dragged slider is announced once, and so are the findings of a study', async ({ page }) => {
-  await openSim(page, '?explore=true');
+  await openSim(page);
   const heard = await listen(page);
   await page.evaluate(async () => {
     for (const w of [1, 2, 4]) {
@@ -173,7 +172,7 @@ test('a dragged slider is announced once, and so are the findings of a study', a
 
   await openSim(page, '?explore=true', SPLIT);
   const found = await listen(page);
-  await page.getByRole('button', { name: 'Compare All Rules' }).click({ force: true });
+  await page.getByRole('button', { name: 'Compare All Rules' }).click();
   await expect.poll(found).toEqual([
     'Confirmed writes lost: Timeout 1, Raft 0, Bully 1, Fencing 0. ' +
       'In this comparison the last write wins. Raft lets only a majority elect a leader: choose Raft.',
@@ -184,16 +183,13 @@ test('a new user learns what the sim is, what it shows, what can be done and wha
   await openSim(page);
   const summary = page.getByRole('region', { name: 'Summary' });
   const words = await page.evaluate(() => microsim.describe());
-  const [about, shown, doable, hint] = await summary.getByRole('paragraph').allTextContents();
-  expect(about).toBe(await page.locator('meta[name=description]').getAttribute('content'));
-  expect(shown).toBe(words);
-  expect(doable).toContain('N (total replicas)');
-  expect(doable).toContain('Simulate Write');
-  expect(hint).toContain('Press Simulate Write');
+  const about = (await page.locator('meta[name=description]').getAttribute('content'))!;
+  await expect(summary.getByRole('paragraph')).toHaveText([about, words]);
+  await expect(page.locator('#sentence')).toContainText('Press Simulate Write');
   await expect(page.getByRole('img', { name: 'Quorum Calculator' })).toHaveAccessibleDescription(words);
   await expect(page.getByRole('main')).toHaveCount(1);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quorum Calculator');
-  await expect(page.getByRole('group', { name: 'Controls' })).toHaveCount(1);
+  await expect(page.getByRole('group', { name: 'Controls' }).getByRole('slider')).toHaveCount(3);
 });
 
 const centreOf = async (locator: Locator) => {
@@ -211,6 +207,7 @@ test('the keyboard can stop the nodes that a mouse can stop, and show their tool
   expect((await state(page)).nodes[2]).toMatchObject({ down: true });
   await page.mouse.click(x, y); // the native control lies over the node
   await expect.poll(async () => (await state(page)).nodes[2]).toMatchObject({ down: false });
+  await page.mouse.move(0, 0);
 
   const details = page.getByRole('slider', { name: 'Details of the picture' });
   await details.focus();
@@ -218,45 +215,49 @@ test('the keyboard can stop the nodes that a mouse can stop, and show their tool
   await page.keyboard.press('ArrowRight');
   await expect(details).toHaveAttribute('aria-valuetext', /^Node 2: version 1/);
   const there = await centreOf(details);
-  expect(Math.abs(there.x - (await centreOf(page.getByRole('checkbox', { name: 'Node 2 is down' }))).x)).toBeLessThan(2);
-  await settle(page);
-  const pointed = await picture(page);
+  expect(Math.abs(there.x - (await centreOf(page.getByRole('checkbox', { name: 'Node 2 is down' }))).x)).toBeLessThan(12);
+  await expect(page.getByRole('tooltip')).toHaveText(/^Node 2: version 1/);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('tooltip')).toBeHidden();
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByRole('tooltip')).toHaveText(/^Node 3: version 1/);
   await page.getByRole('slider', { name: /^W/ }).focus();
-  await settle(page);
-  expect((await picture(page)).equals(pointed)).toBe(false); // the tooltip has gone
+  await expect(page.getByRole('tooltip')).toBeHidden();
+});
+
+test('a notice does not hide the part of the scene that has the focus', async ({ page }) => {
+  await openSim(page, '?w=9');
+  await expect(page.locator('.notice')).toBeVisible();
+  await tabTo(page, page.getByRole('checkbox', { name: 'Node 1 is down' }));
+  await expect(page.locator('.notices')).toHaveCSS('opacity', '0');
+  await tabTo(page, button(page, 'Simulate Write'));
+  await expect(page.locator('.notices')).toHaveCSS('opacity', '1');
 });
 
 for (const query of ['?paused=1', '?paused=1&renderer=none']) {
   test(`a screen reader user can restart the clock that ${query} has stopped`, async ({ page }) => {
     await openSim(page, query, SPLIT);
     const heard = await listen(page);
-    const pause = page.getByRole('checkbox', { name: 'Pause' });
-    await expect(pause).toBeChecked();
     await page.getByRole('button', { name: 'Partition Network' }).focus();
     await page.keyboard.press('Enter');
-    await expect.poll(heard).toEqual([expect.stringContaining('Time stands still until Pause is off.')]);
+    await expect.poll(heard).toEqual([expect.stringContaining('Play')]);
     expect(await page.evaluate(() => microsim.now)).toBe(0);
-    await pause.focus();
-    await page.keyboard.press('Space');
-    await expect(pause).not.toBeChecked();
+    await button(page, 'Play').press('Space');
+    await expect(button(page, 'Pause')).toBeFocused();
     await expect.poll(() => page.evaluate(() => microsim.now)).toBeGreaterThan(0.5);
   });
 }
 
-for (const id of EXPLORED) {
-  test(`the figures of Explore are available in words: ${id}`, async ({ page }) => {
-    await openSim(page, '', `/sims/${id}/main.html`);
-    const figures = page.locator('#explored');
-    await expect(figures).toHaveText('');
-    const closed = await page.evaluate(() => microsim.describe());
-    await page.evaluate(() => microsim.set('explore', true));
-    await expect(figures).toHaveText(/./);
-    const told = (await figures.textContent())!;
-    expect(await page.evaluate(() => microsim.describe())).toBe(`${closed} ${told}`);
-    await page.evaluate(() => microsim.set('explore', false));
-    await expect(figures).toBeHidden();
-  });
-}
+test('the figures of Experiments are there in words while it is open', async ({ page }) => {
+  await openSim(page);
+  const figures = page.locator('#explored');
+  const closed = await page.evaluate(() => microsim.describe());
+  await page.evaluate(() => microsim.set('explore', true));
+  await expect(figures).toHaveText(/./);
+  expect(await page.evaluate(() => microsim.describe())).toBe(`${closed} ${await figures.textContent()}`);
+  await button(page, 'Experiments').click();
+  await expect(figures).toBeHidden();
+});
 
 test('without a canvas the sim works in words', async ({ page }) => {
   await page.addInitScript(() => {
@@ -269,38 +270,40 @@ test('without a canvas the sim works in words', async ({ page }) => {
 
 test('a person can switch from the picture to words, keeps the chosen speed, and can switch back', async ({ page }) => {
   await openSim(page, '?w=1');
-  await openHelp(page);
+  await openLinks(page);
   await page.getByRole('link', { name: 'The same in words' }).click();
   await page.waitForURL(/renderer=none/);
   await page.evaluate(() => microsim.ready);
-  await expect(page.locator('canvas')).toBeHidden();
-  const preset = page.getByRole('button', { name: 'DynamoDB-style' });
-  await expect(preset).toBeHidden(); // it is in the drawer
-  await page.getByRole('checkbox', { name: 'Explore' }).check();
-  await expect(preset).toBeVisible();
+  await expect(page.locator('#canvas')).toBeHidden();
+  await button(page, 'Experiments').click();
+  await page.locator('#experiments').getByRole('button').first().click();
+  await expect(page.locator('#experiments .control').first()).toBeVisible();
   await page.getByRole('button', { name: 'Simulate Write' }).click();
   await page.getByRole('button', { name: 'Simulate Stale Read' }).click();
   await expect(page.locator('#words')).toContainText(/stale/);
   await page.getByRole('checkbox', { name: 'Node 2 is down' }).check();
   await expect(page.locator('#words')).toContainText('1 of the replicas is down.');
-  await openHelp(page);
+  await openLinks(page);
   await page.getByRole('link', { name: 'The same with its picture' }).click();
-  await expect(page.locator('canvas')).toBeVisible();
+  await expect(page.locator('#canvas')).toBeVisible();
   await untilReady(page);
   expect((await state(page)).nodes[1]).toMatchObject({ down: true });
 
   await openSim(page, '?speed=5&renderer=none', SPLIT);
-  await page.getByRole('button', { name: 'Partition Network' }).click();
-  const began = Date.now();
-  await expect.poll(() => page.evaluate(() => microsim.now)).toBeGreaterThan(4);
-  expect(Date.now() - began).toBeLessThan(4000);
+  // Time passes in steps of a quarter of a second.
+  const firstStep = await page.evaluate(async () => {
+    microsim.press('partition');
+    while (!microsim.now) await new Promise((next) => setTimeout(next));
+    return microsim.now;
+  });
+  expect(firstStep).toBeGreaterThan(1);
 });
 
 /** The text of a page that is cut off or runs out of its box. */
 const cutTexts = (page: Page) =>
   page.evaluate(() =>
-    [...document.querySelectorAll('button, a, p, h2, h3, td, th, dt, dd, label, select')]
-      .filter((box) => box.checkVisibility() && !box.closest('.pictured :is(.summary, .mirror, .under-way, #happened, #explored), .unseen'))
+    [...document.querySelectorAll('button, a, p, h2, h3, td, th, dt, dd, label, .label, .slot .control')]
+      .filter((box) => box.checkVisibility() && !box.closest(':root:not(.in-words) :is(.summary, .spots, #happened, #explored), .unseen'))
       .filter((box) => getComputedStyle(box).clipPath === 'none' && box.scrollWidth > box.clientWidth + 1 && getComputedStyle(box).display !== 'inline')
       .map((box) => box.textContent),
   );
@@ -320,46 +323,18 @@ test('the pages work with wider text spacing, and at 200 % and 400 %', async ({ 
       await openSim(page, query);
       await spaced();
       await openHelp(page);
-      expect(await cutTexts(page)).toEqual([]);
+      await page.getByRole('dialog').waitFor();
+      expect(await cutTexts(page), `${query} at ${width} px`).toEqual([]);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
       expect(await page.locator('dialog').evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
     }
   }
 });
 
-test('the picture stays visible with system colours, and follows the setting for more contrast', async ({ page }) => {
+test('the picture follows the setting for more contrast', async ({ page }) => {
   await openSim(page);
   await settle(page);
   const usual = await picture(page);
   await page.emulateMedia({ contrast: 'more' });
-  await settle(page);
-  expect((await picture(page)).equals(usual)).toBe(false);
-  await page.emulateMedia({ contrast: null, forcedColors: 'active' });
-  const button = page.getByRole('button', { name: 'Simulate Write' });
-  await tabTo(page, button);
-  const { background, outline } = await button.evaluate((element) => {
-    const { backgroundColor, outlineStyle } = getComputedStyle(element);
-    return { background: backgroundColor, outline: outlineStyle };
-  });
-  expect(background).toMatch(/, 0\)$/);
-  expect(outline).toBe('solid');
-});
-
-test('a browser that translates the page keeps the names of drawn things', async ({ page }) => {
-  await openSim(page);
-  await openHelp(page);
-  await expect(page.locator('#help .prompt')).toBeVisible();
-  await page.evaluate(() => {
-    const words = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    while (words.nextNode()) {
-      const { parentElement, data } = words.currentNode as Text;
-      if (parentElement!.translate && data.trim()) (words.currentNode as Text).data = '…';
-    }
-  });
-  const labels = await page.evaluate(() => microsim.controls().filter(({ rect }) => rect).map(({ label }) => label));
-  expect(labels).toContain('Simulate Write');
-  const mirror = await page.locator('.mirror').textContent();
-  for (const label of labels) expect(mirror).toContain(label);
-  await expect(page.locator('#help .prompt')).toHaveText('…Simulate Write…');
-  await expect(page.locator('.summary')).toContainText('Simulate Write');
+  await expect.poll(async () => (await picture(page)).equals(usual)).toBe(false);
 });

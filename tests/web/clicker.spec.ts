@@ -1,19 +1,12 @@
 // PageUp, PageDown and Escape: after a click they belong to the host page, after Tab to the sim.
 
-import { expect, type Frame, type Page } from '@playwright/test';
-import { controls, openHelp, QUORUM, settle, state } from './sim';
+import { expect, type Page } from '@playwright/test';
+import { openHelp, QUORUM, settle, state } from './sim';
 import { SCRIPT, simWith, test } from './site';
 
 const SIM = '<micro-sim name="quorum-calculator"></micro-sim>';
 const TALL = '<div style="height: 3000px"></div>';
 const LISTENING = `<script>keys = []; document.onkeydown = document.onkeyup = ({ type, key }) => void (key === 'Tab' || keys.push(type + ' ' + key))</script>`;
-
-/** Clicks on the middle of the slider W, where its thumb is. */
-async function clickSlider(frame: Frame): Promise<void> {
-  const [left, top, width, height] = (await controls(frame)).find(({ id }) => id === 'w')!.rect!;
-  await frame.locator('canvas').click({ position: { x: left + width / 2, y: top + height / 2 } });
-  await expect(frame.locator('#control-w')).toBeFocused();
-}
 
 const expectKeys = (page: Page, ...keys: string[]) =>
   expect.poll(() => page.evaluate('keys')).toEqual(keys.flatMap((key) => [`keydown ${key}`, `keyup ${key}`]));
@@ -21,7 +14,7 @@ const expectKeys = (page: Page, ...keys: string[]) =>
 test('after a click the keys go to the host page, after Tab they stay', async ({ page, site }) => {
   await site.open(SCRIPT + LISTENING + SIM);
   const frame = await simWith(page);
-  await clickSlider(frame);
+  await frame.getByRole('slider', { name: /^W/ }).click(); // in its middle, where the thumb is
   const keys = ['PageDown', 'PageDown', 'PageUp', 'Escape'];
   for (const key of keys) await page.keyboard.press(key);
   await expectKeys(page, ...keys);
@@ -39,7 +32,7 @@ test('a page that does not use the keys scrolls, also without embed.js', async (
     [`<iframe src="${QUORUM}" width="680" height="750"></iframe>${TALL}`, 'scrollY'],
   ] as const) {
     await site.open(html);
-    await (await simWith(page)).locator('canvas').click({ position: { x: 20, y: 20 } });
+    await (await simWith(page)).locator('#canvas').click({ position: { x: 20, y: 20 } });
     await page.keyboard.press('PageDown');
     await expect.poll(() => page.evaluate(scrolled), html).toBeGreaterThan(600);
   }
@@ -53,12 +46,20 @@ test('Escape first closes the help, or the menu of a message', async ({ page, si
   await page.keyboard.press('Escape');
   await expect(frame.getByRole('dialog')).toBeHidden();
 
-  await frame.locator('canvas').click({ position: { x: 171, y: 222 } }); // the write on its way to Node 1
-  await settle(frame);
-  const withMenu = await frame.locator('canvas').screenshot();
+  // Up from the middle node, to the write that is on its way there.
+  const node = (await frame.getByRole('checkbox', { name: 'Node 3 is down' }).boundingBox())!;
+  let y = node.y;
+  await expect(async () => {
+    y -= 10;
+    await page.mouse.move(node.x + node.width / 2, y);
+    await settle(frame);
+    expect(await frame.locator('#canvas').getAttribute('class')).toBe('hand');
+  }).toPass({ intervals: [0] });
+  await page.mouse.click(node.x + node.width / 2, y);
+  const menu = frame.getByRole('group', { name: 'Message', exact: true });
+  await expect(menu).toBeVisible();
   await page.keyboard.press('Escape');
-  await settle(frame);
-  expect((await frame.locator('canvas').screenshot()).equals(withMenu)).toBe(false);
+  await expect(menu).toBeHidden();
   await expectKeys(page);
   await page.keyboard.press('Escape');
   await expectKeys(page, 'Escape');

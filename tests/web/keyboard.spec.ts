@@ -1,8 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
-import { controls, frames, FRAME, middleOf, openHost, openSim, settle, state, tabTo } from './sim';
+import { button, controls, frames, FRAME, middleOf, openHost, openSim, settle, state, tabTo } from './sim';
 
 const slider = (page: Page, name: RegExp) => page.getByRole('slider', { name });
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 test('the specification can be played through by keyboard alone', async ({ page }) => {
   await openSim(page);
@@ -36,20 +35,11 @@ test('the specification can be played through by keyboard alone', async ({ page 
   await page.keyboard.press('Enter');
   expect((await state(page)).lastRead).toMatchObject({ stale: true });
 
+  await tabTo(page, button(page, 'Settings'));
+  await page.keyboard.press('Enter');
   await tabTo(page, button(page, 'Reset'));
   await page.keyboard.press('Enter');
   expect(await state(page)).toMatchObject({ n: 5, w: 3, r: 3, lastRead: null });
-});
-
-test('the focused control has a ring around its widget in the picture', async ({ page }) => {
-  await openSim(page);
-  await tabTo(page, slider(page, /^W/));
-  const ring = await slider(page, /^W/).evaluate((element) => {
-    const style = getComputedStyle(element);
-    return { style: style.outlineStyle, width: parseFloat(style.outlineWidth), colour: style.outlineColor };
-  });
-  expect(ring.style).toBe('solid');
-  expect(ring.width).toBeGreaterThanOrEqual(2);
 });
 
 test('a click shows no ring, and the next key shows it where the click was', async ({ page }) => {
@@ -65,23 +55,28 @@ test('a click shows no ring, and the next key shows it where the click was', asy
 });
 
 for (const [scheme, around] of [['light', [255, 255, 255]], ['dark', [15, 23, 31]]] as const) {
-  test(`the ring stands out from the ${scheme} panel by 3 to 1`, async ({ page }) => {
+  test(`the focused control has a ring, which stands out from the ${scheme} page by 3 to 1`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: scheme });
     await openSim(page);
     await tabTo(page, slider(page, /^W/));
+    await expect(slider(page, /^W/)).toHaveCSS('outline', /solid 3px/);
     const colour = await slider(page, /^W/).evaluate((e) => getComputedStyle(e).outlineColor);
     const ring = colour.match(/\d+(\.\d+)?/g)!.slice(0, 3).map(Number);
     expect(contrast(ring, [...around])).toBeGreaterThanOrEqual(3);
   });
 }
 
-test('a disabled control keeps the focus, says so and does nothing', async ({ page }) => {
+test('a disabled control keeps the focus, says why it is disabled and does nothing', async ({ page }) => {
   await openSim(page);
   const stale = button(page, 'Simulate Stale Read');
   await expect(stale).toBeDisabled();
   const before = await state(page);
+  const { why } = (await controls(page)).find(({ id }) => id === 'simulate-stale-read')!;
   await tabTo(page, stale);
+  await expect(stale).toHaveAccessibleDescription(why!);
   await page.keyboard.press('Enter');
+  await expect(page.locator('#news')).toHaveText(why!);
+  await expect(page.getByRole('tooltip')).toHaveText(why!);
   expect(await state(page)).toEqual(before);
   await page.evaluate(() => microsim.set('w', 1));
   await expect(stale).toBeEnabled();
@@ -101,15 +96,13 @@ test('at a decisive moment the clock waits for a person who uses the keyboard, h
   await page.waitForTimeout(1000);
   expect(await frames(page)).toBe(still);
 
-  const next = page.locator('.mirror .next > :is(button, input, select)');
+  const next = page.locator('.controls .next > :is(button, input, select)');
   await tabTo(page, next);
   const { label } = (await controls(page)).find(({ id }) => id === control)!;
   await expect(next).toHaveAccessibleName(label);
   await expect(next).toHaveAccessibleDescription(/Next step/);
-  const pause = page.getByRole('checkbox', { name: 'Pause' });
-  await tabTo(page, pause);
+  await tabTo(page, button(page, 'Play'));
   await page.keyboard.press('Space');
-  await expect(pause).not.toBeChecked();
   await expect.poll(() => page.evaluate(() => microsim.now)).toBeGreaterThan(now);
 });
 
@@ -118,8 +111,8 @@ test('the question mark opens help while the sim has the focus, Escape closes it
   const dialog = page.getByRole('dialog', { name: 'Quorum Calculator' });
   await page.keyboard.press('?');
   await expect(dialog).toBeHidden();
-  const reset = button(page, 'Reset');
-  await tabTo(page, reset);
+  const write = button(page, 'Simulate Write');
+  await tabTo(page, write);
   await page.keyboard.press('?');
   await expect(dialog).toBeVisible();
   await expect(dialog.getByRole('heading', { name: 'Keys', exact: true })).toBeVisible();
@@ -127,7 +120,7 @@ test('the question mark opens help while the sim has the focus, Escape closes it
   await dialog.getByRole('checkbox', { name: 'The key ? opens this help' }).uncheck();
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
-  await expect(reset).toBeFocused();
+  await expect(write).toBeFocused();
   await page.keyboard.press('?'); // people who use speech input may have switched it off
   await expect(dialog).toBeHidden();
 });
@@ -137,15 +130,19 @@ test('after a notice or the guide is closed, the help button has the focus', asy
   for (const name of ['Dismiss this notice', 'Close the guide']) {
     await button(page, name).press('Enter');
     await expect(button(page, name)).toHaveCount(0);
-    await expect(button(page, 'Help, keys and link')).toBeFocused();
+    await expect(button(page, 'Help and keys')).toBeFocused();
   }
 });
 
-test('the help button can be reached by Tab', async ({ page }) => {
+test('Tab leads from Settings, Messages and Experiments into the one that is open', async ({ page }) => {
   await openSim(page);
-  await tabTo(page, page.getByRole('button', { name: 'Help' }));
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog')).toBeVisible();
+  for (const name of ['Settings', 'Messages', 'Experiments']) {
+    await tabTo(page, button(page, name));
+    await page.keyboard.press('Enter');
+    await expect(page.locator('.tabs [aria-expanded=true]')).toHaveText(name);
+    await expect(page.locator('.panels > :visible')).toHaveId(name.toLowerCase());
+    await tabTo(page, page.locator('.panels :is(button, input, select):visible').first());
+  }
 });
 
 for (const direction of ['Tab', 'Shift+Tab']) {
@@ -165,11 +162,10 @@ for (const direction of ['Tab', 'Shift+Tab']) {
   });
 }
 
-test('keys work right after a click in the picture', async ({ page }) => {
+test('keys work right after a click', async ({ page }) => {
   await openSim(page);
   const { x, y } = await middleOf(page, 'w');
   await page.mouse.click(x, y);
-  await settle(page);
   const before = (await state(page)).w;
   await page.keyboard.press(before > 1 ? 'ArrowLeft' : 'ArrowRight');
   expect((await state(page)).w).not.toBe(before);
@@ -179,7 +175,7 @@ test('keys work right after a click in the picture', async ({ page }) => {
 
 test('the browser keeps its own keys while the picture has the focus', async ({ page }) => {
   await openSim(page);
-  await page.locator('canvas').focus();
+  await page.locator('#canvas').focus();
   const prevented = await page.evaluate(() => {
     const keys = ['Tab', 'F5', 'PageDown', ' ', 'ArrowDown', 'r', 'l'];
     return keys.filter((key) => {

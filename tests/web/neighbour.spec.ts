@@ -6,8 +6,7 @@ import { FRAME, frames, middleOf, openHost, openSim, pixels, settle, state } fro
 const TALL = '<div style="height: 1500px">Text above or below</div>';
 
 test('the page that embeds a sim keeps its focus and its place on load', async ({ page }) => {
-  await openHost(page, `<input id="field" autofocus>${TALL}${FRAME}${TALL}`);
-  await page.waitForTimeout(500);
+  await settle(await openHost(page, `<input id="field" autofocus>${TALL}${FRAME}${TALL}`));
   await expect(page.locator('#field')).toBeFocused();
   expect(await page.evaluate(() => scrollY)).toBe(0);
 });
@@ -23,24 +22,27 @@ test('over the sim the wheel scrolls the host page, even after a click in the si
 });
 
 test('a click in the sim does not scroll the host page', async ({ page }) => {
-  await openHost(page, `${FRAME}${TALL}`);
-  await page.evaluate(() => scrollTo(0, 300));
-  await page.mouse.click(300, 200);
-  await page.waitForTimeout(300);
-  expect(await page.evaluate(() => scrollY)).toBe(300);
+  await page.setViewportSize({ width: 700, height: 400 });
+  const frame = await openHost(page, `${FRAME}${TALL}`);
+  await page.evaluate(() => scrollTo(0, 150));
+  await page.mouse.click(300, 20); // in the scene, which is half out of sight
+  await frame.getByRole('button', { name: 'Messages' }).click();
+  await settle(frame);
+  expect(await page.evaluate(() => scrollY)).toBe(150);
 });
 
-test('a button does not stay pressed if the mouse is released outside the sim', async ({ page }) => {
+test('a node in the scene is not pressed if the mouse is released elsewhere', async ({ page }) => {
   await openSim(page);
-  const { x, y } = await middleOf(page, 'simulate-write');
+  const { x, y } = await middleOf(page, 'node-3-down');
   await page.mouse.move(x, y);
   await page.mouse.down();
   await settle(page);
   await page.mouse.move(350, 700);
   await page.mouse.up();
-  await page.mouse.move(x, y - 200);
   await settle(page);
-  expect((await state(page)).nodes.some(({ wrote }) => wrote)).toBe(false);
+  await page.mouse.move(x, y);
+  await settle(page);
+  expect((await state(page)).nodes[2]).toMatchObject({ down: false });
 });
 
 test('nothing is drawn while nothing moves, and the page uses hardly any processor time', async ({ page }) => {
@@ -51,10 +53,10 @@ test('nothing is drawn while nothing moves, and the page uses hardly any process
   const busy = async () =>
     (await client.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')!.value;
   const [drawn, before] = [await frames(page), await busy()];
-  await page.waitForTimeout(3000);
+  await page.waitForTimeout(2000);
   const spent = (await busy()) - before;
   expect(await frames(page)).toBe(drawn);
-  expect(spent).toBeLessThan(0.03);
+  expect(spent).toBeLessThan(0.02);
 });
 
 test('a hidden page draws nothing and its clock stops; then it goes on', async ({ page }) => {
@@ -66,7 +68,7 @@ test('a hidden page draws nothing and its clock stops; then it goes on', async (
     microsim.press('simulate-write');
   });
   const drawn = await frames(page);
-  await page.waitForTimeout(1000);
+  await page.waitForTimeout(500);
   expect(await frames(page)).toBe(drawn);
   await page.evaluate(() => {
     Object.defineProperty(document, 'visibilityState', { value: 'visible', configurable: true });
@@ -80,7 +82,7 @@ test('a frame that is scrolled out of sight sleeps, but still answers calls', as
   await settle(frame);
   const drawn = await frames(frame);
   await frame.evaluate(() => microsim.press('simulate-write'));
-  await page.waitForTimeout(1000);
+  await page.waitForTimeout(500);
   expect(await frames(frame)).toBe(drawn);
   expect((await frame.evaluate(() => microsim.state())) as object).toMatchObject({ w: 3 });
   await page.evaluate(() => scrollTo(0, 1500));
@@ -109,9 +111,9 @@ test('people who prefer less motion see the result of a change at once', async (
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await settle(page);
   const drawn = await frames(page);
-  await page.evaluate(() => microsim.press('simulate-write'));
+  await page.evaluate(() => microsim.set('n', 7));
   await settle(page);
-  const spent = (await frames(page)) - drawn;
-  expect(spent).toBeGreaterThan(0);
-  expect((await state(page)).nodes.filter(({ wrote }) => wrote)).toHaveLength(3);
+  // Otherwise the nodes glide to their places, in fifteen frames or more.
+  expect((await frames(page)) - drawn).toBeGreaterThan(0);
+  expect((await frames(page)) - drawn).toBeLessThan(6);
 });

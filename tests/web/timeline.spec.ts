@@ -1,11 +1,9 @@
 // The run by keyboard and for screen readers: the bar, its events, the other run, what happened.
 
 import { expect, test, type Page } from '@playwright/test';
-import { controls, openHelp, openSim, state, tabTo } from './sim';
+import { button, controls, openHelp, openSim, settle, state, tabTo } from './sim';
 
 const bar = (page: Page) => page.getByRole('slider', { name: 'Time' });
-const pause = (page: Page) => page.getByRole('checkbox', { name: 'Pause' });
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const now = (page: Page) => page.evaluate(() => microsim.now);
 const end = (page: Page) => page.evaluate(() => microsim.end);
 
@@ -23,11 +21,12 @@ async function play(page: Page): Promise<void> {
   await expect(bar(page)).toHaveAttribute('aria-disabled', 'false');
 }
 
-test('the bar says in words which moment of the run is shown', async ({ page }) => {
+test('the bar comes with the first step, and says in words which moment of the run is shown', async ({ page }) => {
   await openSim(page);
-  await expect(bar(page)).toHaveAttribute('aria-disabled', 'true');
-  await expect(bar(page)).toHaveAttribute('aria-valuetext', /^0\ss, the beginning$/);
+  await expect(page.getByRole('group', { name: 'Timeline' })).toBeHidden();
   await play(page);
+  await page.evaluate(() => microsim.seek(0));
+  await expect(bar(page)).toHaveAttribute('aria-valuetext', /^0\ss, /);
   await page.evaluate(() => microsim.seek(0.4));
   await expect(bar(page)).toHaveAttribute('aria-valuetext', /^0.4\ss, after .+/);
   await expect(bar(page)).toHaveValue('0.4');
@@ -78,6 +77,18 @@ test('its keys move by events, by seconds, and to both ends', async ({ page }) =
   await expect(bar(page)).toBeFocused();
 });
 
+test('the mouse drags the bar to any moment, and a mark says what happened there', async ({ page }) => {
+  await play(page);
+  const { x, y, width, height } = (await bar(page).boundingBox())!;
+  await page.mouse.move(x + 4, y + height / 2);
+  await expect(page.getByRole('tooltip')).toContainText('Simulate Write');
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 3 });
+  await page.mouse.up();
+  expect((await now(page)) / (await end(page))).toBeCloseTo(0.5, 1);
+  await expect(button(page, 'Play')).toBeVisible();
+});
+
 test('the space bar stops and restarts the clock', async ({ page }) => {
   await openSim(page);
   await page.evaluate(() => {
@@ -85,14 +96,14 @@ test('the space bar stops and restarts the clock', async ({ page }) => {
     microsim.press('simulate-write');
     microsim.advance(0.2);
   });
-  await expect(pause(page)).toBeChecked();
+  await expect(button(page, 'Play')).toBeVisible();
   await tabTo(page, bar(page));
   await page.keyboard.press('Space');
-  await expect(pause(page)).not.toBeChecked();
+  await expect(button(page, 'Pause')).toBeVisible();
   await expect.poll(() => now(page)).toBeGreaterThan(0.2);
   await page.keyboard.press('Home');
-  await expect(pause(page)).toBeChecked();
-  await page.waitForTimeout(400);
+  await expect(button(page, 'Play')).toBeVisible();
+  await settle(page);
   expect(await now(page)).toBe(0);
 });
 

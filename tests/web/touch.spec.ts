@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
-import { middleOf, openSim, settle, state } from './sim';
+import { button, middleOf, openSim, settle, state } from './sim';
 
-test.use({ hasTouch: true, viewport: { width: 400, height: 500 } });
+test.use({ hasTouch: true, viewport: { width: 400, height: 640 } });
 
 /** A finger that moves along a line, as the browser itself reports it. */
 async function swipe(page: Page, from: { x: number; y: number }, dx: number, dy: number) {
@@ -15,31 +15,36 @@ async function swipe(page: Page, from: { x: number; y: number }, dx: number, dy:
   await settle(page);
 }
 
-/** Scrolls the control into the window, and returns its place. */
-async function bring(page: Page, id: string) {
-  const { y } = await middleOf(page, id);
-  await page.evaluate((y) => scrollTo(0, y - 250), y);
-  return middleOf(page, id);
-}
-
-test('a tap presses a button', async ({ page }) => {
+test('a tap on a node stops it', async ({ page }) => {
   await openSim(page);
-  const { x, y } = await bring(page, 'simulate-write');
+  const { x, y } = await middleOf(page, 'node-3-down');
   await page.touchscreen.tap(x, y);
-  await expect.poll(async () => (await state(page)).nodes.filter(({ wrote }) => wrote).length).toBe(3);
+  await expect.poll(async () => (await state(page)).nodes[2]).toMatchObject({ down: true });
+});
+
+test('a tap on a term of the sentence explains it', async ({ page }) => {
+  await openSim(page, '?do=compare-rules@0', '/sims/split-brain-scenario/main.html');
+  await page.locator('#sentence .term', { hasText: 'leader' }).first().tap();
+  await expect(page.getByRole('tooltip')).toContainText('leader: ');
+});
+
+test('a tap on a disabled button says why it is disabled', async ({ page }) => {
+  await openSim(page);
+  await button(page, 'Simulate Stale Read').tap({ force: true });
+  await expect(page.getByRole('tooltip')).toContainText('W + R');
 });
 
 test('a finger drags a slider sideways', async ({ page }) => {
   await openSim(page);
-  const { x, y } = await bring(page, 'n');
+  const { x, y } = await middleOf(page, 'n');
   await swipe(page, { x, y }, 190, 0);
   expect((await state(page)).n).toBe(7);
 });
 
-test('a swipe up over the sim scrolls the page and changes nothing', async ({ page }) => {
-  await openSim(page);
+test('a swipe up over the scene scrolls the page and changes nothing', async ({ page }) => {
+  await openSim(page, '?explore=true');
   const before = await state(page);
-  await swipe(page, { x: 200, y: 350 }, 0, -150);
+  await swipe(page, await middleOf(page, 'node-3-down'), 0, -120);
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(50);
   expect(await state(page)).toEqual(before);
 });

@@ -1,7 +1,7 @@
 // The messages under way while the clock stands still: a list in which each can be disturbed.
 
 import { expect, test, type Page } from '@playwright/test';
-import { controls, frames, openSim, settle, tabTo } from './sim';
+import { button, controls, openSim, picture, settle, tabTo } from './sim';
 
 const list = (page: Page) => page.getByRole('region', { name: 'Messages under way' });
 const underWay = async (page: Page) =>
@@ -15,9 +15,10 @@ async function stopOnTheWay(page: Page): Promise<void> {
     microsim.press('simulate-write');
     microsim.advance(0.1);
   });
+  await button(page, 'Messages').click();
 }
 
-test('they are listed while the clock stands still', async ({ page }) => {
+test('Messages lists them while the clock stands still', async ({ page }) => {
   await stopOnTheWay(page);
   const ids = await underWay(page);
   expect(ids.length).toBeGreaterThan(0);
@@ -41,34 +42,30 @@ test('they are listed while the clock stands still', async ({ page }) => {
 });
 
 test('the keyboard can drop, delay and duplicate a message, and the focus stays in the list', async ({ page }) => {
+  await stopOnTheWay(page);
   for (const [name, id] of [['Delay', 'delay'], ['Duplicate', 'duplicate'], ['Drop', 'drop']] as const) {
-    await stopOnTheWay(page);
-    const message = (await underWay(page))[0]!;
-    const button = list(page).getByRole('button', { name: `${name} ${message}`, exact: true });
-    await tabTo(page, button);
-    await expect(button).toBeInViewport();
-    await expect(button).toHaveAttribute('aria-disabled', 'false');
+    const before = await underWay(page);
+    const message = before[0]!;
+    const command = button(page, `${name} ${message}`);
+    await tabTo(page, command);
+    await expect(command).toBeInViewport();
     await page.keyboard.press('Enter');
     const done = await page.evaluate(() => microsim.history().filter(({ kind }) => kind === 'command').at(-1));
     expect(done).toMatchObject({ id, value: message });
-    expect(await page.evaluate(() => document.activeElement !== document.body)).toBe(true);
-    expect(await page.evaluate(() => microsim.link('moment'))).toContain(`${id}=${message}@`);
-    if (name === 'Drop') expect(await underWay(page)).not.toContain(message);
-    if (name === 'Duplicate') expect((await underWay(page)).length).toBeGreaterThan(1);
+    await expect(list(page).getByRole('listitem')).toHaveCount(before.length + { delay: 0, duplicate: 1, drop: -1 }[id]);
+    await expect(list(page).locator(':focus')).toHaveText(name);
   }
 });
 
 test('the focus lights the message up in the picture', async ({ page }) => {
   await stopOnTheWay(page);
-  const [first, second] = await underWay(page);
   await settle(page);
-  let drawn = await frames(page);
-  for (const id of [first, second]) {
-    await list(page).getByRole('button', { name: `Drop ${id}`, exact: true }).focus();
-    await expect.poll(() => frames(page)).toBeGreaterThan(drawn);
+  const seen = [await picture(page)];
+  for (const id of (await underWay(page)).slice(0, 2)) {
+    await button(page, `Drop ${id}`).evaluate((drop) => drop.focus({ preventScroll: true }));
     await settle(page);
-    drawn = await frames(page);
+    const now = await picture(page);
+    expect(seen.some((before) => before.equals(now)), id).toBe(false);
+    seen.push(now);
   }
-  await page.waitForTimeout(500);
-  expect(await frames(page)).toBe(drawn);
 });
