@@ -14,7 +14,7 @@ const WIDTH = 400;
 const TITLE_HEIGHT = 98; // of title and sentence, which are cut off: each picture has a caption
 const NEWS_HEIGHT = 48; // may have any colour
 const HIGHEST = 600;
-const GAP = 16; // at least, between two charts
+const GAP = 24; // at least, between two questions
 
 // In letters.
 const LONGEST_TEXT = 100;
@@ -51,11 +51,21 @@ export function strip(engine, id, link) {
   }
   if (exploring) {
     engine.set('explore', true);
-    const found = sentencesOf(engine.explored());
-    stills.push({ words: escapeHtml(fitting(found, LONGEST_TEXT)), alt: 'The charts of Experiments.', picture: shown(engine, true) });
+    const question = questionOf(engine);
+    engine.set('question', question?.id ?? 'all');
+    const words = question?.words ?? fitting(sentencesOf(engine.explored()), LONGEST_TEXT);
+    stills.push({ words: escapeHtml(words), alt: 'The charts of Experiments.', picture: shown(engine, true) });
   }
   const pngs = smallPngs(stills.map(({ picture }) => picture));
   return stills.map(({ words, alt, picture: { width, height } }, i) => ({ words, alt, width, height, png: pngs[i] }));
+}
+
+/** The question of Experiments whose own controls the run has used last, if there is one. */
+function questionOf(engine) {
+  const { controls, panes } = JSON.parse(engine.page());
+  const isOwn = ({ id, kind }) => kind === 'command' && controls.some((control) => control.id === id && control.place === 'explore');
+  const used = JSON.parse(engine.history()).findLast(isOwn)?.id;
+  return panes.find((pane) => pane?.controls?.split(',').includes(used));
 }
 
 /**
@@ -157,8 +167,12 @@ function shown(engine, experiments = false) {
     top = bottom;
     goDown();
     const isEmpty = (y) => pixels.subarray(y * width + 4, (y + 1) * width - 4).every((pixel) => pixel === edge(y));
-    // The first charts are enough: cuts at the last gap that is not too far down.
-    for (let gap = 0; bottom - top > HIGHEST || (gap > 0 && gap < GAP); --bottom) gap = isEmpty(bottom - 1) ? gap + 1 : 0;
+    // The first questions are enough: cuts in the last gap that is not too far down.
+    if (bottom - top > HIGHEST) {
+      let gap = 0;
+      for (bottom = top + HIGHEST; gap < GAP && bottom > top + GAP; --bottom) gap = isEmpty(bottom - 1) ? gap + 1 : 0;
+      bottom = gap < GAP ? top + HIGHEST : bottom + GAP / 2;
+    }
   }
   return { width, height: bottom - top, data: Buffer.from(data.buffer, data.byteOffset + 4 * width * top, 4 * width * (bottom - top)) };
 }
