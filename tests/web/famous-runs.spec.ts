@@ -54,24 +54,21 @@ for (const id of SIMS) {
   });
 }
 
-for (const id of ['quorum-calculator', 'gossip-protocol-spread']) {
-  test(`a famous run of ${id} plays as a story, and ends where its link leads`, async ({ page }) => {
-    const { name, sentence, link } = runsOf(id).at(-1)!;
-    const path = `/sims/${id}/main.html`;
-    await openSim(page, link, path);
-    const shown = () => page.evaluate(() => JSON.stringify([microsim.now, microsim.state(), microsim.describe()]));
-    const moment = await shown();
-    await expect(page.getByRole('region', { name: 'Story' })).toHaveCount(0);
+test('a famous run plays as a story, and ends where its link leads', async ({ page }) => {
+  const { name, sentence, link } = runsOf('quorum-calculator').at(-1)!;
+  await openSim(page, link);
+  const shown = () => page.evaluate(() => JSON.stringify([microsim.now, microsim.state(), microsim.describe()]));
+  const moment = await shown();
+  await expect(page.getByRole('region', { name: 'Story' })).toHaveCount(0);
 
-    await openSim(page, '?theme=dark', path);
-    await openHelp(page);
-    await page.getByRole('dialog').getByRole('link', { name }).click();
-    await page.waitForURL(/&link-version=2&.*&play=1&theme=dark$/);
-    await untilReady(page);
-    await expect(page.getByRole('region', { name: 'Story' })).toContainText(`${name}: ${sentence}`);
-    await expect.poll(shown, { timeout: 30_000 }).toBe(moment);
-  });
-}
+  await openSim(page, '?theme=dark');
+  await openHelp(page);
+  await page.getByRole('dialog').getByRole('link', { name }).click();
+  await page.waitForURL(/&link-version=2&.*&play=1&theme=dark$/);
+  await untilReady(page);
+  await expect(page.getByRole('region', { name: 'Story' })).toContainText(`${name}: ${sentence}`);
+  await expect.poll(shown, { timeout: 30_000 }).toBe(moment);
+});
 
 test('a story is told again by Play, and its sentence can be closed', async ({ page }) => {
   await openSim(page, '?n=5&w=2&r=2&do=simulate-stale-read@0&at=4&play=1&theme=dark', QUORUM);

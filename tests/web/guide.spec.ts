@@ -3,8 +3,8 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import type { Value } from '../../web/microsim';
-import type { Step } from '../../web/page/guide-file';
-import { advance, controls, openHelp, openSim, SIMS } from './sim';
+import { readGuide } from '../../web/page/guide-file';
+import { advance, controls, openHelp, openSim, SIMS, state } from './sim';
 
 /** Uses the control that is marked, with the pointer where it stands; a list and a slider are set. */
 async function useMarked(page: Page, id: string, value?: Value): Promise<void> {
@@ -29,21 +29,22 @@ for (const id of SIMS) {
     await page.setViewportSize(sizes[1]!);
     await openSim(page, '?guide=1&paused=1', `/sims/${id}/main.html`);
     const guide = page.getByRole('region', { name: 'Guide' });
-    const steps: Step[] = JSON.parse((await page.locator('#guide-steps').textContent())!);
+    const [all, now, text] = [await controls(page), await state(page), (await page.locator('#guide-steps').textContent())!];
+    const { steps } = readGuide({ file: id, text }, { controls: () => all, state: () => now }); // as an author's file would be
     const places = new Map<number, unknown>();
     const expectNoMove = async (when: string) => {
       for (const size of sizes) {
         await page.setViewportSize(size);
         await page.evaluate(() => new Promise(requestAnimationFrame)); // the page has learnt of it
-        const [now, bottom] = await page.evaluate(() => [
+        const [tops, bottom] = await page.evaluate(() => [
           [...document.querySelectorAll('.scene, .controls > *, .foot .tabs')].map((each) => Math.round(each.getBoundingClientRect().top + scrollY)),
           document.querySelector('.foot')!.getBoundingClientRect().bottom + scrollY,
         ] as const);
         if (!places.has(size.width)) {
-          places.set(size.width, now);
+          places.set(size.width, tops);
           expect.soft(bottom, `the last button at ${size.width} px`).toBeLessThanOrEqual(size.height);
         }
-        expect.soft(now.join(), `${when} at ${size.width} px`).toBe(`${places.get(size.width)}`);
+        expect.soft(tops.join(), `${when} at ${size.width} px`).toBe(`${places.get(size.width)}`);
       }
     };
     for (const [i, { play }] of steps.entries()) {

@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readGuide, WORDS } from '../../web/page/guide-file';
-import { controls, openHelp, openSim, SIMS, SITE, state } from './sim';
+import { controls, openHelp, openSim, SITE, state } from './sim';
 import { ROOT, SCRIPT, simWith, test } from './site';
 
 const MANUAL = readFileSync(join(ROOT, 'docs/embed.md'), 'utf8');
@@ -82,13 +82,4 @@ test('an error names the step and what is allowed', async ({ page }) => {
   expect(reading('null')).toThrow(/the file is null/);
   expect(reading('[null]')).toThrow(/step 1 is null/);
   for (const key of Object.keys(WORDS)) expect(MANUAL).toContain(`"${key}"`);
-});
-
-test('the guide of every sim is accepted as an author’s file', async ({ page }) => {
-  test.slow();
-  for (const id of SIMS) {
-    await openSim(page, '?renderer=none', `/sims/${id}/main.html`);
-    const [all, now, text] = [await controls(page), await state(page), (await page.locator('#guide-steps').textContent())!];
-    expect.soft(() => readGuide({ file: id, text }, { controls: () => all, state: () => now })).not.toThrow();
-  }
 });
