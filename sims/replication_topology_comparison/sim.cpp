@@ -424,14 +424,10 @@ class ComparisonView : public ViewOf<Comparison> {
 
   // The scorecards, and from the first write on what was measured.
   void below(Canvas& canvas, const Box&, const Comparison& model) override {
-    const bool written = std::any_of(
-        all_topologies.begin(), all_topologies.end(),
-        [&](Topology topology) { return !model.clusters().of(topology).writes().empty(); });
     std::array<std::vector<Fact>, 3> columns;
     for (const Topology topology : all_topologies) {
       std::vector<Fact>& facts = columns[static_cast<std::size_t>(topology)];
       facts = scorecard_of(topology);
-      if (!written) continue;
       // A row has one name for all three, also while one of the writes is still spreading.
       std::vector<Fact> card = model.card(topology);
       for (const Fact& in_the_end : model.measured(topology)) {

@@ -485,6 +485,7 @@ class SplitBrainView : public ViewOf<SplitBrainScenario> {
   }
 
   void below(Canvas& canvas, const Box& area, const SplitBrainScenario& model) override {
+    // In a page the table takes the place of the logs.
     if (model.shows_rules()) canvas.answer().table = outcomes_of(model);
     const Box inner = area.shrunk(6).middle(widest_row, 6);
     const auto logs = columns_or_stacked(inner, 2, area.width < narrow_page ? 8 : 16, false);
@@ -503,7 +504,7 @@ const Sim split_brain_scenario = sim_of<SplitBrainScenario, SplitBrainView>(
      .step = 0.5,
      .first = "partition,heal,reset",
      .specified = "partition,heal,resolve-lww,resolve-manual,manual-balance,reset",
-     .below_height = 112,
+     .below_height = 132,
      .questions = questions});
 
 }  // namespace microsims

@@ -55,7 +55,7 @@ const followHints = (page: Page) =>
       const [x, y, width, height] = control?.rect ?? [-Infinity, 0, 0, 0];
       if (control && !inSight(new DOMRect(scene.x + x, scene.y + y, width, height))) faults.add(`${id} is out of sight: ${words}`);
       if (innerWidth >= 700 && part('.first').clientHeight > 520) faults.add(`higher than 520 px: ${words}`);
-      for (const each of document.querySelectorAll('.controls > .control :is(button, input, select), .first :is(.disclosure, .round, .sign)')) {
+      for (const each of document.querySelectorAll('.controls > .control :is(button, input, select), .first :is(.disclosure, .round, .sign)' + (innerWidth < 700 ? '' : ', .tabs button'))) {
         const { left, top } = each.getBoundingClientRect();
         const place = `${Math.round(left)}, ${Math.round(top + scrollY)}`;
         const before = places.get(each) ?? place;

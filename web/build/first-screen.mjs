@@ -6,7 +6,7 @@ import { escapeHtml, fill } from './template.mjs';
 
 // Heights in web/page/page.css, at a width of 700 px.
 const FIRST_SCREEN = 520;
-const TABLE_ROW = 26;
+const TABLE_ROW = 22;
 const TABS = 44;
 
 const script = await bundle('web/controls/markup.ts', { minify: false, format: 'esm' });

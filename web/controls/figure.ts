@@ -17,9 +17,13 @@ export class Figure {
     private readonly name: string,
     private readonly engine: Engine,
     private readonly screen: Screen,
-  ) {}
+  ) {
+    addEventListener('resize', () => (this.lines.style.minHeight = ''));
+  }
 
   show({ height, lines = [], table = [] }: PaneState): void {
+    // Fewer lines must not pull the chart away from under the pointer.
+    if (isNews(this.lines, lines.join('\n'))) this.lines.style.minHeight = height && lines.length ? `${this.lines.offsetHeight}px` : '';
     fillIn(this.lines, lines, () => element('p'), say);
     this.table.hidden = !table.length;
     if (isNews(this.table, table.map((row) => row.length).join())) this.table.replaceChildren();
