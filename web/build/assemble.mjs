@@ -19,7 +19,7 @@ import { lessonHtml, lessonPage, pictureOf } from './lesson.mjs';
 import { licences } from './licences.mjs';
 import { metadata } from './metadata.mjs';
 import { neighboursOf, stopsOf } from './path.mjs';
-import { heightsOnPaper, pictures } from './pictures.mjs';
+import { heightOnPaper, pictures } from './pictures.mjs';
 import { addPreviews } from './previews.mjs';
 import { scoreOf } from './score.mjs';
 import { publicAddress } from './site.mjs';
@@ -118,7 +118,7 @@ for (const sim of sims) {
   const values = {
     id,
     title,
-    heights: [height, ...heightsOnPaper(drawing, id)].join(' '),
+    heights: [height, heightOnPaper(drawing, id)].join(' '),
     sentence: about.sentence,
     runs,
     terms: termsOf(id, about),

@@ -17,10 +17,8 @@ export function pictures(engine, id, { settings, steps }) {
   return { light: drawn(false), dark: drawn(true) };
 }
 
-/** The heights of a sim on paper, without and with Experiments. */
-export function heightsOnPaper(engine, id) {
-  return ['', 'explore=true'].map((query) => {
-    openLink(engine, id, query);
-    return engine.picture(WIDTH, 1, false, true).height;
-  });
+/** The height of a sim on paper, with nothing opened. */
+export function heightOnPaper(engine, id) {
+  openLink(engine, id, '');
+  return engine.picture(WIDTH, 1, false, true).height;
 }

@@ -23,19 +23,18 @@ function givenWay(): number {
 
 /**
  * Sends the host page the height of the content, now and whenever it changes, and the height of its picture on
- * paper, without and with Experiments. If the frame does not follow, the scene gives way, and then the page scrolls
+ * paper. If the frame does not follow, the scene gives way, and then the page scrolls
  * inside, so that everything can be reached.
  */
-export function askForHeight(sim: MicroSim, content: HTMLElement, onPaper: [closed: number, open: number]): void {
+export function askForHeight(sim: MicroSim, content: HTMLElement, onPaper: () => number): void {
   let patience: number | undefined;
   const look = () => {
     const present = content.getBoundingClientRect().height;
     if (!present) return;
     const height = Math.ceil(present + givenWay() - 0.05); // not one more for an error of rounding
     if (height !== needed.height) {
-      const exploring = sim.version && sim.controls().some(({ id, value }) => id === 'explore' && value);
       const inWords = root.classList.contains('in-words'); // they are printed as they stand
-      needed = { height, paper: inWords ? height : onPaper[exploring ? 1 : 0] };
+      needed = { height, paper: inWords ? height : onPaper() };
       tellHost({ type: 'microsim-resize', id: sim.id, ...needed });
       tellHost({ subject: 'lti.frameResize', height });
     }

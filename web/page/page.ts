@@ -17,7 +17,7 @@ import { allowLoadingAgain, loadAgain, loadEngine, LoadingError } from '../modul
 import { listenToHost, tellWatcher } from './messages';
 import { meta, nameHere } from '../module/meta';
 import { showNotice } from './notice';
-import { drawOthers, printAsPicture } from './paper';
+import { drawOthers, heightOnPaper, printAsPicture } from './paper';
 import { Parameters } from './parameters';
 import { remember } from '../common/played';
 import { Screen } from './screen';
@@ -41,7 +41,7 @@ const loading = loadEngine(
 );
 showEarly();
 const screen = new Screen(parameters.renderer, parameters.scale);
-const [, ...onPaper] = meta('microsim-height').split(' ').map(Number) as [number, number, number];
+let onPaper = () => Number(meta('microsim-height').split(' ')[1]);
 const main = part('main');
 main.setAttribute('aria-label', nameHere()); // a host page has a main part of its own
 root.classList.toggle('in-words', !!screen.missing);
@@ -56,7 +56,7 @@ tellHost({ type: 'microsim-loading', id: contract.id });
 leaveBackToHost();
 followAddress(said);
 const settled = contract.ready.catch(() => {});
-(parameters.reshapes ? settled : Promise.resolve()).then(() => askForHeight(contract, main, onPaper));
+(parameters.reshapes ? settled : Promise.resolve()).then(() => askForHeight(contract, main, () => onPaper()));
 open().catch((error: LoadingError) => {
   isLoaded();
   root.classList.add('in-words');
@@ -125,6 +125,8 @@ async function open(): Promise<void> {
   const around = new Around(contract, engine, screen, parameters);
   closeMenu = () => engine.closeMenu();
   if (!screen.missing) printAsPicture(engine, main);
+  const closed = onPaper();
+  onPaper = () => (document.querySelector('#messages:not([hidden]), #experiments:not([hidden])') ? heightOnPaper(engine) : closed);
   drawOthers(engine, loadOther);
 
   let guide: Guide | undefined;

@@ -15,6 +15,8 @@ function drawn(engine: Engine, width: number, dark: boolean): HTMLCanvasElement 
   return canvas;
 }
 
+export const heightOnPaper = (engine: Engine): number => engine.picture(PAPER_WIDTH, 1, false, true).height;
+
 /** Whenever the page is printed, a picture takes the place of the sim (page.css). */
 export function printAsPicture(engine: Engine, main: HTMLElement): void {
   let paper: HTMLElement | undefined;

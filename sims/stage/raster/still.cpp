@@ -86,7 +86,8 @@ Bitmap draw_still(const Session& session, const Still& still) {
   const Box column = canvas.region().middle(width, still_margin);
 
   canvas.soft_text({column.x, 16}, session.sim().title);
-  canvas.paragraph({column.x, 28}, column.width, session.hint().text(),
+  // The model's sentence: the session's may ask for Play.
+  canvas.paragraph({column.x, 28}, column.width, session.model().hint().text(),
                    {.size = width < 360 ? TextSize::small : TextSize::strong});
   // Every sentence has the same room; web/build/strips.mjs cuts it off.
   float y = width < three_abreast ? 98 : 76;
