@@ -18,7 +18,6 @@
 #include "random/distributions.hpp"
 
 using namespace distributed;
-using Catch::Matchers::WithinAbs;
 using Catch::Matchers::WithinRel;
 
 namespace {

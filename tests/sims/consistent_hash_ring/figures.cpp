@@ -16,7 +16,6 @@
 using namespace microsims;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
-using distributed::Ring;
 using play::long_enough;
 using play::press;
 using play::set;

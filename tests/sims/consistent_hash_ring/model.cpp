@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
-#include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <cmath>
 #include <map>
@@ -16,7 +15,6 @@
 
 using namespace microsims;
 using Catch::Matchers::ContainsSubstring;
-using Catch::Matchers::WithinAbs;
 using distributed::Ring;
 using play::enabled;
 using play::long_enough;

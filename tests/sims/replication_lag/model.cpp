@@ -410,7 +410,7 @@ TEST_CASE("A write that nobody answers leaves the page at rest", "[replication-l
   CHECK(lag.hint().control == "replica-3");
 }
 
-TEST_CASE("Nothing is called dropped from a log while a node that is down has it",
+TEST_CASE("What a crashed leader had sent is refused, and not called dropped while it has it",
           "[replication-lag]") {
   ReplicationLag lag{1};
   press(lag, "write");
@@ -421,15 +421,6 @@ TEST_CASE("Nothing is called dropped from a log while a node that is down has it
   CHECK(lag.set().diverged() == std::vector<std::uint32_t>{3});
   CHECK(lag.hint().words == "Click Old leader: it still has v3.");
   CHECK(lag.losses() == "Confirmed but lost: v3");
-}
-
-TEST_CASE("What a crashed leader had sent is refused by the one that leads now",
-          "[replication-lag]") {
-  ReplicationLag lag{1};
-  press(lag, "write");
-  lag.advance(0.6);
-  press(lag, "crash-leader");
-  lag.advance(long_enough);
   std::string refused;
   for (const Message& message : lag.record().messages()) {
     if (message.fate == Delivery::refused) append(refused, {message.from, "-", message.to, " "});

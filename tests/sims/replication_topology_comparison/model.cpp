@@ -12,7 +12,6 @@
 using namespace microsims;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
-using Catch::Matchers::WithinRel;
 using distributed::replication::Role;
 using play::long_enough;
 using play::press;
@@ -58,6 +57,12 @@ bool all_have(const Comparison& sim, Topology topology, std::uint32_t version) {
     if (sim.clusters().of(topology).version(node) != version) return false;
   }
   return true;
+}
+
+// Of all nodes of Multi-Leader.
+void check_values(const Comparison& sim, const std::string& value) {
+  for (NodeId node = 0; node < World::nodes; ++node)
+    CHECK(sim.clusters().value(multi_leader, node) == value);
 }
 
 constexpr NodeId client = World::nodes;
@@ -323,8 +328,7 @@ TEST_CASE("Two concurrent writes at both leaders are a conflict, found by their 
   // The last write wins: one of two confirmed writes is lost.
   CHECK(sim.clusters().of(multi_leader).writes()[0].confirmed);
   CHECK(sim.clusters().of(multi_leader).writes()[0].lost);
-  for (NodeId node = 0; node < World::nodes; ++node)
-    CHECK(sim.clusters().value(multi_leader, node) == "200");
+  check_values(sim, "200");
   CHECK(sim.note(multi_leader).head == "CONFLICT: write 1 is lost");
 }
 
@@ -333,28 +337,27 @@ TEST_CASE("Merging counts both concurrent writes", "[replication-topology-compar
   set(sim, "conflicts", "merge");
   press(sim, "concurrent-writes");
   sim.advance(long_enough);
-  for (NodeId node = 0; node < World::nodes; ++node)
-    CHECK(sim.clusters().value(multi_leader, node) == "300");
+  check_values(sim, "300");
   CHECK(sim.note(multi_leader).head == "CONFLICT: both merged");
 }
 
 TEST_CASE("Asking the application keeps both values until it has chosen one",
           "[replication-topology-comparison]") {
-  Comparison sim{8};
-  set(sim, "conflicts", "ask");
-  CHECK(sim.controls().press("keep-first"));
-  press(sim, "concurrent-writes");
-  sim.advance(long_enough);
-  CHECK(sim.clusters().undecided().size() == 2);
-  for (NodeId node = 0; node < World::nodes; ++node) {
-    CHECK(sim.clusters().value(multi_leader, node) == "100 | 200");
+  for (const auto& [keep, value] : {std::pair{"keep-first", "100"}, {"keep-second", "200"}}) {
+    Comparison sim{8};
+    set(sim, "conflicts", "ask");
+    CHECK(sim.controls().press(keep));
+    press(sim, "concurrent-writes");
+    sim.advance(long_enough);
+    CHECK(sim.clusters().undecided().size() == 2);
+    check_values(sim, "100 | 200");
+    press(sim, keep);
+    sim.advance(long_enough);
+    CHECK(sim.clusters().undecided().empty());
+    check_values(sim, value);
+    CHECK(all_have(sim, multi_leader, 3));
+    CHECK(sim.note(multi_leader).head == "CONFLICT: settled");
   }
-  press(sim, "keep-first");
-  sim.advance(long_enough);
-  CHECK(sim.clusters().undecided().empty());
-  for (NodeId node = 0; node < World::nodes; ++node)
-    CHECK(sim.clusters().value(multi_leader, node) == "100");
-  CHECK(sim.note(multi_leader).head == "CONFLICT: settled");
 }
 
 TEST_CASE("A stopped replica stops synchronous writes until it is back",

@@ -210,6 +210,7 @@ TEST_CASE("Geographic keeps each country whole, whatever the shard key", "[shard
       CHECK((shard == 0 || shard == sim.table().owners()[row]));
       shard = sim.table().owners()[row];
     }
+    if (shards == 5) CHECK(figure(sim, "moved") > 0);
     if (shards < 8) press(sim, "add-shard");
   }
 }
@@ -380,7 +381,7 @@ TEST_CASE("A key with few values makes a shard hot, one that rises takes every n
   ShardingStrategies sim{1};
   CHECK_THAT(sim.verdict().words, ContainsSubstring("Good key"));
   set(sim, "shard-key", "country");
-  CHECK_THAT(sim.verdict().words, ContainsSubstring("stay together"));
+  CHECK_THAT(sim.describe(), ContainsSubstring("rows of one country stay together"));
   CHECK(figure(sim, "fullest") > 1.2);
   for (const char* key : {"user-id", "signup"}) {
     set(sim, "shard-key", key);

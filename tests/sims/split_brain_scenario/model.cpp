@@ -145,6 +145,7 @@ TEST_CASE("When the sync messages arrive the conflict is detected, with both val
   CHECK_FALSE(sim.in_conflict());
   sim.advance(0.02);
   CHECK(sim.in_conflict());
+  CHECK_THAT(state(sim), ContainsSubstring(R"("phase":"conflict")"));
   CHECK_THAT(state(sim), ContainsSubstring(R"("conflict":{"a":500,"b":750},"resolution":null)"));
   CHECK_THAT(sim.describe(), ContainsSubstring("CONFLICT DETECTED. Node 1 says $500. Node 2 says "
                                                "$750. Which write wins?"));
@@ -182,6 +183,8 @@ TEST_CASE("Last-Write-Wins keeps the later write, and the logs of both nodes sho
     for (NodeId node : {0u, 1u}) {
       CHECK(sim.cluster().value(node) == 750);
       REQUIRE(sim.cluster().log(node).size() == 3);
+      CHECK(sim.words_of(sim.cluster().log(node)[0]) == "Write A: user balance = $500");
+      CHECK(sim.words_of(sim.cluster().log(node)[1]) == "Write B: user balance = $750");
       CHECK(sim.words_of(sim.cluster().log(node).back()) == "Last-Write-Wins: user balance = $750");
     }
     CHECK((sim.writes()[0].lost && !sim.writes()[1].lost));
