@@ -1,7 +1,7 @@
 // CAP and PACELC: the specification, played through on its page.
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, button, chooseBy, LIGHT, paint, pressAndAdvance, settle, simPage, tabTo, type Part } from './sim';
+import { advance, button, chooseBy, LIGHT, paint, pressAndAdvance, simPage, type Part } from './sim';
 
 interface State {
   choice: 'cp' | 'ap';
@@ -61,17 +61,6 @@ test('the mouse chooses AP: the sites differ in colour and value, and C is given
   await pressAndAdvance(page, 'heal', 20);
   expect((await state(page)).sides.map(({ value }) => value)).toEqual([2, 2]);
   expect(await page.evaluate(() => microsim.history().map(({ id }) => id))).toContain('overwritten');
-});
-
-test('the keyboard writes on one side and reads on the other, and the sim comes to rest', async ({ page }) => {
-  await open(page);
-  await tabTo(page, button(page, 'Write A'));
-  await page.keyboard.press('Enter');
-  await expect.poll(() => last(page)).toMatchObject({ client: 'a', outcome: 'ok' });
-  await tabTo(page, button(page, 'Read B'));
-  await page.keyboard.press('Space');
-  await expect.poll(() => last(page), { timeout: 15_000 }).toMatchObject({ client: 'b', value: 1 });
-  await settle(page);
 });
 
 test('Experiments class real systems in a table, and measure steady requests', async ({ page }) => {

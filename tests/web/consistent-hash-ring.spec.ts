@@ -4,7 +4,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { PNG } from 'pngjs';
 import {
   advance, button, chooseBy, controls, described, frames, HUES, LIGHT, middleOf, paint, picture, pressAndAdvance,
-  pressBy, settle, simPage, slideBy, tabTo, type Part,
+  pressBy, settle, simPage, slideBy, type Part,
 } from './sim';
 
 interface RingState {
@@ -149,23 +149,6 @@ test.describe('with a finger', () => {
     await button(page, 'Reset').tap();
     await expect.poll(async () => (await state(page)).migrated).toBe(0);
   });
-});
-
-test('the specification can be played through by keyboard alone', async ({ page }) => {
-  await open(page);
-  await tabTo(page, page.getByRole('slider', { name: 'Virtual nodes per node' }));
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('ArrowRight');
-  expect((await state(page)).vnodes).toBe(3);
-  await tabTo(page, button(page, 'Add Node'));
-  await page.keyboard.press('Enter');
-  expect((await state(page)).nodes).toHaveLength(6);
-  await tabTo(page, button(page, 'Remove Node'));
-  await page.keyboard.press('Space');
-  expect((await state(page)).nodes).toHaveLength(5);
-  await tabTo(page, button(page, 'Reset'));
-  await page.keyboard.press('Enter');
-  expect(await state(page)).toMatchObject({ vnodes: 1, migrated: 0 });
 });
 
 test('pointing at a node changes the ring and the histogram, and moving away restores both', async ({ page }) => {

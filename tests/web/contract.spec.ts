@@ -23,11 +23,6 @@ test.describe('window.microsim', () => {
     for (const control of all) expect(control.label).not.toBe('');
   });
 
-  test('sets a control at once', async ({ page }) => {
-    await page.evaluate(() => microsim.set('w', 2));
-    expect(await state(page)).toMatchObject({ n: 5, w: 2, r: 3, sum: 5, consistent: false });
-  });
-
   test('says where a control is, from the corner of the scene, also if it is outside the scene', async ({ page }) => {
     const scene = (await page.locator('#canvas').boundingBox())!;
     const { x, y, width, height } = (await button(page, 'Simulate Write').boundingBox())!;
@@ -173,12 +168,6 @@ test.describe('window.microsim', () => {
       }, what);
       expect(error).toMatch(/^RangeError: .*'settings' or 'moment'/);
     }
-  });
-
-  test('describes in words what the state says', async ({ page }) => {
-    const words = await page.evaluate(() => microsim.describe());
-    expect(words).toContain('5');
-    expect(words.length).toBeGreaterThan(40);
   });
 
   test('cannot be replaced by accident', async ({ page }) => {

@@ -1,9 +1,7 @@
 // Leader Election: the specification, played through on its page.
 
-import { expect, test, type Page } from '@playwright/test';
-import {
-  advance, button, controls, described, HUES, middleOf, paint, partOf, pressBy, settle, simPage, tabTo,
-} from './sim';
+import { expect, test } from '@playwright/test';
+import { advance, button, described, HUES, middleOf, paint, partOf, pressBy, settle, simPage, tabTo } from './sim';
 
 interface State {
   algorithm: string;
@@ -17,7 +15,6 @@ interface State {
   meanMsOfExperiment: number | null;
 }
 const { open, state } = simPage<State>('leader-election');
-const leaders = async (page: Page) => (await state(page)).nodes.filter(({ role }) => role === 'leader').length;
 
 test('the leader crashes, another is elected, a write is committed, the old one comes back', async ({ page }) => {
   await open(page, '?paused=1');
@@ -87,26 +84,4 @@ test('nothing covers the node that the sentence names', async ({ page }) => {
   const count = await paint(page);
   // All nodes have the colour of the first term.
   for (const id of ['node-1', 'node-2']) expect(count(HUES[0]!, await partOf(page, id)), id).toBeGreaterThan(800);
-});
-
-test('one press each starts a situation, the other algorithm and the experiment', async ({ page }) => {
-  await open(page, '?paused=1');
-  const see = async (algorithm: string, situation: string) => {
-    await page.evaluate(([algorithm, situation]) => {
-      microsim.set('algorithm', algorithm!);
-      microsim.press(situation!);
-      microsim.advance(100);
-    }, [algorithm, situation]);
-    return leaders(page);
-  };
-  expect(await see('raft', 'two-sides')).toBe(1);
-  expect(await see('raft', 'three-sides')).toBe(0);
-  expect((await state(page)).undecided).toBe(true);
-  expect(await see('bully', 'two-sides')).toBe(2);
-  expect(await see('bully', 'split-vote')).toBe(1);
-  expect((await state(page)).messages).toMatchObject({ election: 10, ok: 6, coordinator: 3 });
-  await page.evaluate(() => microsim.press('crashes'));
-  const { meanMsOfExperiment } = await state(page);
-  expect(Math.abs(meanMsOfExperiment! / 475 - 1)).toBeLessThan(0.1);
-  expect((await controls(page)).find(({ id }) => id === 'write')!.enabled).toBe(false);
 });

@@ -2,6 +2,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { FRAME, openHost, settle, state } from './sim';
 
 const ID = 'quorum-calculator';
+const message = { type: 'microsim', id: ID };
 
 // The host page records the messages from its first frame.
 const LISTENING = `<script>
@@ -16,6 +17,13 @@ const heard = (page: Page, type: string) =>
     (type) => (window as unknown as { heard: { type: string }[] }).heard.filter((m) => m.type === type),
     type,
   );
+
+/** Opens the host page, and waits until it has heard that the sim is ready. */
+async function openReady(page: Page, more = '') {
+  const frame = await openHost(page, LISTENING + more);
+  await expect.poll(() => heard(page, 'microsim-ready')).toHaveLength(1);
+  return frame;
+}
 
 const ask = async (page: Page, message: unknown) => {
   const before = (await heard(page, 'microsim-reply')).length;
@@ -36,9 +44,7 @@ test('the frame says once that it is ready, and how high it is', async ({ page }
 });
 
 test('the host page can set, press, advance, reset and ask for the state', async ({ page }) => {
-  const frame = await openHost(page, LISTENING);
-  await expect.poll(() => heard(page, 'microsim-ready')).toHaveLength(1);
-  const message = { type: 'microsim', id: ID };
+  const frame = await openReady(page);
   expect(await ask(page, { ...message, op: 'set', control: 'w', value: 2, request: 7 })).toMatchObject({
     type: 'microsim-reply', id: ID, op: 'set', ok: true, request: 7, state: { w: 2 },
   });
@@ -51,9 +57,7 @@ test('the host page can set, press, advance, reset and ask for the state', async
 });
 
 test('the host page can go through the run, and ask for its history and its link', async ({ page }) => {
-  const frame = await openHost(page, LISTENING);
-  await expect.poll(() => heard(page, 'microsim-ready')).toHaveLength(1);
-  const message = { type: 'microsim', id: ID };
+  const frame = await openReady(page);
   await frame.evaluate(() => microsim.pause());
   await ask(page, { ...message, op: 'press', control: 'simulate-write' });
   expect(await ask(page, { ...message, op: 'advance', seconds: 0.5 })).toMatchObject({ ok: true, now: 0.5, end: 0.5 });
@@ -77,7 +81,6 @@ test('the host page can go through the run, and ask for its history and its link
 test('a host page can ask for the height at any time, and has it in every answer', async ({ page }) => {
   const frame = await openHost(page, LISTENING);
   const height = await frame.evaluate(() => document.querySelector('main')!.offsetHeight);
-  const message = { type: 'microsim', id: ID };
   expect(await ask(page, { ...message, op: 'size' })).toMatchObject({ ok: true, op: 'size', height });
   expect(await ask(page, { ...message, op: 'press', control: 'launch' })).toMatchObject({ ok: false, height });
   // In a folded block a frame has no size; it reports its last height.
@@ -90,9 +93,7 @@ test('a host page can ask for the height at any time, and has it in every answer
 });
 
 test('a host page can set light or dark, send a value in the form of the address, and watch', async ({ page }) => {
-  const frame = await openHost(page, LISTENING);
-  await expect.poll(() => heard(page, 'microsim-ready')).toHaveLength(1);
-  const message = { type: 'microsim', id: ID };
+  const frame = await openReady(page);
   const background = () => frame.evaluate(() => getComputedStyle(document.body).backgroundColor);
   const light = await background();
   await ask(page, { ...message, op: 'theme', theme: 'dark' });
@@ -117,8 +118,7 @@ test('a host page can set light or dark, send a value in the form of the address
 test('a request that cannot be copied into the reply is refused, and nothing else happens', async ({ page }) => {
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(error.message));
-  await openHost(page, LISTENING);
-  await expect.poll(() => heard(page, 'microsim-ready')).toHaveLength(1);
+  await openReady(page);
   await page.evaluate((id) => {
     const { port1, port2 } = new MessageChannel();
     const message = { type: 'microsim', id, op: 'set', control: 'w', value: 1 };
@@ -137,8 +137,7 @@ test('a request that cannot be copied into the reply is refused, and nothing els
 });
 
 test('a refusal is answered with the reason', async ({ page }) => {
-  await openHost(page, LISTENING);
-  await expect.poll(() => heard(page, 'microsim-ready')).toHaveLength(1);
+  await openReady(page);
   const message = { type: 'microsim', id: ID, op: 'set', control: 'w' };
   expect(await ask(page, { ...message, value: 99 })).toMatchObject({
     ok: false, op: 'set', error: expect.stringContaining('RangeError'),
@@ -155,8 +154,7 @@ async function expectNoEffect(page: Page, before: object): Promise<void> {
 }
 
 test('malformed messages are ignored', async ({ page }) => {
-  const frame = await openHost(page, LISTENING);
-  await expect.poll(() => heard(page, 'microsim-ready')).toHaveLength(1);
+  const frame = await openReady(page);
   const before = await state(frame);
   const good = { type: 'microsim', id: ID, op: 'set', control: 'w', value: 1 };
   for (const bad of [
@@ -174,8 +172,7 @@ test('malformed messages are ignored', async ({ page }) => {
 });
 
 test('only messages from the parent window count', async ({ page }) => {
-  const frame = await openHost(page, `${LISTENING}<iframe id="stranger"></iframe>`);
-  await expect.poll(() => heard(page, 'microsim-ready')).toHaveLength(1);
+  const frame = await openReady(page, '<iframe id="stranger"></iframe>');
   const before = await state(frame);
   const message = { type: 'microsim', id: ID, op: 'set', control: 'w', value: 1 };
   await page.frames()[2]!.evaluate((message) => {

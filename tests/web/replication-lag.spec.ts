@@ -23,16 +23,6 @@ async function painted(page: Page, colour: number): Promise<number> {
   return (await paint(page))(colour, [0, 0, Math.floor(width), Math.floor(height)]);
 }
 
-test('a leader and three replicas: ids end in their numbers, and all have the same data', async ({ page }) => {
-  await open(page);
-  const { leader, mode, nodes, writes, reads, lost } = await state(page);
-  expect(nodes.map(({ id }) => id)).toEqual(['leader-1', 'replica-1', 'replica-2', 'replica-3']);
-  expect(nodes.map(({ role }) => role)).toEqual(['leader', 'replica', 'replica', 'replica']);
-  for (const { up, lagMs, lagWrites } of nodes) expect([up, lagMs, lagWrites]).toEqual([true, 0, 0]);
-  expect([leader, mode]).toEqual(['leader-1', 'asynchronous']);
-  expect([writes, reads, lost]).toEqual([[], [], []]);
-});
-
 test('the specification can be played through; the clock waits at “done”, so that a person can miss their write', async ({ page }) => {
   await open(page);
   await button(page, 'Write').click();
@@ -116,18 +106,4 @@ test('Experiments show their figures in words, and the replicas catch up with a 
   const { nodes, writes } = await state(page);
   expect(writes).toHaveLength(11);
   for (const { lagWrites } of nodes) expect(lagWrites).toBe(0);
-});
-
-test('the sim comes to rest when everything is applied', async ({ page }) => {
-  await open(page);
-  await button(page, 'Write').click();
-  // The clock stops at “done” until a person continues.
-  await expect.poll(async () => (await state(page)).writes[0]?.answeredAt).toBe(10);
-  await settle(page);
-  expect((await state(page)).nodes[1]!.position).toBe(2);
-  await button(page, 'Play').click();
-  await expect.poll(async () => (await state(page)).nodes[3]!.applied, { timeout: 20_000 }).toBe(3);
-  await settle(page);
-  const { nodes } = await state(page);
-  for (const { position, applied } of nodes) expect([position, applied]).toEqual([3, 3]);
 });

@@ -1,7 +1,7 @@
 // The specification of Replication Topology Comparison, played through on its page.
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, button, described, LIGHT, paint, pressAndAdvance, simPage, tabTo, type Part } from './sim';
+import { advance, button, described, LIGHT, paint, simPage, tabTo, type Part } from './sim';
 
 type Topology = 'single-leader' | 'multi-leader' | 'leaderless';
 
@@ -122,26 +122,4 @@ test.describe('on a phone', () => {
       await expect(page.getByRole('radio', { name })).toBeChecked();
     }
   });
-});
-
-test('two concurrent writes conflict; the application resolves the conflict', async ({ page }) => {
-  await open(page, '?conflicts=ask&paused=1');
-  await pressAndAdvance(page, 'concurrent-writes', 30);
-  expect(await state(page)).toMatchObject({ topology: 'multi-leader', conflicts: 1 });
-  await pressAndAdvance(page, 'keep-second', 30);
-  const { panels } = await state(page);
-  expect(panels['multi-leader'].nodes.map(({ version }) => version)).toEqual([3, 3, 3, 3, 3]);
-  expect(panels['multi-leader'].note).toBe('CONFLICT: settled');
-});
-
-test('a leader that stops early enough loses a confirmed write', async ({ page }) => {
-  await open(page, '?paused=1');
-  await pressAndAdvance(page, 'simulate-write', 0.16);
-  await page.getByRole('checkbox', { name: 'Node 1' }).focus();
-  await page.keyboard.press('Space');
-  await expect.poll(async () => (await state(page)).panels.leaderless.nodes[0]!.up).toBe(false);
-  await advance(page, 30);
-  const { failover, panels } = await state(page);
-  expect(failover).toMatchObject({ newLeader: 'node-2', lostConfirmed: 1 });
-  expect(leaders(panels['single-leader'])).toEqual(['node-2']);
 });

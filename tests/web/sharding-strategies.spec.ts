@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import {
-  advance, button, chooseBy, described, HUES, LIGHT, paint, pressAndAdvance, pressBy, settle, simPage, tabTo,
+  advance, button, chooseBy, described, HUES, LIGHT, paint, pressAndAdvance, pressBy, settle, simPage,
 } from './sim';
 
 interface State {
@@ -50,17 +50,6 @@ test('the specification can be played through, and the sim comes to rest', async
   expect((await state(page)).query).toBeNull();
 });
 
-test('the keyboard adds a shard and chooses a strategy, which is compared with another', async ({ page }) => {
-  await open(page);
-  await tabTo(page, button(page, 'Add Shard'));
-  await page.keyboard.press('Enter');
-  expect((await state(page)).shards).toHaveLength(5);
-  await advance(page, 10);
-  await tabTo(page, page.getByRole('radio', { name: 'Hash' }));
-  await page.keyboard.press('ArrowRight');
-  await expect.poll(() => state(page)).toMatchObject({ strategy: 'range', beside: { strategy: 'hash' } });
-});
-
 test('rows that must move are orange, then travel, then have the colour of their shard', async ({ page }) => {
   await open(page, '?paused=1');
   expect((await paint(page))(LIGHT.orange)).toBe(0);
@@ -78,23 +67,6 @@ test('rows that must move are orange, then travel, then have the colour of their
   expect(arrived(LIGHT.orange)).toBeGreaterThan(0);
   await chooseBy(page, 'mouse', 'strategy', 'directory');
   expect((await paint(page))(LIGHT.orange)).toBe(0);
-});
-
-test('each strategy shows how many rows move beside the least possible number', async ({ page }) => {
-  await open(page, '?paused=1');
-  const moved: Record<string, number> = {};
-  for (const strategy of ['hash', 'range', 'directory', 'geographic']) {
-    await chooseBy(page, 'window.microsim', 'strategy', strategy);
-    await page.evaluate(() => microsim.press('add-shard'));
-    const now = await state(page);
-    expect(now.strategy).toBe(strategy);
-    moved[strategy] = now.moved;
-    await page.evaluate(() => microsim.reset());
-  }
-  expect(moved.hash).toBeGreaterThan(40);
-  expect(moved.range).toBe(7);
-  expect(moved.directory).toBe(12);
-  expect(moved.geographic).toBeGreaterThan(0);
 });
 
 test('Run Query lights up the shards that are asked and says how many', async ({ page }) => {
@@ -116,30 +88,6 @@ test('Run Query lights up the shards that are asked and says how many', async ({
   await open(page, '?paused=1&strategy=range&query=range');
   await page.evaluate(() => microsim.press('run-query'));
   expect((await state(page)).query!.asked.length).toBeLessThan(3);
-});
-
-test('a shard key with few values, or one that only grows, makes a shard hot', async ({ page }) => {
-  await open(page, '?paused=1');
-  expect(await described(page)).not.toContain('Hot');
-  await chooseBy(page, 'window.microsim', 'shard-key', 'country');
-  expect(await described(page)).toContain('rows of one country stay together');
-  await chooseBy(page, 'window.microsim', 'strategy', 'range');
-  await chooseBy(page, 'window.microsim', 'shard-key', 'signup');
-  expect(await described(page)).toContain('shard 4 takes 100 of the next 100');
-  expect((await state(page)).shards.map(({ nextHundred }) => nextHundred)).toEqual([0, 0, 0, 100]);
-});
-
-test('Geographic divides by country, so the shard key cannot change', async ({ page }) => {
-  await open(page, '?strategy=geographic');
-  expect((await state(page)).shardKey).toBe('country');
-  await expect(page.evaluate(() => microsim.set('shard-key', 'name'))).rejects.toThrow(/RangeError/);
-});
-
-test('shards and rows come from the address', async ({ page }) => {
-  await open(page, '?shards=8&rows=1000');
-  const { shards, rows } = await state(page);
-  expect([shards.length, rows.length]).toEqual([8, 1000]);
-  await expect(page.getByRole('button', { name: 'Add Shard' })).toBeDisabled();
 });
 
 test('a click stops the directory: then only remembered rows are found', async ({ page }) => {

@@ -9,11 +9,6 @@ import type { Control } from '../../web/microsim';
 /** The ids of all sims of the build. */
 export const SIMS = readdirSync(join(__dirname, '../../dist/sims')).filter((id) => id !== 'shared');
 
-/** Those that have Experiments. */
-export const EXPLORED = SIMS.filter((id) =>
-  readFileSync(join(__dirname, `../../dist/sims/${id}/metadata.json`), 'utf8').includes('"id": "explore"'),
-);
-
 export const QUORUM = '/sims/quorum-calculator/main.html';
 
 export const SITE = `http://127.0.0.1:${process.env.PORT ?? '8321'}`;
@@ -144,28 +139,20 @@ export async function middleOf(page: Page, id: string): Promise<{ x: number; y: 
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-/** How a control is used: by a person with a mouse or a finger, or by a program. */
-export const WAYS = ['mouse', 'touch', 'window.microsim'] as const;
-export type Way = (typeof WAYS)[number];
+/** How a person uses a control. */
+type Way = 'mouse' | 'touch';
 
 /** Presses a button; a finger needs a page with touch. */
 export async function pressBy(page: Page, way: Way, id: string): Promise<void> {
-  if (way === 'window.microsim') return page.evaluate((id) => microsim.press(id), id);
   const { x, y } = await middleOf(page, id);
   await (way === 'mouse' ? page.mouse.click(x, y) : page.touchscreen.tap(x, y));
 }
 
 /** Flips a toggle, below the scene or in it. */
-export async function toggleBy(page: Page, way: Way, id: string): Promise<void> {
-  if (way !== 'window.microsim') return pressBy(page, way, id);
-  await page.evaluate((id) => microsim.set(id, !microsim.controls().find((each) => each.id === id)!.value), id);
-}
+export const toggleBy = pressBy;
 
 /** Chooses an option, from a list or of those that stand side by side. */
 export async function chooseBy(page: Page, way: Way, id: string, option: string): Promise<void> {
-  if (way === 'window.microsim') {
-    return page.evaluate(([id, option]) => microsim.set(id, option), [id, option] as const);
-  }
   await reveal(page, id);
   const list = widget(page, id).locator('select');
   if (await list.count()) return void (await list.selectOption(option));
@@ -174,9 +161,6 @@ export async function chooseBy(page: Page, way: Way, id: string, option: string)
 
 /** Sets a slider by pointing at the value's place on its track. */
 export async function slideBy(page: Page, way: Way, id: string, value: number): Promise<void> {
-  if (way === 'window.microsim') {
-    return page.evaluate(([id, value]) => microsim.set(id, value), [id, value] as const);
-  }
   const box = await boxOf(page, id);
   const { min, max } = (await controls(page)).find((each) => each.id === id)!;
   // The thumb stays within the widget.
@@ -216,7 +200,6 @@ export const LIGHT = {
   teal: rgb(light.teal.fill),
   purple: rgb(light.purple.fill),
   line: rgb(light.line),
-  text: rgb(light.text),
   orangeText: rgb(light.orange.text),
   blueText: rgb(light.blue.text),
   greenText: rgb(light.green.text),

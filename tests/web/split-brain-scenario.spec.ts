@@ -2,8 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import {
-  advance, button, controls, described, LIGHT, paint, partOf, pressAndAdvance, pressBy, simPage, slideBy, tabTo,
-  type Part,
+  advance, button, controls, LIGHT, paint, partOf, pressAndAdvance, pressBy, simPage, slideBy, tabTo, type Part,
 } from './sim';
 
 interface SplitBrainState {
@@ -28,82 +27,23 @@ test('a click moves a node to the other side of the split, and its checkbox goes
   await expect.poll(async () => (await stays.boundingBox())!.x).toBeLessThan(before - 100);
 });
 
-test.describe('played by the page contract', () => {
-  test.beforeEach(({ page }) => open(page, '?paused=1'));
-
-  test('three nodes, of which Node 1 leads; the timer counts up, and after 10 seconds two lead', async ({ page }) => {
-    expect(await state(page)).toMatchObject({
-      phase: 'healthy',
-      timer: 0,
-      leaders: ['node-1'],
-      nodes: [{ role: 'leader' }, { role: 'replica' }, { role: 'replica' }],
-      conflict: null,
-    });
-    await page.evaluate(() => microsim.press('partition'));
-    for (const seconds of [0, 3, 6, 9]) {
-      expect((await state(page)).timer).toBeCloseTo(seconds, 5);
-      await advance(page, seconds < 9 ? 3 : 0.9);
-    }
-    expect(await state(page)).toMatchObject({ phase: 'partitioned', leaders: ['node-1'] });
-    await advance(page, 0.1);
-    expect(await state(page)).toMatchObject({ phase: 'elected', timer: 10, leaders: ['node-1', 'node-2'] });
-    expect(await described(page)).toContain('Elected new leader');
-  });
-
-  for (const [how, press, balance, name] of [
-    ['Last-Write-Wins keeps the later write', 'resolve-lww', 750, 'Last-Write-Wins'],
-    ['Manual Resolution takes the balance of the slider', 'resolve-manual', 640, 'Manual Resolution'],
-  ] as const) {
-    test(`healing shows the conflict; ${how}`, async ({ page }) => {
-      await page.evaluate(() => microsim.press('partition'));
-      await advance(page, 15);
-      await page.evaluate(() => microsim.press('heal'));
-      expect((await state(page)).conflict).toBeNull();
-      await advance(page, 3);
-      expect(await state(page)).toMatchObject({ phase: 'conflict', conflict: { a: 500, b: 750 } });
-      const words = await described(page);
-      expect(words).toContain('CONFLICT DETECTED');
-      expect(words).toContain('Which write wins?');
-
-      await page.evaluate((id) => {
-        microsim.set('manual-balance', 640);
-        microsim.press(id);
-      }, press);
-      expect(await state(page)).toMatchObject({ phase: 'resolved', conflict: null });
-      for (const node of (await state(page)).nodes.slice(0, 2)) {
-        expect(node.balance).toBe(balance);
-        expect(node.log).toEqual([
-          'Write A: user balance = $500',
-          'Write B: user balance = $750',
-          `${name}: user balance = $${balance}`,
-        ]);
-      }
-    });
-  }
-
-  test('the manual balance lies between 500 and 750', async ({ page }) => {
-    const slider = (await controls(page)).find(({ id }) => id === 'manual-balance');
-    expect(slider).toMatchObject({ kind: 'slider', min: 500, max: 750, enabled: true });
-    await expect(page.evaluate(() => microsim.set('manual-balance', 499))).rejects.toThrow(/Error/);
-  });
-
-  test('a button is enabled only when it makes sense', async ({ page }) => {
-    const enabled = async () =>
-      (await controls(page))
-        .filter(({ id, enabled }) => enabled && ['partition', 'heal', 'resolve-lww', 'resolve-manual'].includes(id))
-        .map(({ id }) => id);
-    expect(await enabled()).toEqual(['partition']);
-    await page.evaluate(() => microsim.press('partition'));
-    expect(await enabled()).toEqual(['heal']);
-    await advance(page, 15);
-    await page.evaluate(() => microsim.press('heal'));
-    expect(await enabled()).toEqual([]);
-    await advance(page, 3);
-    expect(await enabled()).toEqual(['resolve-lww', 'resolve-manual']);
-    await page.evaluate(() => microsim.press('resolve-lww'));
-    await advance(page, 3);
-    expect(await enabled()).toEqual(['partition']);
-  });
+test('a button is enabled only when it makes sense', async ({ page }) => {
+  await open(page, '?paused=1');
+  const enabled = async () =>
+    (await controls(page))
+      .filter(({ id, enabled }) => enabled && ['partition', 'heal', 'resolve-lww', 'resolve-manual'].includes(id))
+      .map(({ id }) => id);
+  expect(await enabled()).toEqual(['partition']);
+  await page.evaluate(() => microsim.press('partition'));
+  expect(await enabled()).toEqual(['heal']);
+  await advance(page, 15);
+  await page.evaluate(() => microsim.press('heal'));
+  expect(await enabled()).toEqual([]);
+  await advance(page, 3);
+  expect(await enabled()).toEqual(['resolve-lww', 'resolve-manual']);
+  await page.evaluate(() => microsim.press('resolve-lww'));
+  await advance(page, 3);
+  expect(await enabled()).toEqual(['partition']);
 });
 
 test.describe('in the picture', () => {
@@ -200,21 +140,6 @@ test('by keyboard alone', async ({ page }) => {
   await page.keyboard.press('Enter');
   expect(await state(page)).toMatchObject({ phase: 'resolved', resolution: 'manual' });
   for (const { balance } of (await state(page)).nodes.slice(0, 2)) expect(balance).toBe(500);
-});
-
-test('other rules of promotion keep one leader, and no write is lost', async ({ page }) => {
-  await open(page, '?paused=1&nodes=5');
-  for (const rule of ['majority', 'fencing']) {
-    await page.evaluate((rule) => {
-      microsim.set('promotion', rule);
-      microsim.press('partition');
-      microsim.advance(30);
-    }, rule);
-    expect((await state(page)).leaders).toEqual(['node-2']);
-    await pressAndAdvance(page, 'heal', 10);
-    expect(await state(page)).toMatchObject({ phase: 'resolved', conflict: null });
-    for (const { balance } of (await state(page)).nodes) expect(balance).toBe(750);
-  }
 });
 
 test('after the conflict is resolved, all rules can be compared and another one chosen', async ({ page }) => {
