@@ -64,9 +64,6 @@ export const nameIn = (line) => /\(\w+ (\$[^\s()]+)/.exec(line)[1];
 export const typeOf = (parameters, result = '') =>
   [parameters.length && `(param ${parameters.join(' ')})`, result].filter(Boolean).join(' ');
 
-/** ['i32', 'f32'] of "(param i32 f32) (result i32)" */
-export const parametersOf = (type) => /\(param ([^)]*)\)/.exec(type)?.[1].split(' ') ?? [];
-
 const ESCAPED = { t: 9, n: 10, r: 13, '"': 34, "'": 39, '\\': 92 };
 
 /** The bytes of a text between quotes. */
