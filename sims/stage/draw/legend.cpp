@@ -42,9 +42,6 @@ void draw_sign(const Canvas& canvas, ImVec2 at, const LegendEntry& entry) {
     case Sign::tick:
       draw_tick(canvas, centre, 5, hue.text);
       break;
-    case Sign::crown:
-      draw_crown(canvas, centre, 14);
-      break;
     case Sign::square:
       canvas.ink().AddRectFilled({centre.x - 5, centre.y - 5}, {centre.x + 5, centre.y + 5},
                                  hue.fill, 1);

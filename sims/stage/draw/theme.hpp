@@ -1,6 +1,6 @@
 #pragma once
-// The look of all sims, light and dark: the MicroSim look (a pale drawing region with a thin
-// border, controls below it) and a palette that people with any colour vision can tell apart, after
+// The look of all sims, light and dark: the MicroSim look (a pale drawing region,
+// controls below it) and a palette that people with any colour vision can tell apart, after
 // M. Okabe and K. Ito, "Color Universal Design", 2008. Text has a contrast of at least 4.5:1.
 // The values are in sims/colours.json.
 
@@ -16,9 +16,9 @@ struct Hue {
 };
 
 struct Theme {
-  ImU32 region, region_edge;  // the drawing region
-  ImU32 panel;                // behind the controls
-  ImU32 card, card_edge;      // boxes on the region
+  ImU32 region;           // the drawing region
+  ImU32 panel;            // behind the controls
+  ImU32 card, card_edge;  // boxes on the region
   ImU32 text, text_soft;
   ImU32 line;                 // connections, axes
   ImU32 track, hover, press;  // parts of controls

@@ -168,7 +168,6 @@ class Session {
   /// The sim's questions, then the one about time; none without Experiments.
   const std::vector<Question>& questions() const { return questions_; }
   bool is_open(const Question& question) const;
-  bool has_timeline() const { return timeline_; }
   /// An author may leave the timeline out; Pause is then under Experiments.
   void leave_timeline_out();
 

@@ -364,7 +364,6 @@ TEST_CASE("A fault that cannot be says why", "[session]") {
 TEST_CASE("An author may leave the timeline out", "[session]") {
   Session session{counter, 1};
   session.leave_timeline_out();
-  CHECK_FALSE(session.has_timeline());
   for (const Control* control : session.controls()) CHECK(control->place != ControlPlace::timeline);
   CHECK(session.find("pause")->place == ControlPlace::explore);
   CHECK(session.find("time")->place == ControlPlace::parameter);
