@@ -45,6 +45,10 @@ export class Board {
       part('.scene').append(detailsOf(Pane.scene, 'Details of the picture', engine, screen));
       lookOnFocus(this.spots.element, engine);
     }
+    // A sentence says “click it”, so a part of the scene takes Enter as a button does.
+    this.spots.element.addEventListener('keydown', ({ key, target }) => {
+      if (key === 'Enter' && (target as HTMLElement).matches('[type=checkbox]')) (target as HTMLElement).click();
+    });
     this.slot.element.addEventListener('pointerdown', () => (this.isHeld = true));
     for (const type of ['pointerup', 'pointercancel']) {
       // Later than the click that follows.

@@ -2,6 +2,7 @@
 
 import { element, part, say } from '../common/element';
 import { Figure } from './figure';
+import { embedded, PATIENCE_MS } from '../page/host-page';
 import type { Control } from '../microsim';
 import { Pane, type Engine, type Named, type Page, type QuestionState } from '../module/engine';
 import type { Screen } from '../page/screen';
@@ -21,7 +22,10 @@ class Disclosure {
     this.button.setAttribute('aria-controls', id);
     this.button.addEventListener('click', () => {
       toggle(!!this.content.hidden);
-      if (!this.content.hidden) bringIntoSight(this.content);
+      if (this.content.hidden) return;
+      // A frame scrolls only once it is clear that the host page does not make it higher.
+      if (embedded && !document.querySelector('.scrolls')) setTimeout(() => bringIntoSight(this.content), PATIENCE_MS + 200);
+      else bringIntoSight(this.content);
     });
   }
 
@@ -39,7 +43,7 @@ class Disclosure {
 function bringIntoSight(content: HTMLElement): void {
   const { top, height } = content.getBoundingClientRect();
   const lacks = top + Math.min(height, GLIMPSE) - innerHeight;
-  if (lacks > 0) (document.querySelector('.scrolls body') ?? window).scrollBy({ top: lacks });
+  if (lacks > 0) (embedded ? document.querySelector('.scrolls body') : window)?.scrollBy({ top: lacks });
 }
 
 export class Panels {

@@ -2,11 +2,10 @@
 // does not change.
 
 import { part } from '../common/element';
-import { tellHost } from './host-page';
+import { PATIENCE_MS, tellHost } from './host-page';
 import type { MicroSim, Room } from '../microsim';
 
 const MARGIN = 6; // below the controls: a frame may cut it off
-const PATIENCE_MS = 400;
 
 const root = document.documentElement;
 let needed: Room = { height: 0, paper: 0 };

@@ -4,6 +4,9 @@ import type { FrameMessage, HostOffer, PlatformMessage } from '../microsim';
 
 export const embedded = window.parent !== window;
 
+/** How long a host page may take to give the frame the height that it has asked for. */
+export const PATIENCE_MS = 400;
+
 /** Lets the browser's Back leave the host page, whatever was played here. Call it once. */
 export function leaveBackToHost(): void {
   if (!embedded) return;
