@@ -109,7 +109,10 @@ for (const name of readdirSync(join(root, 'dist/sims/shared'))) {
 
 // A page recognises a famous run by its short link, which people may have stored.
 for (const { id, about } of sims) {
-  for (const run of about.runs ?? []) Object.assign(run, { short: run.link, link: writtenOut(drawing, id, run.link) });
+  for (const run of about.runs ?? []) {
+    const short = run.formerAt ? `${run.link}&at=${run.formerAt}` : run.link;
+    Object.assign(run, { short, link: writtenOut(drawing, id, run.link) });
+  }
 }
 for (const sim of sims) {
   const { id, title, height, about, page } = sim;

@@ -12,9 +12,9 @@ export function tellStory(said: string, sim: MicroSim): (() => void) | undefined
   const given = new URLSearchParams(said);
   const links = document.querySelector<HTMLTemplateElement>('#famous-runs')!.content.querySelectorAll('a');
   const [link] = [...links]
-    .map((link) => ({ link, entries: [...new URLSearchParams(link.dataset.run)] }))
-    .filter(({ entries }) => entries.every(([name, value]) => given.get(name) === value))
-    .sort((a, b) => b.entries.length - a.entries.length);
+    .map((link) => ({ link, run: new URLSearchParams(link.dataset.run) })) // a second `at` is where it used to end
+    .filter(({ run }) => [...run.keys()].every((name) => run.getAll(name).includes(given.get(name)!)))
+    .sort((a, b) => new Set(b.run.keys()).size - new Set(a.run.keys()).size);
   if (!link) return undefined;
   const words = element('p');
   words.setAttribute('role', 'status');
