@@ -49,6 +49,15 @@ class CoordinationService : public ModelOfProtocol<CoordinationService, LockServ
   /// Writes that went over the write of a larger token, and those that were refused for that.
   std::size_t overwritten() const { return overwritten_; }
   std::size_t refused_writes() const { return refused_; }
+  /// Whether the store refused a write, or took one with an older token in its place.
+  bool is_lost(std::size_t write) const;
+
+  /// The store, the workers, then the servers: what has happened stays in its lane if their number changes.
+  int lane_of(NodeId node, NodeId = 0) const override {
+    if (node == protocol_.store()) return 0;
+    const NodeId servers = protocol_.options().servers;
+    return static_cast<int>(1 + (node < servers ? workers + node : node - servers));
+  }
 
   void state(Json& json) const override;
   std::vector<Fact> facts() const override;

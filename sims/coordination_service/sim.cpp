@@ -141,8 +141,7 @@ void draw_store(const Canvas& canvas, const LockLayout& layout, const Coordinati
   const std::size_t room = columns * (layout.stacked ? 1 : 2);
   const std::size_t first = writes.size() > room ? writes.size() - room : 0;
   for (std::size_t i = first; i < writes.size(); ++i) {
-    LogCell cell{writes[i].accepted ? LogCell::applied : LogCell::lost,
-                 number_text(writes[i].token)};
+    LogCell cell{model.is_lost(i) ? LogCell::lost : LogCell::applied, number_text(writes[i].token)};
     if (writes[i].overwrites) cell.hue = canvas.theme().red;
     const float x = box.x + 10 + (width + gap) * static_cast<float>((i - first) % columns);
     const float y = top + (height + gap) * static_cast<float>((i - first) / columns);
@@ -205,23 +204,23 @@ class CoordinationServiceView : public ViewOf<CoordinationService> {
     canvas.soft_text({service.x + 10, service.y + 13}, texts::lock_service);
     draw_store(canvas, layout, model);
 
-    // A stand for each lane: servers, workers, the store.
+    // A stand for each lane: the store, workers, servers.
     ClusterPicture picture;
-    add_servers(canvas, picture, layout, model);
-    add_workers(canvas, picture, layout, model);
     picture.nodes.push_back({.centre = stacked ? ImVec2{store.centre().x, store.y + 4}
                                                : ImVec2{store.x + 4, store.centre().y},
                              .radius = 2,
                              .hidden = true});
+    add_workers(canvas, picture, layout, model);
+    add_servers(canvas, picture, layout, model);
     const auto servers = static_cast<int>(model.service().servers().size());
-    for (int server = 0; server < servers - stacked; ++server) {
-      draw_link(canvas, picture, server, (server + 1) % servers);
+    for (int server = 0, first = model.lane_of(0); server < servers - stacked; ++server) {
+      draw_link(canvas, picture, first + server, first + (server + 1) % servers);
     }
     // The keep-alives of workers that rest are not followed any further.
     picture.shown = [&model](const Message&) { return model.moving(); };
     draw_messages(canvas, picture, model);
     for (NodeId worker = 0; worker < CoordinationService::workers; ++worker) {
-      const DrawnNode& stand = picture.nodes[model.service().node_of(worker)];
+      const DrawnNode& stand = picture.nodes[1 + worker];
       const double unheard = model.service().silence(worker);
       if (unheard > usual_silence || (unheard > 0 && model.service().worker(worker).paused)) {
         draw_patience(canvas, stand.centre, stand.radius + 7, static_cast<float>(unheard));

@@ -38,12 +38,11 @@ constexpr Told told[] = {{MarkKind::act, "granted", texts::granted},
 }  // namespace
 
 std::vector<Lane> CoordinationService::lanes() const {
-  std::vector<Lane> names;
+  std::vector<Lane> names{{texts::store}};
+  for (NodeId worker = 0; worker < workers; ++worker) names.push_back({name(worker)});
   for (NodeId server = 0; server < protocol_.options().servers; ++server) {
     names.push_back({fill(texts::server_name, {{"server", server + 1}})});
   }
-  for (NodeId worker = 0; worker < workers; ++worker) names.push_back({name(worker)});
-  names.push_back({texts::store});
   return names;
 }
 
@@ -59,8 +58,16 @@ void CoordinationService::note(Milliseconds) {
     refused_ += event.kind == Event::refused;
     record_.mark(instant_of(event.at), how.kind, how.id,
                  fill(how.words, {{"worker", name(event.worker)}, {"token", event.token}}),
-                 static_cast<int>(protocol_.node_of(event.worker)));
+                 lane_of(protocol_.node_of(event.worker)));
   }
+}
+
+bool CoordinationService::is_lost(std::size_t write) const {
+  const auto& writes = protocol_.writes();
+  std::size_t next = write + 1;
+  while (next < writes.size() && !writes[next].accepted) ++next;
+  return !writes[write].accepted ||
+         (next < writes.size() && writes[next].token < writes[write].token);
 }
 
 std::string CoordinationService::worker_words(NodeId worker) const {
@@ -84,9 +91,13 @@ News CoordinationService::news() const {
   if (protocol_.believers() > 1 && holder) {
     return {Tone::bad, texts::two_believe, fill(texts::one_is_right, {{"worker", name(*holder)}})};
   }
-  // Until another worker has the next lock.
-  const bool is_news = !writes.empty() && !(holder && *holder != writes.back().worker &&
-                                            protocol_.table().holder()->token > newest);
+  // Until somebody has the next lock.
+  const bool is_news = !writes.empty() && !(holder && protocol_.table().holder()->token > newest);
+  if (!is_news && !writes.empty() && !writes.back().accepted && holder == writes.back().worker &&
+      !protocol_.worker(*holder).paused) {
+    return {Tone::good, fill(texts::holds_again, {{"worker", name(*holder)}}),
+            fill(texts::old_was_refused, {{"token", writes.back().token}})};
+  }
   if (is_news && !writes.back().accepted) {
     return {Tone::good, fill(texts::was_refused, {{"worker", name(writes.back().worker)}}),
             fill(texts::is_older, {{"token", writes.back().token}, {"newer", newest}})};

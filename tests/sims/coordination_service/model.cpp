@@ -2,6 +2,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../keys.hpp"
 #include "../play.hpp"
 
 using namespace microsims;
@@ -39,6 +40,7 @@ TEST_CASE("Who Holds the Lock: a worker writes once and gives the lock back",
 
 TEST_CASE("Who Holds the Lock: a worker that slept overwrites, unless the store looks at tokens",
           "[coordination-service]") {
+  const play::ShowKeys keys{*find_sim("coordination-service")};
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     for (const bool check : {false, true}) {
       CoordinationService sim{seed};
@@ -52,8 +54,17 @@ TEST_CASE("Who Holds the Lock: a worker that slept overwrites, unless the store 
       CHECK(sim.overwritten() == (check ? 0 : 1));
       CHECK(sim.refused_writes() == (check ? 1 : 0));
       CHECK(sim.news().tone == (check ? Tone::good : Tone::bad));
+      CHECK(play::says(sim.news().head, coordination_service_texts::holds_again) == check);
+      CHECK(sim.is_lost(0) == !check);
+      CHECK(sim.is_lost(1) == check);
       sim.advance(20);
       CHECK_FALSE(sim.moving());
+      // That is no news any more when the same worker has the lock again.
+      set(sim, "worker", "a");
+      press(sim, "take-lock");
+      sim.advance(1.5);
+      REQUIRE(sim.service().holder() == 0);
+      CHECK(sim.news().tone == Tone::plain);
     }
   }
 }
@@ -76,4 +87,14 @@ TEST_CASE("Who Holds the Lock: more than half of the servers must be up",
     sim.advance(20);
     CHECK(sim.service().writes().size() == 2);
   }
+}
+
+TEST_CASE("Who Holds the Lock: more servers do not change who sent an old message",
+          "[coordination-service]") {
+  CoordinationService sim{1};
+  sleep_with_lock(sim);
+  const std::vector<Message> old = sim.record().messages();
+  const CoordinationService before = sim;
+  set(sim, "servers", "5");
+  for (const Message& message : old) REQUIRE(sim.words_of(message) == before.words_of(message));
 }
