@@ -55,11 +55,12 @@ std::optional<NodeId> ReplicaRepair::home_down() const {
 void ReplicaRepair::write(bool deleted) {
   if (!deleted) row_ = (row_ + 7) % rows;
   written_ = true;
-  repaired_ = false;
+  repaired_ = compared_ = false;
   act([this, deleted] { deleted ? protocol_.erase(row_) : protocol_.write(row_); });
 }
 
 void ReplicaRepair::compare() {
+  compared_ = true;
   act([this] {
     for (NodeId a = 0; a < homes; ++a) {
       for (NodeId b = a + 1; b < homes; ++b) protocol_.compare(a, b);
@@ -107,6 +108,7 @@ void ReplicaRepair::declare_picture() {
             fill(texts::node_is_down, {{"node", node_name(static_cast<int>(node))}}),
             [this, node] { return !protocol_.up(node); },
             [this, node](bool on) {
+              compared_ &= node >= homes;
               act([this, node, on] { on ? protocol_.crash(node) : protocol_.restart(node); });
             })
         .in_picture(MarkKind::cut, MarkKind::mend);
@@ -140,6 +142,21 @@ std::uint32_t ReplicaRepair::revived() const {
   std::uint32_t revived = 0;
   for (RowId row = 0; row < rows; ++row) revived += protocol_.is_back(row);
   return revived;
+}
+
+std::vector<ReplicatedRows::Comparison::Look> ReplicaRepair::looks() const {
+  if (!compared_) return {};
+  auto looks = protocol_.comparison().looks;
+  for (auto& look : looks) {
+    look.equal = true;
+    for (RowId row = 0; row < rows; ++row) {
+      std::uint32_t above = (1u << protocol_.options().tree_levels) + protocol_.leaf_of(row);
+      while (above > look.node) above /= 2;
+      look.equal &= above != look.node ||
+                    protocol_.copy(look.a, row).version == protocol_.copy(look.b, row).version;
+    }
+  }
+  return looks;
 }
 
 void ReplicaRepair::state(Json& json) const {

@@ -38,6 +38,9 @@ class ReplicaRepair : public ModelOfProtocol<ReplicaRepair, ReplicatedRows> {
   std::size_t hints_of(NodeId keeper) const;
   /// Deleted rows that are back.
   std::uint32_t revived() const;
+  /// The hashes that the last comparison has met, equal or not as they are now. None once a write or a
+  /// failure has followed it.
+  std::vector<ReplicatedRows::Comparison::Look> looks() const;
   std::string node_words(NodeId node) const;
   /// What each way to repair does, and when.
   static std::vector<std::string> mechanisms();
@@ -76,7 +79,7 @@ class ReplicaRepair : public ModelOfProtocol<ReplicaRepair, ReplicatedRows> {
 
   RowId row_;  // that was written last
   bool hints_ = true, read_repair_ = true;
-  bool written_ = false, handed_back_ = false, repaired_ = false;
+  bool written_ = false, handed_back_ = false, repaired_ = false, compared_ = false;
   std::uint32_t revived_ = 0;
   std::vector<Arrival> arrived_;  // since the last note
 };

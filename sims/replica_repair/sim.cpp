@@ -93,7 +93,6 @@ ClusterPicture picture_of(const Canvas& canvas, const RingLayout& layout,
 // The hashes that were compared last are coloured; a row stands below its leaf.
 void draw_tree(const Canvas& canvas, const Box& box, const ReplicaRepair& model, NodeId node) {
   const Theme& theme = canvas.theme();
-  const auto& last = model.replicas().comparison();
   const int levels = model.replicas().options().tree_levels;
   const float pitch = box.width / static_cast<float>(1 << levels);
   const float cell = std::min(pitch - 1.5f, 16.f),
@@ -107,7 +106,7 @@ void draw_tree(const Canvas& canvas, const Box& box, const ReplicaRepair& model,
   };
   enum { unseen, equal, different };
   std::vector<int> seen(2u << levels);
-  for (const auto& look : last.looks) {
+  for (const auto& look : model.looks()) {
     if (look.a == node || look.b == node) {
       seen[look.node] = std::max<int>(seen[look.node], look.equal ? equal : different);
     }
@@ -187,7 +186,7 @@ std::vector<LegendEntry> signs_of(const Theme& theme, const ReplicaRepair& model
   } else if (model.behind(0) + model.behind(1) + model.behind(2) > 0) {
     signs.push_back({Sign::outline, theme.red, texts::key_old});
   }
-  if (!model.replicas().comparison().looks.empty()) {
+  if (!model.looks().empty()) {
     signs.push_back({Sign::disc, theme.green, texts::key_equal, texts::key_equal_short});
     signs.push_back({Sign::disc, theme.red, texts::key_different, texts::key_different_short});
   }

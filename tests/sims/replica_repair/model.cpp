@@ -40,9 +40,17 @@ TEST_CASE("How Copies Heal: after four hours a read repairs one row, and a compa
     REQUIRE(sim.behind(1) == 3);
     press(sim, "read");
     CHECK(sim.behind(1) == 2);
-    press(sim, "compare");
+    REQUIRE_FALSE(sim.controls().press("compare"));
+    sim.advance(1);
+    CHECK_FALSE(sim.looks().at(0).equal);
+    sim.advance(30);
     CHECK(sim.behind(1) == 0);
     CHECK(sim.replicas().comparison().rows == 2);
+    // The trees show no difference that is gone, and nothing of it after the next write.
+    CHECK_FALSE(sim.looks().empty());
+    for (const auto& look : sim.looks()) CHECK(look.equal);
+    press(sim, "write");
+    CHECK(sim.looks().empty());
   }
 }
 
