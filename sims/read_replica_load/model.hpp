@@ -37,6 +37,11 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   bool has_slow_one() const { return slow_ && options_.replicas > 0; }
   /// Nothing since the last change.
   bool nothing_measured() const { return test_.elapsed() == 0; }
+  /// The line that is shown: none of a load that has ended, once the settings are others.
+  distributed::queueing::LoadTest::Waiting line(std::uint32_t node) const {
+    if (nothing_measured() && !test_.under_load()) return {};
+    return test_.waiting(node);
+  }
 
   /// Requests a second at the present mix that these many replicas can bear if none is slow; the same
   /// times the leader alone; and what that comes to with ever more of them.

@@ -68,7 +68,7 @@ void draw_node(const Canvas& canvas, const Column& column, const ReadReplicaLoad
                std::uint32_t node) {
   const Theme& theme = canvas.theme();
   const auto figures = model.test().figures(node);
-  const auto& waiting = model.test().waiting(node);
+  const auto waiting = model.line(node);
   const bool full = 2 * waiting.requests >= ReadReplicaLoad::line_limit;
   const bool only_writes = node == 0 && load_of(model.options(), 0).reads == 0;
   const auto predicted = model.predicted_busy(static_cast<int>(node));
@@ -317,7 +317,7 @@ void draw_guess(const Canvas& canvas, const Box& box, const ReadReplicaLoad& mod
 std::string how_far(const ReadReplicaLoad& model) {
   const auto measured = model.test().measured() / 1'000'000;
   if (model.test().drains()) return texts::old_line;
-  if (model.nothing_measured()) return texts::not_measured;
+  if (model.nothing_measured() && !model.test().under_load()) return texts::not_measured;
   return measured == 0 ? texts::lines_settle : fill(texts::measured, {{"seconds", measured}});
 }
 

@@ -390,3 +390,13 @@ TEST_CASE("Without replicas it is said that the leader reads", "[read-replica-lo
   REQUIRE(has_mark(sim, "looked"));
   for (const Mark& mark : sim.record().marks()) CHECK(mark.kind != MarkKind::settled);
 }
+
+TEST_CASE("The lines of a load that has ended are not shown with other settings",
+          "[read-replica-load]") {
+  ReadReplicaLoad sim{1};
+  set(sim, "replicas", "0");
+  measure(sim);
+  CHECK(sim.line(0).all() > 400);
+  set(sim, "replicas", "6");
+  CHECK(sim.line(0).all() == 0);
+}
