@@ -96,6 +96,20 @@ ClocksAndOrder::Writes ClocksAndOrder::gone() const {
   return gone;
 }
 
+ClocksAndOrder::Writes ClocksAndOrder::ever_gone(Stamp stamp) const {
+  const StampedEvents& events = protocol_.events();
+  Writes so_far, gone;
+  for (const std::size_t write : events.writes()) {
+    so_far.push_back(write);
+    if (events.done(stamp, events.kept(stamp, so_far).back()) < event(write).at)
+      gone.push_back(write);
+  }
+  for (NodeId node = 0; node < nodes; ++node) {
+    for (const std::size_t kept : protocol_.values(node, stamp)) std::erase(gone, kept);
+  }
+  return gone;
+}
+
 bool ClocksAndOrder::told_apart(std::size_t a, std::size_t b) const {
   return protocol_.events().compare(stamp_, a, b) == Order::concurrent;
 }

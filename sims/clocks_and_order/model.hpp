@@ -49,6 +49,8 @@ class ClocksAndOrder : public ModelOfProtocol<ClocksAndOrder, StampedCopies> {
   bool told_apart(std::size_t a, std::size_t b) const;
   /// Writes that no copy has any more though they came last.
   Writes gone() const;
+  /// The same, and those that were lost in that way before another write followed.
+  Writes ever_gone(Stamp stamp) const;
   News news() const;
 
   void state(Json& json) const override;

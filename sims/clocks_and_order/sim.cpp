@@ -100,7 +100,7 @@ struct Lanes {
   }
 
   void draw_events() const {
-    const Writes gone = model.gone();
+    const Writes gone = model.ever_gone(model.stamp());
     for (std::size_t i = 0; i < model.copies().events().events().size(); ++i) {
       const ImVec2 at = place_of(i);
       if (model.event(i).kind == Event::receive) canvas.disc(at, 4, theme.region, theme.text, 1.5f);
@@ -161,7 +161,7 @@ struct Lanes {
     std::vector<LegendEntry> entries{
         {Sign::square, theme.blue, texts::key_write},
         {signs[stamp], *hues[stamp], texts::key_stamps[stamp], texts::short_stamps[stamp]}};
-    if (!model.gone().empty())
+    if (!model.ever_gone(model.stamp()).empty())
       entries.push_back({Sign::cross, theme.red, texts::key_lost, texts::key_lost_short});
     draw_legend(canvas, box, entries);
   }
@@ -178,7 +178,7 @@ void tell_stamps(const Canvas& canvas, const Box&, const ClocksAndOrder& model) 
   constexpr const char* bytes[] = {"8", "8", "24", "8", "16"};
   for (std::size_t stamp = 0; stamp < std::size(bytes); ++stamp) {
     const distributed::StampStudy study = model.studies()[stamp];
-    const Writes lost = model.copies().events().lost_writes(static_cast<Stamp>(stamp));
+    const Writes lost = model.ever_gone(static_cast<Stamp>(stamp));
     table.push_back({{texts::stamp_heads[stamp]},
                      bad_share(study.reversed),
                      {percent_text(study.told, 0)},

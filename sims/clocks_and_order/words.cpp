@@ -124,9 +124,11 @@ News ClocksAndOrder::news() const {
   }
   if (kept[0] == last)
     return {Tone::good, fill(texts::last_stays, {{"write", number(last)}}), texts::largest};
+  const double gap = std::round(to_milliseconds(event(last).at - event(kept[0]).at));
   return {Tone::plain,
           fill(texts::same_time, {{"last", number(last)}, {"earlier", number(kept[0])}}),
-          texts::either_may_stay};
+          gap > 0 ? fill(texts::within_wait, {{"gap", ms_text(gap)}})
+                  : std::string{texts::either_may_stay}};
 }
 
 std::vector<Fact> ClocksAndOrder::facts() const {

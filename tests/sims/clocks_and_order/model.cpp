@@ -2,7 +2,9 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../keys.hpp"
 #include "../play.hpp"
+#include "clocks_and_order/texts.hpp"
 
 using namespace microsims;
 using play::press;
@@ -86,4 +88,25 @@ TEST_CASE("Whose Write Came Last: a message goes to whom it is sent to", "[clock
   sim.advance(10);
   CHECK(sim.copies().known(1).size() == 1);
   CHECK(sim.copies().known(2).empty());
+}
+
+TEST_CASE("Whose Write Came Last: a lost write stays lost after the next one",
+          "[clocks-and-order]") {
+  ClocksAndOrder sim = two_writes(40, 20);
+  const auto lost = sim.gone();
+  write(sim, "1");
+  sim.advance(60);
+  CHECK(sim.ever_gone(Stamp::wall) == lost);
+  CHECK(sim.ever_gone(Stamp::vector).empty());
+}
+
+TEST_CASE("Whose Write Came Last: with TrueTime a later write is still said to be later",
+          "[clocks-and-order]") {
+  const play::ShowKeys keys{*find_sim("clocks-and-order")};
+  for (const double gap : {0., 20.}) {
+    ClocksAndOrder sim = two_writes(40, gap);
+    set(sim, "stamp", "truetime");
+    sim.advance(60);
+    CHECK(play::says(sim.news().words, clocks_and_order_texts::within_wait) == (gap > 0));
+  }
 }
