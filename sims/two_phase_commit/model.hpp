@@ -28,6 +28,7 @@ struct CommitNode {
   enum class Phase { idle, asking, prepared, blocked, committed, aborted, alone };
   Phase phase = Phase::idle;
   int transaction = 0;
+  bool has_missed = false;  // of a shard: it heard the decision, and never the question
   // Of the coordinator:
   std::set<NodeId> awaited{};  // whose answers it still needs
   bool has_told_one = false;   // to commit, and not yet the others
@@ -78,6 +79,8 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
                               {texts::has_committed, MarkKind::settled, "committed"},
                               {texts::has_aborted, MarkKind::lost, "aborted"},
                               {texts::has_aborted, MarkKind::conflict, "aborted"}};
+    if (node(id).transaction < node(coordinator).transaction) return looks[0];  // not yet asked
+    if (node(id).has_missed) return {texts::has_missed, {}, "aborted"};
     return looks[static_cast<int>(node(id).phase)];
   }
 
@@ -116,7 +119,10 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
     }
     if (!all_up()) {
       const bool is_late = up(coordinator) && !node(coordinator).awaited.empty();
-      return hint_to_start(!blocked.empty() ? fill(texts::must_wait, {{"shards", names(blocked)}})
+      const bool one_knows =
+          !shards_in(Phase::committed).empty() || !shards_in(Phase::aborted).empty();
+      Text why = one_knows ? texts::do_not_ask : texts::must_wait;
+      return hint_to_start(!blocked.empty() ? fill(why, {{"shards", names(blocked)}})
                            : !half.empty()  ? half
                            : !alone.empty() ? texts::no_harm
                            : is_late        ? texts::only_one_late
@@ -124,21 +130,23 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
     }
     const Hint agree{.words = texts::let_agree, .control = "refuse", .value = false};
     const Hint wait{.words = texts::let_wait, .control = "abort-alone", .value = false};
-    Hint next = next_of({agree,
-                         wait,
-                         {.words = fill(texts::begin_one, {{"count", size() - 1}}),
-                          .control = "begin",
-                          .promise = "done"},
-                         agree,
-                         wait,
-                         {.words = texts::begin_another, .control = "begin", .promise = "blocked"},
-                         agree,
-                         {.words = texts::let_abort, .control = "abort-alone", .value = true},
-                         {.words = texts::begin_to_stop, .control = "begin", .promise = "half"},
-                         wait,
-                         {.words = texts::let_refuse, .control = "refuse", .value = true},
-                         {.words = texts::begin_refused, .control = "begin", .promise = "refused"},
-                         {.news = texts::all_seen}});
+    Hint next = next_of(
+        {agree,
+         wait,
+         {.words = fill(texts::begin_one, {{"count", size() - 1}}),
+          .control = "begin",
+          .promise = "done"},
+         agree,
+         wait,
+         {.words = texts::begin_another, .control = "begin", .promise = "blocked"},
+         agree,
+         {.words = texts::let_abort, .control = "abort-alone", .value = true},
+         {.words = texts::begin_to_stop, .control = "begin", .promise = "half"},
+         wait,
+         {.words = texts::let_refuse, .control = "refuse", .value = true},
+         {.words = texts::begin_refused, .control = "begin", .promise = "refused"},
+         {.news = refuses_ && node(coordinator).phase == Phase::aborted ? texts::one_is_enough
+                                                                        : texts::all_seen}});
     if (!half.empty()) next.news = half;
     return next;
   }
@@ -278,7 +286,8 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
     const bool is_too_late = commits && node(id).phase == Phase::alone;
     send(id, coordinator, {is_too_late ? Kind::no : Kind::done, decision.transaction});
     if (is_too_late) return;
-    nodes_[id] = {commits ? Phase::committed : Phase::aborted, decision.transaction};
+    const bool has_missed = node(id).has_missed || node(id).transaction < decision.transaction;
+    nodes_[id] = {commits ? Phase::committed : Phase::aborted, decision.transaction, has_missed};
     note_half();
   }
 

@@ -85,6 +85,11 @@ test('a story is told again by Play, and its sentence can be closed', async ({ p
   await expect(page.getByRole('button', { name: 'Help and keys' })).toBeFocused();
 });
 
+test('a stored address of a run that now ends later still has its story', async ({ page }) => {
+  await openSim(page, '?refuse=true&seed=1&do=begin@0&at=4&play=1', '/sims/two-phase-commit/main.html');
+  await expect(page.getByRole('region', { name: 'Story' })).toContainText('One says no: ');
+});
+
 test('in words the sentence of a story stands above what can be done', async ({ page }) => {
   await openSim(page, '?n=5&w=2&r=2&do=simulate-stale-read@0&at=4&play=1&renderer=none');
   const words = await page.getByRole('region', { name: 'Story' }).boundingBox();

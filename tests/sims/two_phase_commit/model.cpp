@@ -2,6 +2,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../keys.hpp"
 #include "../play.hpp"
 #include "../promises.hpp"
 
@@ -59,10 +60,12 @@ TEST_CASE("Two-phase commit: one no, or a missing answer, aborts it for all",
   play::press(sim, "begin");
   sim.advance(long_enough);
   CHECK(sim.times("aborted") == 2);
+  CHECK(sim.look(2).words.empty());  // it has not heard of this transfer
   CHECK_FALSE(sim.controls().find("begin")->is_enabled());
   play::set(sim, "node-2", "true");
   sim.advance(long_enough);
   CHECK(shards_in(sim, Phase::aborted) == sim.size() - 1);
+  CHECK(sim.look(2).words == two_phase_commit_texts::has_missed.view());
   CHECK(sim.controls().find("begin")->is_enabled());
 }
 
@@ -78,11 +81,13 @@ TEST_CASE("Two-phase commit: a stopped shard is said to be late only if it misse
 
 TEST_CASE("Two-phase commit: shards that said yes are blocked until the coordinator is back",
           "[two-phase-commit]") {
+  const play::ShowKeys keys{*find_sim("two-phase-commit")};
   TwoPhaseCommit sim{1};
   go_until(sim, 3, Phase::asking);
   play::set(sim, "coordinator", "false");
   sim.advance(long_enough);
   CHECK(shards_in(sim, Phase::blocked) == 3);
+  CHECK(play::says(sim.hint().news, two_phase_commit_texts::must_wait));
   play::set(sim, "coordinator", "true");
   sim.advance(long_enough);
   CHECK(shards_in(sim, Phase::aborted) == 3);  // it had not decided
@@ -117,11 +122,13 @@ TEST_CASE("Two-phase commit: 125 ms after the beginning one shard has been told,
 
 TEST_CASE("Two-phase commit: shards that are blocked already can be let abort",
           "[two-phase-commit]") {
+  const play::ShowKeys keys{*find_sim("two-phase-commit")};
   TwoPhaseCommit sim{1};
   play::press(sim, "begin");
   sim.advance(2.5);
   play::set(sim, "coordinator", "false");
   sim.advance(long_enough);
+  CHECK(play::says(sim.hint().news, two_phase_commit_texts::do_not_ask));  // Shard 1 knows
   play::set(sim, "node-2", "false");
   play::set(sim, "abort-alone", "true");
   CHECK(shards_in(sim, Phase::alone) == 1);
@@ -173,4 +180,13 @@ TEST_CASE("Two-phase commit: whatever fails, no two nodes end a transfer differe
     }
   }
   CHECK(ended > 300);
+}
+
+TEST_CASE("Two-phase commit: the hints end with what one no does", "[two-phase-commit]") {
+  const play::ShowKeys keys{*find_sim("two-phase-commit")};
+  TwoPhaseCommit sim{1};
+  for (int step = 0; step < 1000 && (sim.moving() || !sim.hint().control.empty()); ++step) {
+    sim.hint().control.empty() ? void(sim.advance(0.1)) : play::follow(sim, sim.hint());
+  }
+  CHECK(play::says(sim.hint().news, two_phase_commit_texts::one_is_enough));
 }
