@@ -55,6 +55,8 @@ void show_replicas(const Canvas& canvas, ClusterPicture& cluster, const Store& s
     stand.tip = fill(stand.down ? texts::bring_up : texts::take_down,
                      {{"node", node_name(i)}, {"version", version}});
   }
+  for (const int i : store.read_uncounted())
+    cluster.nodes[static_cast<std::size_t>(i) + 1].ticked = true;
   mark_sets(canvas, cluster, {answered(store.last_write()), "W", theme.orange},
             {answered(store.last_read()), "R", theme.blue}, theme.green);
 }
@@ -135,6 +137,9 @@ void draw_sets_key(const Canvas& canvas, const Box& box, const QuorumCalculator&
                        : model.needs_luck() ? texts::key_both_by_luck
                                             : texts::key_both_short,
                        texts::key_both_short});
+  }
+  if (!model.store().read_uncounted().empty()) {
+    entries.push_back({Sign::tick, theme.green, texts::key_uncounted, texts::key_uncounted_short});
   }
   draw_legend(canvas, box, entries);
 }

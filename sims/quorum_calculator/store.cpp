@@ -40,6 +40,14 @@ bool Store::all_have_latest() const {
                      [this](const auto& replica) { return replica.version == latest(); });
 }
 
+std::vector<int> Store::read_uncounted() const {
+  if (!write_ || !read_) return {};
+  std::vector<int> found = read_->answered;
+  for (const int counted : write_->answered) std::erase(found, counted);
+  std::erase_if(found, [this](int each) { return !up(each) || version(each) < write_->version; });
+  return found;
+}
+
 std::vector<int> Store::missed() const {
   std::vector<int> nodes = live();
   std::erase_if(nodes, [this](int node) { return version(node) >= client_.confirmed(); });

@@ -104,6 +104,8 @@ class Store {
   /// The last write, and the last read after it and after the arrival of its copies.
   const std::optional<Request>& last_write() const { return write_; }
   const std::optional<Request>& last_read() const { return read_; }
+  /// Those that answered the read and have the last write, though it has not counted them.
+  std::vector<int> read_uncounted() const;
   /// Whether the last request is not over.
   bool busy() const {
     return (write_ && !write_->over) || (read_ && !read_->over) || read_follows();
