@@ -55,16 +55,16 @@ TEST_CASE("After a run the hints lead to other fanouts, and compare them",
   }
   REQUIRE(news.size() == 3);
   CHECK_THAT(news[0], ContainsSubstring("messages told nothing new."));
-  CHECK_THAT(news[0], ContainsSubstring("All 11 knew after 5 rounds;"));
-  CHECK(news[1].starts_with("Fanout 4: "));
-  CHECK_THAT(news[1], ContainsSubstring(" messages in all. Fanout 2: 5 rounds, 82."));
-  CHECK(news[2].starts_with("Fanout 1: "));
+  CHECK_THAT(news[0], ContainsSubstring("All 11 have known since round 5;"));
+  CHECK(news[1].starts_with("This time, fanout 4: "));
+  CHECK_THAT(news[1], ContainsSubstring(" messages. Fanout 2: round 5, 82."));
+  CHECK(news[2].starts_with("This time, fanout 1: "));
   // Two runs that differ in more are not compared.
   set(sim, "loss", "50");
   set(sim, "fanout", "2");
   press(sim, "start");
   sim.advance(60);
-  CHECK(sim.hint().news.starts_with("All 11 knew after "));
+  CHECK(sim.hint().news.starts_with("All 11 have known since "));
 }
 
 TEST_CASE("The words tell what Experiments shows", "[gossip-protocol-spread]") {
