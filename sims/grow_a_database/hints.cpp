@@ -91,7 +91,8 @@ Hint GrowADatabase::hint() const {
             .control = "next-challenge",
             .promise = "challenge"};
   }
-  return {.words = has_grown_ ? texts::grow_on : texts::press_grow,
+  return {.news = event_ ? texts::repaired_first : "",
+          .words = has_grown_ ? texts::grow_on : texts::press_grow,
           .control = "grow",
           .promise = "grown"};
 }

@@ -111,6 +111,7 @@ void GrowADatabase::declare_exploration() {
 }
 
 void GrowADatabase::grow() {
+  const bool repairs = event_.has_value();
   end_event();
   demand_.requests *= 2;
   demand_.rows *= 2;
@@ -120,6 +121,7 @@ void GrowADatabase::grow() {
   has_tried_ = has_chosen_ = false;
   record_.mark(now(), MarkKind::act, "grown", texts::grown);
   serve();
+  was_repaired_ = repairs;
 }
 
 void GrowADatabase::take_challenge() {
@@ -138,6 +140,7 @@ void GrowADatabase::take_challenge() {
 }
 
 void GrowADatabase::serve() {
+  was_repaired_ = false;
   steps_.emplace_back(demand_, setup_);
   database_.change(setup_, demand_, costs_);
   if (event_) enact();

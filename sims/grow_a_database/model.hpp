@@ -148,6 +148,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   unsigned solved_ = 0;                      // a bit for each challenge
   std::optional<Event> event_;               // that goes on
   bool has_grown_ = false, event_is_due_ = false, has_seen_event_ = false;
+  bool was_repaired_ = false;                    // by the last change, in which the shop grew
   bool has_chosen_ = false, has_tried_ = false;  // a remedy, since what is the matter now began
 };
 

@@ -24,7 +24,7 @@ constexpr float line_of_words = 16, key_line = 20;
 
 // In the order of Work.
 const Hue& hue_of(const Theme& theme, std::size_t work) {
-  const Hue* hues[] = {&theme.teal, &theme.purple, &theme.red, &theme.orange, &theme.plain};
+  const Hue* hues[] = {&theme.teal, &theme.purple, &theme.red, &theme.orange, &theme.blue};
   return *hues[work];
 }
 
@@ -85,6 +85,7 @@ std::string equipment_of(const Setup& setup) {
   for (const Remedy remedy : all_remedies) {
     if (is_counted(remedy) || amount_of(setup, remedy) == 0) continue;
     append(list, {", ", texts::remedies[static_cast<int>(remedy)].label});
+    if (remedy == Remedy::quorum && setup.replicas == 0) list += texts::has_idle_quorum;
   }
   return fill(texts::shop_has, {{"list", list}});
 }

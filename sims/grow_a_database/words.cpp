@@ -101,7 +101,11 @@ std::string GrowADatabase::price_words() const {
   const double cost = present_.gauges.cost_per_hour;
   const double least = cheapest_ ? cheapest_->gauges.cost_per_hour : cost;
   if (cost <= least + 0.005) return texts::no_cheaper;
-  return fill(texts::cheaper, {{"cost", number_text(cost, 2)}, {"least", number_text(least, 2)}});
+  Text words = present_.survives_machine && !cheapest_->survives_machine
+                   ? texts::cheaper_but_machine
+               : present_.survives_region && !cheapest_->survives_region ? texts::cheaper_but_region
+                                                                         : texts::cheaper;
+  return fill(words, {{"cost", number_text(cost, 2)}, {"least", number_text(least, 2)}});
 }
 
 News GrowADatabase::news() const {
@@ -111,7 +115,7 @@ News GrowADatabase::news() const {
   if (measuring()) {
     if (is_new) return {Tone::plain, story, texts::measuring};
     if (event_) return {Tone::plain, event_words(), texts::by_chance};
-    return {Tone::plain, texts::measuring, ""};
+    return {Tone::plain, texts::measuring, was_repaired_ ? texts::was_repaired : ""};
   }
   if (!has_grown_ && !in_challenge && setup_ == Setup{} && !event_) {
     return {Tone::plain, texts::one_server, texts::promises};
@@ -210,6 +214,7 @@ std::vector<std::string> GrowADatabase::claims() const {
 }
 
 std::string GrowADatabase::remedy_words() const {
+  if (remedy_ == Remedy::quorum && setup_.replicas == 0) return texts::quorum_of_one;
   const std::string words = texts::remedy_words[static_cast<int>(remedy_)];
   const Control* apply = controls_.find("apply");
   return is_counted(remedy_) && !apply->is_enabled() ? phrase({words, " ", apply->reason()})

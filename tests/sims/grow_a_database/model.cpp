@@ -3,6 +3,7 @@
 #include <catch2/catch_approx.hpp>
 #include <catch2/catch_test_macros.hpp>
 
+#include "../keys.hpp"
 #include "grow_a_database/texts.hpp"
 
 using namespace microsims;
@@ -178,4 +179,25 @@ TEST_CASE("Grow a Database: a solution is kept beside the next one", "[grow-a-da
   CHECK(sim.kept()->setup.shards == 1);
   CHECK(sim.present().bears > sim.kept()->bears);
   CHECK(sim.cheapest()->gauges.cost_per_hour <= sim.present().gauges.cost_per_hour);
+}
+
+TEST_CASE("Grow a Database: it says what is of no use, what is repaired, and what less money risks",
+          "[grow-a-database]") {
+  namespace texts = grow_a_database_texts;
+  const play::ShowKeys keys{*find_sim("grow-a-database")};
+  GrowADatabase sim{1};
+  apply(sim, "quorum");
+  CHECK(play::says(sim.remedy_words(), texts::quorum_of_one));
+  REQUIRE_FALSE(sim.controls().set("by-itself", false));
+  for (const char* remedy :
+       {"index", "pool", "replica", "replica", "cores", "cores", "shards", "shards", "shards"})
+    apply(sim, remedy);
+  press(sim, "happen");
+  CHECK(play::says(sim.hint().news, texts::repaired_first));
+  while (!sim.controls().press("grow")) {
+    CHECK(play::says(sim.news().words, texts::was_repaired) ==
+          (sim.database().demand().requests == 2 * GrowADatabase::Demand{}.requests));
+  }
+  sim.advance(6);
+  CHECK(play::says(sim.news().words, texts::cheaper_but_machine));
 }
