@@ -21,26 +21,61 @@ export function png({ width, height, data }) {
 
 /** PNG files of similar pictures, with at most `most` colours: a quarter of the size. */
 export function smallPngs(pictures, most = 40) {
+  const { table, indexed } = withPalette(pictures, most);
+  return pictures.map((picture, i) => file(picture, INDEXED, [table, chunk('IDAT', packed(indexed[i], picture.width))]));
+}
+
+/**
+ * An animated PNG that shows pictures of one size once, and stays at the last. Each frame has only the pixels that
+ * have changed; the others are transparent.
+ * @param {{ width: number, height: number, data: Uint8Array }[]} pictures
+ * @param {number} perSecond
+ * @param {number} most  colours
+ */
+export function animatedPng(pictures, perSecond, most) {
+  const [{ width, height }] = pictures;
+  const { table, indexed } = withPalette(pictures, most);
+  const clear = table.readUInt32BE(0) / 3; // the place behind the last colour
+  const colours = chunk('PLTE', Buffer.concat([table.subarray(8, -4), Buffer.alloc(3)]));
+  const opacities = chunk('tRNS', Buffer.alloc(clear + 1, 255).fill(0, clear));
+  const frames = indexed.flatMap((places, i) => {
+    const before = indexed[i - 1];
+    const changed = places.slice();
+    if (before) for (let at = 0; at < places.length; ++at) if (places[at] === before[at]) changed[at] = clear;
+    const data = packed(changed, width);
+    // Number, size, place, 1/perSecond seconds; then: keep the frame, and draw it over the one before.
+    const control = Buffer.concat([numbers(Math.max(0, 2 * i - 1), width, height, 0, 0, 0x10000 + perSecond), Buffer.from([0, 1])]);
+    return [chunk('fcTL', control), i ? chunk('fdAT', Buffer.concat([numbers(2 * i), data])) : chunk('IDAT', data)];
+  });
+  return file({ width, height }, INDEXED, [chunk('acTL', numbers(pictures.length, 1)), colours, opacities, ...frames]);
+}
+
+/** One `table` of colours for all pictures, and each picture as places in it. */
+function withPalette(pictures, most) {
   const views = pictures.map(({ data }) => new Uint32Array(data.buffer, data.byteOffset, data.length / 4));
   const colours = mostFrequentFirst(views);
-  const palette = differing(colours, most);
+  const palette = differing([views[0][0], ...colours], most); // the background must match the page around it
   const places = new Map(colours.map((colour) => [colour, nearest(palette, colour)]));
-  const table = chunk('PLTE', Buffer.from(palette.flatMap(parts)));
-  return pictures.map(({ width, height }, i) => {
-    const pixels = views[i];
-    const rows = Buffer.alloc(height * (1 + width));
-    let colour = pixels[0];
-    let place = places.get(colour);
-    for (let y = 0, to = 0, from = 0; y < height; ++y) {
-      ++to; // no filter
-      for (let x = 0; x < width; ++x, ++from) {
-        if (pixels[from] !== colour) place = places.get((colour = pixels[from]));
-        rows[to++] = place;
-      }
-    }
-    // Level 9 takes eight times as long to save another twentieth.
-    return file({ width, height }, INDEXED, [table, chunk('IDAT', deflateSync(rows, { level: 7 }))]);
+  const indexed = views.map((pixels) => {
+    const found = new Uint8Array(pixels.length);
+    for (let at = 0; at < pixels.length; ++at) found[at] = pixels[at] === pixels[at - 1] ? found[at - 1] : places.get(pixels[at]);
+    return found;
   });
+  return { table: chunk('PLTE', Buffer.from(palette.flatMap(parts))), indexed };
+}
+
+function packed(places, width) {
+  const height = places.length / width;
+  const rows = Buffer.alloc(height * (1 + width)); // each begins with 0: no filter
+  for (let y = 0; y < height; ++y) rows.set(places.subarray(y * width, (y + 1) * width), y * (1 + width) + 1);
+  // Level 9 takes eight times as long to save another twentieth.
+  return deflateSync(rows, { level: 7 });
+}
+
+function numbers(...values) {
+  const bytes = Buffer.alloc(4 * values.length);
+  for (const [i, value] of values.entries()) bytes.writeUInt32BE(value, 4 * i);
+  return bytes;
 }
 
 function mostFrequentFirst(views) {
@@ -109,8 +144,5 @@ function crc32(bytes) {
 
 function chunk(type, data) {
   const named = Buffer.concat([Buffer.from(type, 'latin1'), data]);
-  const length = Buffer.alloc(4), check = Buffer.alloc(4);
-  length.writeUInt32BE(data.length);
-  check.writeUInt32BE(crc32(named));
-  return Buffer.concat([length, named, check]);
+  return Buffer.concat([numbers(data.length), named, numbers(crc32(named))]);
 }
