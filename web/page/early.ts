@@ -6,6 +6,7 @@ import { part } from '../common/element';
 import { embedded } from './host-page';
 import type { Value } from '../microsim';
 import { enlarge, scaleIn } from './scale';
+import { leadBack } from './way-back';
 
 type Command = [id: string, value: Value | undefined];
 
@@ -35,6 +36,8 @@ export function showEarly(): void {
   root.dataset.theme = given.get('theme') ?? 'auto';
   enlarge(scaleIn(given.get('scale') ?? '') ?? 0);
   moveIntoMain();
+  const back = document.querySelector<HTMLAnchorElement>('a.back');
+  if (back && !embedded) leadBack(back);
   part('.below').style.minHeight = `calc(${part('.below').dataset.height}px * var(--scale))`;
   // These addresses have other words and buttons than the HTML.
   const isElsewhere = guided || !!given.get('do') || given.has('at');
