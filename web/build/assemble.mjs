@@ -1,4 +1,4 @@
-// Assembles dist/: the pages of every sim, their shared files, and the gallery.
+// Assembles dist/: the pages of every sim, their shared files, the gallery and the chapter.
 //
 //   node web/build/assemble.mjs build/web
 //
@@ -9,12 +9,15 @@ import { join, parse } from 'node:path';
 import { aboutSim } from './about.mjs';
 import { isNamed, marked, named, withNames } from './builds.mjs';
 import { bundle, HOSTS_BROWSERS } from './bundle.mjs';
+import { chapter } from './chapter.mjs';
+import { conceptPages } from './concepts.mjs';
 import { conformance } from './conformance.mjs';
 import { FIRST, LATER, laterOf } from './divide.mjs';
 import { openEngine, writtenOut } from './engine.mjs';
 import { json, put, root, text } from './files.mjs';
 import { firstScreen } from './first-screen.mjs';
-import { chapter, gallery } from './gallery.mjs';
+import { gallery } from './gallery.mjs';
+import { incidentPictures } from './incidents.mjs';
 import { lessonHtml, lessonPage, pictureOf } from './lesson.mjs';
 import { licences } from './licences.mjs';
 import { metadata } from './metadata.mjs';
@@ -64,14 +67,12 @@ for (const [name, path] of Object.entries(later)) {
   const code = (apart[`${name}.js`] = await bundle(path, { minify, format: 'esm', apart: addresses }));
   addresses[name] = `./${named(`${name}.js`, code)}`;
 }
-const [begin, page, wholePage, embed, style, galleryStyle, galleryScript, lessonScript, readingStyle] = await Promise.all([
+const [begin, page, wholePage, embed, style, lessonScript, readingStyle] = await Promise.all([
   bundle('web/page/begin.ts', { minify }),
   bundle('web/page/page.ts', { minify, define, apart: addresses }),
   bundle('web/page/page.ts', { minify, define }),
   bundle('web/host/embed.ts', { minify: true, define: { HEIGHTS: heights }, browsers: HOSTS_BROWSERS }),
-  ...['web/page/page.css', 'shell-html/gallery.css', 'web/site/gallery.ts', 'web/site/lesson.ts', 'shell-html/reading.css'].map(
-    (path) => bundle(path, { minify }),
-  ),
+  ...['web/page/page.css', 'web/site/lesson.ts', 'shell-html/reading.css'].map((path) => bundle(path, { minify })),
 ]);
 const licenceText = licences(buildFolder);
 
@@ -166,8 +167,11 @@ for (const sim of sims) {
 }
 
 put('dist/.nojekyll', ''); // GitHub Pages then serves the files as they are
-put('dist/gallery.css', galleryStyle);
-put('dist/gallery.js', galleryScript);
+for (const name of ['gallery', 'chapter']) {
+  put(`dist/${name}.css`, await bundle(`shell-html/${name}.css`, { minify }));
+  put(`dist/${name}.js`, await bundle(`web/site/${name}.ts`, { minify }));
+}
+for (const [path, content] of [...incidentPictures(drawing, sims), ...conceptPages(drawing, sims)]) put(`dist/${path}`, content);
 put('dist/index.html', gallery(sims));
 put('dist/chapter.html', withNames(chapter(sims), names));
 await addPreviews(join(root, 'dist'), stopsOf(sims), { site, buildFolder });

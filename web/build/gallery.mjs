@@ -1,30 +1,19 @@
-// The pages around the sims: the gallery, which is a path in parts, and the chapter, whose text is that of the
-// example book.
+// The front page: incidents, then all sims by their questions, then the concepts.
 
-import { text } from './files.mjs';
-import { html } from './markdown.mjs';
+import { conceptLinks, conceptsOf } from './concepts.mjs';
+import { incidentCards } from './incidents.mjs';
 import { partsOf } from './path.mjs';
+import { sceneHtml } from './scenes.mjs';
 import { fill } from './template.mjs';
-import { marker } from './words.mjs';
 
-/** @typedef {import('./path.mjs').Sim} Sim */
-
-/** @param {Sim[]} sims */
+/** @param {import('./path.mjs').Sim[]} sims */
 export function gallery(sims) {
-  let number = 0;
-  const parts = partsOf(sims).map((part) => {
-    const first = number + 1;
-    const cards = part.sims.map(({ id, title, question, about }) =>
-      fill('card.html', { id, title, number: ++number, question, minutes: about.minutes.typical }),
-    );
-    return fill('part.html', { ...part, first, cards: cards.join('') });
-  });
-  return fill('gallery.html', { parts: parts.join('') });
-}
-
-/** @param {Sim[]} sims */
-export function chapter(sims) {
-  const words = text('examples/book/docs/index.md');
-  const mark = marker(sims.flatMap(({ controls }) => controls));
-  return fill('chapter.html', { title: /^# (.*)/.exec(words)[1], text: mark(html(words)) });
+  const concepts = conceptsOf(sims);
+  const card = ({ id, title, question, about }, shows) => {
+    const first = concepts.find(({ sim }) => sim === id);
+    const scene = first ? sceneHtml(first) : '';
+    return fill('card.html', { id, title, question, scene, minutes: about.minutes.typical, kind: id === shows ? ' shown' : '' });
+  };
+  const parts = partsOf(sims).map((part) => fill('part.html', { ...part, cards: part.sims.map((sim) => card(sim, part.shows)).join('') }));
+  return fill('gallery.html', { incidents: incidentCards(sims), parts: parts.join(''), concepts: conceptLinks(concepts, 'concepts/') });
 }

@@ -3,15 +3,15 @@
 import { json } from './files.mjs';
 
 /**
- * @typedef {{ id: string, title: string, controls: object[], about: { sentence: string, minutes: { typical: number } } }} Sim
+ * @typedef {{ id: string, title: string, controls: object[], about: { sentence: string, minutes: { typical: number }, runs: import('./scenes.mjs').Run[] } }} Sim
  * @typedef {Sim & { question: string }} Stop
  * @typedef {{ previous?: Stop, next?: Stop }} Neighbours
  */
 
 /**
- * The parts of the path. Sims that the file does not name form a last part.
+ * The parts of the path. Sims that the file does not name form a last part. The gallery `shows` the scene of one sim.
  * @param {Sim[]} sims
- * @returns {{ title: string, question: string, sims: Stop[] }[]}
+ * @returns {{ title: string, question: string, shows?: string, sims: Stop[] }[]}
  */
 export function partsOf(sims) {
   const path = json('shell-html/path.json');

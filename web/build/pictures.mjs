@@ -1,4 +1,4 @@
-// The picture of a sim for gallery and lesson: its most telling moment, from its about.json.
+// The picture of a sim for its lesson and for previews: its most telling moment, from its about.json.
 
 import { openLink } from './engine.mjs';
 import { png } from './png.mjs';

@@ -28,10 +28,10 @@ const next = exists(fileOf('next')) ? json(fileOf('next')) : {};
 const unknown = (names, namesOf) => [...new Set(names)].filter((name) => !lists.flatMap(namesOf).includes(name));
 const added = (kind, names) => [...(next[kind] ?? []), ...unknown(names, (list) => list[kind])];
 
-/** Previews exist only in builds with a public address, and only our own pages name the gallery's script and styles. */
+/** Previews exist only in builds with a public address, and only our own pages name the scripts and styles beside them. */
 const filesIn = (folder) =>
   namesIn(`dist/${folder}`)
-    .filter((name) => /^\w.*\./.test(name) && !isNamed(name) && !/preview\.png$|^gallery\./.test(name))
+    .filter((name) => /^\w.*\./.test(name) && !isNamed(name) && !/preview\.png$|^(gallery|chapter)\.(css|js)$/.test(name))
     .map((name) => (folder + name).replaceAll(SAMPLE, 'SIM'));
 
 const pathsIn = (object) =>
@@ -57,7 +57,7 @@ const names = {
   messages: [],
   commands: [],
   ...next,
-  addresses: added('addresses', ['', 'sims/shared/', `sims/${SAMPLE}/`].flatMap(filesIn)),
+  addresses: added('addresses', ['', 'concepts/', 'sims/shared/', `sims/${SAMPLE}/`].flatMap(filesIn)),
   metadata: added('metadata', pathsIn(metadataOf(SAMPLE))),
   controls: Object.fromEntries(metadataOf(SAMPLE).microsim.userInterface.controls.map((control) => [control.type, Object.keys(control)])),
   heights: {

@@ -1,7 +1,8 @@
-// The script of the gallery: it marks the sims that were played in this browser.
+// The script of the gallery: it marks the sims that were played in this browser, and lets the incidents move.
 
 import { element } from '../common/element';
 import { forget, played } from '../common/played';
+import { playFilms } from './films';
 
 const note = document.getElementById('played')!;
 
@@ -11,7 +12,7 @@ function show(): void {
   const cards = [...document.querySelectorAll<HTMLElement>('[data-sim]')].filter(({ dataset }) =>
     ids.includes(dataset.sim!),
   );
-  for (const card of cards) card.querySelector('.more')!.append(element('span', { className: 'done' }, '✓ played'));
+  for (const card of cards) card.querySelector('.more a')!.before(element('span', { className: 'done' }, '✓ played'));
   note.hidden = !cards.length;
   note.querySelector('span')!.textContent =
     `You have played ${cards.length} of ${document.querySelectorAll('[data-sim]').length} sims. Only this browser knows.`;
@@ -23,3 +24,12 @@ note.querySelector('button')!.addEventListener('click', () => {
 });
 // Also when a person comes back from a sim.
 addEventListener('pageshow', show);
+
+// Browsers load even lazy pictures that are two screens away.
+const sight = new IntersectionObserver((entries) => {
+  for (const { target, isIntersecting } of entries) if (isIntersecting) target.classList.remove('far');
+});
+for (const part of document.querySelectorAll('.part')) sight.observe(part);
+
+// The still pictures come first.
+addEventListener('load', () => playFilms(document.querySelectorAll('.incident')));

@@ -1,0 +1,42 @@
+// The questions of the chapter: a guess opens the answer, which says whether it was right.
+
+import { keep, kept } from './reading';
+
+const CLOSED = 'Guess first, or show the answer';
+
+const choices = [...document.querySelectorAll<HTMLInputElement>('.try input')];
+const answerTo = (choice: Element) => choice.closest('.try')!.nextElementSibling as HTMLDetailsElement;
+
+function reveal(choice: HTMLInputElement): void {
+  const answer = answerTo(choice);
+  choice.checked = answer.open = true;
+  answer.querySelector('summary')!.textContent = `You guessed “${choice.value}”. ${'right' in choice.dataset ? 'Right.' : 'Not quite.'}`;
+}
+
+/** Shows the questions as this browser remembers them. */
+export function showGuesses(): void {
+  for (const choice of choices) {
+    const answer = answerTo(choice);
+    choice.checked = answer.open = false;
+    answer.querySelector('summary')!.textContent = CLOSED;
+  }
+  const { guesses } = kept();
+  choices.filter(({ name, value }) => guesses?.[name] === value).forEach(reveal);
+}
+
+export function takeGuesses(): void {
+  for (const choice of choices) {
+    choice.addEventListener('change', () => {
+      keep({ guesses: { ...kept().guesses, [choice.name]: choice.value } });
+      reveal(choice);
+    });
+  }
+  // On paper nothing can be opened, and the answers are half of the text.
+  addEventListener('beforeprint', () => {
+    const closed = document.querySelectorAll<HTMLDetailsElement>('.answer:not([open])');
+    for (const answer of closed) answer.open = true;
+    addEventListener('afterprint', () => {
+      for (const answer of closed) answer.open = false;
+    }, { once: true });
+  });
+}
