@@ -75,6 +75,12 @@ test('the figures in the chapter that no link shows are right', () => {
   assert.equal(gossip.state().history.indexOf(11), 5);
 });
 
+test('each question has one right guess', () => {
+  const questions = [...text.matchAll(/data-guesses="(.+?)"/g)];
+  assert.ok(questions.length > 10);
+  for (const [, guesses] of questions) assert.equal(guesses.split('|').filter((guess) => guess.endsWith('!')).length, 1, guesses);
+});
+
 test('each link plays in a sim of the same kind in the chapter', () => {
   for (const [, target, id] of links) assert.match(text, new RegExp(`<micro-sim id="${target}" name="${id}"`));
 });

@@ -69,7 +69,7 @@ for (const id of SIMS) {
 }
 
 test('lessons lead to each other in the order of the gallery, whose cards name the time of the lesson', () => {
-  const cards = [...readFileSync('dist/index.html', 'utf8').matchAll(/data-sim="(.+?)".*?>Lesson plan <span>for (\d+) minutes/gs)];
+  const cards = [...readFileSync('dist/index.html', 'utf8').matchAll(/data-sim="(.+?)".*?>Lesson, (\d+) min/gs)];
   assert.equal(cards.length, SIMS.length);
   cards.forEach(([, id, minutes], i) => {
     assert.equal(Number(minutes), durationOf(aboutSim(id)));
@@ -78,6 +78,20 @@ test('lessons lead to each other in the order of the gallery, whose cards name t
       assert.deepEqual([linked('prev'), linked('next')], [cards[i - 1]?.[1], cards[i + 1]?.[1]]);
     }
   });
+});
+
+test('every sim has a concept with an address of its own, which the gallery names', () => {
+  const gallery = readFileSync('dist/index.html', 'utf8');
+  const pages = [...gallery.matchAll(/href="(concepts\/.+?)"/g)].map(([, path]) => readFileSync(`dist/${path}`, 'utf8'));
+  const placed = readFileSync('shell-html/path.json', 'utf8'); // a new sim is not there yet
+  for (const id of SIMS.filter((each) => placed.includes(`"${each}"`))) assert.ok(pages.some((page) => page.includes(`/${id}/main.html?`)), id);
+});
+
+test('places that links of others may name are still there', () => {
+  assert.ok(readFileSync('dist/index.html', 'utf8').includes('id="begin"'));
+  const chapter = readFileSync('dist/chapter.html', 'utf8');
+  const places = 'from-one-server-to-many how-many-answers-are-enough- the-night-of-the-cable now-break-it comment quorum playground';
+  for (const id of places.split(' ')) assert.ok(chapter.includes(` id="${id}"`), id);
 });
 
 test('every link within the site leads to an existing page and place', () => {

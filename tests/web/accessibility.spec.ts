@@ -43,7 +43,7 @@ test('axe finds nothing in the guide, Settings, Messages and the two dialogs', a
 for (const colorScheme of ['light', 'dark'] as const) {
   test(`axe finds nothing around the sims and in one without its picture, ${colorScheme}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
-    for (const path of ['/', '/chapter.html', '/sims/shared/licences.html']) {
+    for (const path of ['/', '/chapter.html', '/concepts/quorum.html', '/sims/shared/licences.html']) {
       await page.goto(path);
       expect(await violations(page)).toEqual([]);
     }

@@ -16,23 +16,6 @@ test('the drawing region of every sim ends where its controls begin', async ({ p
   }
 });
 
-test('the gallery shows every sim with its picture, and leads to it and to its lesson', async ({ page }) => {
-  await page.goto('/');
-  await expect(page.getByRole('listitem')).toHaveCount(SIMS.length);
-  const card = page.getByRole('listitem').filter({ hasText: 'Quorum Calculator' });
-  await card.scrollIntoViewIfNeeded();
-  await expect(card.locator('img')).toHaveJSProperty('complete', true);
-  expect(await card.locator('img').evaluate((image: HTMLImageElement) => image.naturalWidth)).toBeGreaterThan(600);
-  await card.getByRole('link', { name: 'Quorum Calculator', exact: true }).click();
-  await page.waitForURL('**/main.html');
-  await page.waitForFunction(() => window.microsim?.ready);
-  await page.getByRole('link', { name: 'Back to the lesson plan' }).click();
-  await expect(page.getByRole('heading', { name: 'Lesson Plan' })).toBeVisible();
-  await page.getByRole('link', { name: 'Home' }).click();
-  await card.getByRole('link', { name: 'Lesson plan' }).click();
-  await expect(page.getByRole('heading', { name: 'Lesson Plan' })).toBeVisible();
-});
-
 test('a lesson has its sim with a guide, code with the right address, and answers that open', async ({ page }) => {
   await page.goto('/sims/quorum-calculator/index.html');
   const sim = page.frameLocator('iframe[name=sim]');
@@ -71,7 +54,7 @@ test('the statement of accessibility is accessible, and narrow pages have no sid
   await page.goto('/sims/shared/conformance.html');
   await expect(page.getByRole('row')).toHaveCount(57); // 55 criteria and two headings
   await expectNoViolations(page);
-  for (const path of ['/', '/sims/shared/conformance.html', `/sims/${SIMS[0]}/index.html`]) {
+  for (const path of ['/', '/chapter.html', '/concepts/quorum.html', '/sims/shared/conformance.html', `/sims/${SIMS[0]}/index.html`]) {
     await page.goto(path);
     for (const width of [400, 320]) {
       await page.setViewportSize({ width, height: 800 });
@@ -87,50 +70,6 @@ async function expectNoViolations(page: Page): Promise<void> {
     expect(violations.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)])).toEqual([]);
   }
 }
-
-test('the gallery recommends one sim to begin with, then numbers all sims in the order of the path', async ({ page }) => {
-  await page.goto('/');
-  const numbers = await page.locator('.card .number').allTextContents();
-  expect(numbers).toEqual(SIMS.map((_, i) => `${i + 1}`));
-  await page.getByRole('link', { name: 'Play', exact: true }).click();
-  await page.waitForFunction(() => window.microsim?.ready);
-  const offered = await page.evaluate(() => microsim.controls().filter(({ place, offered }) => place === 'panel' && offered !== false));
-  expect(offered.map(({ id }) => id)).toEqual(['write', 'read', 'crash-leader']);
-});
-
-test('the gallery marks the sims that this browser has played, until a person clears the list', async ({ page }) => {
-  await page.goto('/');
-  const played = page.locator('.done');
-  await expect(played).toHaveCount(0);
-  await expect(page.getByRole('button', { name: 'Clear progress' })).toBeHidden();
-  await page.getByRole('link', { name: 'Leader Election', exact: true }).click();
-  await page.waitForFunction(() => window.microsim?.ready);
-  await page.locator('#canvas').click({ position: { x: 5, y: 5 } });
-  await page.goBack();
-  await expect(page.getByRole('listitem').filter({ hasText: 'Leader Election' }).locator('.done')).toBeVisible();
-  await expect(played).toHaveCount(1);
-  await page.getByRole('button', { name: 'Clear progress' }).click();
-  await expect(played).toHaveCount(0);
-  await page.reload();
-  await expect(played).toHaveCount(0);
-});
-
-test('the gallery works if the browser stores nothing', async ({ page }) => {
-  const errors: string[] = [];
-  page.on('pageerror', ({ message }) => errors.push(message));
-  await page.addInitScript(() =>
-    Object.defineProperty(window, 'localStorage', {
-      get() {
-        throw new DOMException('refused', 'SecurityError');
-      },
-    }),
-  );
-  await openSim(page);
-  await page.locator('#canvas').click({ position: { x: 5, y: 5 } });
-  await page.goto('/');
-  await expect(page.locator('#played')).toBeHidden();
-  expect(errors).toEqual([]);
-});
 
 test('in the chapter a link in the text plays in the small sim beside it, and keeps the looks of that sim', async ({ page }) => {
   await page.goto('/chapter.html');

@@ -39,12 +39,12 @@ test('the server sends the strict policy as a header, and the page keeps it', as
 
 test('every page has its own policy, and keeps it', async ({ page }) => {
   const all = complaints(page);
-  for (const path of ['/', '/chapter.html', '/sims/shared/licences.html', QUORUM, QUORUM.replace('main', 'offline')]) {
+  for (const path of ['/', '/chapter.html', '/concepts/quorum.html', '/sims/shared/licences.html', QUORUM, QUORUM.replace('main', 'offline')]) {
     await page.goto(path);
     const policy = await page.locator('meta[http-equiv=Content-Security-Policy]').getAttribute('content');
     expect(policy).toContain("default-src 'none'");
     expect(policy).not.toMatch(/'unsafe-/);
-    if (path.includes('quorum')) await page.evaluate(() => microsim.ready);
+    if (path.includes('quorum-calculator')) await page.evaluate(() => microsim.ready);
   }
   expect(all).toEqual([]);
 });
