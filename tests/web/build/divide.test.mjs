@@ -158,11 +158,11 @@ test('a function comes with the functions that it calls, even if no sim was seen
   const parts = partsFor(uses, calling({ 0: [3], 2: [1], 4: [3] }, 6), new Set(), { classes: [[4, 5]], mentions: new Map() });
   assert.deepEqual(Object.fromEntries([...parts].map(([part, places]) => [part, [...places].sort()])), {
     microsims: [],
-    more: [3],
+    more: [],
     ring: [0],
     lag: [],
-    'ring-more': [1, 2],
-    'lag-more': [4, 5],
+    'ring-more': [1, 2, 3],
+    'lag-more': [3, 4, 5],
   });
 });
 
