@@ -70,7 +70,7 @@ export function partsFor(uses, functions, usedByScript, { classes, mentions } = 
     if (neededBy(index).length) continue;
     const possible = mentions.get(index)?.flatMap(neededBy) ?? [];
     const likely = whose(index).filter((id) => !possible.length || possible.includes(id));
-    for (const id of [likely, possible, ids].find((some) => some.length)) need(id, index);
+    for (const id of [likely, possible].find((some) => some.length) ?? nearest(index)) need(id, index);
   }
 
   for (const index of functions.keys()) {
@@ -80,6 +80,14 @@ export function partsFor(uses, functions, usedByScript, { classes, mentions } = 
     for (const part of shared ? [FIRST] : [...first, ...(areMost(later) ? [LATER] : later.map(laterOf))]) parts.get(part).add(index);
   }
   return parts;
+
+  /** Without any other sign: the sims that already have the most of what a function calls. */
+  function nearest(index) {
+    const called = new Set([index]);
+    for (const from of called) for (const to of calls[from]) called.add(to);
+    const known = ids.map((id) => [...called].filter((each) => needs.get(id).has(each)).length);
+    return ids.filter((_, i) => known[i] === Math.max(...known));
+  }
 
   /** For a function that no sim was seen to use: the few sims that need a function that it calls. */
   function whose(index, known = new Set()) {
