@@ -180,7 +180,10 @@ News ReplicationLag::news() const {
   const auto& reads = protocol_.cluster().reads();
   const WriteRecord* write = protocol_.last_own();
   if (reads.empty() || (write && write->sent_at > reads.back().sent_at)) {
-    return write ? news_of(*write) : News{Tone::plain, texts::nothing_yet, texts::all_began};
+    if (write) return news_of(*write);
+    if (const std::string lost = losses(); !lost.empty())
+      return {Tone::bad, texts::others_lose, lost};
+    return {Tone::plain, texts::nothing_yet, texts::all_began};
   }
   return news_of(reads.back());
 }

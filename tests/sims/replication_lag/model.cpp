@@ -91,6 +91,13 @@ TEST_CASE("What the client waits in each mode is what the law says", "[replicati
   }
 }
 
+TEST_CASE("Writes that only others have lost are bad news too", "[replication-lag]") {
+  const auto session =
+      play::open(sim, "?rate=120&do=others-write@0,cut-leader=true@5,cut-leader=false@7.15&at=12");
+  CHECK(model(*session).news().tone == Tone::bad);
+  CHECK(model(*session).news().words == model(*session).losses());
+}
+
 TEST_CASE("A read older than what this client wrote is stale and says so", "[replication-lag]") {
   const auto session = play::open(sim, "?seed=1&do=write@0,read@0.5&at=1");
   const ReplicationLag& lag = model(*session);
