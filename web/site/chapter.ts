@@ -5,6 +5,8 @@ import { showGuesses, takeGuesses } from './guesses';
 import { keep, kept } from './reading';
 import { fitViews } from './views';
 
+const RESUMED_MS = 5000;
+
 const headings = [...document.querySelectorAll('main :is(h1, h2)')];
 const list = part<HTMLDetailsElement>('#parts');
 const progress = part<HTMLProgressElement>('progress');
@@ -38,6 +40,8 @@ function resume(): void {
   scrollBy(0, Math.min(topOf(headings[i]!) + place![1], topOf(headings[i + 1] ?? part('.end'))));
   resumedAt = scrollY;
   resumed.hidden = false;
+  // It may lie over a button.
+  setTimeout(() => (resumed.hidden ||= !resumed.matches(':hover, :focus-within')), RESUMED_MS);
 }
 
 resumed.querySelector('button')!.addEventListener('click', () => {
