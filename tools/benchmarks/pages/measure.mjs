@@ -108,8 +108,11 @@ function noteFirstFrame() {
   else requestAnimationFrame(noteFirstFrame);
 }
 
-/** Milliseconds from the beginning of the navigation to the first frame of the last sim in the page. */
-async function firstFrame(path, line) {
+/**
+ * Milliseconds from the beginning of the navigation to the first frame of the last sim in the page.
+ * `noteWords` gets those from the first byte to the first thing that can be read.
+ */
+async function firstFrame(path, line, noteWords) {
   const tab = await browser.newPage();
   await tab.addInitScript(`${noteFirstFrame}; noteFirstFrame();`);
   if (line) {
@@ -126,6 +129,10 @@ async function firstFrame(path, line) {
     await frame.waitForFunction(() => window.firstFrame);
     return frame.evaluate(() => performance.timeOrigin + window.firstFrame);
   }));
+  if (noteWords) {
+    const painted = await tab.waitForFunction(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime);
+    noteWords((await painted.jsonValue()) - (await tab.evaluate(() => performance.getEntriesByType('navigation')[0].responseStart)));
+  }
   await tab.close();
   return Math.max(...drawn) - began;
 }
@@ -198,7 +205,8 @@ async function loading(note, graphics, whose) {
   }
   for (const [speed, line] of Object.entries(LINES)) {
     await withBrowser(graphics, async () => {
-      note(`first frame, ${speed}, cold, ms`, await firstFrame(address('ring', whose), line));
+      const noteWords = (ms) => note(`first byte to first words, ${speed}, ms`, ms);
+      note(`first frame, ${speed}, cold, ms`, await firstFrame(address('ring', whose), line, noteWords));
     });
   }
 }
