@@ -148,6 +148,8 @@ test('in a low frame the scene gives way, not the sentence or the buttons', asyn
   expect(await heightOf('#canvas')).toBeLessThan(scene);
   expect(await heightOf('#sentence')).toBe(sentence);
   for (const each of await frame.getByRole('button').all()) await expect(each).toBeInViewport({ ratio: 1 });
+  await frame.getByRole('button', { name: 'Experiments' }).click();
+  await expect(frame.locator('#experiments button').first()).toBeInViewport({ ratio: 1 });
 });
 
 test('a browser’s translation reaches every word outside the scene, and stays while the text is the same', async ({ page }) => {

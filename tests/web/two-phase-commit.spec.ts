@@ -80,7 +80,7 @@ test('the clock waits for a person who can stop the coordinator, by the keyboard
   await expect.poll(async () => (await state(page)).nodes[0]!.phase).toBe('committed');
   await settle(page);
   expect(await phases(page)).toEqual(['committed', 'prepared', 'prepared', 'prepared']);
-  await use('Space', coordinator);
+  await use('Enter', coordinator);
   await expect.poll(async () => (await state(page)).blocked).toBe(2);
   expect(await described(page)).toContain('Shard 2: blocked');
   await use('Space', coordinator);
