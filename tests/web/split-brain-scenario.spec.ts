@@ -115,6 +115,7 @@ test.describe('by touch', () => {
     await button(page, 'Partition Network').tap();
     await expect.poll(async () => (await state(page)).nodes[1]!.balance).toBe(750);
     await button(page, 'Heal Partition').tap();
+    await expect(button(page, 'Manual Resolution')).toBeEnabled();
     await slideBy(page, 'touch', 'manual-balance', 500);
     await button(page, 'Manual Resolution').tap();
     expect(await state(page)).toMatchObject({ resolution: 'manual', nodes: [{ balance: 500 }, { balance: 500 }, {}] });

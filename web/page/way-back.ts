@@ -9,7 +9,8 @@ function cameFrom(): string {
   const isSim = /\/main(\.html)?(\?|$)/.test(referrer);
   try {
     if (isSim) return sessionStorage.getItem(KEY) ?? '';
-    sessionStorage.setItem(KEY, referrer);
+    if (referrer.startsWith(`${location.origin}/`)) sessionStorage.setItem(KEY, referrer);
+    else sessionStorage.removeItem(KEY);
   } catch {
     // then only the first sim knows it
   }
