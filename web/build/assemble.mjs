@@ -116,7 +116,7 @@ for (const { id, about } of sims) {
   }
 }
 for (const sim of sims) {
-  const { id, title, height, about, page } = sim;
+  const { id, title, height, about, page, firstWords } = sim;
   const folder = `dist/sims/${id}`;
   const runs = (about.runs ?? []).map((run) => fill('run.html', run)).join('');
   const values = {
@@ -128,7 +128,7 @@ for (const sim of sims) {
     terms: termsOf(id, about),
     guide: insideData(about.guide),
   };
-  const main = withNames(fill('sim.html', { ...values, page: page(true) }), names);
+  const main = withNames(fill('sim.html', { ...values, firstWords, page: page(true) }), names);
   put(`${folder}/main.html`, main);
   put(
     `${folder}/offline.html`,

@@ -21,9 +21,9 @@ function tag(name, attributes, ...children) {
 }
 
 /**
- * The `height` of the page, and its HTML, with or without the link back to the lesson.
+ * The `height` of the page, its sentence, and its HTML, with or without the link back to the lesson.
  * @param {import('../module/engine').Engine} engine
- * @returns {{ height: number, page: (withLink: boolean) => string }}
+ * @returns {{ height: number, firstWords: string, page: (withLink: boolean) => string }}
  */
 export function firstScreen(engine, { id, title, about }) {
   openLink(engine, id, '');
@@ -56,6 +56,7 @@ export function firstScreen(engine, { id, title, about }) {
   const back = '<a class="back" href="." aria-label="Back to the lesson plan">Lesson plan</a>';
   return {
     height: FIRST_SCREEN + (below && below + TABS),
+    firstWords: `${news} ${words}`.trim(),
     page: (withLink) => fill('first-screen.html', { ...values, back: withLink ? back : '' }).trimEnd(),
   };
 }

@@ -35,6 +35,7 @@ export function showEarly(): void {
   root.classList.toggle('guided', guided);
   root.dataset.theme = given.get('theme') ?? 'auto';
   enlarge(scaleIn(given.get('scale') ?? '') ?? 0);
+  document.querySelector('.unstyled')?.remove();
   moveIntoMain();
   const back = document.querySelector<HTMLAnchorElement>('a.back');
   if (back && !embedded) leadBack(back);
