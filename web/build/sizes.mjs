@@ -3,7 +3,7 @@
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 
 /** The budgets of a page with any sim, in KB after brotli: for its first picture, and for everything that it loads. */
-export const BUDGETS = { first: 125, all: 200 };
+export const BUDGETS = { first: 110, all: 190 };
 
 export const brotli = (bytes) =>
   brotliCompressSync(bytes, {
