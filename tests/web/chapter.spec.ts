@@ -26,7 +26,7 @@ test('the chapter opens where one left it, unless the address names a place', as
   await expect(page.locator('[aria-current]')).toHaveText('Long live the leader');
   expect(await page.locator('progress').evaluate((bar: HTMLProgressElement) => bar.value)).toBeGreaterThan(0.5);
   await page.goto('/');
-  await page.getByRole('link', { name: 'Chapter' }).click();
+  await page.getByRole('link', { name: 'Chapter', exact: true }).click();
   await expect(page.locator('#long-live-the-leader')).toBeInViewport();
   await page.getByRole('button', { name: 'Begin again' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();

@@ -42,7 +42,7 @@ test('title and sentence need no script, and buttons come with the first one tha
   await page.goto(QUORUM, { waitUntil: 'commit' });
   await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length);
   await expect(page.getByRole('heading', { name: 'Quorum Calculator' })).toBeVisible();
-  await expect(page.getByText('Press Simulate Write')).toBeVisible();
+  await expect(page.getByText('Press Simulate Write').filter({ visible: true })).toBeVisible();
   await expect(page.getByText('is loading…')).toBeVisible();
   expect(await shownControls(page)).toEqual([]);
   come();
