@@ -87,17 +87,15 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
       surface,
       // Synchronously: waiting for an instance would take one turn of the event loop for each part.
       instantiateWasm: (imports, done) => {
-        try {
-          parts = new Parts(imports, function* () {
-            yield* later;
-            for (const id of JSON.parse(engine!.simIds()) as string[]) yield* [id, `${id}-more`];
-          });
-          const instance = parts.begin(first);
+        parts = new Parts(imports, function* () {
+          yield* later;
+          for (const id of JSON.parse(engine!.simIds()) as string[]) yield* [id, `${id}-more`];
+        });
+        const start = (instance: WebAssembly.Instance) => {
           parts.add(sim, own);
           done(instance);
-        } catch (cause) {
-          failed(cause);
-        }
+        };
+        parts.begin(first).then(start).catch(failed);
         return {};
       },
     }).then(resolve, failed);

@@ -15,10 +15,16 @@ export class Parts {
   }
 
   /** Starts the first part, on which the others depend, or the whole module. */
-  begin(module: WebAssembly.Module): WebAssembly.Instance {
+  async begin(module: WebAssembly.Module): Promise<WebAssembly.Instance> {
     const { given } = this;
     given.parts = { need: (slot: number) => table.get(slot) };
-    const instance = new WebAssembly.Instance(module, given);
+    let instance: WebAssembly.Instance;
+    try {
+      instance = new WebAssembly.Instance(module, given);
+    } catch {
+      // Chromium refuses to start more than 8 MB synchronously, and a debug build is larger.
+      instance = await WebAssembly.instantiate(module, given);
+    }
     const { exports } = instance;
     const table = exports.table as WebAssembly.Table;
     if (!table) return instance;
