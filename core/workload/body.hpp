@@ -1,0 +1,70 @@
+#pragma once
+// The body of a message in Maelstrom's protocol: its JSON text, and the members that its sender has
+// taken apart, so that the core needs no JSON parser.
+//
+//   Body body = Body::of("read_ok").with("in_reply_to", 7).with("messages", json_list({"1", "2"}));
+//   show(body.json);                              // the whole body, as a program would print it
+//   if (body.number("in_reply_to") == 7) use(*json_items(body.member("messages")));
+//
+// The value of a member is canonical JSON: no spaces, and the members of objects sorted by name. So
+// two values are equal exactly if their texts are.
+//
+// Source: jepsen-io/maelstrom, doc/protocol.md and resources/errors.edn.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace distributed::workload {
+
+struct Body {
+  struct Member {
+    std::string name;
+    std::string json;
+    bool operator==(const Member&) const = default;
+  };
+
+  std::string json = "{}";
+  /// All members if a client or a service sends or gets it. Between nodes `type` is enough.
+  std::vector<Member> members{};
+
+  static Body of(std::string_view type);
+  /// A copy with one more member. Names and types must need no escapes (not checked).
+  Body with(std::string_view name, std::string_view json_value) const;
+  Body with(std::string_view name, std::int64_t value) const;
+
+  /// Without its quotes; empty if there is none, or if it is no string.
+  std::string_view type() const;
+  /// The JSON text of a member; empty if there is none.
+  std::string_view member(std::string_view name) const;
+  /// Nothing unless the member is a whole number.
+  std::optional<std::int64_t> number(std::string_view name) const;
+
+  bool operator==(const Body&) const = default;
+};
+
+/// Nothing unless the text is a whole number of at most 18 digits.
+std::optional<std::int64_t> whole_number(std::string_view text);
+
+/// The JSON list of these JSON texts.
+std::string json_list(const std::vector<std::string>& items);
+/// The items of a canonical JSON list, as views into it; nothing if it is no list.
+std::optional<std::vector<std::string_view>> json_items(std::string_view list);
+
+/// The codes in a body of type `error` that the core sends or reads.
+namespace error_code {
+constexpr int timeout = 0;
+constexpr int not_supported = 10;
+constexpr int temporarily_unavailable = 11;
+constexpr int malformed_request = 12;
+constexpr int key_does_not_exist = 20;
+constexpr int precondition_failed = 22;
+}  // namespace error_code
+
+/// Whether the error says that the request has had no effect, and never will. Time-out (0), crash
+/// (13) and codes that Maelstrom does not know leave that open.
+bool is_definite(std::int64_t code);
+
+}  // namespace distributed::workload

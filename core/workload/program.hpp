@@ -1,0 +1,127 @@
+#pragma once
+// The code of all nodes of a run, as the engine sees it: a call goes in, its effects come out.
+//
+//   struct Echo : Program {
+//     Effects handle(const Call& call) override {
+//       if (call.kind != Call::message) return {};
+//       Body answer = Body::of(std::string(call.body->type()) + "_ok");
+//       if (call.body->type() == "echo") answer = answer.with("echo", call.body->member("echo"));
+//       answer = answer.with("in_reply_to", call.body->member("msg_id"));
+//       return {.sent = {{std::string(call.src), answer}}};
+//     }
+//   };
+//
+// A run calls `begin` once. Then it starts each node, and sends it `init`, and in the broadcast
+// workload `topology`, before anything else. It does the same after each restart. Nodes are named
+// "n1", "n2", ..., clients "c0", "c1", ..., and the service "lin-kv".
+//
+// A program must depend on nothing but its calls since `begin`. It counts its own steps and memory,
+// for each call and for the whole run.
+//
+// An interpreter stands behind a TextProgram, which needs one function from text to text. A call
+// is one line, each effect is one line, and tabs (here: two spaces) separate the fields:
+//
+//   begin  n1  n2  n3                      send  DEST  JSON  [NAME  JSON]...
+//   start  NODE  MS  SEED                  set  TIMER  MS
+//   message  NODE  MS  SEED  SRC  JSON     clear  TIMER
+//   timer  NODE  MS  SEED  TIMER           log  TEXT
+//                                          fail  error|steps|memory  LINE  TEXT
+//
+// MS, SEED, TIMER and LINE are whole numbers, not negative. TEXT is the rest of its line. Empty
+// lines are ignored. After the body, `send` lists members with their canonical JSON (body.hpp):
+// only `type` if DEST is a node, otherwise all. In JavaScript:
+//
+//   'send\tc1\t{"type":"add_ok","in_reply_to":4}\ttype\t"add_ok"\tin_reply_to\t4\n'
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "../simulation/time.hpp"
+#include "body.hpp"
+
+namespace distributed::workload {
+
+using simulation::Time;
+
+/// What it refers to is valid until the call returns.
+struct Call {
+  enum Kind : std::uint8_t {
+    begin,    ///< a new run: forget all nodes and their disks
+    start,    ///< run the node's code from its top: memory and timers are gone, the disk is kept
+    message,  ///< deliver `body` from `src`
+    timer,    ///< the timer `timer_id` is due; it fires once
+  };
+
+  Kind kind = begin;
+  std::uint32_t nodes = 0;  ///< how many the run has
+  std::uint32_t node = 0;   ///< from 0, which is "n1"
+  Time now = 0;             ///< always whole milliseconds
+  std::uint32_t seed = 0;   ///< for the random numbers of this call
+  std::string_view src{};
+  const Body* body = nullptr;
+  std::uint64_t timer_id = 0;
+};
+
+/// Why a program cannot go on. It ends the run.
+struct Failure {
+  enum Kind : std::uint8_t { error, steps, memory };
+
+  Kind kind = error;
+  std::uint32_t line = 0;  ///< from 1; 0 if it is not known
+  std::string text{};      ///< the interpreter's own words
+  bool operator==(const Failure&) const = default;
+};
+
+struct Effects {
+  struct Send {
+    std::string dest;
+    Body body;
+    bool operator==(const Send&) const = default;
+  };
+  /// The node chooses the id. Setting it again replaces the timer.
+  struct Timer {
+    std::uint64_t id = 0;
+    Time after = 0;  ///< rounded up to whole milliseconds, at least one
+    bool operator==(const Timer&) const = default;
+  };
+
+  std::vector<Send> sent{};
+  std::vector<Timer> set{};
+  std::vector<std::uint64_t> cleared{};  ///< after those of `set` were set
+  std::vector<std::string> log{};
+  std::optional<Failure> failure{};
+  bool operator==(const Effects&) const = default;
+};
+
+class Program {
+ public:
+  virtual ~Program() = default;
+  virtual Effects handle(const Call& call) = 0;
+};
+
+/// The name of a node in messages: "n1" for node 0.
+std::string node_name(std::uint32_t node);
+
+/// Without a line break at its end.
+std::string call_text(const Call& call);
+std::string effects_text(const Effects& effects);
+/// A line that cannot be read becomes a Failure::error with that line as its text.
+Effects parse_effects(std::string_view text);
+
+class TextProgram : public Program {
+ public:
+  using Function = std::function<std::string(const std::string& call)>;
+
+  explicit TextProgram(Function function) : function_(std::move(function)) {}
+  Effects handle(const Call& call) override { return parse_effects(function_(call_text(call))); }
+
+ private:
+  Function function_;
+};
+
+}  // namespace distributed::workload

@@ -1,0 +1,245 @@
+#pragma once
+// Runs a program under one of Maelstrom's workloads, with faults, and judges what its clients saw.
+//
+//   const auto program = right_program(Workload::broadcast);     // workload/examples.hpp
+//   const Run run = run_workload(*program, {.workload = Workload::broadcast, .cut = true});
+//   if (!run.verdict.passed()) show(run.verdict.at, run.verdict.operations);
+//
+//   0                          duration               at most `recovery` later
+//   |-- operations and faults --|-- the nodes catch up --|-- a final operation at each node --|
+//
+// The same program and settings give the same run on every machine. All times are whole
+// milliseconds, in units of Time.
+//
+// Each node has one client at a time, which waits for an answer before it asks again. A client that
+// gets no answer in time goes on under a new number. Clients leave a node alone while it is down.
+//
+// Messages from and to clients take no time and are never lost, as in Maelstrom: a delay would make
+// operations overlap, and so hide wrong answers. A picture can still show them: let a request
+// travel for a fixed time before `sent_at`, and an answer for as long after it.
+//
+// Nodes may ask the service "lin-kv": read, write and cas, with `create_if_not_exists`. Its messages
+// take as long as those between nodes, and no fault touches them.
+//
+// Source: jepsen-io/maelstrom, doc/workloads.md and doc/services.md.
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "../simulation/flight.hpp"
+#include "program.hpp"
+
+namespace distributed::workload {
+
+using simulation::MessageId;
+using simulation::NodeId;
+
+enum class Workload : std::uint8_t { echo, unique_ids, broadcast, g_counter, lin_kv };
+
+/// Maelstrom's name: "echo", "unique-ids", "broadcast", "g-counter" or "lin-kv".
+std::string_view name_of(Workload workload);
+
+constexpr std::uint32_t most_nodes = 25;
+constexpr std::uint32_t most_operations = 1000;
+
+/// Something done on purpose to one message. It leaves the run up to `at` as it was. It does nothing
+/// to a client's message, or to one that is not under way then.
+struct Disturbance {
+  enum Kind : std::uint8_t { drop, delay, duplicate };
+
+  Kind kind = drop;
+  MessageId message = 0;
+  Time at = 0;  ///< after all else at this instant; as it is sent, if that is later
+  Time by = 0;  ///< how much later the message, or its copy, arrives; at most a minute
+  bool operator==(const Disturbance&) const = default;
+};
+
+/// A run that goes beyond one of these ends there.
+struct Limits {
+  std::uint32_t messages = 60'000;
+  std::uint32_t timers = 60'000;     ///< that were set
+  std::uint32_t calls = 70'000;      ///< messages delivered and timers fired
+  std::uint32_t bytes = 12'000'000;  ///< of all bodies
+  std::uint32_t log_lines = 1000;    ///< the run goes on, and only counts further lines
+  bool operator==(const Limits&) const = default;
+};
+
+struct Settings {
+  Workload workload = Workload::echo;
+  std::uint32_t nodes = 3;                     ///< 1 to most_nodes
+  std::uint32_t operations = 12;               ///< 1 to most_operations, without the final ones
+  Time delay = simulation::milliseconds(100);  ///< of a message between nodes: 1 ms to 10 s
+  Time jitter = 0;                             ///< it takes up to so much longer: 0 to 10 s
+  bool lose = false;                           ///< a quarter of the messages between nodes
+  bool cut = false;                            ///< the network, into two sides, for a while
+  bool restart = false;                        ///< one or two nodes crash and start again
+  std::uint64_t seed = 1;
+  std::vector<Disturbance> disturbances{};
+  Time duration = simulation::seconds(3);  ///< 1 s to 10 min
+  Time recovery = simulation::seconds(5);  ///< 0 to 10 min; less once no message or timer is left
+  Limits limits{};
+
+  /// How long a client waits: ten delays, and at least a second.
+  Time timeout() const;
+  bool operator==(const Settings&) const = default;
+};
+
+/// `from` and `to` are places: node i is i, its client is nodes + i, and the service is 2 * nodes.
+/// The flight is as it ended: `lost_at` and `slow_since` say since when it was lost or delayed.
+struct Message : simulation::Flight {
+  Body body{};
+  std::uint32_t client = 0;  ///< the number of the client that sends or gets it
+  bool setup = false;        ///< `init`, `topology` or the answer to one: from or to client 0
+  Time copied_at = 0;        ///< if it is a copy; `sent_at` is that of the original
+};
+
+struct Fault {
+  enum Kind : std::uint8_t { lose, cut, restart };
+
+  Kind kind = lose;
+  Time from = 0;                ///< messages begin to be lost, the network is cut, the node crashes
+  Time until = 0;               ///< that ends; the node starts again
+  std::vector<NodeId> nodes{};  ///< the smaller side of the cut, or the node that restarts
+};
+
+struct Operation {
+  enum Kind : std::uint8_t { echo, generate, broadcast, add, read, write, cas };
+  enum Outcome : std::uint8_t {
+    ok,
+    failed,   ///< a definite error: it had no effect
+    unknown,  ///< no answer, or an indefinite error: it may take effect at any time, or never
+  };
+
+  Kind kind = echo;
+  Outcome outcome = unknown;
+  bool final = false;        ///< asked after faults and recovery
+  std::uint32_t client = 0;  ///< from 1
+  NodeId node = 0;
+  Time called_at = 0;
+  Time ended_at = 0;       ///< by the answer, the time-out or the end of the run
+  MessageId request = 0;   ///< has the whole body
+  MessageId answer = 0;    ///< 0 if none came in time
+  std::string argument{};  ///< as JSON: `echo`, `message`, `delta`, `value`, or `to` of a cas
+  std::string from{};      ///< of a cas
+  std::string result{};    ///< as JSON: `echo`, `id`, `messages` or `value`, if the outcome is ok
+  std::optional<std::int64_t> code{};  ///< if the answer is an error
+};
+
+/// The type of its request: "echo", "generate", ...
+std::string_view name_of(Operation::Kind kind);
+
+struct LogLine {
+  Time at = 0;
+  NodeId node = 0;
+  std::string text{};  ///< at most 500 bytes
+};
+
+struct Verdict {
+  /// Each comment says what `operations` has, in that order, and which other members are set.
+  enum Kind : std::uint8_t {
+    ok,
+    // The run ended early.
+    program_error,      ///< `line`; `value` is the interpreter's text
+    too_many_steps,     ///< `line`
+    too_much_memory,    ///< `line`
+    too_many_messages,  ///< `value` is the type of the last one
+    too_many_timers,
+    too_many_bytes,
+    unknown_receiver,  ///< `value` is the name to which the node sent
+    not_a_reply,       ///< `message` went to a client without `in_reply_to`
+    no_setup,          ///< `value` is "init" or "topology", which got no answer or the wrong one
+    wrong_type,        ///< the operation; `value` is the answer's type, `expected` the right one
+    bad_member,        ///< the operation; `expected` names what is missing or of the wrong kind
+    // The judge's.
+    no_answer,         ///< the operation, which no fault excuses
+    only_errors,       ///< the last of the tries; `value` is its code
+    wrong_echo,        ///< the operation; `value` came back, `expected` was sent
+    duplicate_id,      ///< the two that got the id `value`
+    lost_message,      ///< the broadcast of `value`, and a final read without it
+    invented_message,  ///< a read with `value`, which nobody had broadcast
+    wrong_sum,  ///< a final read of `value`, then the adds that count or may; `least`, `most`
+    not_linearizable,  ///< by their calls: no order explains them all, and none can be left out
+    undecided,         ///< the search for an order gave up
+  };
+
+  Kind kind = ok;
+  Time at = 0;                            ///< when it showed; the end of a run that passed
+  NodeId node = 0;                        ///< where it showed
+  MessageId message = 0;                  ///< in which it showed, or 0
+  std::vector<std::size_t> operations{};  ///< places in Run::operations
+  /// Places in Run::faults: the restarts between the first of these operations and `at`. For
+  /// duplicate_id only those of the two nodes.
+  std::vector<std::size_t> restarts{};
+  std::string value{};
+  std::string expected{};
+  std::int64_t least = 0;  ///< the sum of the adds that were confirmed
+  std::int64_t most = 0;   ///< with those whose outcome is unknown
+  std::uint32_t line = 0;
+
+  bool passed() const { return kind == ok; }
+};
+
+struct Figures {
+  std::uint32_t between_nodes = 0;  ///< messages, with those of the service
+  double per_operation = 0;         ///< the same for each operation, final ones included
+  std::uint32_t ok = 0, failed = 0, unknown = 0;  ///< operations
+  /// How long answers took. For broadcast, Maelstrom's stable latencies: from the moment at which a
+  /// message was confirmed or first read to the last read that lacked it.
+  Time median = 0, slowest = 0;
+  std::uint32_t calls = 0;      ///< of the program
+  std::uint32_t log_lines = 0;  ///< also those that were not kept
+};
+
+struct Run {
+  Settings settings{};
+  std::vector<Message> messages{};      ///< message number n is at n - 1
+  std::vector<Fault> faults{};          ///< those that began, in that order
+  std::vector<Operation> operations{};  ///< in the order of their calls
+  std::vector<LogLine> log{};
+  Time ended_at = 0;  ///< messages may still be under way, and faults last, if it ended early
+  Figures figures{};
+  Verdict verdict{};
+
+  bool is_node(NodeId place) const { return place < settings.nodes; }
+  bool is_service(NodeId place) const { return place == 2 * settings.nodes; }
+  bool is_client(NodeId place) const { return !is_node(place) && !is_service(place); }
+};
+
+/// Throws std::invalid_argument if a setting is outside its range.
+Run run_workload(Program& program, const Settings& settings);
+
+/// Looks for a run that fails, one run at a time: first through seeds, from that of the settings on,
+/// then for the fewest operations with which one of the next seeds fails in the same way. It leaves
+/// the faults as they are set, and uses no disturbances.
+///
+///   FailureSearch search(settings);
+///   while (!search.done()) search.step(program);
+///   if (search.found()) open(search.found()->settings);
+class FailureSearch {
+ public:
+  explicit FailureSearch(Settings settings, std::uint32_t seeds = 200);
+
+  /// Makes one run, unless it is done.
+  void step(Program& program);
+  bool done() const { return done_; }
+  /// The shortest failing run so far.
+  const std::optional<Run>& found() const { return found_; }
+  std::uint32_t runs() const { return runs_; }
+  /// From 0 to 1; it never falls.
+  double progress() const;
+
+ private:
+  Settings next_;
+  std::uint32_t seeds_;
+  std::uint32_t runs_ = 0;
+  std::uint32_t tries_ = 0;        // with this number of operations
+  std::uint64_t short_calls_ = 0;  // spent on finding a shorter run
+  std::optional<Run> found_;
+  bool done_ = false;
+};
+
+}  // namespace distributed::workload
