@@ -21,6 +21,9 @@ struct Box {
     return {x + (width - w) / 2, y, w, height};
   }
   Box shrunk(float by) const { return {x + by, y + by, width - 2 * by, height - 2 * by}; }
+  bool overlaps(const Box& other) const {
+    return x < other.right() && other.x < right() && y < other.bottom() && other.y < bottom();
+  }
   bool contains(ImVec2 at) const {
     return at.x >= x && at.x < right() && at.y >= y && at.y < bottom();
   }

@@ -183,6 +183,13 @@ void Canvas::text(ImVec2 at, std::string_view text, const TextStyle& style) cons
   const ImU32 colour = style.colour ? style.colour : theme_->text;
   ink().AddText(font(style.size), height, at, colour, text.data(), text.data() + text.size());
   if (terms_ != Terms::plain) explain(text, {at.x, at.y, width, height}, style.size, colour);
+  // Letters leave the top and the bottom of their line empty.
+  taken_.push_back({{at.x, at.y + 0.15f * height, width, 0.7f * height}, std::string{text}});
+}
+
+bool Canvas::is_free(const Box& box) const {
+  return std::none_of(taken_.begin(), taken_.end(),
+                      [&](const Taken& taken) { return taken.box.overlaps(box); });
 }
 
 namespace {

@@ -223,6 +223,14 @@ class Canvas {
   void place(std::string_view control, const Box& box) { places_.emplace_back(control, box); }
   Places take_places() { return std::exchange(places_, {}); }
 
+  /// The lines and messages drawn so far. A message steps aside for them; tests read them.
+  struct Taken {
+    Box box;
+    std::string words;  // empty: a message
+  };
+  std::vector<Taken>& taken() const { return taken_; }
+  bool is_free(const Box& box) const;
+
  private:
   void ask(Command command) {
     if (offers(command.id)) commands_.push_back(std::move(command));
@@ -248,6 +256,7 @@ class Canvas {
   mutable std::vector<Box> buttons_;  // no words are explained in them
   mutable std::optional<std::size_t> pointed_term_;
   mutable Answer answer_;
+  mutable std::vector<Taken> taken_;
   std::vector<Command> commands_;
   Places places_;
 };

@@ -20,20 +20,19 @@ Hue hue_of_message(const Theme& theme, const ClusterPicture& cluster,
 }
 
 // Rides beside its message, on the left hand of those that travel to the right, so that two that
-// meet pass each other.
-void draw_name(const Canvas& canvas, const Bow& bow, float share, Text name, const Hue& hue) {
-  const ImVec2 at = bow.at(std::clamp(share, 0.08f, 0.92f));
+// meet pass each other. It is left out where it would cover something.
+void draw_name(const Canvas& canvas, const Bow& bow, ImVec2 at, Text name, const Hue& hue) {
   const float dx = bow.to.x - bow.from.x, dy = bow.to.y - bow.from.y;
+  const float width = canvas.text_width(name, TextSize::small) + 12;
   if (std::abs(dx) < std::abs(dy)) {
-    draw_badge(canvas, {at.x - canvas.text_width(name, TextSize::small) / 2 - 16, at.y}, name, hue);
+    at.x -= width / 2 + 10;
   } else {
     // It keeps between the ends of its way: the nodes there would cover it.
     const float middle = (bow.from.x + bow.to.x) / 2;
-    const float play =
-        std::max(0.f, (std::abs(dx) - canvas.text_width(name, TextSize::small)) / 2 - 6);
-    const float x = std::clamp(at.x, middle - play, middle + play);
-    draw_badge(canvas, {x, at.y + (dx >= 0 ? -15.f : 15.f)}, name, hue);
+    const float play = std::max(0.f, (std::abs(dx) - width) / 2);
+    at = {std::clamp(at.x, middle - play, middle + play), at.y + (dx >= 0 ? -17.f : 17.f)};
   }
+  if (canvas.is_free({at.x - width / 2, at.y - 9, width, 18})) draw_badge(canvas, at, name, hue);
 }
 
 // Named when it is pointed at, and chosen by a click.
@@ -63,7 +62,7 @@ void draw_message(Canvas& canvas, const ClusterPicture& cluster, const Model& mo
   const Bow bow = way_of(cluster, message.from, message.to);
   const bool lit = canvas.is_lit(message.number);
   const bool still = canvas.reduced_motion() && place.sign == MessagePlace::Sign::pulse;
-  const ImVec2 at = bow.at(still ? still_share : place.share);
+  ImVec2 at = bow.at(still ? still_share : place.share);
   if (lit) draw_line(canvas, bow, faded(theme.text, 0.75f), 2.5f);
   switch (place.sign) {
     case MessagePlace::Sign::cross:
@@ -83,11 +82,14 @@ void draw_message(Canvas& canvas, const ClusterPicture& cluster, const Model& mo
     }
     case MessagePlace::Sign::pulse: {
       if (still) draw_arrow(canvas, bow, hue.text, 2);
+      const auto head = still ? take_room(canvas, at, {bow.from, bow.to})
+                              : draw_pulse(canvas, bow, place.share, hue);
+      if (!head) return;
+      at = *head;
       // Of a duplicate there are two, one behind the other.
       if (message.copy_of) {
         canvas.ink().AddCircle(at, 10, hue.edge, 0, 1.5f);
       }
-      if (!still) draw_pulse(canvas, bow, place.share, hue);
       const bool answer =
           message.kind < kinds.size() && kinds[message.kind].colour == MarkKind::settled;
       if (answer) {
@@ -98,7 +100,7 @@ void draw_message(Canvas& canvas, const ClusterPicture& cluster, const Model& mo
       }
       if (lit) canvas.ink().AddCircle(at, 13, theme.text, 0, 2);
       if (cluster.named && cluster.named(message) && message.kind < kinds.size()) {
-        draw_name(canvas, bow, still ? still_share : place.share, kinds[message.kind].label, hue);
+        draw_name(canvas, bow, at, kinds[message.kind].label, hue);
       }
       break;
     }
@@ -218,15 +220,12 @@ void draw_nodes(Canvas& canvas, const ClusterPicture& cluster, const Model& mode
                .label = stand.label,
                .glow = stand.down ? 0 : stand.glow,
                .outlined = stand.outlined});
-    if (stand.down) {
-      draw_cross(canvas, stand.centre, radius * 0.7f, faded(theme.red.text, 0.6f));
-      canvas.text(stand.centre, stand.label, {.size = TextSize::strong, .align = Align::centre});
-    }
+    if (stand.down) draw_down(canvas, stand.centre, radius);
     if (stand.crown) {
       draw_crown(canvas, {x + stand.crown_side.x * radius, y + stand.crown_side.y * radius},
                  radius * stand.crown_width);
     }
-    if (stand.ticked) {
+    if (stand.ticked && !stand.down) {
       const ImVec2 at{x + radius * 0.8f, y - radius * 0.7f};
       canvas.disc(at, 7.5f, theme.green.fill, theme.card, 1.5f);
       draw_tick(canvas, at, 4, theme.green.ink);

@@ -8,8 +8,8 @@
 //                               .label = number_text(node + 1), .crown = leads(node)});
 //   }
 //   draw_link(canvas, cluster, 0, 1);
-//   draw_messages(canvas, cluster, model);             // below the nodes
-//   draw_nodes(canvas, cluster);
+//   draw_nodes(canvas, cluster, model);
+//   draw_messages(canvas, cluster, model);             // last: they step aside for all names
 //
 // Pointing at a message names it and lights it up in the space-time view too; a click on it opens
 // its menu.

@@ -154,8 +154,8 @@ void NodesView::draw(Canvas& canvas, const Box& area, const NodesModel& model) {
   picture.named = [&crowded](const Message& message) {
     return std::find(crowded.begin(), crowded.end(), message.number) == crowded.end();
   };
-  draw_messages(canvas, picture, model);
   draw_nodes(canvas, picture, model);
+  draw_messages(canvas, picture, model);
 }
 
 }  // namespace microsims

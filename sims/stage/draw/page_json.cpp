@@ -52,6 +52,31 @@ void write_pane(Json& json, const Session& session, Pane pane) {
   if (answers) write_answer(json, answer_of(session, pane));
 }
 
+[[gnu::noinline]] void write_bet(Json& json, const Session& session, const Bet& bet) {
+  const auto figure = [&](double value) {
+    const bool whole = value == static_cast<double>(static_cast<std::int64_t>(value));
+    return fill(bet.figure, {{"value", number_text(value, whole ? 0 : 1)}});
+  };
+  json.member("question", bet.question);
+  json.member("holds", session.waits_for_guess());
+  json.key("choices").array([&] {
+    for (const double value : bet.choices) json.value(value);
+  });
+  json.key("labels").array([&] {
+    for (const double value : bet.choices) json.value(figure(value));
+  });
+  if (session.asked_bet()) return;
+  const std::string guess = figure(session.bets().guess());
+  json.member("guess", session.bets().guess());
+  if (!bet.answer)
+    return (void)json.member("words", fill(stage_texts::you_said, {{"guess", guess}}));
+  const std::string answer = figure(*bet.answer);
+  json.member("answer", *bet.answer);
+  json.member("words", answer == guess
+                           ? fill(stage_texts::right_guess, {{"guess", guess}})
+                           : fill(stage_texts::it_was, {{"guess", guess}, {"answer", answer}}));
+}
+
 }  // namespace
 
 void write_page(Json& json, const Session& session) {
@@ -62,6 +87,17 @@ void write_page(Json& json, const Session& session) {
   if (hint.value) write_value(json.key("value"), *hint.value);
   write_terms(json.key("terms"), hint.text());
   json.member("waits", session.at_moment() ? stage_texts::time_waits.view() : "");
+  json.member("ending", hint.ending);
+  json.member("told", session.told());
+  json.member("touched", session.touched());
+  if (const Bet* bet = session.asked_bet() ? session.asked_bet() : session.bets().placed()) {
+    json.key("bet").object([&] { write_bet(json, session, *bet); });
+  }
+  json.key("warnings").object([&] {
+    for (const Control* control : session.controls()) {
+      if (control->warning) json.member(control->id, control->warning().view());
+    }
+  });
   json.key("first").array([&] {
     for (const Control* control : session.controls()) {
       if (session.on_first_screen(*control)) json.value(control->id);
@@ -78,7 +114,8 @@ void write_timeline(Json& json, const Session& session, float width) {
   const Record& record = session.record();
   const std::string now = time_text(record, session.now());
   json.member("time", now);
-  const double rate = record.clock_at(in_milliseconds(session.now())).rate * session.speed_factor();
+  const double rate = record.clock_at(in_milliseconds(session.now())).rate *
+                      session.speed_factor() * session.model().haste();
   if (!record.clock().empty() && rate != 1) {
     const bool slow = rate < 1;
     json.member("pace", (slow ? stage_texts::slow_motion : stage_texts::time_lapse).view());

@@ -81,6 +81,7 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const Look& look, In
   if (pane == scene_pane) {
     view_->draw(canvas, box, session_.model());
     places_ = canvas.take_places();
+    taken_ = std::move(canvas.taken());
   } else if (pane == below_pane) {
     view_->draw_below(canvas, box, session_.model());
   } else {

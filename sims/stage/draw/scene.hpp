@@ -77,6 +77,7 @@ class Scene {
   const Box* place_of(std::string_view control_id) const;
   /// Of the last time that the pane was drawn.
   const Answer& answer(Pane pane) const { return panes_[pane].answer; }
+  const std::vector<Canvas::Taken>& taken() const { return taken_; }
   Pointed pointed() const;
 
   /// Whether the pointer has events that no frame has taken.
@@ -100,6 +101,7 @@ class Scene {
   std::unique_ptr<View> view_;
   std::vector<PaneState> panes_;
   Canvas::Places places_;
+  std::vector<Canvas::Taken> taken_;  // of the scene
   Pane menu_pane_ = scene_pane;
 };
 

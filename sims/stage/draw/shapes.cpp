@@ -24,6 +24,37 @@ void draw_node(const Canvas& canvas, ImVec2 centre, float radius, const NodeStyl
   canvas.text(centre, style.label, {.size = size, .colour = style.hue.ink, .align = Align::centre});
 }
 
+void draw_datum(const Canvas& canvas, const Box& box, std::string_view words, const Hue& hue,
+                bool lost) {
+  const Theme& theme = canvas.theme();
+  lost ? canvas.framed(box, theme.card, theme.red.text, 2, 1.5f) : canvas.framed(box, hue, 2);
+  const TextSize size = box.height >= 28 ? TextSize::strong : TextSize::small;
+  const float room = box.width - 4;
+  canvas.text(box.centre(), words, {size, lost ? theme.red.text : hue.ink, Align::centre, room});
+  if (!lost) return;
+  const float half = std::min(canvas.text_width(words, size) + 6, room) / 2;
+  canvas.ink().AddLine(moved(box.centre(), -half, 0), moved(box.centre(), half, 0), theme.red.text,
+                       1.25f);
+}
+
+Box draw_screen(const Canvas& canvas, const Box& box, std::string_view name, const Hue& hue) {
+  constexpr float bar = 20, rim = 3;
+  canvas.framed(box, hue, 9);
+  canvas.text({box.centre().x, box.y + bar / 2 + 1}, name,
+              {TextSize::small, hue.ink, Align::centre, box.width - 10});
+  const Box glass{box.x + rim, box.y + bar, box.width - 2 * rim, box.height - bar - rim};
+  canvas.rounded(glass, canvas.theme().card, 6);
+  return glass.shrunk(4);
+}
+
+void draw_down(const Canvas& canvas, ImVec2 centre, float radius) {
+  const Theme& theme = canvas.theme();
+  const ImVec2 at = moved(centre, 0.8f * radius, -0.75f * radius);
+  canvas.ink().AddCircle(centre, radius, theme.red.text, 0, 2);
+  canvas.disc(at, 8, theme.red.fill, theme.region, 1.5f);
+  draw_cross(canvas, at, 3.25f, theme.red.ink);
+}
+
 void draw_next_step(const Canvas& canvas, const Box& box, float radius) {
   const ImU32 colour = canvas.theme().accent.fill;
   canvas.rounded(box.shrunk(-5), faded(colour, 0.2f), radius + 5);
@@ -95,26 +126,52 @@ void draw_dashes(const Canvas& canvas, const Way& way, ImU32 colour, float thick
   }
 }
 
-void draw_pulse(const Canvas& canvas, const Way& way, float share, const Hue& hue) {
-  if (canvas.reduced_motion() || share <= 0 || share >= 1) return;
+std::optional<ImVec2> take_room(const Canvas& canvas, ImVec2 at, const Way& way) {
+  constexpr float radius = 6, step = 1.5f;
+  constexpr int most_steps = 28;
+  const float dx = way.to.x - way.from.x, dy = way.to.y - way.from.y;
+  const float length = std::max(std::hypot(dx, dy), 1e-3f);
+  // The nearest free place, in steps so small that a message swerves smoothly.
+  for (int i = 0; i <= most_steps; ++i) {
+    for (const float side : {1.f, -1.f}) {
+      const float off = side * step * static_cast<float>(i) / length;
+      const ImVec2 there = moved(at, -dy * off, dx * off);
+      const Box box{there.x - radius, there.y - radius, 2 * radius, 2 * radius};
+      if (!canvas.region().contains(there) || !canvas.is_free(box)) continue;
+      canvas.taken().push_back({box, {}});
+      return there;
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<ImVec2> draw_pulse(const Canvas& canvas, const Way& way, float share,
+                                 const Hue& hue) {
+  if (canvas.reduced_motion() || share <= 0 || share >= 1) return std::nullopt;
+  const ImVec2 on_way = way.at(share);
+  const auto head = take_room(canvas, on_way, way);
+  if (!head) return std::nullopt;
   constexpr int tail = 6;
   for (int i = tail; i > 0; --i) {
     const float behind = share - 0.025f * static_cast<float>(i);
     if (behind <= 0) continue;
     const float fade = 1 - static_cast<float>(i) / (tail + 1);
-    canvas.disc(way.at(behind), 2 + 3 * fade, faded(hue.fill, 0.5f * fade));
+    canvas.disc(moved(way.at(behind), head->x - on_way.x, head->y - on_way.y), 2 + 3 * fade,
+                faded(hue.fill, 0.5f * fade));
   }
-  canvas.disc(way.at(share), 6, hue.fill, hue.edge, 1.5f);
+  canvas.disc(*head, 6, hue.fill, hue.edge, 1.5f);
+  return head;
 }
 
-void draw_pulse(const Canvas& canvas, const Bow& bow, float share, const Hue& hue) {
-  if (share <= 0 || share >= 1) return;
+std::optional<ImVec2> draw_pulse(const Canvas& canvas, const Bow& bow, float share,
+                                 const Hue& hue) {
+  if (share <= 0 || share >= 1) return std::nullopt;
   // Along the tangent, from which the way hardly departs within the length of a tail.
   const float behind = std::max(0.f, share - 0.15f);
   const ImVec2 head = bow.at(share), tail = bow.at(behind);
   const float x = (head.x - tail.x) / (2 * (share - behind)),
               y = (head.y - tail.y) / (2 * (share - behind));
-  draw_pulse(canvas, Way{{head.x - x, head.y - y}, {head.x + x, head.y + y}}, 0.5f, hue);
+  return draw_pulse(canvas, Way{{head.x - x, head.y - y}, {head.x + x, head.y + y}}, 0.5f, hue);
 }
 
 Box draw_badge(const Canvas& canvas, ImVec2 centre, std::string_view text, const Hue& hue) {

@@ -2,6 +2,8 @@
 // The drawing vocabulary: what distributed systems are drawn with.
 //
 //   node      (3)          a machine
+//   datum     [v3]         a value, a row
+//   screen    ╭You╮        a person, and what they see
 //   arrow     ───────►     a message's way
 //   pulse     ──●────►     the message on its way
 //   badge     [ACK]        a word stuck to something
@@ -9,6 +11,7 @@
 //   cross                  down, cut
 //   banner    ┃ text ┃     what just happened
 
+#include <optional>
 #include <string_view>
 
 #include "stage/draw/canvas.hpp"
@@ -24,6 +27,17 @@ struct NodeStyle {
 };
 
 void draw_node(const Canvas& canvas, ImVec2 centre, float radius, const NodeStyle& style);
+
+/// A value in a box with square corners. One that is lost is red and struck through, and stays readable.
+void draw_datum(const Canvas& canvas, const Box& box, std::string_view words, const Hue& hue,
+                bool lost = false);
+
+/// A person's phone or terminal, with its name along the top; returns the room for what it shows.
+/// Blue is "you"; red is a screen that shows something wrong.
+Box draw_screen(const Canvas& canvas, const Box& box, std::string_view name, const Hue& hue);
+
+/// The sign of a machine that is down: a cross at its rim, clear of its label.
+void draw_down(const Canvas& canvas, ImVec2 centre, float radius);
 
 /// A soft edge around what is to be used next, of the same roundness, below it; everywhere the same.
 void draw_next_step(const Canvas& canvas, const Box& box, float radius);
@@ -66,10 +80,14 @@ void draw_arrow(const Canvas& canvas, const Bow& bow, ImU32 colour, float thickn
 void draw_dashes(const Canvas& canvas, const Way& way, ImU32 colour, float thickness = 1.5f,
                  float dash = 6);
 
-/// A message at a share (0 to 1) of its way, with a tail behind it. Nothing where motion is
-/// reduced.
-void draw_pulse(const Canvas& canvas, const Way& way, float share, const Hue& hue);
-void draw_pulse(const Canvas& canvas, const Bow& bow, float share, const Hue& hue);
+/// Takes room for a message at `at`, or beside its way where a line or another message is there already.
+/// None in a crowd that leaves no room: the message is then left out of this frame.
+std::optional<ImVec2> take_room(const Canvas& canvas, ImVec2 at, const Way& way);
+
+/// A message at a share (0 to 1) of its way, with a tail behind it; returns where take_room() put it.
+/// Nothing where motion is reduced.
+std::optional<ImVec2> draw_pulse(const Canvas& canvas, const Way& way, float share, const Hue& hue);
+std::optional<ImVec2> draw_pulse(const Canvas& canvas, const Bow& bow, float share, const Hue& hue);
 
 /// A word in a rounded box around `centre`; returns the box.
 Box draw_badge(const Canvas& canvas, ImVec2 centre, std::string_view text, const Hue& hue);

@@ -82,6 +82,8 @@ struct Control {
 
   Callback<bool()> enabled;  // none: always
   Callback<Text()> why;      // it is disabled now, in a sentence: "The network is whole."
+  /// What a person would lose by using it now, as a question: the page asks it first. Empty: nothing.
+  Callback<Text()> warning;
 
   // By kind: what a button does; what a slider, a toggle, a choice reads and writes.
   Callback<void()> press;

@@ -22,6 +22,8 @@ struct Hint {
   std::string control{};         // the control that does it; none: there is only something to see
   std::optional<Value> value{};  // what to set it to; none: press it, or choose as one likes
   std::string_view promise{};  // the id of the mark that follows; none: what is set is seen at once
+  /// The news say what was found out: the page offers the link to this moment and the next sim.
+  bool ending = false;
 
   std::string text() const;
 };

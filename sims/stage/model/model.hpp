@@ -25,6 +25,7 @@
 #include <string_view>
 #include <vector>
 
+#include "stage/model/bet.hpp"
 #include "stage/model/control.hpp"
 #include "stage/model/fact.hpp"
 #include "stage/model/hint.hpp"
@@ -90,6 +91,14 @@ class Model {
   /// it comes, the wall clock stands still until something is done, not only chosen, and hint() says what;
   /// the run's own time does not know of it. It holds for 20 ms of the run at least. Empty: none.
   virtual std::string_view moment() const { return {}; }
+
+  /// How much faster than usual the wall clock drives the run at this instant: up to 10 while there is
+  /// only a wait, down to 0.2 while the decisive thing happens. The run's own time does not know of it.
+  virtual double haste() const { return 1; }
+
+  /// The number that can be guessed now, or whose answer is on its way or has just been seen. A bet
+  /// that is open while the model moves holds the wall clock; it must stay open for 20 ms at least.
+  virtual std::optional<Bet> bet() const { return std::nullopt; }
 
   // Of a sim whose messages are seen: who sends and receives them, and which kinds there are.
 

@@ -76,6 +76,7 @@ void Session::declare_experiments() {
   own_.button("step", stage_texts::step, [this] {
     paused_ = true;
     pass(milliseconds_of(sim_->step));
+    reading_.look_again();
     ++leaps_;
   });
   std::vector<Option> options;
@@ -101,6 +102,10 @@ void Session::make() {
   carry_ = 0;
   paused_ = reviewing_ = false;
   moment_ = {};
+  reading_ = {};
+  bets_ = {};
+  bets_.follow(model_->bet());
+  bets_wait_ = false;
   told_until_.reset();
   commands_.clear();
   applied_ = 0;
@@ -180,6 +185,7 @@ std::optional<Refusal> Session::begin_with(std::string_view id, std::string_view
     return refusal;
   }
   if (anew) reset();
+  bets_.follow(model_->bet());
   checkpoints_.clear();
   ++changes_;
   return std::nullopt;
@@ -208,33 +214,57 @@ std::optional<Refusal> Session::advance(double seconds) {
                    phrase({", not ", shortened(number_text(seconds, 6))})};
   }
   pass(whole(seconds * 1000));
+  reading_.look_again();
   ++changes_;
   return std::nullopt;
 }
 
 bool Session::tick(double wall_seconds) {
-  constexpr Milliseconds step = 20ms;  // a decisive moment lasts as long
+  constexpr double step = 20;  // ms of the run; a decisive moment lasts as long
   if (!running()) return false;
-  for (Milliseconds left = whole(wall_seconds * speed_ * story_factor() * 1000); left > 0ms;
-       left -= step) {
-    pass(std::min({step, left, told_until_.value_or(now() + step) - now()}));
-    if (told()) {
-      carry_ = 0;
-      break;
+  for (double left = wall_seconds * speed_; left > 1e-9 && running();) {
+    // A story has its own length and its own words.
+    const double rate = 1000 * (told_until_ ? story_factor() : model_->haste());
+    const double wall = std::min(left, step / rate);
+    left -= wall;
+    if (told_until_) {
+      pass(std::min(whole(wall * rate), *told_until_ - now()));
+    } else {
+      const bool more = applied_ < commands_.size();
+      pass(whole(reading_.allow(*model_, wall, wall * rate,
+                                more ? commands_[applied_].at : Milliseconds::max())));
     }
-    if (!at_end()) continue;  // that was seen before
-    const std::string_view moment = model_->moment();
-    const auto& seen = moments_seen_;
-    if (moment.empty() || std::find(seen.begin(), seen.end(), moment) != seen.end()) continue;
-    moments_seen_.push_back(moment);
-    moment_ = moment;
-    carry_ = 0;
-    break;
+    if (!told() && at_end()) stop_at_new_moment();
+    if (paused()) carry_ = 0;
   }
   return true;
 }
 
+void Session::stop_at_new_moment() {
+  const std::string_view moment = model_->moment();
+  const auto& seen = moments_seen_;
+  if (moment.empty() || std::find(seen.begin(), seen.end(), moment) != seen.end()) return;
+  moments_seen_.push_back(moment);
+  moment_ = moment;
+  reading_.take_as_read(*model_);
+}
+
+void Session::let_bets_wait() {
+  bets_wait_ = true;
+  ++changes_;
+}
+
+const Bet* Session::asked_bet() const {
+  return at_end() && !told_until_ && (bets_wait_ || !model_->moving()) ? bets_.asked() : nullptr;
+}
+
+void Session::guess(std::optional<double> value) {
+  if (asked_bet()) bets_.settle(value);
+  ++changes_;
+}
+
 Hint Session::hint() const {
+  if (waits_for_guess()) return {.words = bets_.asked()->question};
   Hint hint = model_->hint();
   if (told()) {
     // What comes next in the run is another story; what is under way in it does not move.
@@ -246,7 +276,9 @@ Hint Session::hint() const {
   }
   const Control* control = find(hint.control);
   const bool done = control && hint.value && control->value() == *hint.value;
-  if (control && (done || !offers(*control))) hint = {.news = std::move(hint.news)};
+  if (control && (done || !offers(*control))) {
+    hint = {.news = std::move(hint.news), .ending = hint.ending};
+  }
   for (const Question& question : questions_) {
     const bool hidden = question.chart_height > 0 && is_listed(hint.control, question.controls) &&
                         control->place == ControlPlace::explore && !is_open(question);
@@ -254,7 +286,8 @@ Hint Session::hint() const {
     return {.news = std::move(hint.news),
             .words = fill(stage_texts::open_explore, {{"next", hint.words}}),
             .control = "question",
-            .value = std::string{question.id}};
+            .value = std::string{question.id},
+            .ending = hint.ending};
   }
   const bool waits = hint.control.empty() && paused() && model_->moving() && timeline_;
   if (waits) {

@@ -28,6 +28,7 @@
 #include <utility>
 #include <vector>
 
+#include "stage/model/reading.hpp"
 #include "stage/model/run.hpp"
 #include "stage/model/sim.hpp"
 
@@ -64,7 +65,8 @@ class Session {
   /// than a day.
   std::optional<Refusal> advance(double seconds);
 
-  /// Wall-clock seconds pass at the chosen speed, unless paused. True if the model moved.
+  /// Wall-clock seconds pass, unless paused: at the chosen speed, with the model's haste, and slowly
+  /// enough to read each sentence. False if nothing runs.
   bool tick(double wall_seconds);
 
   /// Whoever automates the sim may hold the wall clock; `reset` does not let go of it, as it does
@@ -74,8 +76,22 @@ class Session {
     if (told()) go_to_beginning();
     held_ = paused_ = reviewing_ = false;
     moment_ = {};
+    bets_wait_ = false;
   }
-  bool paused() const { return held_ || paused_ || reviewing_ || at_moment() || told(); }
+  bool paused() const {
+    return held_ || paused_ || reviewing_ || at_moment() || told() || waits_for_guess();
+  }
+
+  /// A person gave the last command, so a bet may hold the wall clock. A script never waits for one.
+  void let_bets_wait();
+  bool waits_for_guess() const { return bets_wait_ && bets_.asked() && model_->moving(); }
+  /// The bet that a person can answer now; null if there is none.
+  const Bet* asked_bet() const;
+  const Bets& bets() const { return bets_; }
+  /// Answers it; without a guess it is skipped.
+  void guess(std::optional<double> value);
+  /// Whether Reset would change anything.
+  bool touched() const { return !commands_.empty() || end_ > 0ms || speed_ != 1; }
 
   /// Whether the wall clock stands still because a decisive moment came for the first time: until
   /// something is done or resume(). See Model::moment().
@@ -208,6 +224,7 @@ class Session {
   void perform(const Command& command);
   void pass(Milliseconds time);
   double story_factor() const;
+  void stop_at_new_moment();
   void wait_until(Milliseconds at);
   void keep_checkpoint();
   void move_beginning();
@@ -225,7 +242,10 @@ class Session {
   double speed_ = 1, carry_ = 0;  // carry: what is left over of a millisecond
   std::string_view moment_{};
   std::vector<std::string_view> moments_seen_;  // none holds the clock again until Reset
-  std::string only_;                            // "add-node,reset"; empty: all are offered
+  Reading reading_;
+  Bets bets_;
+  bool bets_wait_ = false;
+  std::string only_;  // "add-node,reset"; empty: all are offered
   std::vector<Question> questions_;
   std::string question_ = "all";  // that is open under Experiments: an id, "all" or "none"
   bool held_ = false, paused_ = false, reviewing_ = false, exploring_ = false, diagram_ = false;

@@ -107,6 +107,9 @@ std::optional<Refusal> Session::act(Command command) {
   if (is_own(command.id) && !fault_of(command.id)) {
     return command.value ? own_.set(command.id, *command.value) : own_.press(command.id);
   }
+  if (waits_for_guess()) bets_.settle(std::nullopt);
+  bets_.move_on();
+  bets_wait_ = false;
   keep_checkpoint();
   fork();
   commands_.push_back({now(), std::move(command)});
@@ -145,6 +148,8 @@ void Session::perform(const Command& command) {
   } else {
     (void)model_->controls().press(command.id);
   }
+  reading_.look_again();
+  bets_.follow(model_->bet());
 }
 
 // Whole milliseconds of what has passed; the rest is carried on.
@@ -180,6 +185,7 @@ void Session::pass(Milliseconds time) {
     }
   }
   end_ = std::max(end_, now());
+  bets_.follow(model_->bet());
   if (again && at_end()) {
     furthest_.reset();
     reviewing_ = false;
@@ -269,6 +275,8 @@ void Session::go(Milliseconds at, std::size_t applied) {
   if (at_end()) furthest_.reset();
   reviewing_ = !at_end();
   moment_ = {};
+  reading_ = {};
+  bets_.follow(model_->bet());
   ++changes_;
   ++leaps_;
 }
