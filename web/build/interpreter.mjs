@@ -1,0 +1,39 @@
+// The interpreter of Write a Node: its files for the page, and the same code for scripts and tests under Node.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join, parse } from 'node:path';
+import { bundle } from './bundle.mjs';
+import { root, text } from './files.mjs';
+import { metered } from './meter.mjs';
+
+const PROGRAMS = 'web/node/programs';
+
+const once = (make, made) => () => (made ??= make());
+
+/** @type {() => Buffer} */
+export const interpreterWasm = once(() =>
+  metered(readFileSync(createRequire(import.meta.url).resolve('@jitl/quickjs-ng-wasmfile-release-sync/wasm'))),
+);
+
+/** The values of the constants that the scripts of web/node declare. */
+export const constants = once(async () => ({
+  INSIDE: await bundle('web/node/inside.ts', { minify: true }),
+  PROGRAMS: Object.fromEntries(readdirSync(join(root, PROGRAMS)).map((file) => [parse(file).name, text(`${PROGRAMS}/${file}`)])),
+  'import.meta.url': '', // QuickJS would look for its module there
+}));
+
+/** The exports of a script of web/node that needs no page. */
+export async function imported(name) {
+  const script = await bundle(`web/node/${name}.ts`, { minify: false, format: 'esm', define: await constants() });
+  return import(`data:text/javascript,${encodeURIComponent(script)}`);
+}
+
+const installer = once(() => imported('install'));
+
+/**
+ * Lets the module run programs.
+ * @param {import('../module/engine').Engine} engine
+ * @returns {Promise<import('../node/interpreter').Interpreter>}
+ */
+export const installInterpreter = async (engine) => (await installer()).install(engine, interpreterWasm());

@@ -1,0 +1,133 @@
+// Runs a learner's program for the core's engine: one call as text, its effects as text (core/workload/program.hpp).
+// Each node has its own globals. Each run begins from the same bytes of memory, so even its limits are met at the same
+// place on every machine.
+
+import { QuickJs, Thrown, type Context, type Handle } from './quickjs';
+import { badDisk, tooDeep } from './texts.json';
+
+/** The text of inside.ts. */
+declare const INSIDE: string;
+
+/** A step takes 5 to 15 ns. The reserve is for finding the line. */
+export const STEPS = { call: 20_000_000, run: 90_000_000, reserve: 5_000_000 };
+export const MOST_PRINTED = 1000;
+/** Making a node takes as long as thirty messages, so the saved memory has some that are ready. */
+const READY_NODES = 5;
+
+/** With the functions of inside.ts. */
+type Node = { context: Context } & Record<'enter' | 'leave' | 'fail' | 'getDisk' | 'setDisk' | 'lastLine', Handle>;
+
+export interface Printed {
+  ms: number;
+  node: string;
+  text: string;
+}
+
+export class Interpreter {
+  /** What the last run wrote to the console: a new list for each run. */
+  printed: Printed[] = [];
+  private readonly ready: Node[];
+  private readonly restore: () => void;
+  private readonly nodes = new Map<string, Node>();
+  private spare: Node[] = [];
+  private names = '';
+  private program = '';
+  private stepsLeft = 0;
+
+  /** `programNow` is asked at the beginning of each run. */
+  static async open(wasm: BufferSource, programNow: () => string): Promise<Interpreter> {
+    return new Interpreter(await QuickJs.open(wasm), programNow);
+  }
+
+  private constructor(
+    private readonly js: QuickJs,
+    private readonly programNow: () => string,
+  ) {
+    this.ready = Array.from({ length: READY_NODES }, () => this.newNode());
+    this.restore = js.save();
+  }
+
+  readonly handle = (call: string): string => {
+    const [kind, name, ms] = call.split('\t', 3) as [string, string, string];
+    if (kind === 'begin') return this.begin(call.split('\t').slice(1));
+    const { js } = this;
+    const allowed = Math.min(STEPS.call, this.stepsLeft) + STEPS.reserve;
+    js.steps.value = allowed;
+    js.reserve = STEPS.reserve;
+    js.now = Number(ms);
+    let effects: string;
+    try {
+      effects = this.effectsOf(call, kind, name);
+    } catch (trap) {
+      if (js.steps.value < 0) js.lacks ||= 'steps';
+      // What is left is the browser's stack: some functions of QuickJS call themselves without looking at theirs.
+      effects = `fail\terror\t${this.lineAfterTrap(name)}\t${trap instanceof Thrown ? badDisk : tooDeep}\n`;
+    }
+    this.stepsLeft -= allowed - js.steps.value;
+    if (this.stepsLeft < 0) js.lacks ||= 'steps';
+    if (effects.includes('log\t')) this.keepPrinted(effects, name);
+    return js.lacks ? `fail\t${js.lacks}\t${/^fail\t\w+\t(\d+)/m.exec(effects)?.[1] ?? 0}\t\n` : effects;
+  };
+
+  private begin(names: string[]): string {
+    this.restore();
+    this.nodes.clear();
+    this.spare = [...this.ready];
+    this.names = names.join();
+    this.program = this.programNow();
+    this.stepsLeft = STEPS.run;
+    this.printed = [];
+    return '';
+  }
+
+  private effectsOf(call: string, kind: string, name: string): string {
+    const { js, program } = this;
+    const starts = kind === 'start';
+    const { context, enter, leave, fail } = starts ? this.start(name) : this.nodes.get(name)!;
+    try {
+      const line = js.string(context, starts ? `${call}\t${this.names}\t${/catch|allSettled|\.any\b|\.then\b.*,/.test(program)}` : call);
+      js.free(context, js.call(context, enter, line));
+      js.free(context, line);
+      if (starts) js.evaluate(context, program, 'program');
+      js.settle(context);
+    } catch (thrown) {
+      if (!(thrown instanceof Thrown)) throw thrown;
+      js.call(context, fail, thrown.value);
+    }
+    return js.textOf(context, js.call(context, leave));
+  }
+
+  /** The memory may be in any state now, but it nearly always still gives a number. */
+  private lineAfterTrap(name: string): number {
+    try {
+      const { context, lastLine } = this.nodes.get(name)!;
+      this.js.recover(STEPS.reserve);
+      return Number(this.js.textOf(context, this.js.call(context, lastLine))) || 0;
+    } catch {
+      return 0;
+    }
+  }
+
+  private start(name: string): Node {
+    const { js } = this;
+    const before = this.nodes.get(name);
+    const node = this.spare.pop() ?? this.newNode();
+    this.nodes.set(name, node);
+    if (before) js.call(node.context, node.setDisk, js.copy(js.call(before.context, before.getDisk), before.context, node.context));
+    return node;
+  }
+
+  private newNode(): Node {
+    const context = this.js.context();
+    const functions = this.js.evaluate(context, `(() => { 'use strict'; const functions = []; ${INSIDE}; return functions; })()`, 'inside');
+    const at = (index: number) => this.js.item(context, functions, index);
+    return { context, enter: at(0), leave: at(1), fail: at(2), getDisk: at(3), setDisk: at(4), lastLine: at(5) };
+  }
+
+  private keepPrinted(effects: string, node: string): void {
+    for (const [, text] of effects.matchAll(/^log\t(.*)/gm)) {
+      if (this.printed.length === MOST_PRINTED) return;
+      this.printed.push({ ms: this.js.now, node, text: text! });
+    }
+  }
+}

@@ -1,0 +1,54 @@
+// A star: the first node is the hub, two hops from all.
+const [hub, ...spokes] = node.ids;
+const neighbours = node.id === hub ? spokes : [hub];
+
+// On disk: all messages, and for each neighbour
+// those that it has not confirmed yet.
+const seen = (node.disk.seen ??= new Set());
+const owed = (node.disk.owed ??= {});
+const busy = new Set();
+
+// Sends until the neighbour has confirmed all. What comes
+// in meanwhile goes into the next message.
+async function tell(to) {
+  if (busy.has(to)) return;
+  busy.add(to);
+  while (owed[to].size) {
+    const messages = [...owed[to]];
+    try {
+      await node.rpc(to, { type: 'gossip', messages });
+      for (const each of messages) owed[to].delete(each);
+    } catch {
+      // No answer: try again.
+    }
+  }
+  busy.delete(to);
+}
+
+function learn(messages, from) {
+  const news = messages.filter((each) => !seen.has(each));
+  for (const each of news) seen.add(each);
+  for (const to of neighbours) {
+    owed[to] ??= new Set();
+    if (to === from) continue;
+    for (const each of news) owed[to].add(each);
+    tell(to);
+  }
+}
+
+learn([]); // goes on after a restart
+
+node.on('broadcast', (request) => {
+  learn([request.body.message]);
+  node.reply(request, { type: 'broadcast_ok' });
+});
+
+node.on('gossip', (request) => {
+  learn(request.body.messages, request.src);
+  node.reply(request, { type: 'gossip_ok' });
+});
+
+node.on('read', (request) => {
+  const messages = [...seen];
+  node.reply(request, { type: 'read_ok', messages });
+});

@@ -1,0 +1,28 @@
+// One sum for each node. Only that node adds to it, so of
+// two copies the larger one is the newer one.
+const sums = (node.disk.sums ??= { [node.id]: 0 });
+const others = node.ids.filter((id) => id !== node.id);
+
+node.on('add', (request) => {
+  sums[node.id] += request.body.delta;
+  node.reply(request, { type: 'add_ok' });
+});
+
+// A message that is lost, late or doubled does no harm.
+setInterval(() => {
+  for (const other of others) {
+    node.send(other, { type: 'sums', sums });
+  }
+}, 700);
+
+node.on('sums', (request) => {
+  const theirs = request.body.sums;
+  for (const id in theirs) {
+    sums[id] = Math.max(sums[id] ?? 0, theirs[id]);
+  }
+});
+
+node.on('read', (request) => {
+  const value = Object.values(sums).reduce((a, b) => a + b);
+  node.reply(request, { type: 'read_ok', value });
+});

@@ -1,0 +1,8 @@
+// Every node runs this program.
+let last = 0;
+
+node.on('generate', (request) => {
+  last += 1;
+  const id = `${node.id}-${last}`;
+  node.reply(request, { type: 'generate_ok', id });
+});
