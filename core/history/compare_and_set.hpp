@@ -1,0 +1,58 @@
+#pragma once
+// Linearizability of one register with read, write and compare-and-set, where operations may have
+// an unknown outcome.
+//
+//   const CasHistory history{{.kind = CasOperation::write, .value = 1, .call = 0, .answer = 1},
+//                            {.kind = CasOperation::cas, .from = 1, .value = 2, .call = 2, .answer = 3},
+//                            {.kind = CasOperation::cas, .from = 1, .value = 3, .call = 4, .answer = 5}};
+//   if (decide_linearizable(history).answer == Verdict::no) show(contradicting(history));
+//
+// The register holds 0 at first. One operation comes before another only if it was answered at an
+// earlier instant than the other was called.
+//
+// Source: the search of J. Wing and C. Gong, "Testing and Verifying Concurrent Objects", JPDC 17,
+// 1993, with the visited states of G. Lowe, "Testing for Linearizability", CCPE 29(4), 2017.
+
+#include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <vector>
+
+#include "verdict.hpp"
+
+namespace distributed::history {
+
+struct CasOperation {
+  enum Kind : std::uint8_t {
+    read,     ///< found `value`
+    write,    ///< stored `value`
+    cas,      ///< found `from` and stored `value`
+    refused,  ///< a cas that found something other than `from`
+  };
+  static constexpr std::int64_t unanswered = (std::numeric_limits<std::int64_t>::max)();
+
+  Kind kind = read;
+  std::int64_t from = 0;
+  std::int64_t value = 0;
+  std::int64_t call = 0;
+  std::int64_t answer = unanswered;
+  /// Whether it may have had no effect at all. That is always so if it is unanswered.
+  bool optional = false;
+};
+using CasHistory = std::vector<CasOperation>;
+
+/// The default limit: a fraction of a second, and 30 MB for a thousand operations.
+constexpr std::size_t most_cas_states = 200'000;
+
+/// Whether some order explains all answers. Throws std::invalid_argument if an operation is
+/// answered before its call.
+Verdict decide_linearizable(const CasHistory& history, std::size_t limit = most_cas_states);
+
+/// The places, ascending, of operations whose answers contradict each other, whatever the other
+/// writes and cas did between their calls and answers: store their value, or nothing. None of them
+/// can be left out, and no such set is complete earlier. If the searches together reach the limit,
+/// the set may be larger and later. Empty unless the history is found not to be linearizable.
+std::vector<std::size_t> contradicting(const CasHistory& history,
+                                       std::size_t limit = most_cas_states);
+
+}  // namespace distributed::history

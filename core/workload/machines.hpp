@@ -1,0 +1,92 @@
+#pragma once
+// The servers' side of a run: calls the program, and turns its effects into messages and timers on
+// the simulated network. It writes messages and log lines into the run, and a verdict if the program
+// fails or goes beyond a limit. After that it calls the program no more.
+//
+//   Machines machines(program, run, Generator{42});
+//   machines.start(0);
+//   machines.request(0, 1, Body::of("generate").with("msg_id", 1));
+//   for (const MessageId answer : machines.take_answers()) hear(answer);
+
+#include <cstdint>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "../simulation/simulation.hpp"
+#include "run.hpp"
+#include "store.hpp"
+
+namespace distributed::workload {
+
+class Machines {
+ public:
+  /// Program and run must outlive it.
+  Machines(Program& program, Run& run, Generator chance);
+
+  Time now() const { return simulation_.now(); }
+  Time next_event() const { return simulation_.next_event(); }
+  bool up(NodeId node) const { return simulation_.network().up(node); }
+  /// Whether no message is under way and no timer is set.
+  bool idle() const;
+  /// When the last disturbance so far is over; 0 if there was none.
+  Time disturbed_until() const { return disturbed_until_; }
+
+  /// Handles the next event.
+  void step();
+  /// Handles all events up to then.
+  void advance_to(Time time);
+
+  void start(NodeId node);
+  /// Begins or ends a fault. The node of a restart is not started yet.
+  void set(const Fault& fault, bool on);
+  /// Now, or as soon as its message is sent.
+  void disturb(const Disturbance& disturbance);
+
+  /// Delivers a client's message at once, and returns its number. Client 0 sets nodes up; each
+  /// other number belongs to the node that it asks first.
+  MessageId request(NodeId node, std::uint32_t client, Body body);
+  /// The messages to clients since the last call.
+  std::vector<MessageId> take_answers() { return std::exchange(answers_, {}); }
+
+  /// Ends the run now, unless it has a verdict already.
+  void stop(Verdict verdict);
+  bool stopped() const { return !run_.verdict.passed(); }
+
+ private:
+  struct Parcel {
+    enum class Kind : std::uint8_t { any };
+    Kind kind = Kind::any;
+    MessageId number = 0;  // in the run, which also counts the messages of clients
+  };
+  friend class simulation::Simulation<Parcel>;
+  void receive(NodeId from, NodeId to, const Parcel& parcel);
+  void timer(NodeId node, std::uint64_t token);
+
+  void call(Call call);
+  void apply(NodeId node, Effects effects);
+  void route(NodeId from, Effects::Send send);
+  void send(NodeId from, NodeId to, Body body);
+  MessageId record(NodeId from, NodeId to, Body body);
+  MessageId record_of_client(NodeId from, NodeId to, std::uint32_t client, Body body);
+  void follow_flights();
+
+  Program& program_;
+  Run& run_;
+  const Settings& settings_;
+  Generator seeds_;
+  simulation::Simulation<Parcel> simulation_;
+  Store store_;
+  std::vector<MessageId> numbers_;  // of each flight, in the run
+  // A cleared timer stays in the queue, where finding it would take long, and is ignored when due.
+  std::vector<std::map<std::uint64_t, std::uint64_t>> tokens_;  // of each node's timers, by id
+  std::vector<std::uint64_t> timer_ids_;                        // by token
+  std::vector<NodeId> node_of_client_{0};
+  std::vector<MessageId> answers_;
+  std::vector<Disturbance> waiting_;
+  Time last_arrival_ = 0;
+  Time disturbed_until_ = 0;
+  std::uint64_t bytes_ = 0;
+};
+
+}  // namespace distributed::workload

@@ -1,0 +1,85 @@
+#include "plan.hpp"
+
+#include "../order/stable_sort.hpp"
+#include "../random/distributions.hpp"
+
+namespace distributed::workload {
+namespace {
+
+// The first operation changes something, so that even the shortest run has something to judge.
+Operation::Kind draw_kind(Workload workload, bool first, Generator& chance) {
+  const std::uint32_t sixth = first ? 0 : uniform_below(chance, 6);
+  if (workload == Workload::echo) return Operation::echo;
+  if (workload == Workload::unique_ids) return Operation::generate;
+  if (workload == Workload::lin_kv) {
+    return sixth < 2 ? Operation::write : sixth < 4 ? Operation::cas : Operation::read;
+  }
+  if (sixth >= 3) return Operation::read;
+  return workload == Workload::broadcast ? Operation::broadcast : Operation::add;
+}
+
+}  // namespace
+
+Time time_between(Generator& chance, Time low, Time high) {
+  const auto choices = static_cast<std::uint32_t>(high / millisecond - low / millisecond + 1);
+  return (low / millisecond + uniform_below(chance, choices)) * millisecond;
+}
+
+std::vector<PlannedOperation> plan_operations(const Settings& settings, Generator chance) {
+  std::vector<Time> times(settings.operations);
+  for (Time& time : times) time = time_between(chance, 100 * millisecond, settings.duration);
+  stable_sort(times);
+  std::vector<PlannedOperation> plan;
+  std::vector<NodeId> turns;
+  for (const Time time : times) {
+    if (turns.empty()) turns = sample(chance, settings.nodes, settings.nodes);
+    plan.push_back({time, turns.back(), draw_kind(settings.workload, plan.empty(), chance)});
+    turns.pop_back();
+  }
+  return plan;
+}
+
+std::vector<Fault> plan_faults(const Settings& settings, Generator chance) {
+  const auto percent = [&](Generator& from, Time low, Time high) {
+    return time_between(from, settings.duration * low / 100, settings.duration * high / 100);
+  };
+  Generator of_cut = chance.split();
+  std::vector<Fault> faults;
+  if (settings.lose && settings.nodes > 1) {
+    faults.push_back({Fault::lose, 0, rounded_up(settings.duration)});
+  }
+  if (settings.cut && settings.nodes > 1) {
+    Fault cut{Fault::cut, percent(of_cut, 10, 29), percent(of_cut, 65, 90)};
+    cut.nodes = sample(of_cut, settings.nodes, 1 + uniform_below(of_cut, settings.nodes / 2));
+    stable_sort(cut.nodes);
+    faults.push_back(cut);
+  }
+  const auto restart = [&](Time earliest, Time latest) {
+    const Time from = percent(chance, earliest, latest);
+    const Time until = from + percent(chance, 5, 15);
+    faults.push_back({Fault::restart, from, until, {uniform_below(chance, settings.nodes)}});
+  };
+  if (settings.restart) {
+    restart(35, 55);
+    if (bernoulli(chance, 0.5)) restart(72, 85);
+  }
+  return faults;
+}
+
+std::string grid_topology(std::uint32_t nodes) {
+  std::uint32_t side = 1;
+  while (side * side < nodes) ++side;
+  const auto quoted = [](NodeId node) { return '"' + node_name(node) + '"'; };
+  std::string json;
+  for (NodeId node = 0; node < nodes; ++node) {
+    std::vector<std::string> neighbours;
+    if (node + side < nodes) neighbours.push_back(quoted(node + side));
+    if (node >= side) neighbours.push_back(quoted(node - side));
+    if ((node + 1) % side != 0 && node + 1 < nodes) neighbours.push_back(quoted(node + 1));
+    if (node % side != 0) neighbours.push_back(quoted(node - 1));
+    json += (node == 0 ? '{' : ',') + quoted(node) + ':' + json_list(neighbours);
+  }
+  return json + '}';
+}
+
+}  // namespace distributed::workload

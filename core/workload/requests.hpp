@@ -1,0 +1,41 @@
+#pragma once
+// What the clients of each workload send, and how they read an answer.
+//
+//   Requests requests(Workload::g_counter, Generator{42});
+//   Operation operation{.kind = Operation::add};
+//   const Body request = requests.make(operation);
+//   const Verdict verdict = requests.take_answer(operation, Body::of("add_ok"));
+
+#include <cstdint>
+
+#include "../random/generator.hpp"
+#include "run.hpp"
+
+namespace distributed::workload {
+
+class Requests {
+ public:
+  Requests(Workload workload, Generator chance) : workload_(workload), chance_(chance) {}
+
+  /// Chooses the operation's arguments, and returns its request, without `msg_id`. No value is
+  /// echoed, broadcast or written twice, so each answer shows where its value came from.
+  Body make(Operation& operation);
+
+  /// Sets the operation's outcome. The verdict is wrong_type or bad_member if the answer has the
+  /// wrong form, and ok otherwise.
+  Verdict take_answer(Operation& operation, const Body& answer);
+
+  /// Whether the node did its work: the outcome is ok, or the register refused for a good reason.
+  bool served(const Operation& operation) const;
+
+ private:
+  Workload workload_;
+  Generator chance_;
+  std::uint32_t values_ = 0;
+  std::string last_seen_ = "0";  // in the register, by any client
+};
+
+/// Whether the error answers a read or cas with what the register holds: nothing, or another value.
+bool tells_of_register(const Operation& operation);
+
+}  // namespace distributed::workload
