@@ -40,6 +40,7 @@ std::unique_ptr<Session> open_link(const Sim& sim, std::string_view query,
   session->choose_defaults(names);
   std::vector<std::string> ids;
   for (const Control* control : session->controls()) ids.push_back(control->id);
+  if (session->workshop()) ids.emplace_back("program");
   for (const std::string& id : ids) {
     const std::string* text = find(members, id);
     if (!text) continue;

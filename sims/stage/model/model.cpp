@@ -45,10 +45,12 @@ std::string Model::words_of(const Message& message) const {
     }
     return at < names.size() ? std::string_view{names[at].name} : stage_texts::nobody.view();
   };
-  return fill(stage_texts::message, {{"number", message.number},
-                                     {"kind", kinds[message.kind].label},
-                                     {"from", lane(message.from)},
-                                     {"to", lane(message.to)}});
+  const std::string words = fill(stage_texts::message, {{"number", message.number},
+                                                        {"kind", kinds[message.kind].label},
+                                                        {"from", lane(message.from)},
+                                                        {"to", lane(message.to)}});
+  const std::string content = content_of(message);
+  return content.empty() ? words : phrase({words, ": ", content});
 }
 
 }  // namespace microsims

@@ -108,6 +108,8 @@ class Model {
 
   /// "m17, Append from Node 1 to Node 3"
   std::string words_of(const Message& message) const;
+  /// What a message says, for a sim in which its kind does not tell; words_of() adds it.
+  virtual std::string content_of(const Message&) const { return {}; }
 
   /// Why the message cannot be disturbed now, in a sentence; nothing if it can. It is under way.
   virtual std::optional<std::string> undisturbable(const Message&, Fault) const {

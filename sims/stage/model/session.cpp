@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 #include <utility>
 
 #include "stage/model/text.hpp"
@@ -30,6 +31,7 @@ constexpr ControlPlace places_in_order[] = {ControlPlace::panel, ControlPlace::p
 
 Session::Session(const Sim& sim, std::uint32_t seed)
     : sim_(&sim), seed_(seed), defaults_(sim.defaults) {
+  if (sim.make_workshop) workshop_ = sim.make_workshop();
   make();
   declare_controls();
   list_controls();
@@ -95,8 +97,14 @@ void Session::declare_experiments() {
       });
 }
 
+std::unique_ptr<Model> Session::new_model() const {
+  auto model = sim_->make_model(seed_);
+  if (workshop_) workshop_->equip(*model);
+  return model;
+}
+
 void Session::make() {
-  model_ = sim_->make_model(seed_);
+  model_ = new_model();
   (void)set_beginning(*model_);
   speed_ = 1;
   carry_ = 0;
@@ -173,6 +181,7 @@ void Session::choose_defaults(std::string_view names) {
 }
 
 std::optional<Refusal> Session::begin_with(std::string_view id, std::string_view text) {
+  if (workshop_ && id == "program") return workshop_->set_program(*this, text, true);
   // An address with both opens Experiments.
   if (id == "diagram" && exploring_) return holder(id).refusal_of_text(id, text);
   // A default that is already set cannot be undone: the model is made again without it.
@@ -213,6 +222,7 @@ std::optional<Refusal> Session::advance(double seconds) {
     return Refusal{Refusal::Kind::range, "advance takes seconds from 0 to 86400",
                    phrase({", not ", shortened(number_text(seconds, 6))})};
   }
+  while (working()) workshop_->work(*this);
   pass(whole(seconds * 1000));
   reading_.look_again();
   ++changes_;
@@ -222,6 +232,12 @@ std::optional<Refusal> Session::advance(double seconds) {
 bool Session::tick(double wall_seconds) {
   constexpr double step = 20;  // ms of the run; a decisive moment lasts as long
   if (!running()) return false;
+  if (working()) {
+    workshop_->work(*this);
+    ++changes_;
+    return true;
+  }
+  const bool first_time = at_end();
   for (double left = wall_seconds * speed_; left > 1e-9 && running();) {
     // A story has its own length and its own words.
     const double rate = 1000 * (told_until_ ? story_factor() : model_->haste());
@@ -236,6 +252,9 @@ bool Session::tick(double wall_seconds) {
     }
     if (!told() && at_end()) stop_at_new_moment();
     if (paused()) carry_ = 0;
+  }
+  if (workshop_ && first_time && !unfinished()) {
+    if (const auto at = workshop_->place_to_show(*model_)) go(*at, commands_until(*at));
   }
   return true;
 }
@@ -290,7 +309,7 @@ Hint Session::hint() const {
             .ending = hint.ending};
   }
   const bool waits = hint.control.empty() && paused() && model_->moving() && timeline_;
-  if (waits) {
+  if (waits && !(workshop_ && workshop_->place_to_show(*model_) == now())) {
     hint.words = stage_texts::press_play;
     hint.control = "pause";
     hint.value = false;
@@ -348,7 +367,31 @@ bool Session::on_first_screen(const Control& control) const {
   return place == ControlPlace::panel && (first.empty() || is_listed(control.id, first));
 }
 
+void Session::start_over(std::uint32_t seed, std::string_view settings, bool for_good) {
+  if (!loaded_) loaded_.emplace(seed_, beginning_);
+  if (for_good) loaded_.reset();
+  seed_ = seed;
+  std::erase_if(beginning_, [this](const auto& setting) { return !is_own(setting.first); });
+  for (const Control& control : model_->controls().all()) {
+    if (control.kind == ControlKind::button) continue;
+    beginning_.emplace_back(control.id, text_of(control.value()));
+  }
+  while (!settings.empty()) {
+    std::string_view member = take_until(settings, '&');
+    const std::string_view id = take_until(member, '=');
+    beginning_.emplace_back(id, member);
+  }
+  const auto clock = std::pair{speed_, paused_};
+  make();
+  std::tie(speed_, paused_) = clock;
+  list_controls();
+  ++changes_;
+  ++leaps_;
+}
+
 void Session::reset() {
+  if (loaded_) std::tie(seed_, beginning_) = *std::exchange(loaded_, std::nullopt);
+  if (workshop_) workshop_->reset();
   make();
   moments_seen_.clear();
   for (const auto& [id, text] : beginning_) {

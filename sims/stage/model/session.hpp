@@ -31,6 +31,7 @@
 #include "stage/model/reading.hpp"
 #include "stage/model/run.hpp"
 #include "stage/model/sim.hpp"
+#include "stage/model/workshop.hpp"
 
 namespace microsims {
 
@@ -91,7 +92,7 @@ class Session {
   /// Answers it; without a guess it is skipped.
   void guess(std::optional<double> value);
   /// Whether Reset would change anything.
-  bool touched() const { return !commands_.empty() || end_ > 0ms || speed_ != 1; }
+  bool touched() const { return loaded_ || !commands_.empty() || end_ > 0ms || speed_ != 1; }
 
   /// Whether the wall clock stands still because a decisive moment came for the first time: until
   /// something is done or resume(). See Model::moment().
@@ -109,10 +110,18 @@ class Session {
   bool on_first_screen(const Control& control) const;
 
   /// Whether wall-clock time would change anything.
-  bool running() const { return !paused() && unfinished(); }
+  bool running() const { return working() || (!paused() && unfinished()); }
 
   /// Everything as after loading, but open parts of the page stay open.
   void reset();
+
+  /// Null unless a person writes a program in this sim.
+  Workshop* workshop() const { return workshop_.get(); }
+  /// Whether the workshop has work to do: tick() does a slice of it, and advance() all.
+  bool working() const { return workshop_ && workshop_->working(); }
+  /// A new run begins with that seed, the present settings, and these on top: "cut=true&lose=true".
+  /// Reset undoes it, unless it is `for_good`.
+  void start_over(std::uint32_t seed, std::string_view settings, bool for_good);
 
   /// After use_wording(): plays the run again, so that its labels and events have the new words.
   void reword();
@@ -212,6 +221,7 @@ class Session {
   void declare_experiments();
   Hint hint_of_last_resort() const;
   void show(bool experiments, bool messages);
+  std::unique_ptr<Model> new_model() const;
   void make();
   std::optional<Refusal> set_beginning(const Model& model, std::string* query = nullptr) const;
   void list_controls();
@@ -234,7 +244,10 @@ class Session {
 
   const Sim* sim_;
   std::uint32_t seed_;
-  std::vector<std::pair<std::string, std::string>> beginning_;
+  using Settings = std::vector<std::pair<std::string, std::string>>;
+  Settings beginning_;
+  std::optional<std::pair<std::uint32_t, Settings>> loaded_;  // what start_over() has replaced
+  std::unique_ptr<Workshop> workshop_;
   std::string_view defaults_;
   std::unique_ptr<Model> model_;
   Controls own_;

@@ -107,6 +107,7 @@ std::optional<Refusal> Session::act(Command command) {
   if (is_own(command.id) && !fault_of(command.id)) {
     return command.value ? own_.set(command.id, *command.value) : own_.press(command.id);
   }
+  if (workshop_ && workshop_->takes(*this, command)) return std::nullopt;
   if (waits_for_guess()) bets_.settle(std::nullopt);
   bets_.move_on();
   bets_wait_ = false;
@@ -351,7 +352,7 @@ void Session::reword() {
   if (!timeline_) leave_timeline_out();
   keep_checkpoint();
   if (!beginning_moved_) {  // otherwise the events before the beginning keep their words
-    checkpoints_.front().model = sim_->make_model(seed_);
+    checkpoints_.front().model = new_model();
     (void)set_beginning(*checkpoints_.front().model);
   }
   const auto replay = [this] {

@@ -114,6 +114,10 @@ void Session::history(Json& json) const {
 std::vector<std::string> Session::play(std::string_view commands,
                                        std::optional<std::string_view> at) {
   std::vector<std::string> warnings;
+  if (workshop_ && workshop_->holds_back(commands, at)) {
+    (void)read_commands(commands, warnings);
+    return warnings;
+  }
   keep_checkpoint();
   fork();
   for (const LinkEntry& entry : read_commands(commands, warnings)) {
@@ -124,7 +128,7 @@ std::vector<std::string> Session::play(std::string_view commands,
                        : fault_of(entry.id) ? std::optional<Value>{*entry.value}
                                             : holder(entry.id).value_of(entry.id, *entry.value);
     std::optional<Refusal> refusal;
-    if (is_own(entry.id) && !fault_of(entry.id)) {
+    if ((is_own(entry.id) && !fault_of(entry.id)) || (workshop_ && workshop_->owns(entry.id))) {
       refusal = Refusal{Refusal::Kind::range, phrase({"'", entry.id, "' is no part of a run"})};
     } else if (entry.value && !value) {
       refusal = holder(entry.id).refusal_of_text(entry.id, *entry.value);
@@ -171,6 +175,7 @@ std::string Session::settings_query() const {
     if (taken) query += query_member(*control, control->value());
   }
   append(query, {"link-version=", link_version, "&seed=", seed_});
+  if (workshop_) query += workshop_->query(*model_);
   std::vector<TimedCommand> later;
   for (const Control& control : model_->controls().all()) {
     if (control.kind != ControlKind::toggle || !control.is_enabled()) continue;
@@ -203,11 +208,13 @@ std::optional<Refusal> Session::moment_query(std::string& query) const {
                 " characters; this run has ", commands.size(), " in ", list.size(), "."}));
   }
   query.clear();
-  (void)set_beginning(*sim_->make_model(seed_), &query);
+  const auto opened = new_model();
+  (void)set_beginning(*opened, &query);
   if (exploring_) query += "explore=true&";
   if (exploring_ && question_ != "all") append(query, {"question=", question_, "&"});
   if (diagram_) query += "diagram=true&";
   append(query, {"link-version=", link_version, "&seed=", seed_});
+  if (workshop_) query += workshop_->query(*opened);
   if (!list.empty()) append(query, {"&do=", list});
   append(query, {"&at=", instant_text(now())});
   return std::nullopt;
