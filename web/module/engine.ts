@@ -87,6 +87,19 @@ export interface Engine {
   setReducedMotion(reduced: boolean): void;
   setVisible(visible: boolean): void;
   resized(): void;
+
+  // Of a sim in which a person writes a program (program_bindings.cpp).
+
+  /** The page sets it. A call and its effects, as core/workload/program.hpp has them; `begin` comes with the program. */
+  interpreter?: (call: string, program?: string) => string;
+  /** The page sets it. The text of a challenge's starting program, or of its solution. */
+  example?: (challenge: string, which: 'start' | 'solution') => string;
+  /** The text that Run would run now; '' in other sims. */
+  program(): string;
+  /** Another text starts the run over. '' is the starting program, and 'solution' the solution. */
+  setProgram(text: unknown): string;
+  /** Makes one run of the search that `find` has begun; false if none is left. */
+  findMore(): boolean;
 }
 
 /** The pictures of a page; those of the questions follow (sims/stage/draw/scene.hpp). */
