@@ -100,6 +100,8 @@ export interface Engine {
   setProgram(text: unknown): string;
   /** Makes one run of the search that `find` has begun; false if none is left. */
   findMore(): boolean;
+  /** Ends that search; does nothing if there is none. */
+  stopSearch(): void;
 }
 
 /** The pictures of a page; those of the questions follow (sims/stage/draw/scene.hpp). */
