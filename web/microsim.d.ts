@@ -133,6 +133,11 @@ export interface MicroSim {
    * "#".
    */
   link(what: 'settings' | 'moment'): string;
+  /**
+   * Only in Write a Node: the program in the editor, after replacing it with `text` if that is given. Another program
+   * starts the run over. Throws TypeError unless `text` is a string, RangeError if it has more than 20,000 bytes.
+   */
+  program(text?: string): string;
 }
 
 /** The messages of a host page to the frame. `id` is the sim's; `request` comes back in the reply. */

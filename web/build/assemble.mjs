@@ -26,11 +26,12 @@ import { heightOnPaper, pictures } from './pictures.mjs';
 import { addPreviews } from './previews.mjs';
 import { scoreOf } from './score.mjs';
 import { publicAddress } from './site.mjs';
-import { brotli, BUDGETS, sizes } from './sizes.mjs';
+import { brotli, BUDGETS, editorSizes, sizes } from './sizes.mjs';
 import { strip } from './strips.mjs';
 import { sheetHtml, studentsHtml } from './students.mjs';
 import { fill } from './template.mjs';
 import { termsOf } from './words.mjs';
+import { workbenchFiles, WRITE_A_NODE } from './workbench.mjs';
 
 const buildFolder = process.argv[2] ?? 'build/web';
 const minify = !buildFolder.endsWith('-debug');
@@ -51,7 +52,8 @@ const { build, wasm, parts, names: partNames, script: engine } = marked(
 const drawing = await openEngine(engine, wasm);
 for (const sim of sims) Object.assign(sim, firstScreen(drawing, sim));
 const heights = Object.fromEntries(sims.map(({ id, height }) => [id, height]));
-const define = { BUILD: build };
+const workbench = await workbenchFiles(minify);
+const define = { BUILD: build, MAY_EDIT: true };
 // Modules that a page loads later, or not at all.
 const later = {
   guide: 'web/page/guide.ts',
@@ -61,20 +63,21 @@ const later = {
   monkey: 'web/page/monkey.ts',
 };
 const apart = {};
-const addresses = {};
+const addresses = { workbench: `./${named('workbench.js', workbench.files['workbench.js'])}` };
 // The manual comes before around.ts, which loads it by its address.
 for (const [name, path] of Object.entries(later)) {
   const code = (apart[`${name}.js`] = await bundle(path, { minify, format: 'esm', apart: addresses }));
   addresses[name] = `./${named(`${name}.js`, code)}`;
 }
-const [begin, page, wholePage, embed, style, lessonScript, readingStyle] = await Promise.all([
+const [begin, page, wholePage, wholeWithEditor, embed, style, lessonScript, readingStyle] = await Promise.all([
   bundle('web/page/begin.ts', { minify }),
   bundle('web/page/page.ts', { minify, define, apart: addresses }),
-  bundle('web/page/page.ts', { minify, define }),
+  bundle('web/page/page.ts', { minify, define: { ...define, MAY_EDIT: false } }),
+  bundle('web/page/page.ts', { minify, define: { ...define, ...workbench.define } }),
   bundle('web/host/embed.ts', { minify: true, define: { HEIGHTS: heights }, browsers: HOSTS_BROWSERS }),
   ...['web/page/page.css', 'web/site/lesson.ts', 'shell-html/reading.css'].map((path) => bundle(path, { minify })),
 ]);
-const licenceText = licences(buildFolder);
+const [licenceText, allLicences] = [licences(buildFolder), licences(buildFolder, { withEditor: true })];
 
 // Files that only our own pages name get a hash in their names and are cached for ever; files that others
 // name keep their names.
@@ -85,6 +88,7 @@ const files = {
   'page.js': page,
   'page.css': style,
   ...apart,
+  ...workbench.files,
   'lesson.js': lessonScript,
   'sheet.js': await bundle('web/site/sheet.ts', { minify }),
   'reading.css': readingStyle,
@@ -96,7 +100,7 @@ const shared = {
   'anywidget.js': embed + (await bundle('web/package/anywidget.ts', { minify, format: 'esm', browsers: HOSTS_BROWSERS })),
   'microsim.d.ts': text('web/microsim.d.ts'),
   'conformance.html': withNames(conformance(), names),
-  'licences.html': withNames(fill('licences.html', { licences: licenceText }), names),
+  'licences.html': withNames(fill('licences.html', { licences: allLicences }), names),
 };
 for (const { id, about } of sims) {
   if (!about.drawHeight) {
@@ -128,18 +132,21 @@ for (const sim of sims) {
     terms: termsOf(id, about),
     guide: insideData(about.guide),
   };
-  const main = withNames(fill('sim.html', { ...values, firstWords, page: page(true) }), names);
+  const edits = id === WRITE_A_NODE;
+  const ownStyle = edits ? '\n    <link rel="stylesheet" href="../shared/workbench.css">' : '';
+  const main = withNames(fill('sim.html', { ...values, firstWords, ownStyle, page: page(true) }), names);
   put(`${folder}/main.html`, main);
   put(
     `${folder}/offline.html`,
     fill('offline.html', {
       ...values,
       page: page(false),
-      style,
-      licences: licenceText,
+      style: edits ? style + workbench.files['workbench.css'] : style,
+      licences: edits ? allLicences : licenceText,
+      ownModule: edits ? workbench.moduleInside : '',
       wasm: wasm.toString('base64'),
       engine: insideScript(engine),
-      script: insideScript(wholePage),
+      script: insideScript(edits ? wholeWithEditor : wholePage),
     }),
   );
   const data = `${JSON.stringify(metadata(sim, about), null, 2)}\n`;
@@ -203,6 +210,11 @@ for (const largest of new Set(minify ? [packed, (id) => packed(id) + packed(late
     console.error('A page is too large; web/build/sizes.mjs has the budgets.');
     process.exitCode = 1;
   }
+}
+if (minify) {
+  const { table, fits } = editorSizes(byName(workbench.files));
+  console.log(table);
+  if (!fits) process.exitCode = 1;
 }
 
 /** Prints the mistake of an author without a stack trace. */

@@ -3,6 +3,7 @@
 import { bundle } from './bundle.mjs';
 import { openLink } from './engine.mjs';
 import { escapeHtml, fill } from './template.mjs';
+import { workbenchHtml, WRITE_A_NODE } from './workbench.mjs';
 
 // Heights in web/page/page.css, at a width of 700 px.
 const FIRST_SCREEN = 520;
@@ -49,6 +50,7 @@ export function firstScreen(engine, { id, title, about }) {
     controls: controls.filter(({ id }) => first.includes(id)).map(written).join(''),
     slot: needsSlot ? '' : ' hidden',
     below,
+    workbench: id === WRITE_A_NODE ? workbenchHtml(engine.program()) : '',
     // A chart stays close to its scene.
     tabsAbove: below ? '' : tabs,
     tabsBelow: below ? tabs : '',

@@ -7,9 +7,9 @@ import { bundle } from './bundle.mjs';
 import { root, text } from './files.mjs';
 import { metered } from './meter.mjs';
 
-const PROGRAMS = 'web/node/programs';
-
 const once = (make, made) => () => (made ??= make());
+
+const filesIn = (folder) => Object.fromEntries(readdirSync(join(root, folder)).map((file) => [parse(file).name, text(`${folder}/${file}`)]));
 
 /** @type {() => Buffer} */
 export const interpreterWasm = once(() =>
@@ -19,7 +19,8 @@ export const interpreterWasm = once(() =>
 /** The values of the constants that the scripts of web/node declare. */
 export const constants = once(async () => ({
   INSIDE: await bundle('web/node/inside.ts', { minify: true }),
-  PROGRAMS: Object.fromEntries(readdirSync(join(root, PROGRAMS)).map((file) => [parse(file).name, text(`${PROGRAMS}/${file}`)])),
+  PROGRAMS: filesIn('web/node/programs'),
+  PIECES: filesIn('web/node/pieces'),
   'import.meta.url': '', // QuickJS would look for its module there
 }));
 
@@ -34,6 +35,6 @@ const installer = once(() => imported('install'));
 /**
  * Lets the module run programs.
  * @param {import('../module/engine').Engine} engine
- * @returns {Promise<import('../node/interpreter').Interpreter>}
+ * @returns {Promise<void>}
  */
 export const installInterpreter = async (engine) => (await installer()).install(engine, interpreterWasm());

@@ -5,6 +5,9 @@ import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 /** The budgets of a page with any sim, in KB after brotli: for its first picture, and for everything that it loads. */
 export const BUDGETS = { first: 110, all: 190 };
 
+/** What Write a Node may load on top of that, for its editor and its interpreter. */
+const EDITOR_BUDGET = 360;
+
 export const brotli = (bytes) =>
   brotliCompressSync(bytes, {
     params: {
@@ -33,6 +36,13 @@ export function sizes({ first, later = {}, inside = {}, apart = {} }, budgets) {
     ...measured(apart).map(line),
   ].join('\n');
   return { table, fits: soon.fits && all.fits };
+}
+
+/** The same for the files that only Write a Node loads. */
+export function editorSizes(files) {
+  const rows = measured(files);
+  const all = summed('editor and interpreter', rows, EDITOR_BUDGET);
+  return { table: [...rows.map(line), all.line].join('\n'), fits: all.fits };
 }
 
 function summed(name, rows, budget) {

@@ -3,9 +3,9 @@
 import type { Engine } from '../module/engine';
 import { Interpreter } from './interpreter';
 import { example } from './programs';
+import { QuickJs } from './quickjs';
 
-export async function install(engine: Engine, wasm: BufferSource): Promise<Interpreter> {
-  const interpreter = await Interpreter.open(wasm, () => engine.program());
+export async function install(engine: Engine, wasm: BufferSource): Promise<void> {
+  const interpreter = new Interpreter(await QuickJs.open(wasm));
   Object.assign(engine, { interpreter: interpreter.handle, example });
-  return interpreter;
 }

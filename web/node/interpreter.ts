@@ -2,30 +2,21 @@
 // Each node has its own globals. Each run begins from the same bytes of memory, so even its limits are met at the same
 // place on every machine.
 
-import { QuickJs, Thrown, type Context, type Handle } from './quickjs';
+import { Thrown, type Context, type Handle, type QuickJs } from './quickjs';
 import { badDisk, tooDeep } from './texts.json';
 
 /** The text of inside.ts. */
 declare const INSIDE: string;
 
 /** A step takes 5 to 15 ns. The reserve is for finding the line. */
-export const STEPS = { call: 20_000_000, run: 90_000_000, reserve: 5_000_000 };
-export const MOST_PRINTED = 1000;
+const STEPS = { call: 20_000_000, run: 90_000_000, reserve: 5_000_000 };
 /** Making a node takes as long as thirty messages, so the saved memory has some that are ready. */
 const READY_NODES = 5;
 
 /** With the functions of inside.ts. */
 type Node = { context: Context } & Record<'enter' | 'leave' | 'fail' | 'getDisk' | 'setDisk' | 'lastLine', Handle>;
 
-export interface Printed {
-  ms: number;
-  node: string;
-  text: string;
-}
-
 export class Interpreter {
-  /** What the last run wrote to the console: a new list for each run. */
-  printed: Printed[] = [];
   private readonly ready: Node[];
   private readonly restore: () => void;
   private readonly nodes = new Map<string, Node>();
@@ -34,22 +25,15 @@ export class Interpreter {
   private program = '';
   private stepsLeft = 0;
 
-  /** `programNow` is asked at the beginning of each run. */
-  static async open(wasm: BufferSource, programNow: () => string): Promise<Interpreter> {
-    return new Interpreter(await QuickJs.open(wasm), programNow);
-  }
-
-  private constructor(
-    private readonly js: QuickJs,
-    private readonly programNow: () => string,
-  ) {
+  constructor(private readonly js: QuickJs) {
     this.ready = Array.from({ length: READY_NODES }, () => this.newNode());
     this.restore = js.save();
   }
 
-  readonly handle = (call: string): string => {
+  /** `program` comes with the call `begin`. */
+  readonly handle = (call: string, program = ''): string => {
     const [kind, name, ms] = call.split('\t', 3) as [string, string, string];
-    if (kind === 'begin') return this.begin(call.split('\t').slice(1));
+    if (kind === 'begin') return this.begin(call.split('\t').slice(1), program);
     const { js } = this;
     const allowed = Math.min(STEPS.call, this.stepsLeft) + STEPS.reserve;
     js.steps.value = allowed;
@@ -65,18 +49,16 @@ export class Interpreter {
     }
     this.stepsLeft -= allowed - js.steps.value;
     if (this.stepsLeft < 0) js.lacks ||= 'steps';
-    if (effects.includes('log\t')) this.keepPrinted(effects, name);
     return js.lacks ? `fail\t${js.lacks}\t${/^fail\t\w+\t(\d+)/m.exec(effects)?.[1] ?? 0}\t\n` : effects;
   };
 
-  private begin(names: string[]): string {
+  private begin(names: string[], program: string): string {
     this.restore();
     this.nodes.clear();
     this.spare = [...this.ready];
     this.names = names.join();
-    this.program = this.programNow();
+    this.program = program;
     this.stepsLeft = STEPS.run;
-    this.printed = [];
     return '';
   }
 
@@ -122,12 +104,5 @@ export class Interpreter {
     const functions = this.js.evaluate(context, `(() => { 'use strict'; const functions = []; ${INSIDE}; return functions; })()`, 'inside');
     const at = (index: number) => this.js.item(context, functions, index);
     return { context, enter: at(0), leave: at(1), fail: at(2), getDisk: at(3), setDisk: at(4), lastLine: at(5) };
-  }
-
-  private keepPrinted(effects: string, node: string): void {
-    for (const [, text] of effects.matchAll(/^log\t(.*)/gm)) {
-      if (this.printed.length === MOST_PRINTED) return;
-      this.printed.push({ ms: this.js.now, node, text: text! });
-    }
   }
 }

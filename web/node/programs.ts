@@ -3,7 +3,7 @@
 /** By their names without ".js". */
 declare const PROGRAMS: Record<string, string>;
 
-export const example = (challenge: string, which: 'start' | 'solution' | 'pieces'): string =>
+export const example = (challenge: string, which: 'start' | 'solution'): string =>
   PROGRAMS[which === 'start' ? challenge : `${challenge}.${which}`] ?? '';
 
 /** The same program as a node for the real Maelstrom. */

@@ -4,12 +4,22 @@ import type { Engine } from '../module/engine';
 import type { Control, Entry, Hint, MicroSim, Value } from '../microsim';
 import type { Parameters } from './parameters';
 
+/** The editor of a page that has one: web/node/workbench.ts. */
+export interface ProgramEditor {
+  program(text?: string): string;
+  /** Gives the sim what was typed. Throws if the sim refuses it. */
+  handOver(forRun?: boolean): void;
+  /** The engine's query of a link, with its program in a form that survives mail and chat. */
+  packed(query: string): string;
+}
+
 /** The contract of a page whose engine may not be loaded yet. */
 export class Contract implements MicroSim {
   private engine?: Engine;
   private acted = () => {};
   /** Where a control is on the page, relative to the scene's canvas. */
   rectOf: (control: Control) => Control['rect'] = () => undefined;
+  editor?: ProgramEditor;
   private settle!: { resolve: () => void; reject: (error: Error) => void };
   readonly ready = new Promise<void>((resolve, reject) => {
     this.settle = { resolve, reject };
@@ -70,6 +80,7 @@ export class Contract implements MicroSim {
   }
 
   press(id: string): void {
+    if (id === 'run' || id === 'find') this.editor?.handOver(true);
     this.act((engine) => engine.press(idOf(id)));
   }
 
@@ -116,9 +127,15 @@ export class Contract implements MicroSim {
   }
 
   link(what: 'settings' | 'moment'): string {
+    this.editor?.handOver();
     const answer = JSON.parse(this.running().link(String(what))) as { query: string } | Refusal;
     if ('reason' in answer) throw errorOf(answer);
-    return this.parameters.addressOf(answer.query);
+    return this.parameters.addressOf(this.editor?.packed(answer.query) ?? answer.query);
+  }
+
+  program(text?: string): string {
+    if (!this.editor) throw new Error('Only Write a Node has a program, once it is ready.');
+    return this.editor.program(text);
   }
 
   private declared(): Control[] {

@@ -22,6 +22,10 @@ import { Parameters } from './parameters';
 import { remember } from '../common/played';
 import { Screen } from './screen';
 import { followTheme, followVisibility, followWishes, passTime, showTheme, whenIdle } from './surroundings';
+import type { Workbench } from '../node/workbench';
+
+/** False in the offline pages of sims without an editor, so that they need not contain it. */
+declare const MAY_EDIT: boolean;
 
 // While a script or a drag sends many commands, the page follows them this often.
 const FOLLOW_MS = 100;
@@ -70,13 +74,18 @@ open().catch((error: LoadingError) => {
 });
 
 async function open(): Promise<void> {
-  const { engine, loadRest, loadOther } = await loading;
+  const { engine, loadRest: loadModule, loadOther } = await loading;
+  let workbench: Workbench | undefined;
+  const loadWorkbench = async () => {
+    if (MAY_EDIT && document.querySelector('.workbench')) workbench ??= await (await import('../node/workbench').catch(lacksScript)).loadWorkbench(engine);
+  };
+  const loadRest = () => Promise.all([loadModule(), loadWorkbench()]);
   if (!parameters.begins || screen.missing) await loadRest();
 
   const refusal = engine.start(contract.id, parameters.seed);
   if (refusal) throw new Error(refusal);
   if (!parameters.timeline) engine.leaveTimelineOut();
-  parameters.beginWith(engine);
+  parameters.beginWith(engine, workbench?.parameters);
   parameters.play(engine);
   contract.attach(engine, () => acted());
   if (parameters.paused) engine.pause();
@@ -108,9 +117,7 @@ async function open(): Promise<void> {
     stands = false;
     show();
   }
-  const { Around } = await import('./around').catch(() => {
-    throw new LoadingError('A script of this page is missing. Copy the whole folder “shared”.', true);
-  });
+  const { Around } = await import('./around').catch(lacksScript);
   isLoaded();
   allowLoadingAgain();
 
@@ -122,6 +129,7 @@ async function open(): Promise<void> {
   for (const each of parameters.warnings) console.warn(each);
   if (parameters.remark) console.info(parameters.remark);
 
+  workbench?.open(contract, said, () => acted());
   const around = new Around(contract, engine, screen, parameters);
   closeMenu = () => engine.closeMenu();
   if (!screen.missing) printAsPicture(engine, main);
@@ -135,6 +143,7 @@ async function open(): Promise<void> {
   const follow = () => {
     around.show(commanded);
     commanded = false;
+    workbench?.show();
     guide?.changed();
     story?.();
     if (engine.frames() > 0 || !visible || parameters.renderer === 'none') contract.isReady();
@@ -164,6 +173,10 @@ async function open(): Promise<void> {
 
   await settled;
   tellHost({ type: 'microsim-ready', id: contract.id });
+}
+
+function lacksScript(): never {
+  throw new LoadingError('A script of this page is missing. Copy the whole folder “shared”.', true);
 }
 
 /** Removes the text that was shown while the sim was loading. */

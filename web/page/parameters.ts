@@ -66,8 +66,11 @@ export class Parameters {
     );
   }
 
-  /** Sets the sim's controls in the order in which it declares them: n first, because w can be at most n. */
-  beginWith(engine: Engine): void {
+  /**
+   * Sets the sim's controls in the order in which it declares them: n first, because w can be at most n. `more` reads
+   * further parameters of this page; each function returns '' or the reason for a refusal.
+   */
+  beginWith(engine: Engine, more: Record<string, (text: string) => string> = {}): void {
     engine.chooseDefaults([...this.given.keys()].join());
     this.read('link-version', true, '2; a newer version of the sims may have made this link', (text) => text === '2' || undefined);
     const refusal = engine.offerOnly(this.only);
@@ -84,7 +87,11 @@ export class Parameters {
       const refusal = engine.beginWith(id, text || (typeof value === 'boolean' ? 'true' : ''));
       if (refusal) this.warn(id, text, refusal);
     }
-    const known = [...settings.map(({ id }) => id), ...OWN];
+    for (const [name, read] of Object.entries(more)) {
+      const refusal = this.given.has(name) && read(this.given.get(name)!);
+      if (refusal) this.warn(name, this.given.get(name)!, refusal);
+    }
+    const known = [...settings.map(({ id }) => id), ...Object.keys(more), ...OWN];
     const unknown = [...new Set(this.given.keys())].filter((name) => !known.includes(name));
     if (unknown.length) {
       this.remark = `Unknown parameters: “${shortened(unknown.join(', '))}”. The known ones are ${known.join(', ')}.`;
@@ -107,7 +114,7 @@ export class Parameters {
 
   /** Whether the first picture is that of a beginning, which needs the least of the module. */
   get begins(): boolean {
-    return !this.paused && !['do', 'at', 'play'].some((name) => this.given.has(name));
+    return !this.paused && !['do', 'at', 'play', 'program'].some((name) => this.given.has(name));
   }
 
   /** Whether the page begins with other parts than usual, so that its height is not known before the sim is. */

@@ -1,0 +1,70 @@
+// What the page tells of each challenge, apart from its words in texts.json.
+
+export interface Piece {
+  /** pieces/CHALLENGE.ID.js has its code. */
+  id: string;
+  /** A piece that is put in first if the program lacks what that declares. */
+  needs?: string;
+  /** Statements that it makes useless, by their names in pieces.ts. */
+  removes?: string[];
+}
+
+interface Challenge {
+  /** What a client sends, and the answer that it expects. */
+  messages: [request: string, answer: string][];
+  pieces: Piece[];
+}
+
+export const CHALLENGES: Record<string, Challenge> = {
+  echo: {
+    messages: [["{ type: 'echo', echo: 'hello' }", "{ type: 'echo_ok', echo: 'hello' }"]],
+    pieces: [{ id: 'print' }, { id: 'late' }, { id: 'shout' }],
+  },
+  'unique-ids': {
+    messages: [["{ type: 'generate' }", "{ type: 'generate_ok', id: 'n2-17' }"]],
+    pieces: ['clock', 'random', 'disk', 'name'].map((id) => ({ id, removes: ['last'] })),
+  },
+  broadcast: {
+    messages: [
+      ["{ type: 'broadcast', message: 7 }", "{ type: 'broadcast_ok' }"],
+      ["{ type: 'read' }", "{ type: 'read_ok', messages: [7, 3] }"],
+    ],
+    pieces: [{ id: 'pass-on' }, { id: 'retry' }, { id: 'repeat' }, { id: 'disk' }],
+  },
+  counter: {
+    messages: [
+      ["{ type: 'add', delta: 3 }", "{ type: 'add_ok' }"],
+      ["{ type: 'read' }", "{ type: 'read_ok', value: 12 }"],
+    ],
+    pieces: [
+      { id: 'deltas', removes: ['on total', 'sums', 'on sums', 'setInterval'] },
+      { id: 'sums', removes: ['total', 'on total', 'on added'] },
+      { id: 'repeat', needs: 'sums' },
+      { id: 'disk', needs: 'sums' },
+    ],
+  },
+  register: {
+    messages: [
+      ["{ type: 'write', key: 0, value: 3 }", "{ type: 'write_ok' }"],
+      ["{ type: 'read', key: 0 }", "{ type: 'read_ok', value: 3 }"],
+      ["{ type: 'cas', key: 0, from: 3, to: 4 }", "{ type: 'cas_ok' }"],
+    ],
+    pieces: [
+      { id: 'leader', removes: ['others', 'store', 'on copy'] },
+      { id: 'disk' },
+      { id: 'service', removes: ['others', 'store', 'on copy', 'values', 'leader', 'apply'] },
+    ],
+  },
+};
+
+/** The interface of a program, by the keys of texts.json that explain it. */
+export const INTERFACE = {
+  'api.on': 'node.on(type, handler)',
+  'api.reply': 'node.reply(request, body)',
+  'api.send': 'node.send(to, body)',
+  'api.rpc': 'await node.rpc(to, body)',
+  'api.id': 'node.id, node.ids',
+  'api.disk': 'node.disk',
+  'api.time': 'setTimeout, setInterval, Date, Math.random',
+  'api.log': 'console.log(…)',
+};

@@ -1,0 +1,115 @@
+// CodeMirror, in a shadow root: there it adopts its styles, while elsewhere it writes style elements, which the page's
+// policy refuses. Tab is left to the browser, so the keyboard is never trapped.
+
+import { defaultKeymap, history, historyKeymap, isolateHistory, undo, undoDepth } from '@codemirror/commands';
+import { javascriptLanguage } from '@codemirror/lang-javascript';
+import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
+import { EditorState, StateEffect, StateField, type Extension } from '@codemirror/state';
+import { Decoration, EditorView, keymap, lineNumbers, type DecorationSet } from '@codemirror/view';
+import { highlighter, KINDS } from './highlight';
+import { editor as label, editorKeys } from './texts.json';
+
+const looks = EditorView.theme({
+  '&': { height: '100%', maxHeight: 'inherit', minHeight: 'inherit' },
+  '&.cm-focused': { outline: 'none' },
+  '.cm-scroller': { flex: '1', overflow: 'auto', font: 'inherit' },
+  '.cm-content': { padding: '0.5rem 0', caretColor: 'var(--text)' },
+  // The rest of a line that is too long begins further right.
+  '.cm-line': { padding: '0 0.25rem 0 calc(0.25rem + 6ch)', textIndent: '-6ch' },
+  '.cm-gutters': { border: '0', background: 'none', color: 'var(--text-soft)' },
+  '.cm-lineNumbers .cm-gutterElement': { minWidth: '2rem', padding: '0 0.375rem' },
+  '&.cm-focused .cm-matchingBracket': { background: 'var(--code-match)' },
+  '.wrong': { background: 'var(--code-wrong)', textDecoration: 'underline wavy var(--code-wrong-edge) 1px', textUnderlineOffset: '0.25em' },
+  ...Object.fromEntries(Object.keys(KINDS).map((kind) => [`.code-${kind}`, { color: `var(--code-${kind})` }])),
+});
+
+/** With the place of the line, or null. */
+const markLine = StateEffect.define<number | null>();
+
+const wrongLine = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(marks, { effects, docChanged }) {
+    const place = effects.find((effect) => effect.is(markLine))?.value as number | null | undefined;
+    if (place === undefined && !docChanged) return marks;
+    return Decoration.set(typeof place === 'number' ? Decoration.line({ class: 'wrong' }).range(place) : []);
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+export class Editor {
+  private readonly view: EditorView;
+  private readonly extensions: Extension;
+
+  /** `changed` is not called for open(); `typed` is false after replace(), and after undoing and redoing. */
+  constructor(host: HTMLElement, run: () => void, changed: (typed: boolean) => void) {
+    this.extensions = [
+      keymap.of([...['Mod-Enter', 'Ctrl-Enter'].map((key) => ({ key, run: () => (run(), true) })), ...defaultKeymap, ...historyKeymap]),
+      [history(), javascriptLanguage, syntaxHighlighting(highlighter), indentOnInput(), bracketMatching()],
+      [lineNumbers(), EditorView.lineWrapping, looks, wrongLine],
+      // With a place in the order of Tab, checkers see that the keyboard can scroll it.
+      EditorView.contentAttributes.of({ 'aria-label': label, 'aria-description': editorKeys, tabindex: '0' }),
+      // On a phone the sentence and the buttons cover the top of the window.
+      EditorView.scrollMargins.of(({ dom }) => ({ top: Math.max(0, coveredHeight() - Math.max(0, dom.getBoundingClientRect().top)) })),
+      EditorView.updateListener.of(({ docChanged, transactions }) => {
+        if (docChanged) changed(transactions.some((each) => ['input', 'delete', 'move'].some((event) => each.isUserEvent(event))));
+      }),
+    ];
+    host.replaceChildren();
+    const root = host.attachShadow({ mode: 'open' });
+    this.view = new EditorView({ root, parent: root, extensions: this.extensions });
+    host.addEventListener('keydown', (event) => event.key === '?' && event.stopPropagation()); // elsewhere it opens the help
+  }
+
+  get text(): string {
+    return this.view.state.doc.toString();
+  }
+
+  get canUndo(): boolean {
+    return undoDepth(this.view.state) > 0;
+  }
+
+  /** Shows the last of these texts. Undo leads through the others. */
+  open([first, ...later]: [string, ...string[]]): void {
+    let state = EditorState.create({ doc: first, extensions: this.extensions });
+    for (const text of later) state = state.update(changeTo(state, text)).state;
+    this.view.setState(state);
+  }
+
+  /** One step of Undo takes it back. */
+  replace(text: string): void {
+    const change = changeTo(this.view.state, text);
+    this.view.dispatch(change);
+    this.bringIntoSight(change.changes.from);
+  }
+
+  undo(): void {
+    undo(this.view);
+  }
+
+  /** Counts from 1; 0 removes the mark. */
+  mark(line: number): void {
+    const { doc } = this.view.state;
+    const place = line >= 1 && line <= doc.lines ? doc.line(line).from : null;
+    this.view.dispatch({ effects: markLine.of(place) });
+    if (place !== null) this.bringIntoSight(place);
+  }
+
+  /** Scrolls the editor only: the page stays where the person has put it. */
+  private bringIntoSight(place: number): void {
+    const { scrollDOM } = this.view;
+    const { top, bottom } = this.view.lineBlockAt(place);
+    const { scrollTop, clientHeight } = scrollDOM;
+    if (top < scrollTop || bottom > scrollTop + clientHeight - 16) scrollDOM.scrollTop = top - clientHeight / 3;
+  }
+}
+
+const coveredHeight = () => parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop) || 0;
+
+/** It begins where the texts first differ, so that this place can be shown. */
+function changeTo({ doc }: EditorState, text: string) {
+  const old = doc.toString();
+  let from = 0;
+  while (from < old.length && old[from] === text[from]) from++;
+  const same = old === text;
+  return { changes: { from, to: same ? from : old.length, insert: text.slice(from) }, annotations: isolateHistory.of('full') };
+}

@@ -1,0 +1,127 @@
+// What can be read beside the program: the task, hints and a solution, pieces, and what the program printed.
+
+import { CHALLENGES, INTERFACE } from './challenges';
+import { element } from '../common/element';
+import { fill } from './fill';
+import { code } from './highlight';
+import { example } from './programs';
+import texts from './texts.json';
+
+export interface Printed {
+  atMs: number;
+  node: string;
+  text: string;
+}
+
+interface Actions {
+  putPiece(id: string): void;
+  putSolution(): void;
+}
+
+const NAMES = ['task', 'hint', 'pieces', 'output'] as const;
+type Name = (typeof NAMES)[number];
+
+const textOf = (key: string): string | undefined => (texts as Record<string, string>)[key];
+
+/** What stands between backticks is code. */
+const marked = (sentence: string) => sentence.split('`').map((piece, i) => (i % 2 ? code(piece) : piece));
+const paragraph = (sentence: string) => element('p', {}, ...marked(sentence));
+
+export const button = (textContent: string, className: string, onclick: () => void): HTMLButtonElement =>
+  element('button', { type: 'button', className, textContent, onclick });
+
+export class Notes {
+  private readonly panel = element('section', { id: 'notes', hidden: true, tabIndex: 0 });
+  private readonly tabs = new Map(NAMES.map((name) => [name, button(texts[name], 'disclosure', () => this.open(name === this.opened ? undefined : name))]));
+  private opened: Name | undefined;
+  private challenge = '';
+  private printed: Printed[] = [];
+  /** How far the person has read, for each challenge. */
+  private readonly hintsRead = new Map<string, number>();
+  private readonly solutionsRead = new Set<string>();
+
+  constructor(
+    bar: HTMLElement,
+    private readonly actions: Actions,
+  ) {
+    Object.assign(bar, { role: 'group', ariaLabel: texts.notes });
+    bar.append(...this.tabs.values());
+    bar.after(this.panel);
+    for (const tab of this.tabs.values()) tab.setAttribute('aria-controls', 'notes');
+    this.open(undefined);
+  }
+
+  show(challenge: string, printed: Printed[]): void {
+    const isNews = challenge !== this.challenge || (this.opened === 'output' && JSON.stringify(printed) !== JSON.stringify(this.printed));
+    Object.assign(this, { challenge, printed });
+    this.tabs.get('output')!.classList.toggle('has-lines', printed.length > 0);
+    if (isNews) this.write();
+  }
+
+  /** For a run: on a wide page the notes cover the scene. Who reads the output wants to see the next one. */
+  uncoverScene(): void {
+    const covers = getComputedStyle(document.querySelector('.scene')!).visibility === 'hidden';
+    if (covers && this.opened !== 'output') this.open(undefined);
+  }
+
+  private open(name: Name | undefined): void {
+    this.opened = name;
+    for (const [each, tab] of this.tabs) tab.ariaExpanded = String(each === name);
+    Object.assign(this.panel, { hidden: !name, ariaLabel: name ? texts[name] : null });
+    this.write();
+    this.panel.scrollTop = 0;
+  }
+
+  private write(): void {
+    this.panel.replaceChildren(...(this.opened ? this[this.opened]() : []));
+  }
+
+  private task(): HTMLElement[] {
+    const said = (what: string) => [textOf(`${this.challenge}.${what}`)].flatMap((sentence) => (sentence ? [paragraph(sentence)] : []));
+    const list = (className: string, pairs: [HTMLElement, (Node | string)[]][]) =>
+      element('dl', { className }, ...pairs.flatMap(([term, means]) => [element('dt', {}, term), element('dd', {}, ...means)]));
+    return [
+      ...said('task'),
+      ...said('goals'),
+      element('h3', {}, texts.messagesHeading),
+      list('exchanges', CHALLENGES[this.challenge]!.messages.map(([request, answer]) => [code(request), [code(answer)]])),
+      ...said('errors'),
+      element('h3', {}, texts.interfaceHeading),
+      list('interface', Object.entries(INTERFACE).map(([key, use]) => [code(use), marked(textOf(key)!)])),
+    ];
+  }
+
+  private hint(): HTMLElement[] {
+    const { challenge } = this;
+    const count = this.hintsRead.get(challenge) ?? 1;
+    const hintAt = (number: number) => textOf(`${challenge}.hint.${number}`);
+    // The pressed button goes, so the focus moves to what is new.
+    const reveal = (change: () => void, selector: string) => () => {
+      change();
+      this.write();
+      const news = this.panel.querySelector<HTMLElement>(selector)!;
+      news.tabIndex = -1;
+      news.focus();
+    };
+    const hints = element('ol', {}, ...Array.from({ length: count }, (_, i) => element('li', {}, ...marked(hintAt(i + 1)!))));
+    const next = hintAt(count + 1) ? [button(texts.nextHint, 'plain', reveal(() => this.hintsRead.set(challenge, count + 1), 'li:last-child'))] : [];
+    const solution = this.solutionsRead.has(challenge)
+      ? [element('h3', {}, texts.solution), element('pre', {}, code(example(challenge, 'solution'))), button(texts.useSolution, 'plain', this.actions.putSolution)]
+      : [paragraph(texts.solutionQuestion), button(texts.showSolution, 'plain', reveal(() => this.solutionsRead.add(challenge), 'h3'))];
+    return [hints, ...next, element('div', { className: 'solution' }, ...solution)];
+  }
+
+  private pieces(): HTMLElement[] {
+    const { challenge } = this;
+    const offers = CHALLENGES[challenge]!.pieces.map(({ id }) => button(textOf(`${challenge}.piece.${id}`)!, 'plain', () => this.actions.putPiece(id)));
+    return [paragraph(texts.piecesIntro), element('div', { className: 'pieces' }, ...offers)];
+  }
+
+  private output(): HTMLElement[] {
+    if (!this.printed.length) return [paragraph(texts.noOutput)];
+    const lines = this.printed.map(({ atMs, node, text }) =>
+      element('li', {}, element('small', {}, fill(texts.printedAt, { node, ms: atMs })), ' ', element('samp', { translate: false }, text)),
+    );
+    return [element('ul', { className: 'printed' }, ...lines)];
+  }
+}

@@ -1,0 +1,1 @@
+const seen = (node.disk.seen ??= new Set());

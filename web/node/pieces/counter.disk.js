@@ -1,0 +1,1 @@
+const sums = (node.disk.sums ??= { [node.id]: 0 });

@@ -1,0 +1,5 @@
+setInterval(() => {
+  for (const other of others) {
+    node.send(other, { type: 'sums', sums });
+  }
+}, 700);

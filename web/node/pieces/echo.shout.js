@@ -1,0 +1,4 @@
+node.on('echo', (request) => {
+  const echo = `${request.body.echo}!`;
+  node.reply(request, { type: 'echo_ok', echo });
+});
