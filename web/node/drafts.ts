@@ -2,8 +2,10 @@
 
 export interface Draft {
   text: string;
-  /** The last text that the person typed, if something else has replaced it since: Undo leads back to it. */
-  typed?: string | undefined;
+  /** Whether the person has typed in it since it came. */
+  typed: boolean;
+  /** The last typed text that a solution, a piece or a link has replaced: Undo leads back to it, also on another day. */
+  replaced?: string | undefined;
 }
 
 const keyOf = (challenge: string) => `microsims-program-${challenge}`;
@@ -14,8 +16,8 @@ const inMemory = new Map<string, Draft>();
 export function draftOf(challenge: string): Draft | undefined {
   if (inMemory.has(challenge)) return inMemory.get(challenge);
   try {
-    const { text, typed } = JSON.parse(localStorage.getItem(keyOf(challenge))!) as Draft;
-    return typeof text === 'string' ? { text, typed: typeof typed === 'string' ? typed : undefined } : undefined;
+    const { text, typed, replaced } = JSON.parse(localStorage.getItem(keyOf(challenge))!) as Draft;
+    return typeof text === 'string' ? { text, typed, replaced: typeof replaced === 'string' ? replaced : undefined } : undefined;
   } catch {
     return undefined;
   }

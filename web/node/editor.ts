@@ -36,12 +36,14 @@ const wrongLine = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
+export type Change = 'typed' | 'replaced' | 'undone';
+
 export class Editor {
   private readonly view: EditorView;
   private readonly extensions: Extension;
 
-  /** `changed` is not called for open(); `typed` is false after replace(), and after undoing and redoing. */
-  constructor(host: HTMLElement, run: () => void, changed: (typed: boolean) => void) {
+  /** `changed` is not called for open(). */
+  constructor(host: HTMLElement, run: () => void, changed: (how: Change) => void) {
     this.extensions = [
       keymap.of([...['Mod-Enter', 'Ctrl-Enter'].map((key) => ({ key, run: () => (run(), true) })), ...defaultKeymap, ...historyKeymap]),
       [history(), javascriptLanguage, syntaxHighlighting(highlighter), indentOnInput(), bracketMatching()],
@@ -51,7 +53,8 @@ export class Editor {
       // On a phone the sentence and the buttons cover the top of the window.
       EditorView.scrollMargins.of(({ dom }) => ({ top: Math.max(0, coveredHeight() - Math.max(0, dom.getBoundingClientRect().top)) })),
       EditorView.updateListener.of(({ docChanged, transactions }) => {
-        if (docChanged) changed(transactions.some((each) => ['input', 'delete', 'move'].some((event) => each.isUserEvent(event))));
+        const by = (event: string) => transactions.some((each) => each.isUserEvent(event));
+        if (docChanged) changed(by('replace') ? 'replaced' : by('undo') || by('redo') ? 'undone' : 'typed');
       }),
     ];
     host.replaceChildren();
@@ -111,5 +114,5 @@ function changeTo({ doc }: EditorState, text: string) {
   let from = 0;
   while (from < old.length && old[from] === text[from]) from++;
   const same = old === text;
-  return { changes: { from, to: same ? from : old.length, insert: text.slice(from) }, annotations: isolateHistory.of('full') };
+  return { changes: { from, to: same ? from : old.length, insert: text.slice(from) }, userEvent: 'replace', annotations: isolateHistory.of('full') };
 }

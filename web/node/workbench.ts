@@ -3,8 +3,8 @@
 // The sim gets what was typed when it needs it, not at each key: another program starts the run over, and the verdict
 // shall stay in sight while a person corrects the mistake.
 
-import { draftOf, keepDraft } from './drafts';
-import { Editor } from './editor';
+import { draftOf, keepDraft, type Draft } from './drafts';
+import { Editor, type Change } from './editor';
 import { element, part, say } from '../common/element';
 import { fill } from './fill';
 import { install } from './install';
@@ -30,6 +30,8 @@ interface State {
 
 /** An address with one of these means a certain program, whatever the person has written before. */
 const NAMES_A_PROGRAM = /(^|&)(program|do|at|guide|fuzz)(=|&|$)/;
+
+const ownTextOf = ({ text, typed, replaced }: Draft) => (typed ? text : replaced);
 
 export async function loadWorkbench(engine: Engine): Promise<Workbench> {
   try {
@@ -59,8 +61,8 @@ export class Workbench implements ProgramEditor {
   private search!: Search;
   private acted = () => {};
   private challenge = '';
-  /** The last text of this challenge that came from the person's own keys. */
-  private typed: string | undefined;
+  /** What the editor has. */
+  private draft: Draft = { text: '', typed: false };
   private markedLine = 0;
   private readonly status = element('p', { className: 'status', role: 'status' });
   private readonly undo = button(texts.undo, 'tool', () => this.editor.undo());
@@ -72,7 +74,7 @@ export class Workbench implements ProgramEditor {
   open(sim: Contract, said: string, acted: () => void): void {
     this.acted = acted;
     const run = () => this.attempt(() => sim.press('run'));
-    this.editor = new Editor(part('.editor'), run, (typed) => this.edited(typed));
+    this.editor = new Editor(part('.editor'), run, (how) => this.edited(how));
     this.search = new Search(this.engine, acted);
     this.notes = new Notes(part('.note-tabs'), {
       putPiece: (id) => this.put(withPiece(this.editor.text, this.challenge, id), texts.pieceIsIn),
@@ -147,17 +149,18 @@ export class Workbench implements ProgramEditor {
     const sims = this.engine.program();
     const wanted = draft && !showsSims && this.state().program !== 'link' ? draft.text : sims;
     this.challenge = challenge;
-    this.typed = draft?.typed ?? draft?.text;
-    this.editor.open([this.typed ?? wanted, draft?.text ?? wanted, wanted]);
+    this.draft = draft?.text === wanted ? draft : { text: wanted, typed: false, replaced: draft && ownTextOf(draft) };
+    this.editor.open([draft?.replaced ?? draft?.text ?? wanted, draft?.text ?? wanted, wanted]);
     this.markedLine = 0;
     say(this.status, draft && wanted !== draft.text ? texts.linkHidesDraft : '');
     this.showTools();
   }
 
-  private edited(typed: boolean): void {
+  private edited(how: Change): void {
+    const { draft } = this;
     const { text } = this.editor;
-    if (typed) this.typed = text;
-    keepDraft(this.challenge, { text, typed: typed ? undefined : this.typed });
+    this.draft = how === 'replaced' ? { text, typed: false, replaced: ownTextOf(draft) } : { ...draft, text, typed: draft.typed || how === 'typed' };
+    keepDraft(this.challenge, this.draft);
     this.markedLine = 0;
     say(this.status, '');
     this.showTools();
