@@ -185,6 +185,7 @@ function enter(call: string): void {
     // interpreter.ts adds these two fields to `start`.
     Object.assign(node, { id: name, ids: first!.split(',') });
     mayCatch = second === 'true';
+    lastMessage = Date.now() * 100_000; // a reply to the node's former life must not match a new request
   }
 }
 

@@ -3,7 +3,7 @@
 Promise.all(['fs', 'readline', 'v8'].map((name) => import(`node:${name}`))).then(([fs, readline, v8]) => {
   const handlers = new Map([['topology', (request) => node.reply(request, { type: 'topology_ok' })]]);
   const waiting = new Map();
-  let lastMessage = 0;
+  let lastMessage = Date.now() * 1000; // unlike those before a restart
   let file;
 
   function save() {

@@ -1,0 +1,132 @@
+// Write a Node with the real module and interpreter: examples, pieces and wrong programs get the verdicts that they deserve.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { openEngine, openLink } from '../../web/build/engine.mjs';
+import { imported } from '../../web/build/interpreter.mjs';
+
+const folder = process.env.MODULE ?? 'build/web/web';
+const engine = await openEngine(readFileSync(join(folder, 'microsims.js'), 'utf8'), readFileSync(join(folder, 'microsims.wasm')));
+const [{ example }, { withPiece }, { CHALLENGES }] = await Promise.all(['programs', 'pieces', 'challenges'].map(imported));
+
+const ALL_FAULTS = 'lose=true&cut=true&restart=true';
+
+/** The state after pressing Run or Find. */
+function judged(challenge, program, query = '', button = 'run') {
+  openLink(engine, 'write-a-node', `challenge=${challenge}&${query}`);
+  assert.equal(engine.setProgram(program) + engine.press(button), '');
+  while (engine.findMore());
+  return JSON.parse(engine.state());
+}
+
+/** The kinds of verdicts for so many seeds, in alphabetical order. */
+const kindsOf = (challenge, program, query, seeds = 30) =>
+  [...new Set(Array.from({ length: seeds }, (_, i) => judged(challenge, program, `seed=${i + 1}&${query}`).verdict.kind))].sort();
+
+const failures = (...how) => kindsOf(...how).filter((kind) => kind !== 'ok');
+
+for (const [challenge, passes, fails, kind] of [
+  ['echo', ALL_FAULTS],
+  ['unique-ids', 'lose=true&cut=true', 'restart=true', 'duplicate-id'],
+  ['broadcast', '', 'cut=true', 'lost-message'],
+  ['counter', 'nodes=1', '', 'wrong-sum'],
+  ['register', 'nodes=1', '', 'not-linearizable'],
+]) {
+  test(`the first program of ${challenge} passes with “${passes}”${kind ? `, and fails with “${fails}”` : ''}`, () => {
+    const program = example(challenge, 'start');
+    assert.equal(judged(challenge, program).verdict.kind, 'ok', 'its first run');
+    assert.deepEqual(failures(challenge, program, passes), []);
+    if (kind) assert.deepEqual(failures(challenge, program, fails), [kind]);
+    assert.equal(judged(challenge, program, '', 'find').verdict.kind, kind ?? 'ok');
+  });
+
+  test(`the solution of ${challenge} passes under all faults`, () => {
+    const program = example(challenge, 'solution');
+    for (const [size, seeds] of [['nodes=1', 10], ['nodes=2', 30], ['nodes=3', 200], ['nodes=5&operations=100', 20], ['nodes=25&operations=100', 3]]) {
+      assert.deepEqual(failures(challenge, program, `${size}&${ALL_FAULTS}`, seeds), [], size);
+    }
+    assert.ok(judged(challenge, program, '', 'find').solved.goals.every(({ met }) => met));
+  });
+}
+
+test('the solution of Broadcast meets the strictest of each published goal', () => {
+  const { messages, operations, medianMs, slowestMs } = judged('broadcast', example('broadcast', 'solution'), 'nodes=25&operations=100');
+  assert.ok(messages / operations < 20 && medianMs < 400 && slowestMs < 600, [messages, operations, medianMs, slowestMs].join());
+});
+
+/** An example with one change. */
+function changed(challenge, which, from, to) {
+  const program = example(challenge, which);
+  assert.ok(program.includes(from), from);
+  return [challenge, program.replace(from, to)];
+}
+
+const FORGETFUL_FLOOD = "for (const other of others) node.send(other, { type: 'gossip', message: request.body.message });";
+const ASKS_TWICE = "setTimeout(() => node.rpc(leader, body), 400), node.reply(request, await";
+
+for (const [what, [challenge, program], query, kind] of [
+  ['another text', changed('echo', 'start', 'echo });', "echo: 'hi' });"), '', 'wrong-echo'],
+  ['a wrong type', changed('echo', 'start', 'echo_ok', 'echo'), '', 'wrong-type'],
+  ['no reply', ['echo', "node.on('echo', () => {});"], '', 'no-answer'],
+  ['no handler', ['echo', '// nothing'], '', 'only-errors'],
+  ['send in place of reply', changed('echo', 'start', 'reply(request,', 'send(request.src,'), '', 'not-a-reply'],
+  ['a misspelt name', changed('echo', 'start', 'request.body', 'reqest.body'), '', 'program-error'],
+  ['an endless loop', changed('echo', 'start', 'const {', 'while (true);\nconst {'), '', 'too-many-steps'],
+  ['a growing list', ['echo', "const all = []; node.on('echo', () => { for (;;) all.push([]); });"], '', 'too-much-memory'],
+  ['timers that multiply', ['echo', 'const twice = () => { setTimeout(twice); setTimeout(twice); }; twice();'], '', 'too-many-timers'],
+  ['a count without the name', changed('unique-ids', 'solution', 'node.id}-', "''}"), '', 'duplicate-id'],
+  ['a disk that is emptied at each start', changed('unique-ids', 'solution', '??=', '='), 'restart=true', 'duplicate-id'],
+  ['a set in place of a list', changed('broadcast', 'start', '[...seen]', 'seen'), '', 'bad-member'],
+  ['a number that nobody sent', changed('broadcast', 'start', 'new Set()', 'new Set([-1])'), '', 'invented-message'],
+  ['a node that does not exist', changed('broadcast', 'start', 'send(other', "send('n99'"), '', 'unknown-receiver'],
+  ['gossip that never ends', changed('broadcast', 'start', 'seen.add(request.body.message);', FORGETFUL_FLOOD), '', 'too-many-messages'],
+  ['retries from memory', changed('broadcast', 'solution', 'node.disk.seen ??= ', ''), 'restart=true', 'lost-message'],
+  ['sums that are added twice', changed('counter', 'solution', 'Math.max(sums[id] ?? 0, theirs[id])', '(sums[id] ?? 0) + theirs[id]'), '', 'wrong-sum'],
+  ['a cas that does not compare', changed('register', 'solution', 'now !== from', 'false'), '', 'not-linearizable'],
+  ['a write that is sent twice', changed('register', 'solution', 'node.reply(request, await', ASKS_TWICE), 'operations=40', 'not-linearizable'],
+  ['a time-out that is called definite', changed('register', 'solution', 'body));\n}', 'body, 150).catch(() => ({ type: "error", code: body.type === "read" ? 0 : 11 })));\n}'), 'operations=40', 'not-linearizable'],
+]) {
+  test(`${what}: ${kind}`, () => {
+    const before = process.cpuUsage();
+    judged(challenge, program, query);
+    assert.ok(process.cpuUsage(before).user < 2e6, 'a run takes less than two seconds');
+    assert.ok(failures(challenge, program, query, kind.startsWith('too') ? 1 : 10).includes(kind), failures(challenge, program, query, 1).join());
+  });
+}
+
+test('the same seed gives the same run, whatever ran before', () => {
+  const program = withPiece(example('unique-ids', 'start'), 'unique-ids', 'random');
+  const run = (seed) => [judged('unique-ids', `${program}\nconsole.log(Math.random());`, `seed=${seed}&${ALL_FAULTS}`), engine.history()];
+  const first = run(5);
+  assert.notDeepEqual(run(6)[0].log, first[0].log);
+  judged('echo', 'for (;;);');
+  assert.deepEqual(run(5), first);
+});
+
+test('any two pieces make a program without mistakes, and a piece changes nothing the second time', () => {
+  for (const [challenge, { pieces }] of Object.entries(CHALLENGES)) {
+    for (const [one, other] of pieces.flatMap((a) => pieces.map((b) => [a.id, b.id]))) {
+      const first = withPiece(example(challenge, 'start'), challenge, one);
+      const second = withPiece(first, challenge, other);
+      if (one === other) assert.equal(second, first);
+      const { verdict, log } = judged(challenge, second);
+      assert.match(verdict.kind, /^(ok|wrong-echo|duplicate-id|wrong-sum|not-linearizable)$/, `${one}, ${other}: ${verdict.words}`);
+      assert.doesNotMatch(JSON.stringify(log), /threw|no handler/, `${challenge}: ${one}, ${other}`);
+    }
+  }
+});
+
+for (const [challenge, ...pieces] of [
+  ['unique-ids', 'name'],
+  ['broadcast', 'repeat', 'disk'],
+  ['counter', 'repeat', 'disk'],
+  ['register', 'leader', 'disk'],
+  ['register', 'service'],
+]) {
+  test(`the pieces ${pieces.join(' and ')} solve ${challenge}`, () => {
+    const program = pieces.reduce((so, piece) => withPiece(so, challenge, piece), example(challenge, 'start'));
+    assert.deepEqual(failures(challenge, program, ALL_FAULTS), []);
+  });
+}

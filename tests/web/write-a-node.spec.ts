@@ -1,0 +1,216 @@
+// Write a Node as a person uses it. tests/site/programs.test.mjs has the verdicts of many programs.
+
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test, type Page } from '@playwright/test';
+import { execFileSync } from 'node:child_process';
+import { resolve } from 'node:path';
+import { button, chooseBy, FRAME, openHost, openSim, simPage, untilReady } from './sim';
+
+interface State {
+  running: boolean;
+  program: string;
+  solved: object | null;
+  verdict: { ok: boolean; kind: string; words: string; seed: number } | null;
+}
+
+const { open, state } = simPage<State>('write-a-node');
+const editor = (page: Page) => page.getByRole('textbox', { name: 'Program' });
+const program = (page: Page) => page.evaluate(() => microsim.program());
+const verdict = async (page: Page) => (await state(page)).verdict;
+const FIND = 'Find a Run That Breaks It';
+const SEARCH = { timeout: 45_000 };
+
+async function typeAtEnd(page: Page, text: string): Promise<void> {
+  await editor(page).press('Control+End');
+  await page.keyboard.type(text);
+}
+
+let complaints: string[];
+test.beforeEach(({ page }) => {
+  complaints = [];
+  page.on('pageerror', (error) => complaints.push(error.message));
+  page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
+});
+test.afterEach(() => expect(complaints).toEqual([]));
+
+test('the first program passes a run, a search breaks it, and the hint’s change solves it', async ({ page }) => {
+  test.slow();
+  await open(page);
+  await button(page, 'Run').click();
+  expect(await verdict(page)).toMatchObject({ ok: true });
+  await button(page, FIND).click();
+  await expect.poll(() => verdict(page), SEARCH).toMatchObject({ kind: 'duplicate-id' });
+  const broken = (await verdict(page))!;
+  await expect(page.locator('#sentence')).toContainText(broken.words, SEARCH);
+
+  await button(page, 'Hint').click();
+  for (let i = 0; i < 2; i++) await button(page, 'Next Hint').click();
+  await expect(page.locator('#notes li').last()).toBeFocused();
+  await expect(page.locator('#notes')).toContainText('node.disk.last ??= 0');
+  await editor(page).fill((await program(page)).replaceAll(/(let )?last/g, 'node.disk.last').replace(' = 0', ' ??= 0'));
+  await expect(page.locator('#sentence')).toContainText(broken.words);
+  await page.keyboard.press('Control+Enter');
+  expect(await verdict(page)).toMatchObject({ ok: true, seed: broken.seed });
+  await expect(page.locator('#canvas')).toBeVisible();
+  await button(page, FIND).click();
+  await expect(page.locator('#sentence')).toContainText('Solved', SEARCH);
+});
+
+test('the line of an error is marked until it is edited, and the output can be read', async ({ page }) => {
+  await open(page, '?challenge=echo');
+  await typeAtEnd(page, 'console.log("I am", node.id);\nnobody();');
+  await page.keyboard.press('Control+Enter');
+  await expect(page.locator('.cm-line.wrong')).toHaveText('nobody();');
+  await expect(page.locator('#sentence')).toContainText('line 8', SEARCH);
+  await button(page, 'Output').click();
+  await expect(page.locator('#notes li').first()).toContainText('I am n1');
+  await typeAtEnd(page, ' ');
+  await expect(page.locator('.cm-line.wrong')).toHaveCount(0);
+});
+
+test('the keyboard passes through the editor, and a question mark is typed there', async ({ page }) => {
+  await open(page);
+  const before = await program(page);
+  await button(page, 'Download').focus();
+  await page.keyboard.press('Tab');
+  await expect(editor(page)).toBeFocused();
+  await typeAtEnd(page, '// why?');
+  await page.keyboard.press('Tab');
+  await expect(editor(page)).not.toBeFocused();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  expect(await program(page)).toBe(`${before}// why?`);
+});
+
+test('what was typed outlasts another challenge, the solution, Start Over and a reload', async ({ page }) => {
+  await open(page);
+  const first = await program(page);
+  await typeAtEnd(page, '// mine');
+  await chooseBy(page, 'mouse', 'challenge', 'counter');
+  await expect(editor(page)).toContainText('delta');
+  await chooseBy(page, 'mouse', 'challenge', 'unique-ids');
+  await expect(editor(page)).toContainText('// mine');
+
+  await button(page, 'Start Over').click();
+  expect(await program(page)).toBe(first);
+  await button(page, 'Undo').click();
+  await button(page, 'Hint').click();
+  await expect(page.locator('#notes pre')).toHaveCount(0);
+  await button(page, 'Show a Solution').click();
+  await button(page, 'Put It in the Editor').click();
+  await typeAtEnd(page, '// more');
+  await page.reload();
+  await untilReady(page);
+  expect(await program(page)).toMatch(/node\.disk.*\/\/ more$/s);
+  await button(page, 'Undo').click();
+  expect(await program(page)).toBe(`${first}// mine`);
+});
+
+test('a link carries the program, says so, waits for Run, and keeps the reader’s own', async ({ page }) => {
+  await open(page, '?restart=true');
+  const theirs = `${await program(page)}// 100% + “größer” & #1?\n`;
+  const link = await page.evaluate((text) => (microsim.program(text), microsim.press('run'), microsim.advance(2), microsim.link('moment')), theirs);
+  const wanted = await verdict(page);
+  await typeAtEnd(page, '// mine');
+
+  await page.goto(`${link}).`);
+  await untilReady(page);
+  expect(await program(page)).toBe(theirs);
+  expect(await state(page)).toMatchObject({ program: 'link', verdict: null });
+  await expect(page.locator('#sentence')).toContainText('came with the link');
+  await button(page, 'Run').click();
+  expect(await verdict(page)).toEqual(wanted);
+  await button(page, 'Undo').click();
+  expect(await program(page)).toBe(`${theirs}// mine`);
+
+  await page.goto(link.replace(/(program=.{40}).*/, '$1'));
+  await expect(page.locator('.notice')).toContainText('incomplete');
+});
+
+test('a search shows its progress, and can be stopped', async ({ page }) => {
+  await open(page, '?challenge=broadcast&nodes=25&operations=100&program=solution');
+  await button(page, FIND).click();
+  await expect.poll(() => page.getByRole('progressbar').evaluate((bar: HTMLProgressElement) => bar.value)).toBeGreaterThan(1);
+  await button(page, 'Stop').click();
+  expect(await state(page)).toMatchObject({ running: false, solved: null });
+  await expect(button(page, FIND)).toBeFocused();
+});
+
+test('an endless loop ends with a sentence, and the next program runs', async ({ page }) => {
+  await open(page);
+  const kinds = await page.evaluate(() => {
+    const kindOf = (text: string) => (microsim.program(text), microsim.press('run'), (microsim.state() as State).verdict!.kind);
+    return ['for (;;);', '(function f() { f(); })()', "eval('('.repeat(1e5))", microsim.program()].map(kindOf);
+  });
+  expect(kinds).toEqual(['too-many-steps', 'program-error', 'program-error', 'ok']);
+});
+
+test('microsim.program() refuses what is no program, and other sims have none and load none', async ({ page }) => {
+  const refusal = (text: unknown) => page.evaluate((text) => microsim.program(text as string), text).catch((error: Error) => error.message);
+  await open(page);
+  const before = await program(page);
+  expect(await refusal(7)).toContain('TypeError: A program is a string');
+  expect(await refusal('x'.repeat(20_001))).toMatch(/RangeError: .*at most 20,?000 bytes/);
+  expect(await program(page)).toBe(before);
+
+  const files: string[] = [];
+  page.on('request', (request) => files.push(request.url()));
+  await openSim(page);
+  expect(await refusal('')).toContain('Only Write a Node');
+  expect(files.join()).not.toMatch(/workbench|quickjs/);
+});
+
+test('Download saves what is in the editor as a node for Maelstrom', async ({ page }, info) => {
+  await open(page);
+  await typeAtEnd(page, 'last = 41;');
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download').click()]);
+  const file = info.outputPath(download.suggestedFilename());
+  await download.saveAs(file);
+  const input = [{ type: 'init', msg_id: 1, node_id: 'n0', node_ids: ['n0'] }, { type: 'generate', msg_id: 2 }]
+    .map((body) => `${JSON.stringify({ src: 'c1', dest: 'n0', body })}\n`)
+    .join('');
+  expect(execFileSync(process.execPath, [file], { input, encoding: 'utf8' })).toContain('"id":"n0-42"');
+});
+
+test('it runs from a disk with no other file, and in a frame that may store nothing', async ({ page }) => {
+  const run = () => (microsim.program(`${microsim.program()}// changed`), microsim.press('run'), microsim.state() as State);
+  const files: string[] = [];
+  page.on('request', (request) => files.push(request.url()));
+  const file = `file://${resolve(test.info().config.rootDir, '../../dist/sims/write-a-node/offline.html')}`;
+  await openSim(page, '', file);
+  expect(await page.evaluate(run)).toMatchObject({ program: 'own', verdict: { ok: true } });
+  await expect(page.locator('.cm-scroller')).toHaveCSS('display', 'flex');
+  expect(files.filter((url) => !url.startsWith('data:'))).toEqual([file]);
+
+  const frame = await openHost(page, FRAME.replace('quorum-calculator', 'write-a-node').replace('<iframe', '<iframe sandbox="allow-scripts"'));
+  expect(await frame.evaluate(run)).toMatchObject({ program: 'own', verdict: { ok: true } });
+});
+
+for (const colorScheme of ['light', 'dark'] as const) {
+  test(`axe finds nothing in the notes or in a marked line, ${colorScheme}`, async ({ page }) => {
+    test.slow();
+    await page.emulateMedia({ colorScheme });
+    await open(page, '?challenge=register&paused=1');
+    await page.evaluate(() => (microsim.program(`console.log(1); nobody('a', 1); // why\n${microsim.program()}`), microsim.press('run')));
+    for (const name of ['Task', 'Pieces', 'Output', 'Hint', 'Show a Solution']) {
+      await button(page, name).click();
+      expect((await new AxeBuilder({ page }).setLegacyMode().analyze()).violations.map(({ id, nodes }) => `${id}: ${nodes[0]!.html}`), name).toEqual([]);
+    }
+  });
+}
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 640 }, hasTouch: true });
+
+  test('a piece mends the program, while the sentence, Run and Find stay in sight', async ({ page }) => {
+    await open(page, '?challenge=broadcast&cut=true');
+    await button(page, 'Run').tap();
+    expect(await verdict(page)).toMatchObject({ kind: 'lost-message' });
+    await button(page, 'Pieces').tap();
+    await button(page, 'Send again until it is confirmed').tap();
+    await page.locator('.cm-line').last().scrollIntoViewIfNeeded();
+    await expect(page.locator('#canvas')).not.toBeInViewport();
+    for (const each of [page.locator('#sentence'), button(page, 'Run'), button(page, FIND)]) await expect(each).toBeInViewport({ ratio: 1 });
+    await button(page, 'Run').tap();
+    expect(await verdict(page)).toMatchObject({ ok: true });
+  });
+});
