@@ -28,7 +28,7 @@ function handled(code, how) {
   return ask(how);
 }
 
-const valueOf = (expression, how) => bodies(handled(`node.reply(request, { type: 'ok', value: ${expression} });`, how))[0].value;
+const resultOf = (expression, how) => bodies(handled(`node.reply(request, { type: 'ok', value: ${expression} });`, how))[0].value;
 
 test('a client gets all members in canonical form, a node only the type', () => {
   assert.deepEqual(handled("node.reply(request, { type: 'ok', id: { b: [1, { z: 0, y: '\\t' }], a: null }, none: undefined }); node.send('n2', { type: 'hi', x: 1 });"), [
@@ -62,8 +62,8 @@ test('a function cannot outlast a restart', () => {
 });
 
 test('time and chance come from the call', () => {
-  assert.deepEqual(valueOf('[Date.now(), +new Date(), performance.now(), new Date().getHours(), new Date(1970, 0, 1).getTime()]'), [40, 40, 40, 0, 0]);
-  const drawn = (seed) => valueOf('Array.from({ length: 1000 }, Math.random)', { seed });
+  assert.deepEqual(resultOf('[Date.now(), +new Date(), performance.now(), new Date().getHours(), new Date(1970, 0, 1).getTime()]'), [40, 40, 40, 0, 0]);
+  const drawn = (seed) => resultOf('Array.from({ length: 1000 }, Math.random)', { seed });
   const numbers = drawn(1);
   assert.deepEqual(drawn(1), numbers);
   assert.equal(new Set([...numbers, ...drawn(2)]).size, 2000);
@@ -118,8 +118,8 @@ test('a mistake that the program catches is printed', () => {
 
 test('a program reaches nothing outside', () => {
   const outside = ['fetch', 'XMLHttpRequest', 'WebSocket', 'document', 'window', 'localStorage', 'process', 'require', 'std', 'os', 'WebAssembly'];
-  assert.deepEqual(valueOf(`${JSON.stringify(outside)}.filter((name) => name in node.send.constructor('return globalThis')())`), []);
-  assert.match(valueOf("await import('fs').catch(String)"), /could not load/);
+  assert.deepEqual(resultOf(`${JSON.stringify(outside)}.filter((name) => name in node.send.constructor('return globalThis')())`), []);
+  assert.match(resultOf("await import('fs').catch(String)"), /could not load/);
 });
 
 for (const [what, code, kind] of [
@@ -139,7 +139,7 @@ for (const [what, code, kind] of [
     assert.ok(process.cpuUsage(before).user < 2e6);
     assert.match(effects.join(), new RegExp(`^fail,${kind},[23],`));
     assert.deepEqual(handled(code), effects);
-    assert.equal(valueOf('1 + 1'), 2);
+    assert.equal(resultOf('1 + 1'), 2);
   });
 }
 
