@@ -218,7 +218,7 @@ MessageId Machines::record(NodeId from, NodeId to, Body body) {
   message.body = std::move(body);
   bytes_ += message.body.json.size();
   const NodeId node = run_.is_node(from) ? from : to;
-  if (message.id >= settings_.limits.messages) {
+  if (message.id > settings_.limits.messages) {
     stop({.kind = Verdict::too_many_messages,
           .node = node,
           .message = message.id,

@@ -32,4 +32,5 @@ int main() {
   golden::queueing();
   golden::gossip();
   golden::failure();
+  golden::workload();
 }

@@ -53,5 +53,6 @@ void lag();
 void queueing();
 void gossip();
 void failure();
+void workload();
 
 }  // namespace golden

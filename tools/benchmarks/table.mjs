@@ -35,6 +35,7 @@ const rows = [
   ['the same, sequential?', 'judge_sequential'],
   ['the same, all session guarantees?', 'judge_guarantees'],
   ['200,000 operations of 5 clients, linearizable?', 'judge_long'],
+  ['broadcast workload, 25 nodes, 100 operations, run and judged', 'workload_broadcast'],
   ['a request of 20,000 a second to a leader and 6 replicas', 'request_served'],
   ['any place of that run, sought: Read Replicas', 'place_sought/read_replicas'],
   ['the same in Gossip, 2,000 nodes', 'place_sought/gossip'],

@@ -1,0 +1,47 @@
+#include <catch2/catch_test_macros.hpp>
+#include <stdexcept>
+
+#include "changed.hpp"
+
+namespace workload_test {
+namespace {
+
+FailureSearch searched(Program& program, const Settings& settings) {
+  FailureSearch search(settings);
+  for (double before = 0; !search.done(); before = search.progress()) {
+    search.step(program);
+    CHECK(search.progress() >= before);
+  }
+  CHECK(search.progress() == 1);
+  return search;
+}
+
+}  // namespace
+
+TEST_CASE("The search finds a short failing run, which its settings repeat", "[workload]") {
+  for (const Workload workload : all_workloads) {
+    if (workload == Workload::echo) continue;
+    const auto program = naive_program(workload);
+    const FailureSearch search = searched(*program, {.workload = workload,
+                                                     .operations = 50,
+                                                     .cut = workload == Workload::broadcast,
+                                                     .restart = workload == Workload::unique_ids});
+    REQUIRE(search.found());
+    const Run& found = *search.found();
+    CHECK(!found.verdict.passed());
+    CHECK(found.settings.operations <= 3);
+    CHECK(story(run_naive(found.settings)) == story(found));
+  }
+}
+
+TEST_CASE("The search ends after its seeds, or at a program's error", "[workload]") {
+  const Settings settings{.workload = Workload::unique_ids, .restart = true};
+  const FailureSearch in_vain = searched(*right_program(settings.workload), settings);
+  CHECK(!in_vain.found());
+  CHECK(in_vain.runs() == 200);
+  TextProgram broken([](const std::string&) { return "fail\tsteps\t1\t"; });
+  CHECK(searched(broken, settings).runs() == 1);
+  CHECK_THROWS_AS(FailureSearch(settings, 0), std::invalid_argument);
+}
+
+}  // namespace workload_test
