@@ -219,7 +219,7 @@ Verdict judge_silence(const Run& run) {
     const Operation& operation = run.operations[i];
     // The run does not wait for late answers to final operations.
     if (operation.answer != 0 || operation.final) continue;
-    if (run.messages[operation.request - 1].body.number("msg_id") == answered[operation.client]) {
+    if (run.message(operation.request).body.number("msg_id") == answered[operation.client]) {
       continue;
     }
     return shown_by(operation, {.kind = Verdict::no_answer, .operations = {i}});

@@ -93,13 +93,13 @@ void Machines::disturb(const Disturbance& disturbance) {
   if (result != simulation::Disturbance::done) return;
   MessageId number = disturbance.message;
   if (disturbance.kind == Disturbance::duplicate) {
-    const Message& original = run_.messages[number - 1];
+    const Message& original = run_.message(number);
     number = record(original.from, original.to, original.body);
     run_.messages.back().copied_at = now();
     numbers_.push_back(number);
   }
   follow_flights();
-  disturbed_until_ = std::max(disturbed_until_, run_.messages[number - 1].arrives_at);
+  disturbed_until_ = std::max(disturbed_until_, run_.message(number).arrives_at);
 }
 
 MessageId Machines::request(NodeId node, std::uint32_t client, Body body) {
@@ -121,14 +121,14 @@ void Machines::stop(Verdict verdict) {
 }
 
 void Machines::receive(NodeId from, NodeId to, const Parcel& parcel) {
-  const Body& body = run_.messages[parcel.number - 1].body;
+  const Body& body = run_.message(parcel.number).body;
   if (run_.is_service(to)) return send(to, from, store_.answer(body));
   const std::string src = run_.is_service(from) ? std::string(service_name) : node_name(from);
   call({.kind = Call::message, .node = to, .src = src, .body = &body});
 }
 
 void Machines::timer(NodeId node, std::uint64_t token) {
-  const std::uint64_t id = timer_ids_[token];
+  const std::uint64_t id = timer_ids_[static_cast<std::size_t>(token)];
   const auto found = tokens_[node].find(id);
   if (found == tokens_[node].end() || found->second != token) return;
   tokens_[node].erase(found);
@@ -237,11 +237,12 @@ MessageId Machines::record_of_client(NodeId from, NodeId to, std::uint32_t clien
 }
 
 void Machines::follow_flights() {
+  const auto place = [](MessageId number) { return static_cast<std::size_t>(number - 1); };
   for (const auto& event : simulation_.take_trace()) {
     simulation::Flight flight = event.message;
-    flight.id = numbers_[flight.id - 1];
-    if (flight.copy_of != 0) flight.copy_of = numbers_[flight.copy_of - 1];
-    static_cast<simulation::Flight&>(run_.messages[flight.id - 1]) = flight;
+    flight.id = numbers_[place(flight.id)];
+    if (flight.copy_of != 0) flight.copy_of = numbers_[place(flight.copy_of)];
+    static_cast<simulation::Flight&>(run_.messages[place(flight.id)]) = flight;
     last_arrival_ = std::max(last_arrival_, flight.arrives_at);
   }
 }

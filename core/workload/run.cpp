@@ -108,7 +108,7 @@ class Director {
   };
 
   Time now() const { return machines_.now(); }
-  const Message& message(MessageId number) const { return run_.messages[number - 1]; }
+  const Message& message(MessageId number) const { return run_.message(number); }
 
   // Keeps one such event in the queue for each instant, however many operations wait.
   void proceed_at(Time time) {

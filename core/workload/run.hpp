@@ -204,6 +204,9 @@ struct Run {
   Figures figures{};
   Verdict verdict{};
 
+  const Message& message(MessageId number) const {
+    return messages[static_cast<std::size_t>(number - 1)];
+  }
   bool is_node(NodeId place) const { return place < settings.nodes; }
   bool is_service(NodeId place) const { return place == 2 * settings.nodes; }
   bool is_client(NodeId place) const { return !is_node(place) && !is_service(place); }
