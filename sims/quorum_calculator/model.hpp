@@ -1,9 +1,11 @@
 #pragma once
 // N replicas, W acknowledgements, R answers: does a read meet the last write?
 //
-//            Client
-//          /  |  |  \            a write goes to all N and waits for W, a read asks R
-//        (1) (2) (3) (4) (5)     those in both sets hold the latest version
+//            Office
+//          /  |  |  \            a write of a price goes to all N and waits for W,
+//        (1) (2) (3) (4) (5)     a read asks R: those in both sets hold the latest version
+//                 \   |  /
+//                   Till
 //
 // Once W have acknowledged a write, the run rests: the other copies stay under way until they are let
 // go or the next write is sent, and reads can miss them. What an action decides is in the state at
@@ -22,6 +24,9 @@
 
 namespace microsims {
 
+/// What the version stores: each write makes coffee a dollar dearer. "$4"
+std::string price_of(int version);
+
 class QuorumCalculator : public ModelOf<QuorumCalculator> {
  public:
   /// A request that was not sent, since too few replicas were up.
@@ -36,6 +41,10 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   const Store& store() const { return store_; }
   /// Whether a message is a copy that nobody waits for.
   bool is_copy(const Message& message) const;
+  /// Whether it is a read or its answer.
+  static bool is_of_read(const Message& message) {
+    return message.kind >= static_cast<int>(Store::Kind::read);
+  }
   /// The last request, if it was refused.
   const std::optional<Refused>& refused() const { return refused_; }
   int down() const { return quorum_.n - static_cast<int>(store_.live().size()); }
@@ -101,6 +110,7 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   Store store_;
   Microseconds ahead_ = 0us;  // how much further the store's clock is than the run's: it has leapt
   std::optional<Refused> refused_;
+  bool was_stale_ = false;   // the till has shown an old price in this run
   bool begun_anew_ = false;  // versions were lost to another N
   distributed::LatencyProfile latency_ = distributed::LatencyProfile::lnkd_ssd;
   double node_percent_ = 99;

@@ -1,4 +1,4 @@
-// The client above its replicas, the key, and what follows from N, W and R; under Experiments what
+// The shop with its replicas, the key, and what follows from N, W and R; under Experiments what
 // the three numbers cost and what they leave open:
 //
 //   by counting          in time                by failures
@@ -11,11 +11,11 @@
 #include "quorum/staleness.hpp"
 #include "quorum_calculator/model.hpp"
 #include "quorum_calculator/texts.hpp"
-#include "quorum_calculator/view_fan.hpp"
+#include "quorum_calculator/view_shop.hpp"
 #include "stage/draw/charts.hpp"
-#include "stage/draw/easing.hpp"
 #include "stage/draw/facts.hpp"
 #include "stage/draw/legend.hpp"
+#include "stage/draw/shapes.hpp"
 #include "stage/draw/view.hpp"
 
 namespace microsims {
@@ -32,94 +32,6 @@ struct FactLine {
   bool sign = false;        // before it a tick or a cross, by its tone
   std::string rest{};       // behind it, softly
 };
-
-void show_replicas(const Canvas& canvas, ClusterPicture& cluster, const Store& store) {
-  const Theme& theme = canvas.theme();
-  const auto answered = [](const std::optional<Request>& request) {
-    return request ? request->answered : std::vector<int>{};
-  };
-  for (int i = 0; i < store.size(); ++i) {
-    const int version = store.version(i);
-    DrawnNode& stand = cluster.nodes[static_cast<std::size_t>(i) + 1];
-    stand.down = !store.up(i);
-    stand.caption = phrase({"v", version});
-    if (version == store.latest()) stand.caption_colour = theme.text;
-    if (stand.down && stand.radius >= 26) {
-      stand.badges.push_back({texts::down, theme.red});
-    } else if (stand.down) {
-      // A badge would hide a small node.
-      stand.caption = texts::down;
-      stand.caption_colour = theme.red.text;
-    }
-    stand.control = phrase({node_id(i), "-down"});
-    stand.tip = fill(stand.down ? texts::bring_up : texts::take_down,
-                     {{"node", node_name(i)}, {"version", version}});
-  }
-  for (const int i : store.read_uncounted())
-    cluster.nodes[static_cast<std::size_t>(i) + 1].ticked = true;
-  mark_sets(canvas, cluster, {answered(store.last_write()), "W", theme.orange},
-            {answered(store.last_read()), "R", theme.blue}, theme.green);
-}
-
-// The copies that nobody waits for: half way, until they are let go.
-void draw_copies(const Canvas& canvas, const ClusterPicture& cluster,
-                 const QuorumCalculator& model) {
-  const Store& store = model.store();
-  for (const auto& copy : store.in_flight()) {
-    const auto share = store.way_of_copy(copy);
-    if (!share) continue;
-    const auto number = static_cast<MessageNumber>(copy.id);
-    const float part = *share < 0.5f ? 0 : 0.5f;
-    const ImVec2 at = way_of(cluster, 0, static_cast<int>(copy.to) + 1)
-                          .at(part + ease_in_out(2 * (*share - part)) / 2);
-    const Box box =
-        draw_badge(canvas, at, phrase({"v", store.latest()}), canvas.theme().orange).shrunk(-6);
-    const Touch touch = canvas.touch(phrase({"message ", number}), box);
-    if (touch.hovered) {
-      canvas.point_out(number);
-      canvas.tooltip(model.words_of(*model.record().find(number)));
-    }
-    if (touch.clicked) canvas.choose(number);
-  }
-}
-
-struct Status {
-  std::string words;
-  Hue hue;
-};
-
-// What the client knows by now.
-Status status_of(const Theme& theme, const QuorumCalculator& model) {
-  const Store& store = model.store();
-  if (const auto& refused = model.refused()) {
-    return {fill(refused->is_write ? texts::write_refused_now : texts::read_refused_now,
-                 {{"up", refused->up}, {"needed", refused->needed}}),
-            theme.red};
-  }
-  const auto &write = store.last_write(), &read = store.last_read();
-  const auto& request = read ? read : write;
-  if (!request || (!read && write->over && store.all_have_latest())) {
-    return {fill(texts::all_hold, {{"n", store.size()}, {"version", store.latest()}}), theme.plain};
-  }
-  const auto answers = static_cast<int>(request->answered.size());
-  const bool failed = request->over && !request->succeeded;
-  if (request->is_write) {
-    return {
-        fill(failed ? texts::write_failed_now : texts::write_now,
-             {{"version", request->version}, {"answers", answers}, {"needed", request->needed}}),
-        failed ? theme.red : theme.orange};
-  }
-  if (!request->succeeded) {
-    return {fill(failed ? texts::read_failed_now : texts::read_now,
-                 {{"answers", answers}, {"needed", request->needed}}),
-            failed ? theme.red : theme.blue};
-  }
-  return request->stale()
-             ? Status{fill(texts::read_stale_now,
-                           {{"version", request->version}, {"latest", request->confirmed}}),
-                      theme.red}
-             : Status{fill(texts::read_latest, {{"version", request->version}}), theme.green};
-}
 
 // The colours that the nodes have by now.
 void draw_sets_key(const Canvas& canvas, const Box& box, const QuorumCalculator& model) {
@@ -140,6 +52,8 @@ void draw_sets_key(const Canvas& canvas, const Box& box, const QuorumCalculator&
   }
   if (!model.store().read_uncounted().empty()) {
     entries.push_back({Sign::tick, theme.green, texts::key_uncounted, texts::key_uncounted_short});
+  } else if (write && (entries.size() < 3 || box.width >= narrow_page)) {
+    entries.push_back({Sign::square, theme.orange, texts::key_new});
   }
   draw_legend(canvas, box, entries);
 }
@@ -270,26 +184,13 @@ class QuorumCalculatorView : public ViewOf<QuorumCalculator> {
     const bool narrow = area.width < narrow_page;
     // In a low scene the key goes first: the letters at the nodes say the same.
     const bool low = area.height < (narrow ? 280 : 230);
-    const float rule_height = !narrow ? 52.f : area.height < 320 ? 76.f : 96.f;
+    const float rule_height = !narrow ? 52.f : area.height < 340 ? 76.f : 96.f;
     const float margin = low ? 4 : 8, key_height = low ? 0 : 24;
-    const Box inner = area.middle(760, narrow ? 8 : 12);
+    const Box inner = area.middle(widest_row, narrow ? 8 : 12);
     const Box rule{inner.x, inner.bottom() - rule_height - margin, inner.width, rule_height};
     const Box key{inner.x, rule.y - key_height - 2, inner.width, key_height};
-    Box client = inner.middle(400);
-    client.y += margin;
-    client.height = low ? 26 : 32;
-    const Box row{inner.x, client.bottom(), inner.width, key.y - client.bottom()};
-
-    ClusterPicture cluster;
-    arrange_fan(canvas, cluster, client, row, model.quorum().n);
-    show_replicas(canvas, cluster, model.store());
-    for (int i = 1; i <= model.quorum().n; ++i) draw_link(canvas, cluster, 0, i);
-    cluster.shown = [&model](const Message& message) { return !model.is_copy(message); };
-    draw_messages(canvas, cluster, model);
-    draw_copies(canvas, cluster, model);
-    draw_nodes(canvas, cluster, model);
-    const Status status = status_of(canvas.theme(), model);
-    draw_status(canvas, client, status.words, status.hue);
+    draw_shop(canvas, {inner.x, inner.y + margin, inner.width, key.y - inner.y - margin - 2},
+              model);
     if (!low) draw_sets_key(canvas, key, model);
     draw_rule(canvas, rule, model, narrow);
   }

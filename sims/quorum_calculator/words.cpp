@@ -36,6 +36,10 @@ const char* outcome_of(const std::optional<QuorumCalculator::Refused>& refused,
 
 }  // namespace
 
+std::string price_of(int version) {
+  return fill(texts::price, {{"dollars", version + 3}});
+}
+
 void QuorumCalculator::note_refusal() {
   const auto& [is_write, up, needed] = *refused_;
   record_.mark(now(), MarkKind::lost, outcome_of(refused_, store_),
@@ -66,6 +70,7 @@ void QuorumCalculator::note(const Store::News& news, Milliseconds at) {
     mark(MarkKind::lost, "read-failed",
          fill(texts::read_failed_mark, {{"answers", answers}, {"needed", request.needed}}));
   } else if (request.stale()) {
+    was_stale_ = true;
     mark(MarkKind::conflict, "stale-read",
          fill(texts::read_stale,
               {{"nodes", nodes}, {"version", request.version}, {"latest", request.confirmed}}));
@@ -236,20 +241,25 @@ Hint QuorumCalculator::hint() const {
 Hint QuorumCalculator::next_step() const {
   const auto& [n, w, r] = quorum_;
   const auto &write = store_.last_write(), &read = store_.last_read();
+  const std::string price = price_of(store_.latest());
   if (store_.letting_arrive()) return {.news = texts::copies_arrive};
+  if (store_.read_follows()) return {.news = fill(texts::new_write_first, {{"price", price}})};
   if (write && !write->over) {
-    return {.news = store_.read_follows()
-                        ? fill(texts::new_write_first, {{"version", write->version}, {"n", n}})
-                        : fill(texts::write_goes, {{"n", n}, {"w", write->needed}})};
+    return {.news = fill(texts::write_goes, {{"price", price}, {"w", write->needed}})};
   }
-  if (read && !read->over) return {.news = fill(texts::read_goes, {{"r", read->needed}})};
-  if (store_.busy()) return {.news = texts::read_follows};
+  if (read && !read->over) {
+    return {.news = fill(read->by_luck ? texts::read_may_miss
+                         : was_stale_  ? texts::read_again
+                                       : texts::read_goes,
+                         {{"r", read->needed}})};
+  }
   if (read) return next_step_after(*read);
   if (!write) {
-    return {.news = begun_anew_ ? fill(texts::new_store, {{"n", n}}) : "",
-            .words = fill(texts::press_write, {{"n", n}, {"w", w}}),
-            .control = "simulate-write",
-            .promise = "write-acknowledged"};
+    return {
+        .news = fill(begun_anew_ ? texts::new_store : texts::opening, {{"n", n}, {"price", price}}),
+        .words = fill(texts::press_write, {{"price", price_of(store_.latest() + 1)}}),
+        .control = "simulate-write",
+        .promise = "write-acknowledged"};
   }
   if (write->succeeded && write->needed != w) {
     return {.news = fill(texts::next_write, {{"w", w}}),
@@ -265,13 +275,16 @@ Hint QuorumCalculator::next_step() const {
             .control = "simulate-stale-read",
             .promise = "stale-read"};
   }
-  return {.news = !write->succeeded ? texts::write_failed
-                  : late > 0        ? fill(texts::written_some,
-                                           {{"w", w}, {"version", store_.latest()}, {"late", late}})
-                                    : fill(texts::written_all, {{"version", store_.latest()}}),
-          .words = texts::press_read,
-          .control = "simulate-read",
-          .promise = missed < r || must_meet() ? "fresh-read" : ""};
+  return {
+      .news = !write->succeeded ? texts::write_failed
+              : was_stale_ && must_meet() && quorum_.consistent()
+                  ? fill(texts::meets_again, {{"sum", w + r}})
+              : late > 0   ? fill(texts::written_some, {{"w", w}, {"price", price}, {"late", late}})
+              : missed > 0 ? fill(texts::written_not_all, {{"price", price}, {"missed", missed}})
+                           : fill(texts::written_all, {{"price", price}}),
+      .words = texts::press_read,
+      .control = "simulate-read",
+      .promise = missed < r || must_meet() ? "fresh-read" : ""};
 }
 
 Hint QuorumCalculator::next_step_after(const Request& read) const {
@@ -286,26 +299,35 @@ Hint QuorumCalculator::next_step_after(const Request& read) const {
     return {
         .news = texts::read_failed, .words = texts::press_read_again, .control = "simulate-read"};
   }
+  const std::string price = price_of(read.version);
   if (read.stale()) {
-    const std::string news = fill(texts::stale, {{"version", read.confirmed}});
-    if (store_.late() == 0) return set(news, texts::raise_r, "r", n - w + 1);
-    return {.news = news,
-            .words = texts::press_let_arrive,
-            .control = "let-them-arrive",
-            .promise = "copies-arrived"};
+    std::string news = fill(texts::stale, {{"old", price}, {"price", price_of(read.confirmed)}});
+    // W was raised after the write that was missed.
+    Hint hint = quorum_.consistent() ? Hint{.news = std::move(news),
+                                            .words = texts::press_write_now,
+                                            .control = "simulate-write",
+                                            .promise = "write-acknowledged"}
+                                     : set(std::move(news), texts::raise_r, "r", n - w + 1);
+    hint.ending = true;
+    return hint;
   }
   const std::vector<int> both = green();
   if (!quorum_.consistent()) {
     if (store_.missed().empty()) return set(fresh_news(read), texts::raise_r, "r", n - w + 1);
-    return {.news = read.by_luck ? texts::fresh_by_luck : fresh_news(read),
-            .words = texts::press_stale,
-            .control = "simulate-stale-read",
-            .promise = "stale-read"};
+    return {
+        .news = read.by_luck ? fill(texts::fresh_by_luck, {{"price", price}}) : fresh_news(read),
+        .words = texts::press_stale,
+        .control = "simulate-stale-read",
+        .promise = "stale-read"};
+  }
+  if (was_stale_ && must_meet() && !both.empty()) {
+    return {.news = fill(texts::always_meets, {{"price", price}}), .ending = true};
   }
   const std::string news =
       (store_.missed().empty() && w < n) || both.empty()
           ? fresh_news(read)
-          : fill(texts::fresh_by_rule, {{"nodes", names_of(both)}, {"count", count(both)}});
+          : fill(texts::fresh_by_rule,
+                 {{"price", price}, {"nodes", names_of(both)}, {"count", count(both)}});
   if (store_.late() == 0 && w < n) {
     return {.news = news,
             .words = texts::press_write_now,
@@ -321,7 +343,7 @@ std::string QuorumCalculator::fresh_news(const Request& read) const {
   return fill(read.version > read.confirmed ? texts::failed_but_read
               : store_.all_have_latest()    ? texts::fresh_everywhere
                                             : texts::fresh_among_confirmed,
-              {{"version", read.version}});
+              {{"price", price_of(read.version)}});
 }
 
 std::vector<int> QuorumCalculator::green() const {

@@ -405,15 +405,15 @@ TEST_CASE("The hints lead from a write to a read that misses it, and out again",
           "[quorum-calculator]") {
   QuorumCalculator sim{1};
   std::string way;
-  for (int i = 0; i < 8; ++i) {
+  for (int i = 0; i < 6; ++i) {
     const Hint hint = sim.hint();
-    way += std::string{hint.control} + " ";
+    way += hint.control + (hint.ending ? "! " : " ");
     play::follow(sim, hint);
     sim.advance(long_enough);
   }
-  CHECK(way ==
-        "simulate-write simulate-read r simulate-stale-read let-them-arrive simulate-read r "
-        "simulate-read ");
+  CHECK(way == "simulate-write simulate-read r simulate-stale-read r! simulate-read ");
+  CHECK(sim.hint().ending);
+  CHECK(sim.hint().control.empty());
 }
 
 TEST_CASE("A guarantee counts for the writes that were made under it", "[quorum-calculator]") {

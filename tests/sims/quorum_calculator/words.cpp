@@ -107,11 +107,11 @@ TEST_CASE("Each message has its kind and its lanes", "[quorum-calculator]") {
 TEST_CASE("Every node is said to have a version only if it has", "[quorum-calculator][hints]") {
   const auto news = [](const char* query) { return play::open(sim, query)->model().hint().news; };
   CHECK(news("?n=3&w=2&r=2&seed=1&do=simulate-write@0,drop=m4@1,simulate-read@2&at=4") ==
-        "The read found v2, though its write had failed.");
+        "The till shows $5, though that write had failed.");
   CHECK(news("?n=3&w=1&r=1&do=simulate-write@0,let-them-arrive@3,simulate-read@6&at=9") ==
-        "Fresh: every node has v2 by now.");
+        "The till shows $5, which every node has.");
   CHECK(news("?n=3&w=1&r=1&do=node-1-down=true@0,simulate-write@0,let-them-arrive@3,"
-             "simulate-read@6&at=9") == "Fresh: nothing newer than v2 was confirmed.");
+             "simulate-read@6&at=9") == "The till shows $5: no newer price was confirmed.");
 }
 
 TEST_CASE("A stale read that needs a new write first says so", "[quorum-calculator][hints]") {
@@ -119,12 +119,10 @@ TEST_CASE("A stale read that needs a new write first says so", "[quorum-calculat
   play::set(model, "r", "1");
   play::set(model, "w", "2");
   play::press(model, "simulate-stale-read");
-  CHECK(model.hint().news ==
-        "There must be a write to miss: first v2 goes to all 5 nodes, then a read follows.");
+  CHECK(model.hint().news == "First the office sends $5, then the till asks.");
   model.advance(10);
   play::press(model, "simulate-write");
-  CHECK(model.hint().news ==
-        "The write goes to all 5 nodes. It is done when 2 have acknowledged it.");
+  CHECK(model.hint().news == "The office sends $6 and waits for 2 nodes.");
 }
 
 TEST_CASE("All that messages went to has a lane, also after N was lowered", "[quorum-calculator]") {
@@ -144,7 +142,7 @@ TEST_CASE("What is proposed can be done with the nodes that are up", "[quorum-ca
                                        ",let-them-arrive@5,simulate-read@8&at=11")
                        ->model()
                        .hint();
-  CHECK(few.news == "Fresh: nothing newer than v2 was confirmed.");
+  CHECK(few.news == "The till shows $5: no newer price was confirmed.");
   CHECK(few.words == "Only 2 of 5 nodes are up: click Node 1 to bring it back.");
   const Hint refused =
       play::open(sim, "?w=3&r=3&do=" + down + ",simulate-read@8&at=11")->model().hint();
@@ -156,7 +154,7 @@ TEST_CASE("A read is fresh by luck only if it could have missed the write", "[qu
   const auto needs_luck = [](const char* query) {
     const auto session = play::open(sim, query);
     const auto& model = static_cast<const QuorumCalculator&>(session->model());
-    CHECK(model.hint().news.starts_with("Fresh, but by luck") == model.needs_luck());
+    CHECK(model.hint().news.ends_with("only by luck.") == model.needs_luck());
     return model.needs_luck();
   };
   CHECK(needs_luck("?w=3&r=2&seed=1&do=simulate-write@0,simulate-read@3&at=6"));
@@ -177,8 +175,23 @@ TEST_CASE("Another N is another store: its nodes are up, and it says so", "[quor
       sim, "?do=simulate-write@0,node-1-down=true@0.1,node-5-down=true@3,preset-dynamo@4&at=4");
   const auto& model = static_cast<const QuorumCalculator&>(session->model());
   CHECK(model.down() == 0);
-  CHECK(model.hint().news == "3 nodes are another store: all begin with v1.");
+  CHECK(model.hint().news == "3 nodes are another store: coffee costs $4 again.");
   CHECK(model.record().forgotten() == model.record().messages().back().number);
   const auto begun = play::open(sim, "?node-1-down=true&n=4");
   CHECK(static_cast<const QuorumCalculator&>(begun->model()).down() == 1);
+}
+
+TEST_CASE("After a stale read under an earlier W, the next step is a write",
+          "[quorum-calculator][hints]") {
+  QuorumCalculator model{1};
+  play::set(model, "w", "1");
+  play::set(model, "r", "1");
+  play::press(model, "simulate-write");
+  play::set(model, "w", "5");
+  for (int i = 0; i < 20 && !model.hint().ending; ++i) {
+    play::press(model, "simulate-read");
+    model.advance(5);
+  }
+  CHECK(model.hint().news.starts_with("The till shows the old $4"));
+  CHECK(model.hint().control == "simulate-write");
 }
