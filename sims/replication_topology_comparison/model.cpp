@@ -52,6 +52,7 @@ void ReplicationTopologyComparison::declare() {
   controls_
       .button("write-all", texts::write_all, MarkKind::write,
               [this] {
+                ++writes_in_all_;
                 act([this] {
                   for (const Topology topology : all_topologies) protocol_.write(topology);
                 });

@@ -35,6 +35,21 @@ constexpr Text title_of(Topology topology) {
 /// The words of the specification, four facts without a number.
 std::vector<Fact> scorecard_of(Topology topology);
 
+/// What is written is a bid at an auction: "$100".
+std::string bid_text(std::int64_t value);
+
+/// Where the last write of a topology is.
+struct BidFate {
+  enum Is : std::uint8_t {
+    none,
+    sent,   // no node has it
+    kept,   // a node that is up has it
+    stuck,  // only nodes that are down have it
+    lost
+  } is = none;
+  int copies = 0;  // on nodes that are up
+};
+
 class ReplicationTopologyComparison
     : public ModelOfProtocol<ReplicationTopologyComparison, Clusters> {
  public:
@@ -45,6 +60,12 @@ class ReplicationTopologyComparison
   const World& world() const { return world_; }
   const Rules& rules() const { return rules_; }
   const Clusters& clusters() const { return protocol_; }
+
+  BidFate fate(Topology topology) const;
+  /// Whether the client of the last write waits, and nothing is on its way.
+  bool unanswered(Topology topology) const;
+  /// The conflict of Multi-Leader's last writes; or null.
+  const distributed::replication::Conflict* fresh_conflict() const;
 
   /// What is worth saying about a topology at present, in a few words; without a head nothing is.
   News note(Topology topology) const;
@@ -66,6 +87,7 @@ class ReplicationTopologyComparison
   std::string explored() const override;
   Hint hint() const override;
   std::string_view moment() const override;
+  double haste() const override;
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override {
@@ -81,7 +103,11 @@ class ReplicationTopologyComparison
   ReplicationTopologyComparison(const World& world, distributed::Generator chance);
   bool full() const;
   bool both_lead() const;
-  bool only_leader_has_it() const;
+  Time sent_at(Topology topology) const;
+  /// Whether the last writes of all three were sent together.
+  bool same_bid() const;
+  Hint after_crash() const;
+  Hint after_bids() const;
   Hint next_step() const;
   void declare_rules();
   void declare_network();
@@ -101,6 +127,7 @@ class ReplicationTopologyComparison
   World world_;
   Rules rules_;
   Noted noted_;
+  int writes_in_all_ = 0;  // in this run, under whichever rules
 };
 
 }  // namespace microsims

@@ -447,7 +447,7 @@ TEST_CASE("The words tell what happened and what to do next", "[replication-topo
   press(sim, "write-all");
   CHECK(sim.hint().control.empty());
   sim.advance(long_enough);
-  CHECK_THAT(sim.prompt(), ContainsSubstring("The clients waited 10, 10 and"));
+  CHECK_THAT(sim.prompt(), ContainsSubstring("saw “saved” after 10, 10 and"));
   CHECK(sim.hint().control == "concurrent-writes");
   CHECK_THAT(sim.describe(), ContainsSubstring("write 1: the client waited 10 ms"));
   CHECK_THAT(sim.describe(), ContainsSubstring("percent of reads missed it"));
@@ -502,24 +502,37 @@ TEST_CASE("A leaderless write is not given up while it is on its way",
   CHECK(sim.note(Topology::leaderless).head.empty());
 }
 
-TEST_CASE("Somebody who follows the hints stops the leader while it alone has a confirmed write",
+TEST_CASE("Somebody who follows the hints sees three fates of one crash, and what helps",
           "[replication-topology-comparison]") {
-  Comparison sim{1};
-  for (const char* act : {"write-all", "concurrent-writes"}) {
-    CHECK(sim.hint().control == act);
-    press(sim, act);
-    sim.advance(long_enough);
+  for (std::uint64_t seed = 0; seed < 20; ++seed) {
+    Comparison sim{seed};
+    const auto follow = [&](std::string_view control) {
+      REQUIRE(sim.hint().control == control);
+      play::follow(sim, sim.hint());
+      while (sim.moment().empty() && sim.moving()) sim.advance(0.001);
+    };
+    follow("write-all");
+    // It lasts long enough for a frame to find it.
+    sim.advance(0.02);
+    REQUIRE(sim.moment() == "only-leader-has-it");
+    follow("node-1");
+    CHECK(sim.fate(single_leader).is == BidFate::lost);
+    CHECK(sim.fate(multi_leader).is == BidFate::stuck);
+    CHECK(sim.fate(leaderless).copies == 4);
+    CHECK(sim.hint().news.starts_with("One crash, three fates"));
+    follow("node-1");
+    CHECK(sim.fate(single_leader).is == BidFate::lost);
+    CHECK(sim.fate(multi_leader).copies == 5);
+    for (const char* control : {"replication", "write-all", "concurrent-writes"}) follow(control);
+    CHECK(sim.hint().ending);
+    CHECK(sim.hint().control.empty());
   }
-  choose(sim, single_leader);
+}
+
+TEST_CASE("The clock never waits for Simulate Write", "[replication-topology-comparison]") {
+  Comparison sim{1};
   press(sim, "simulate-write");
-  while (sim.moment().empty() && sim.moving()) sim.advance(0.001);
-  REQUIRE(sim.moment() == "only-leader-has-it");
-  // It lasts long enough for a frame to find it.
-  sim.advance(0.02);
-  REQUIRE(sim.hint().control == "node-1");
-  set(sim, "node-1", "false");
-  sim.advance(long_enough);
-  CHECK(play::figure(sim, "lostWrites") == 1);
+  for (; sim.moving(); sim.advance(0.01)) REQUIRE(sim.moment().empty());
 }
 
 TEST_CASE("The words for the latency hold of the nodes that they name",
@@ -548,14 +561,15 @@ TEST_CASE("An address can begin with a node down, whatever else it sets",
   CHECK_FALSE(sim.clusters().up(3));
 }
 
-TEST_CASE("While a node is down, the hint repeats what there is to say of the highlighted panel",
+TEST_CASE("While a node is down, the hint tells of the bid in the highlighted panel",
           "[replication-topology-comparison][hints]") {
   Comparison sim{8};
-  set(sim, "conflicts", "merge");
-  press(sim, "concurrent-writes");
+  choose(sim, multi_leader);
+  press(sim, "simulate-write");
+  sim.advance(0.2);
+  set(sim, "node-1", "false");
   sim.advance(long_enough);
-  set(sim, "node-4", "false");
-  sim.advance(long_enough);
-  CHECK(sim.hint().control == "node-4");
-  CHECK(sim.hint().news == "CONFLICT: both merged.");
+  CHECK(sim.hint().news == "The bid is stuck: only a dead node has it.");
+  choose(sim, leaderless);
+  CHECK(sim.hint().news == "4 of 5 nodes are up.");
 }
