@@ -299,22 +299,11 @@ void ConsistencyLevels::call(Operation::Kind kind) {
   act([&] {
     const StoreCall call = call_of(node(), kind);
     const std::uint32_t own = own_write();
-    const bool tests = own != 0 && (level_ == Service::strong || lacks(node(), own));
+    const bool tests = own != 0 && lacks(node(), own);
     answers_alone_ = protocol_.answers_alone(call);
     waiting_.push_back(protocol_.call(call));
     if (tests && kind == Operation::read) test_ = waiting_.back();
   });
-}
-
-// What was chosen, what the verdict names, and what is told as broken.
-void ConsistencyLevels::extend_ladder() {
-  if (!live_.has_read()) return;
-  constexpr std::size_t chosen[] = {rung("linearizable"), rung("read-your-writes"), rung("causal"),
-                                    rung("eventual")};  // by service
-  ladder_ |= 1u << chosen[static_cast<std::size_t>(level_)];
-  if (live_.broken == 0) return;
-  ladder_ |= 1u << (live_.broken - 1);
-  if (live_.broken <= rung("pram")) ladder_ |= 1u << live_.broken;
 }
 
 // What ran under one level says nothing of another.
@@ -357,7 +346,6 @@ void ConsistencyLevels::note(Milliseconds at) {
   if (waiting_.size() == waiting && live_.history.size() == protocol_.calls().size()) return;
   const unsigned held = live_.holds;
   live_.take(protocol_.history(), quiet_);
-  extend_ladder();
   if ((held & ~live_.holds) != 0) note_broken(at, held);
   if (!changed_) take(live_.history, live_.quiet, false);
 }

@@ -5,8 +5,8 @@
 //   Client A ──write 1──► Node 1 ── a while later ──► Node 2, Node 3
 //   Client B ──read───────────────────────────────► Node 3: 0?
 //
-// It begins with one question: do I see my own write? The ladder of levels grows as a run decides more of
-// them. Only operations that ran under the chosen level are judged: another level begins with new copies.
+// The register holds a post, and the clients are the phones of Ann, Ben and Cleo. Only operations that ran
+// under the chosen level are judged: another level begins with new copies.
 // In slow motion 40 ms of the network take a second. Experiments has a history that can be changed.
 
 #include <string>
@@ -25,7 +25,11 @@ namespace microsims {
 using distributed::history::History;
 using distributed::history::Operation;
 using distributed::replication::NodeId;
+using distributed::replication::StoreCall;
 using distributed::replication::TunableStore;
+
+/// Of a call that was answered: "10 ms".
+std::string time_taken(const StoreCall& call);
 
 /// A history whose instants are even steps, and what the judges say of it.
 struct Judged {
@@ -63,6 +67,10 @@ class ConsistencyLevels : public ModelOfProtocol<ConsistencyLevels, TunableStore
   NodeId node() const { return static_cast<NodeId>(node_); }
   std::uint32_t key() const { return second_ ? 1 : 0; }
   bool cut() const { return cut_; }
+  static NodeId client_of(const StoreCall& call) { return call.client - nodes; }
+  /// A write that was confirmed before the read began and is newer than what it returned, the reader's own
+  /// if there is one; or null.
+  const StoreCall* missed_by(const StoreCall& read) const;
   /// What a client was told last, or that it waits: "read 1".
   std::string last_words(NodeId client) const;
 
@@ -70,9 +78,6 @@ class ConsistencyLevels : public ModelOfProtocol<ConsistencyLevels, TunableStore
   const Judged& live() const { return live_; }
   /// The answer to the question, or the verdict.
   News news() const;
-  /// The ladder: a bit for each level that a run has decided so far, by keeping what was chosen or by
-  /// breaking it. Empty until something is read.
-  unsigned ladder() const { return ladder_; }
   /// Whether the chosen level promises that one of the ladder, on one register.
   bool promises(std::size_t level) const;
   const Named& level() const;
@@ -92,6 +97,8 @@ class ConsistencyLevels : public ModelOfProtocol<ConsistencyLevels, TunableStore
   std::string explored() const override;
   Hint hint() const override;
   std::string_view moment() const override;
+  double haste() const override;
+  std::optional<Bet> bet() const override;
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override { return database_message_kinds(); }
@@ -111,9 +118,10 @@ class ConsistencyLevels : public ModelOfProtocol<ConsistencyLevels, TunableStore
     enum Step : std::uint8_t {
       write,
       wait,
-      choose,   // a node that has not got the write
-      read,     // there
-      arrives,  // too late for that: the write is almost there
+      choose,     // a node that has not got the write
+      read,       // there
+      hand_over,  // to somebody who has not written it
+      arrives,    // too late for that: the write is almost there
       again,
       missed,  // one's own write; the next level promises it
       seen,    // it was; strong promises that to everybody
@@ -125,6 +133,8 @@ class ConsistencyLevels : public ModelOfProtocol<ConsistencyLevels, TunableStore
     NodeId node = 0;
   };
   Next next() const;
+  const StoreCall* last_answered(Operation::Kind kind) const;
+  std::string last_miss() const;
 
   /// Judging takes the square of their number.
   bool full() const { return protocol_.calls().size() >= most_requests / 4; }
@@ -134,12 +144,11 @@ class ConsistencyLevels : public ModelOfProtocol<ConsistencyLevels, TunableStore
   std::uint32_t own_write() const;
   bool lacks(NodeId node, std::uint32_t write) const;
   bool will_answer(NodeId node, Operation::Kind kind) const;
-  distributed::replication::StoreCall call_of(NodeId node, Operation::Kind kind) const;
+  StoreCall call_of(NodeId node, Operation::Kind kind) const;
   void call(Operation::Kind kind);
   void begin_anew();
-  void note_answer(Milliseconds at, const distributed::replication::StoreCall& call);
+  void note_answer(Milliseconds at, const StoreCall& call);
   void note_broken(Milliseconds at, unsigned held);
-  void extend_ladder();
   Operation& changing();
   Range room();
   void take(const History& history, std::int64_t quiet, bool changed);
@@ -159,7 +168,6 @@ class ConsistencyLevels : public ModelOfProtocol<ConsistencyLevels, TunableStore
   bool answers_alone_ = false;        // the last call, had its node been cut off
   std::int64_t quiet_ = Operation::none;
   Judged live_, draft_;
-  unsigned ladder_ = 0;
   bool changed_ = false;  // the draft no longer is what happened
   int operation_ = 1;
   int is_ = rung("sequential") + 1, is_not_ = rung("linearizable") + 1;  // the sliders count from 1

@@ -1,4 +1,4 @@
-// What Consistency Levels tells: events, facts, state, sentences, and what to do next.
+// What Consistency Levels tells: events, facts, state, sentences.
 
 #include "stage/model/words.hpp"
 
@@ -10,7 +10,7 @@
 namespace microsims {
 
 using namespace distributed::replication;
-using distributed::simulation::milliseconds, distributed::simulation::to_milliseconds;
+using distributed::simulation::to_milliseconds;
 
 namespace t = consistency_levels_texts;
 
@@ -21,11 +21,11 @@ constexpr const char* letters[] = {"A", "B", "C"};
 constexpr std::size_t chain = rung("pram") + 1;  // of levels that imply each other
 constexpr Unit whole_milliseconds{"ms", 1, 0};
 
-std::string took(const StoreCall& call) {
+}  // namespace
+
+std::string time_taken(const StoreCall& call) {
   return ms_text(to_milliseconds(call.answered_at - call.sent_at));
 }
-
-}  // namespace
 
 std::vector<Lane> ConsistencyLevels::lanes() const {
   std::vector<Lane> names;
@@ -40,7 +40,7 @@ void ConsistencyLevels::note_answer(Milliseconds at, const StoreCall& call) {
                fill(writes ? t::wrote_in : t::read_in, {{"client", letters[client]},
                                                         {"value", call.write},
                                                         {"node", call.node + 1},
-                                                        {"time", took(call)}}),
+                                                        {"time", time_taken(call)}}),
                static_cast<int>(client));
 }
 
@@ -131,7 +131,7 @@ News ConsistencyLevels::news() const {
                               {"written", own->write},
                               {"read", read->write},
                               {"node", read->node + 1},
-                              {"time", took(*read)}})};
+                              {"time", time_taken(*read)}})};
   }
   return {Tone::good, verdict(live_)};
 }
@@ -214,109 +214,6 @@ std::string ConsistencyLevels::explored() const {
     append(text, {reader > 0 ? ", " : "", t::readers[reader], " ", possible});
   }
   return text + ".";
-}
-
-ConsistencyLevels::Next ConsistencyLevels::next() const {
-  if (full()) return {Next::full};
-  if (!free(client())) return {moving() ? Next::wait : Next::cut_off};
-  const bool strong = level_ == Service::strong;
-  if (!strong && !live_.is(rung("read-your-writes"))) return {Next::missed};
-  if (!strong && !live_.is(rung("linearizable"))) return {Next::others};
-  if (test_ != no_call && protocol_.calls()[test_].answered()) {
-    if (strong) return {Next::end};
-    if (level_ != Service::eventual) return {Next::seen};
-  }
-  const std::uint32_t own = own_write();
-  const auto if_answered = [&](Next::Step step, Operation::Kind kind) {
-    return Next{will_answer(node(), kind) ? step : Next::cut_off, node()};
-  };
-  if (own == 0) return if_answered(Next::write, Operation::write);
-  if (strong) return if_answered(Next::read, Operation::read);
-  // Whether a read would come there before the write does.
-  const auto in_time = [&](NodeId node) {
-    if (!lacks(node, own) || !will_answer(node, Operation::read)) return false;
-    TunableStore later = protocol_;
-    later.advance_to(later.now() + milliseconds(6));
-    return later.is_newer(own, later.latest(node, key()));
-  };
-  if (in_time(node())) return {Next::read, node()};
-  for (const NodeId other : {2u, 0u, 1u}) {
-    if (in_time(other)) return {Next::choose, other};
-  }
-  for (NodeId other = 0; other < nodes; ++other) {
-    if (lacks(other, own)) return {moving() ? Next::arrives : Next::cut_off};
-  }
-  return if_answered(Next::again, Operation::write);
-}
-
-// Until a copy is asked that has not got the write: once where it is missed, and once for each level that
-// waits for it.
-std::string_view ConsistencyLevels::moment() const {
-  if (level_ == Service::strong || own_write() == 0) return {};
-  const Next::Step step = next().step;
-  if (step != Next::choose && step != Next::read) return {};
-  return level_ == Service::eventual  ? "not-there-yet"
-         : level_ == Service::session ? "session-waits"
-                                      : "causal-waits";
-}
-
-Hint ConsistencyLevels::hint() const {
-  const Next next = this->next();
-  const char* name = letters[client()];
-  const auto number = next.node + 1;
-  const bool strong = level_ == Service::strong;
-  switch (next.step) {
-    case Next::write:
-      return {.words = fill(t::write_first, {{"client", name}, {"node", number}}),
-              .control = "write",
-              .promise = "written"};
-    case Next::wait: {
-      const StoreCall& call = protocol_.calls()[waiting_.back()];
-      const bool own = call.client == nodes + client() && lacks(call.node, own_write());
-      if (strong) return {.news = fill(t::waits_for_majority, {{"node", call.node + 1}})};
-      return {.news = own && call.kind == Operation::read && level_ != Service::eventual
-                          ? fill(t::waits_for_write, {{"node", call.node + 1}})
-                          : fill(t::waits, {{"client", name}})};
-    }
-    case Next::choose:
-      return {.news = fill(t::not_there_yet, {{"node", number}}),
-              .words = fill(t::choose_node, {{"node", number}}),
-              .control = "node",
-              .value = phrase({number})};
-    case Next::read:
-      return {.news = strong ? t::confirmed
-                             : fill(t::still_old, {{"node", number},
-                                                   {"value", protocol_.latest(next.node, key())}}),
-              .words = t::read_there,
-              .control = "read",
-              .promise = "was-read"};
-    case Next::arrives:
-      return {.news = t::arrives};
-    case Next::again:
-      return {.news = t::all_have_it,
-              .words = t::write_again,
-              .control = "write",
-              .promise = "written"};
-    case Next::missed:
-      return {.news = t::missed,
-              .words = t::take_session,
-              .control = "level",
-              .value = std::string{"session"}};
-    case Next::seen:
-      return {.news = fill(t::seen_after, {{"time", took(protocol_.calls()[test_])}}),
-              .words = t::take_strong,
-              .control = "level",
-              .value = std::string{"strong"}};
-    case Next::others:
-      return {.words = t::take_strong, .control = "level", .value = std::string{"strong"}};
-    case Next::end:
-      return {.news = t::end, .words = t::open_explore, .control = "explore", .value = true};
-    case Next::cut_off:
-      return {.news = t::unreachable, .words = t::mend, .control = "cut", .value = false};
-    case Next::full:
-      break;
-  }
-  return {.words = full_run, .control = "reset"};
 }
 
 }  // namespace microsims

@@ -15,14 +15,15 @@ interface State {
 }
 const { open, state } = simPage<State>('consistency-levels');
 
-test('a read at another node misses the write, and the ladder says so', async ({ page }) => {
+test('a read at another node misses the write, and the levels say so', async ({ page }) => {
   await open(page, '?lag=400'); // so that the write is on its way for a long time
   await button(page, 'Write').click();
   await expect.poll(async () => (await state(page)).history[0]?.answer).toBe(10);
   await settle(page);
-  // Client B is the middle one of the three, with room for its last words on the right.
-  const [left, top, width, height] = await partOf(page, 'client');
-  await page.locator('#canvas').click({ position: { x: left + width / 2 - 25, y: top + height / 2 } });
+  // Ben's phone stands opposite Ann's, which is the chosen one.
+  const [left, top, width] = await partOf(page, 'client');
+  const scene = (await page.locator('#canvas').boundingBox())!;
+  await page.locator('#canvas').click({ position: { x: scene.width - left - width / 2, y: top + 40 } });
   await expect(page.getByRole('combobox', { name: 'Client' })).toHaveValue('b');
   await page.getByRole('radio', { name: '3' }).check();
   await button(page, 'Read').click();
@@ -52,8 +53,8 @@ test('the keyboard chooses a level and writes; the clock waits, and then the sim
 test('a click in the picture chooses a node', async ({ page }) => {
   await open(page);
   const { width, height } = (await page.locator('#canvas').boundingBox())!;
-  // Node 2 stands in the middle: nothing was read yet, and there is no ladder beside it.
-  await page.locator('#canvas').click({ position: { x: width / 2, y: height - 60 } });
+  // Node 2 stands in the middle, above its post.
+  await page.locator('#canvas').click({ position: { x: width / 2, y: height - 80 } });
   await expect(page.getByRole('radio', { name: '2' })).toBeChecked();
 });
 

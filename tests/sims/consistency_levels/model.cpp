@@ -211,31 +211,27 @@ TEST_CASE(
   Session session{sim, 1};
   const auto& levels = [&]() -> const ConsistencyLevels& { return model(session); };
   const auto follow = [&](std::string_view control) { play::follow_next_hint(session, control); };
-  CHECK(levels().news().head == "Do I see my own write?");
-  CHECK(levels().ladder() == 0);
+  const auto last = [&] { return levels().store().calls().back(); };
   follow("write");
   CHECK(session.at_moment());
   CHECK(levels().store().is_held_back(1));
   follow("node");
   follow("read");
-  CHECK(levels().news().head == "No, I do not see my own write");
-  CHECK(levels().news().words == "Client A read 0 after it had written 1");
-  // No more than this run decides.
-  constexpr unsigned two = 1u << rung("read-your-writes") | 1u << rung("eventual");
-  CHECK(levels().ladder() == two);
-  follow("level");
-  CHECK(levels().news().head == "Do I see my own write?");
-  follow("write");
-  follow("node");
-  follow("read");
-  CHECK(levels().news().head == "Yes, I see my own write");
+  CHECK(levels().missed_by(last()) == &levels().store().calls()[0]);
+  CHECK(session.hint().news.starts_with("Ann’s own post was not there: Node 3"));
+  CHECK(session.hint().ending);
+  for (const char* control : {"level", "write", "node", "read"}) follow(control);
+  CHECK(last().write == 1);
   CHECK(find_fact(levels().facts(), "latency").value > 100);
-  CHECK(levels().ladder() == two);
   follow("level");
   follow("write");
+  CHECK(levels().bet()->answer == find_fact(levels().facts(), "latency").value);
+  follow("client");
   follow("read");
-  CHECK(levels().ladder() == (two | 1u << rung("linearizable")));
-  CHECK(session.hint().control == "explore");
+  CHECK(ConsistencyLevels::client_of(last()) == 1);
+  CHECK(last().write == 1);
+  CHECK(session.hint().ending);
+  CHECK(session.hint().control.empty());
 }
 
 TEST_CASE("The clock waits once where a write is missed and once for each level that waits for it",
@@ -248,7 +244,7 @@ TEST_CASE("The clock waits once where a write is missed and once for each level 
     for (int i = 0; i < 3; ++i) {
       session.tick(60);
       press(session, "write");
-      session.tick(1);
+      session.tick(3);
       if (session.at_moment()) {
         ++held;
         // It goes on waiting while a node is chosen.
@@ -296,7 +292,7 @@ TEST_CASE("What is said of the draft is about what it is now", "[consistency-lev
   CHECK(levels.draft_words() == "There is none: Linearizable implies Eventual");
 }
 
-TEST_CASE("Whatever is done, the words above the picture are what the ladder says",
+TEST_CASE("Whatever is done, the words for screen readers are what the ladder says",
           "[consistency-levels]") {
   int said[4] = {};
   for (std::uint32_t seed = 0; seed < 150; ++seed) {
