@@ -19,6 +19,7 @@
 #include "leader_election/model.hpp"
 #include "leader_election/texts.hpp"
 #include "quorum_calculator/model.hpp"
+#include "quorum_calculator/texts.hpp"
 #include "read_replica_load/model.hpp"
 #include "read_replica_load/texts.hpp"
 #include "replica_repair/model.hpp"
@@ -26,6 +27,7 @@
 #include "replication_lag/model.hpp"
 #include "replication_lag/texts.hpp"
 #include "replication_topology_comparison/model.hpp"
+#include "replication_topology_comparison/texts.hpp"
 #include "sharding_strategies/model.hpp"
 #include "split_brain_scenario/model.hpp"
 #include "stage/model/text.hpp"
@@ -129,6 +131,26 @@ std::string broken(const ReplicationTopologyComparison& sim) {
     if (!agree && cluster.settled() && cluster.live() == cluster.size()) {
       return "copies differ for good";
     }
+  }
+  namespace key = replication_topology_comparison_texts;
+  const std::string news = sim.hint().news;
+  const auto holders = [&](Topology topology) {
+    const auto& cluster = sim.clusters().of(topology);
+    int count = 0;
+    for (const NodeId node : World::all) {
+      count += cluster.up(node) && cluster.version(node) == cluster.writes().size();
+    }
+    return count;
+  };
+  const bool three = says(news, key::three_fates);
+  const bool lost = three || says(news, key::saved_and_lost) || says(news, key::lost_unpromised) ||
+                    says(news, key::only_single_lost) || says(news, key::lost_for_good);
+  if (lost && holders(Topology::single_leader) > 0) return "a node has the bid that is lost";
+  if (three && (holders(Topology::multi_leader) > 0 || holders(Topology::leaderless) < 2)) {
+    return "the fates are others";
+  }
+  if (says(news, key::only_leader_has_it) && holders(Topology::single_leader) != 1) {
+    return "not only the leader has the bid";
   }
   if (sim.rules().mode != ReplicationMode::synchronous) return {};
   for (const auto& write : sim.clusters().single().writes()) {
@@ -248,6 +270,13 @@ std::string broken(const QuorumCalculator& sim) {
     return "too many are orange";
   if (store.late() > 0 && with_latest == n) return "a copy is under way that nobody waits for";
   const Hint hint = sim.hint();
+  namespace key = quorum_calculator_texts;
+  if (says(hint.news, key::stale) && !(read && read->stale())) return "the till shows no old price";
+  if (says(hint.news, key::always_meets) && (!sim.must_meet() || read->stale())) {
+    return "the till can miss the price";
+  }
+  if (says(hint.news, key::written_all) && !store.missed().empty()) return "a node lacks the price";
+  if (says(hint.news, key::opening) && store.latest() > 1) return "the price has changed";
   const int up = n - sim.down();
   if ((hint.control == "simulate-write" && up < sim.quorum().w) ||
       (hint.control == "simulate-read" && up < sim.quorum().r) ||
@@ -278,6 +307,18 @@ std::string broken(const ConsistencyLevels& sim) {
   for (std::size_t level = 0; level < rung_count; ++level) {
     const bool promised = one_register && sim.promises(level);
     if (promised && !live.is(level)) return "a level does not keep its promise";
+  }
+  const std::string told = sim.hint().news;
+  for (const auto& call : sim.store().calls()) {
+    if (sim.level().id == std::string_view{"strong"} && sim.missed_by(call)) {
+      return "a phone misses a post at Strong";
+    }
+  }
+  if (says(told, consistency_levels_texts::missed) && sim.promises(rung("read-your-writes"))) {
+    return "an own post is missed in a session";
+  }
+  if (says(told, consistency_levels_texts::missed_other) && live.is(rung("linearizable"))) {
+    return "no post was missed";
   }
   const News news = sim.news();
   const auto other = sim.copy();
