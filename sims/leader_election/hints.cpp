@@ -1,5 +1,5 @@
-// What Leader Election proposes: a crash, what the old leader has missed, and a cut that leaves the leader
-// with too few; then the same by Bully.
+// What Leader Election says and proposes: a crash, a candidate that lacks an order, and a cut that leaves
+// the leader with too few; then the same cut under Bully.
 
 #include <algorithm>
 
@@ -17,10 +17,8 @@ std::string called(NodeId node) {
   return node_name(static_cast<int>(node));
 }
 
-std::uint32_t last_write(const distributed::election::Log& log) {
-  std::uint32_t last = 0;
-  for (const auto& entry : log) last = std::max(last, entry.write);
-  return last;
+std::string said_of(Text sentence, NodeId node) {
+  return fill(sentence, {{"node", called(node)}});
 }
 
 }  // namespace
@@ -44,114 +42,191 @@ std::optional<NodeId> LeaderElection::uninformed() const {
   return std::nullopt;
 }
 
+bool LeaderElection::lacks_order(NodeId node) const {
+  const auto& log = protocol_.raft().log(node);
+  return std::none_of(log.begin(), log.end(),
+                      [last = last_saved()](const auto& entry) { return entry.write == last; });
+}
+
+bool LeaderElection::has_doomed_order(NodeId node) const {
+  const auto& log = protocol_.raft().log(node);
+  return log.back().write > 0 && is_doomed(node, log.size() - 1);
+}
+
+bool LeaderElection::is_electable() const {
+  for (NodeId node = 0; node < protocol_.size(); ++node) {
+    if (is_raft() ? reaches_majority(node) : protocol_.up(node)) return true;
+  }
+  return false;
+}
+
 // Soon it stands down: nobody has to be quick.
 std::string_view LeaderElection::moment() const {
   return cut_off_leader() ? "leader-cut-off" : "";
 }
 
-Hint LeaderElection::start_hint(NodeId node) const {
-  return {.words = fill(texts::click_to_start, {{"node", called(node)}}),
-          .control = node_id(static_cast<int>(node)),
-          .value = true};
+// Rings fill for seconds, and a ballot flies for a third of one.
+double LeaderElection::haste() const {
+  using Kind = ElectionMessage::Kind;
+  if (!is_electable()) return 4;
+  for (const auto& pulse : protocol_.cluster().in_flight()) {
+    if (pulse.kind > Kind::refusal && pulse.kind < Kind::election) continue;
+    if (!is_raft()) return 0.5;
+    const bool asks = pulse.kind == Kind::pre_vote_request || pulse.kind == Kind::vote_request;
+    if (reaches_majority(asks ? pulse.from : pulse.to)) return 0.25;
+  }
+  return working_leader() ? 1.25 : 2;
 }
 
 Hint LeaderElection::hint() const {
   if (full()) return {.news = texts::run_is_full, .words = texts::press_reset, .control = "reset"};
   if (const auto leader = cut_off_leader()) {
-    return {.news = fill(texts::cut_off_leads, {{"leader", called(*leader)}}),
+    return {.news = said_of(texts::cut_off_leads, *leader),
             .words = texts::write_to_cut_off,
             .control = "write"};
   }
-  if (!protocol_.rests()) return hint_while_moving();
-  if (protocol_.undecided()) return hint_undecided();
-  if (!protocol_.is_whole()) return hint_while_cut();
-  if (!protocol_.all_up()) return hint_while_down();
-  return hint_after_election();
+  if (!protocol_.rests()) return {.news = what_goes_on()};
+  Hint hint = protocol_.undecided()  ? step_undecided()
+              : protocol_.is_whole() ? step_while_whole()
+                                     : step_while_cut();
+  if (std::string found = finding(); !found.empty()) {
+    hint.news = std::move(found);
+    hint.ending = true;
+  } else if (hint.news.empty()) {
+    const auto leader = working_leader();
+    hint.news = !leader ? texts::not_decided
+                        : said_of(is_raft() ? texts::saves_orders : texts::highest_leads, *leader);
+  }
+  return hint;
 }
 
-Hint LeaderElection::hint_while_moving() const {
-  const auto leader = protocol_.leader();
-  if (const auto back = uninformed())
-    return {.news = fill(texts::kept_its_log, {{"node", called(*back)}})};
-  if (!leader) return {.news = is_raft() ? texts::rings_raft : texts::rings_bully};
-  if (is_raft() && protocol_.raft().log(*leader).size() > protocol_.raft().committed(*leader)) {
-    return {.news = reaches_majority(*leader)
-                        ? texts::outlined
-                        : fill(texts::not_enough_copies, {{"leader", called(*leader)}})};
+std::string LeaderElection::what_goes_on() const {
+  const auto leader = working_leader();
+  if (!leader) return what_goes_on_without_leader();
+  if (!is_raft()) {
+    if (protocol_.leaders().size() == 1) return said_of(texts::bully_calls, *leader);
+    return protocol_.is_whole() ? texts::leaders_meet : texts::several_take_orders;
   }
-  return {.news = fill(texts::heartbeats_empty, {{"leader", called(*leader)}})};
+  if (const auto back = uninformed()) return said_of(texts::kept_its_log, *back);
+  for (NodeId node = 0; node < protocol_.size() && protocol_.is_whole(); ++node) {
+    const bool doomed = protocol_.up(node) && has_doomed_order(node);
+    if (doomed || episode_.gave_up) return texts::orders_replaced;
+  }
+  if (protocol_.raft().log(*leader).back().write > last_saved()) return texts::being_saved;
+  for (NodeId node = 0; node < protocol_.size(); ++node) {
+    if (!protocol_.up(node) || !reaches_majority(node) || protocol_.linked(node, *leader)) continue;
+    const bool asks = protocol_.raft().role(node) == distributed::election::RaftRole::pre_candidate;
+    return said_of(asks ? texts::only_asks : texts::cannot_hear, node);
+  }
+  return said_of(texts::heartbeats_empty, *leader);
+}
+
+std::string LeaderElection::what_goes_on_without_leader() const {
+  if (!is_electable()) return texts::too_few_voters;
+  NodeId standing = 0;
+  for (NodeId node = 0; node < protocol_.size(); ++node) {
+    standing += protocol_.role(node) == Electorate::Role::candidate &&
+                (!is_raft() || reaches_majority(node));
+  }
+  if (standing == 0) return protocol_.leader() ? texts::others_wait : texts::rings_fill;
+  if (!is_raft()) return texts::bully_asks;
+  const NodeId first = *front_runner();
+  if (protocol_.is_behind(first)) return said_of(texts::knows_less, first);
+  for (NodeId node = 0; node < protocol_.size(); ++node) {
+    const bool in_same_term = protocol_.allegiance(node) == protocol_.allegiance(first);
+    if (node != first && votes(node) > 0 && reaches_majority(node) && in_same_term) {
+      return texts::several_ask;
+    }
+  }
+  return fill(
+      texts::collects,
+      {{"node", called(first)}, {"votes", votes(first)}, {"needed", protocol_.size() / 2 + 1}});
+}
+
+// What the last crash, cut or repair has shown; nothing if it has shown nothing yet.
+std::string LeaderElection::finding() const {
+  const NodeId size = protocol_.size();
+  if (!is_electable()) {
+    return is_raft() ? fill(texts::stuck, {{"needed", size / 2 + 1}, {"nodes", size}})
+                     : texts::nobody_left;
+  }
+  if (episode_.gave_up) return fill(texts::write_is_gone, {{"write", episode_.gave_up}});
+  if (episode_.unseated) return fill(texts::leaders_fell, {{"count", episode_.unseated}});
+  const auto leader = working_leader();
+  if (!leader) return {};
+  if (!is_raft()) {
+    if (const std::size_t count = protocol_.leaders().size(); count > 1) {
+      return fill(texts::bully_has_several, {{"count", count}});
+    }
+    if (raft_cut_ && bully_cut_ && protocol_.is_whole()) return texts::told_to_the_end;
+    return episode_.elected ? said_of(texts::bully_won, *leader) : "";
+  }
+  if (!episode_.elected)
+    return episode_.asked ? said_of(texts::leader_stayed, *episode_.asked) : "";
+  if (episode_.outvoted && episode_.outvoted != leader) {
+    return said_of(texts::lost_the_vote, *episode_.outvoted);
+  }
+  if (!protocol_.is_whole()) return said_of(texts::larger_side_won, *leader);
+  const double took = distributed::simulation::to_milliseconds(protocol_.elections().back().took);
+  return fill(texts::won, {{"node", called(*leader)}, {"time", ms_text(took)}});
 }
 
 // It would go on for ever as it is.
-Hint LeaderElection::hint_undecided() const {
-  NodeId up = 0, down = 0;
-  for (NodeId node = protocol_.size(); node-- > 0;)
-    protocol_.up(node) ? void(++up) : void(down = node);
-  const NodeId needed = is_raft() ? protocol_.size() / 2 + 1 : 1;
-  if (up < needed) return start_hint(down);
-  if (!protocol_.is_whole()) return {.words = texts::press_mend, .control = "heal"};
-  return {.news = texts::not_decided, .words = texts::press_let_run, .control = "go-on"};
+Hint LeaderElection::step_undecided() const {
+  NodeId up = 0;
+  for (NodeId node = 0; node < protocol_.size(); ++node) up += protocol_.up(node);
+  if (up < (is_raft() ? protocol_.size() / 2 + 1 : 1)) {
+    return {.words = texts::press_restart, .control = "restart"};
+  }
+  if (!protocol_.is_whole()) return step_while_cut();
+  return {.words = texts::press_let_run, .control = "go-on"};
 }
 
-Hint LeaderElection::hint_while_cut() const {
+Hint LeaderElection::step_while_cut() const {
+  if (episode_.unseated && !settings_.pre_vote) {
+    return {.words = texts::try_pre_votes, .control = "pre-vote", .value = true};
+  }
   Hint hint{.words = texts::press_mend, .control = "heal"};
   if (!is_raft()) {
     if (protocol_.leaders().size() > 1) hint.words = texts::press_mend_two;
     return hint;
   }
+  const auto leader = working_leader();
   for (NodeId node = 0; node < protocol_.size(); ++node) {
-    if (protocol_.up(node) && !reaches_majority(node)) hint.news = texts::stops_leading;
-    const std::size_t last = protocol_.raft().log(node).size() - 1;
-    if (!protocol_.up(node) || !is_doomed(node, last)) continue;
+    if (!protocol_.up(node)) continue;
+    // With pre-votes the nodes count as at rest before its ring is full.
+    if (leader && reaches_majority(node) && !protocol_.linked(node, *leader) && !episode_.asked &&
+        settings_.pre_vote) {
+      return {.news = said_of(texts::cannot_hear, node),
+              .words = texts::press_let_run,
+              .control = "go-on"};
+    }
+    if (!leader || !has_doomed_order(node)) continue;
     hint.words = texts::press_mend_doomed;
     hint.promise = "given-up";
   }
   return hint;
 }
 
-// The first that is down is the one that starts again.
-Hint LeaderElection::hint_while_down() const {
-  NodeId first = 0;
-  while (protocol_.up(first)) ++first;
-  Hint hint{.words = texts::press_restart_plain, .control = "restart"};
-  if (!is_raft()) {
-    if (first > *protocol_.leader()) {
-      hint.words = fill(texts::press_restart_higher, {{"node", called(first)}});
-      hint.promise = "elected";
-    }
-  } else if (last_write(protocol_.raft().log(first)) ==
-             last_write(protocol_.raft().log(*protocol_.leader()))) {
-    return {.words = fill(texts::press_write, {{"node", called(first)}}),
-            .control = "write",
-            .promise = "committed"};
-  } else {
-    hint.words = texts::press_restart;
+Hint LeaderElection::step_while_whole() const {
+  if (episode_.unseated && !episode_.gave_up && !raft_cut_) {
+    if (settings_.pre_vote) return {.words = texts::flap_again, .control = "flapping-node"};
+    return {.words = texts::try_pre_votes, .control = "pre-vote", .value = true};
   }
-  return hint;
-}
-
-Hint LeaderElection::hint_after_election() const {
-  if (protocol_.elections().empty()) {
-    const NodeId leader = *protocol_.leader();
-    return {.news = is_raft() ? "" : texts::highest_leads,
-            .words = fill(texts::click_the_leader, {{"node", called(leader)}}),
-            .control = node_id(static_cast<int>(leader)),
-            .value = false,
-            .promise = "elected"};
+  const bool untouched = protocol_.elections().empty() && protocol_.all_up();
+  if (untouched && (is_raft() || !raft_cut_)) {
+    return {.words = texts::press_crash, .control = "crash-leader", .promise = "elected"};
   }
+  if (is_raft() && !stale_seen_) return {.words = texts::press_stale, .control = "stale-candidate"};
   if (!(is_raft() ? raft_cut_ : bully_cut_)) {
-    return {.words = fill(texts::cut_leader_off,
-                          {{"kept", protocol_.size() / 2}, {"nodes", protocol_.size()}}),
-            .control = "two-sides",
-            .promise = "elected"};
+    return {.words = texts::cut_leader_off, .control = "two-sides"};
   }
   if (!bully_cut_) {
-    return {.news = gave_up_ ? fill(texts::write_is_gone, {{"write", gave_up_}}) : "",
-            .words = texts::choose_bully,
-            .control = "algorithm",
-            .value = std::string{"bully"}};
+    return {.words = texts::choose_bully, .control = "algorithm", .value = std::string{"bully"}};
   }
-  return {.news = texts::told_to_the_end};
+  if (!protocol_.all_up()) return {.words = texts::press_restart, .control = "restart"};
+  if (!finding().empty()) return {};
+  return {.words = texts::press_crash, .control = "crash-leader", .promise = "elected"};
 }
 
 }  // namespace microsims

@@ -1,5 +1,8 @@
 #include "leader_election/model.hpp"
 
+#include <algorithm>
+#include <tuple>
+
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
 
@@ -24,14 +27,18 @@ LeaderElection::LeaderElection(distributed::Generator chance)
 void LeaderElection::begin(Situation situation) {
   replace(Electorate{settings_, chance_.split(), situation});
   disturbed_ = false;
-  gave_up_ = 0;
+  episode_ = {};
+  stale_seen_ |= situation == Situation::stale_candidate;
   if (situation == Situation::two_sides) (is_raft() ? raft_cut_ : bully_cut_) = true;
   act([] {});
 }
 
 Control& LeaderElection::action(const char* id, Text label, MarkKind kind,
                                 void (Electorate::*what)()) {
-  return controls_.button(id, label, kind, [this, what] { act([&] { (protocol_.*what)(); }); });
+  return controls_.button(id, label, kind, [this, what] {
+    if (what != &Electorate::wake) episode_ = {};
+    act([&] { (protocol_.*what)(); });
+  });
 }
 
 void LeaderElection::declare() {
@@ -64,7 +71,10 @@ void LeaderElection::declare_nodes() {
     node_toggle(
         node_id(number), fill(texts::node_is_up, {{"node", node_name(number)}}),
         [this, node] { return node < protocol_.size() && protocol_.up(node); },
-        [this, node](bool on) { protocol_.set_up(node, on); })
+        [this, node](bool on) {
+          episode_ = {};
+          protocol_.set_up(node, on);
+        })
         .when([this, node] { return node < protocol_.size(); }, texts::no_such_node);
   }
   Control& heal = action("heal", texts::mend_all, MarkKind::mend, &Electorate::heal);
@@ -112,6 +122,7 @@ void LeaderElection::declare_links() {
       .value_text = [this] { return link_words(link_); };
   const auto is_cut = [this] { return this->is_cut(link_); };
   const auto cut = [this](bool on) {
+    episode_ = {};
     act([this, on] { protocol_.cut(link(link_).a, link(link_).b, on); });
   };
   Control& cut_link = controls_.toggle("cut-link", texts::cut, is_cut, cut);
@@ -129,10 +140,6 @@ std::string LeaderElection::link_words(int link) const {
   return phrase({this->link(link).a + 1, "–", this->link(link).b + 1});
 }
 
-bool LeaderElection::is_committed(NodeId node, std::size_t entry) const {
-  return entry < protocol_.raft().committed(node);
-}
-
 bool LeaderElection::is_doomed(NodeId node, std::size_t entry) const {
   const auto& applied = protocol_.raft().promises().applied();
   return entry < applied.size() && applied[entry] != protocol_.raft().log(node)[entry];
@@ -141,6 +148,56 @@ bool LeaderElection::is_doomed(NodeId node, std::size_t entry) const {
 std::size_t LeaderElection::votes(NodeId node) const {
   const bool stands = is_raft() && protocol_.role(node) == Electorate::Role::candidate;
   return stands ? protocol_.raft().backers(node).count() : 0;
+}
+
+LeaderElection::Ballots LeaderElection::ballots(NodeId node) const {
+  using Kind = ElectionMessage::Kind;
+  const auto& raft = protocol_.raft();
+  const bool leads = protocol_.role(node) == Electorate::Role::leader;
+  const Microseconds stood = pace().run_time(raft.waits_since(node));
+  distributed::election::Votes on_their_way, refusers;
+  for (const Message& message : record_.messages()) {
+    if (message.to != static_cast<int>(node)) continue;
+    const auto kind = static_cast<Kind>(message.kind);
+    const auto from = static_cast<NodeId>(message.from);
+    if (kind == Kind::vote && message.travels()) on_their_way.add(from);
+    if (kind == Kind::refusal && message.fate == Delivery::arrived && message.sent >= stood) {
+      refusers.add(from);
+    }
+  }
+  Ballots ballots;
+  for (NodeId other = 0; other < protocol_.size(); ++other) {
+    const bool voted = raft.vote(other) == node && raft.term(other) == raft.term(node);
+    const bool yes = leads ? voted && !on_their_way.has(other) : raft.backers(node).has(other);
+    ballots.yes += yes;
+    ballots.no += !leads && !yes && refusers.has(other);
+  }
+  // Those that voted for a leader may have gone on to a later term.
+  if (leads) ballots.yes = std::max(ballots.yes, protocol_.size() / 2 + 1);
+  return ballots;
+}
+
+std::optional<NodeId> LeaderElection::front_runner() const {
+  std::optional<NodeId> first;
+  const auto rank = [this](NodeId node) {
+    return std::tuple{reaches_majority(node), protocol_.allegiance(node), votes(node)};
+  };
+  for (NodeId node = 0; node < protocol_.size(); ++node) {
+    if (votes(node) > 0 && (!first || rank(node) > rank(*first))) first = node;
+  }
+  return first;
+}
+
+std::optional<NodeId> LeaderElection::working_leader() const {
+  const auto leader = protocol_.leader();
+  return leader && (!is_raft() || reaches_majority(*leader)) ? leader : std::nullopt;
+}
+
+std::uint32_t LeaderElection::last_saved() const {
+  std::uint32_t last = 0;
+  for (const auto& entry : protocol_.raft().promises().applied())
+    last = std::max(last, entry.write);
+  return last;
 }
 
 Time LeaderElection::next_happening() const {

@@ -3,7 +3,7 @@
 // old leader has to give up.
 //
 //        (1)        a ring around each node closes as its patience with a silent leader runs out;
-//     (5)   (2)     nodes that agree on a term have its colour
+//     (5)   (2)     the first full one asks for votes
 //      (4) (3)
 //
 // In slow motion 100 ms of the network take a second. What can be seen is core's Electorate; this adds
@@ -40,14 +40,28 @@ class LeaderElection : public ModelOfProtocol<LeaderElection, Electorate> {
   const std::optional<FailoverTimes>& experiment() const { return experiment_; }
   std::uint32_t experiment_down() const { return second_down_ ? 2 : 1; }
 
-  /// Of an entry of a node's log: whether it is committed, as far as the node knows; whether it can
-  /// never be.
-  bool is_committed(NodeId node, std::size_t entry) const;
+  /// Whether an entry of a node's log can never be committed.
   bool is_doomed(NodeId node, std::size_t entry) const;
   /// How many votes a candidate has; 0 of others.
   std::size_t votes(NodeId node) const;
 
-  /// How things stand.
+  /// The ballots that have reached a candidate, its own included, or those that a leader won with.
+  struct Ballots {
+    NodeId yes = 0, no = 0;
+  };
+  Ballots ballots(NodeId node) const;
+  /// The candidate with the most votes, among those that can reach a majority if there are such.
+  std::optional<NodeId> front_runner() const;
+  /// The leader that can take an order to its end: in Raft one that reaches a majority.
+  std::optional<NodeId> working_leader() const;
+  /// The highest write that is committed; a write is an order of the shop.
+  std::uint32_t last_saved() const;
+  /// Since the last crash, cut or repair: the write that a node gave up last, 0 if none; and how many
+  /// leaders had to go although they reached a majority.
+  std::uint32_t gave_up() const { return episode_.gave_up; }
+  std::uint32_t unseated() const { return episode_.unseated; }
+
+  /// How things stand, for those who do not see the picture.
   News news() const;
   /// "leads term 3", "2 of 3 votes", "down"
   std::string role_words(NodeId node) const;
@@ -75,6 +89,7 @@ class LeaderElection : public ModelOfProtocol<LeaderElection, Electorate> {
   std::string explored() const override;
   Hint hint() const override;
   std::string_view moment() const override;
+  double haste() const override;
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
@@ -102,12 +117,15 @@ class LeaderElection : public ModelOfProtocol<LeaderElection, Electorate> {
   std::optional<NodeId> cut_off_leader() const;
   /// Raft's node that has started again, and has not heard what is committed.
   std::optional<NodeId> uninformed() const;
-  Hint start_hint(NodeId node) const;
-  Hint hint_while_moving() const;
-  Hint hint_undecided() const;
-  Hint hint_while_down() const;
-  Hint hint_while_cut() const;
-  Hint hint_after_election() const;
+  bool lacks_order(NodeId node) const;
+  bool has_doomed_order(NodeId node) const;
+  bool is_electable() const;
+  std::string what_goes_on() const;
+  std::string what_goes_on_without_leader() const;
+  std::string finding() const;
+  Hint step_undecided() const;
+  Hint step_while_cut() const;
+  Hint step_while_whole() const;
   void begin(Situation situation);
   void tell(const distributed::election::ElectionEvent& event);
 
@@ -116,8 +134,15 @@ class LeaderElection : public ModelOfProtocol<LeaderElection, Electorate> {
   std::optional<FailoverTimes> experiment_;
   bool second_down_ = false;
   int link_ = 1;
-  bool disturbed_ = false;     // since somebody was missed last: what is predicted is not
-  std::uint32_t gave_up_ = 0;  // the write that a node gave up last, in this situation
+  bool disturbed_ = false;  // since somebody was missed last: what is predicted is not
+  /// What followed from the last crash, cut or repair.
+  struct Episode {
+    std::uint32_t gave_up = 0, unseated = 0;
+    bool elected = false;
+    std::optional<NodeId> outvoted{};  // stood although it lacked an order
+    std::optional<NodeId> asked{};     // whether it would win, while a leader was at work
+  } episode_;
+  bool stale_seen_ = false;
   bool raft_cut_ = false, bully_cut_ = false;  // whether Cut in Two was seen with it
 };
 

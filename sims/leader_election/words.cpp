@@ -73,7 +73,16 @@ std::vector<MessageKind> LeaderElection::message_kinds() const {
 
 void LeaderElection::tell(const ElectionEvent& event) {
   const Told& how = told[event.kind];
-  if (event.kind == ElectionEvent::given_up) gave_up_ = event.write;
+  if (event.kind == ElectionEvent::given_up) episode_.gave_up = event.write;
+  if (event.kind == ElectionEvent::elected) episode_.elected = true;
+  if (event.kind == ElectionEvent::asked && working_leader()) episode_.asked = event.node;
+  if (is_raft() && reaches_majority(event.node)) {
+    if (event.kind == ElectionEvent::behind && lacks_order(event.node))
+      episode_.outvoted = event.node;
+    // Not one that hears of its successor when a cut is mended.
+    episode_.unseated +=
+        event.kind == ElectionEvent::deposed && (!protocol_.leader() || !protocol_.is_whole());
+  }
   std::string words = fill(how.words, {{"node", name(event.node)}, {"write", event.write}});
   const bool of_term = event.kind >= ElectionEvent::stood && event.kind <= ElectionEvent::elected;
   if (is_raft() && of_term) words += fill(texts::in_term, {{"term", event.term}});

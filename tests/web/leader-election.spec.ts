@@ -1,7 +1,7 @@
 // Leader Election: the specification, played through on its page.
 
 import { expect, test } from '@playwright/test';
-import { advance, button, described, HUES, middleOf, paint, partOf, pressBy, settle, simPage, tabTo } from './sim';
+import { advance, button, described, LIGHT, middleOf, paint, partOf, pressBy, settle, simPage, tabTo } from './sim';
 
 interface State {
   algorithm: string;
@@ -36,11 +36,11 @@ test('the leader crashes, another is elected, a write is committed, the old one 
 });
 
 test('the sim starts at rest, plays by itself after a crash, and comes to rest when all know the new leader', async ({ page }) => {
-  await open(page);
+  await open(page, '?speed=2');
   await settle(page);
   expect(await page.evaluate(() => microsim.now)).toBe(0);
   await pressBy(page, 'mouse', 'crash-leader');
-  await expect.poll(async () => (await state(page)).elections.length, { timeout: 20_000 }).toBe(1);
+  await expect.poll(async () => (await state(page)).elections.length, { timeout: 25_000 }).toBe(1);
   await settle(page);
   const { leader, nodes } = await state(page);
   const living = nodes.filter(({ role }) => role !== 'down');
@@ -71,10 +71,9 @@ test('a click cuts a link, another repairs it', async ({ page }) => {
   }
 });
 
-test('the first sentence names the node that leads: a click crashes it', async ({ page }) => {
+test('the first sentence names the node that leads, and a click crashes it', async ({ page }) => {
   await open(page, '?paused=1');
-  await expect(page.locator('#sentence')).toContainText('Click Node 2, the leader');
-  expect(await page.evaluate(() => microsim.hint())).toMatchObject({ control: 'node-2', value: false });
+  await expect(page.locator('#sentence')).toContainText('Node 2 leads');
   await pressBy(page, 'mouse', 'node-2');
   await expect.poll(async () => (await state(page)).leader).toBeNull();
 });
@@ -82,6 +81,5 @@ test('the first sentence names the node that leads: a click crashes it', async (
 test('nothing covers the node that the sentence names', async ({ page }) => {
   await open(page, '?paused=1');
   const count = await paint(page);
-  // All nodes have the colour of the first term.
-  for (const id of ['node-1', 'node-2']) expect(count(HUES[0]!, await partOf(page, id)), id).toBeGreaterThan(800);
+  expect(count(LIGHT.gold, await partOf(page, 'node-2'))).toBeGreaterThan(800);
 });

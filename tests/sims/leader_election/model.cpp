@@ -91,23 +91,51 @@ TEST_CASE("A crash, an election, a write and a restart, told as they happen", "[
   CHECK(figure(model, "promisesKept") == 1);
 }
 
-TEST_CASE("The hints lead from a crash over a cut to the other algorithm", "[leader-election]") {
+TEST_CASE("The hints lead from a crash over a stale candidate and a cut to the other algorithm",
+          "[leader-election]") {
   LeaderElection model{1};
-  play::follow_hints(
-      model,
-      {{"node-2", "Click Node 2, the leader: it crashes", long_enough},
-       {"write", "Node 2 is down. Press Write", long_enough},
-       {"restart", "what does it have to catch up with?", long_enough},
-       {"two-sides", "Press Cut in Two", 0.1},
-       {"write", "does not know that it reaches too few nodes", long_enough},
-       {"heal", "what happens to the entry with the cross?", long_enough},
-       {"algorithm", "Write 3 is gone: too few nodes had it. Choose Bully", 0},
-       {"node-5", "The highest number leads. Click Node 5, the leader: it crashes", long_enough},
-       {"restart", "who leads when Node 5 is back?", long_enough},
-       {"two-sides", "Press Cut in Two", long_enough},
-       {"heal", "Neither knows of the other", long_enough}});
+  play::follow_hints(model, {{"crash-leader", "Node 2 leads, and saves", long_enough},
+                             {"stale-candidate", "won more than half of the votes", long_enough},
+                             {"two-sides", "lacked a saved order, and lost the vote", 0.1},
+                             {"write", "does not know that it reaches too few nodes", long_enough},
+                             {"heal", "what becomes of the red order?", long_enough},
+                             {"algorithm", "Order 3 is gone", 0},
+                             {"two-sides", "under Bully the highest number", long_enough},
+                             {"heal", "2 leaders take orders", long_enough}});
   CHECK(model.hint().control.empty());
   CHECK_THAT(model.prompt(), ContainsSubstring("Bully had two"));
+}
+
+TEST_CASE("Rings fill in haste, and ballots fly slowly and are counted as they land",
+          "[leader-election]") {
+  const auto session = play::open(sim, "?seed=1&do=stale-candidate@0&at=0.5");
+  CHECK(session->model().haste() > 1);
+  LeaderElection model{static_cast<const LeaderElection&>(session->model())};
+  model.advance(1.05);
+  REQUIRE(model.front_runner() == 2);
+  CHECK(model.haste() < 0.5);
+  CHECK(model.ballots(2).no == 0);
+  model.advance(0.4);
+  CHECK(model.ballots(2).yes == 1);
+  CHECK(model.ballots(2).no == 3);
+}
+
+TEST_CASE("An election that nobody can win says why", "[leader-election]") {
+  LeaderElection model{1};
+  for (const char* node : {"node-1", "node-2", "node-3"}) set(model, node, "false");
+  model.advance(long_enough);
+  CHECK(model.hint().ending);
+  CHECK_THAT(model.hint().news, ContainsSubstring("a leader needs 3 of 5 votes"));
+}
+
+TEST_CASE("One broken link ends with the leaders that fell, and with pre-votes none does",
+          "[leader-election]") {
+  const Hint without = play::open(sim, "?nodes=3&seed=1&do=cut-link=true@0&at=16")->model().hint();
+  CHECK_THAT(without.news, ContainsSubstring("2 healthy leaders fell"));
+  CHECK(without.control == "pre-vote");
+  const auto with =
+      play::open(sim, "?nodes=3&pre-vote=true&seed=1&do=cut-link=true@0,go-on@4.5&at=8");
+  CHECK_THAT(with->model().prompt(), ContainsSubstring("the leader stayed"));
 }
 
 TEST_CASE("A node that starts again has lost nothing, and that is said",
@@ -116,9 +144,9 @@ TEST_CASE("A node that starts again has lost nothing, and that is said",
   press(model, "crash-leader");
   model.advance(long_enough);
   press(model, "restart");
-  CHECK_THAT(model.prompt(), ContainsSubstring("Node 2 kept its log."));
+  CHECK_THAT(model.prompt(), ContainsSubstring("Node 2 kept its orders"));
   model.advance(long_enough);
-  CHECK_THAT(model.prompt(), !ContainsSubstring("kept its log"));
+  CHECK_THAT(model.prompt(), !ContainsSubstring("kept its orders"));
 }
 
 TEST_CASE("A leader that most nodes cannot hear is a moment that waits for a write",
