@@ -7,6 +7,13 @@ namespace microsims {
 
 namespace texts = split_brain_scenario_texts;
 
+// Nobody watches a timer count to ten. The cut is seen to grow, and the clients' answers to travel.
+double SplitBrainScenario::haste() const {
+  if (!cluster().split()) return 1;
+  if (decided()) return cluster().writes().empty() ? 1 : 0.75;
+  return timer() < 0.8 ? 1 : timer() < heartbeat_timeout ? 4 : 1.5;
+}
+
 Hint SplitBrainScenario::hint() const {
   if (!setup_.splits()) {
     const NodeId last = setup_.nodes() - 1;
@@ -20,9 +27,9 @@ Hint SplitBrainScenario::hint() const {
   if (can_cut()) return hint_before_cut();
   if (cluster().leaders().empty()) return {.news = texts::soon_a_vote};
   if (moving()) {
-    return {.news = cluster().leaders().size() > 1     ? texts::leaders_sync
-                    : resolution() != Resolution::none ? texts::leaders_agreed
-                                                       : texts::nodes_catch_up};
+    return {.news = resolution() != Resolution::none ? texts::leaders_agreed
+                    : cluster().leaders().size() > 1 ? texts::leaders_sync
+                                                     : texts::nodes_catch_up};
   }
   if (decided()) return hint_after_story();
   return {.news = texts::healed_in_time,
@@ -33,26 +40,24 @@ Hint SplitBrainScenario::hint() const {
 
 Hint SplitBrainScenario::hint_before_cut() const {
   if (compared_ && setup_.promotion != Promotion::majority) {
-    return {.news = texts::last_write_won,
+    return {.news = safe_rules(),
             .words = texts::choose_raft,
             .control = "promotion",
             .value = id_of(texts::promotions, Promotion::majority)};
   }
-  const std::string here = names_of(setup_.side(true)), there = names_of(setup_.side(false));
+  const std::string here = names_of(setup_.side(true));
   const bool played = last_write_won_ || compared_;
-  return {
-      .words = played ? texts::cut_again : fill(texts::cut_off, {{"here", here}, {"there", there}}),
-      .control = "partition",
-      .promise = "timeout"};
+  return {.news = played ? "" : fill(texts::one_account, {{"balance", money(balance_at_first)}}),
+          .words = played ? texts::cut_again : fill(texts::cut_off, {{"here", here}}),
+          .control = "partition",
+          .promise = "timeout"};
 }
 
 Hint SplitBrainScenario::hint_while_cut() const {
   const std::vector<NodeId> across = setup_.side(false), leaders = cluster().leaders();
   if (!decided()) {
     if (timer() >= heartbeat_timeout) return {.news = texts::silent_too_long};
-    return {.news = fill(texts::no_longer_hears, {{"there", names_of(across)},
-                                                  {"count", across.size()},
-                                                  {"first", node_name(across.front())}})};
+    return {.news = fill(texts::no_longer_hears, {{"first", node_name(across.front())}})};
   }
   if (cluster().writes().empty()) {
     if (leaders.empty()) return {.news = texts::none_leads};
@@ -82,16 +87,18 @@ Hint SplitBrainScenario::hint_while_cut() const {
   return {.news = told.empty() ? texts::both_confirmed : told,
           .words = texts::press_heal,
           .control = "heal",
-          .promise = told.empty() && leaders.size() > 1 ? "conflict" : "settled"};
+          .promise = told.empty() && leaders.size() > 1 ? "conflict" : "settled",
+          .ending = told.empty()};
 }
 
 // The first time the last write wins; then a person finds what neither of the writes says.
 Hint SplitBrainScenario::hint_in_conflict() const {
   if (!last_write_won_) {
-    return {.news = texts::what_clients_did,
+    return {.news = texts::cannot_both_stay,
             .words = texts::press_last_write_wins,
             .control = "resolve-lww",
-            .promise = "write-lost"};
+            .promise = "write-lost",
+            .ending = true};
   }
   if (manual_balance_ == balance_of_both) {
     return {.news = texts::what_clients_did,
@@ -105,25 +112,36 @@ Hint SplitBrainScenario::hint_in_conflict() const {
           .value = static_cast<double>(balance_of_both)};
 }
 
+std::string SplitBrainScenario::safe_rules() const {
+  std::vector<std::string> safe;
+  for (std::size_t rule = 0; rule < outcomes_.size(); ++rule) {
+    if (outcomes_[rule]->lost == 0) safe.emplace_back(texts::promotions[rule].label);
+  }
+  if (safe.empty()) return texts::rules_none_safe;
+  return fill(texts::rules_safe, {{"rules", list_of(safe)}, {"count", safe.size()}});
+}
+
+std::string SplitBrainScenario::finding() const {
+  const Outcome outcome = this->outcome();
+  if (outcome.lost > 1) return texts::both_are_gone;
+  if (outcome.lost == 1) {
+    return fill(texts::one_is_gone, {{"client", texts::clients[writes()[0].lost ? 0 : 1]}});
+  }
+  const int confirmed = (outcome.a == Fate::confirmed) + (outcome.b == Fate::confirmed);
+  if (confirmed == 2 && resolution() == Resolution::manual) return texts::added_by_hand;
+  if (confirmed != 1) return texts::no_data_lost;
+  return setup_.promotion == Promotion::majority ? texts::told_to_the_end : texts::only_one_told;
+}
+
 Hint SplitBrainScenario::hint_after_story() const {
   if (compared_) return hint_before_cut();
   const Outcome outcome = this->outcome();
-  if (outcome.leaders > 1 || outcome.lost > 0) {
-    return {.news = texts::how_prevented,
-            .words = texts::press_compare,
-            .control = "compare-rules",
-            .promise = "compared"};
-  }
-  const NodeId last = setup_.side(false).back();
-  if (setup_.promotion == Promotion::majority && 2 * setup_.side(true).size() <= setup_.nodes()) {
-    return {.news = texts::side_had_majority,
-            .words = fill(texts::give_majority, {{"node", node_name(last)}}),
-            .control = phrase({"beside-", last + 1}),
-            .value = true};
-  }
-  const bool only_there = setup_.promotion == Promotion::majority && outcome.a == Fate::confirmed &&
-                          outcome.b != Fate::confirmed;
-  return {.news = only_there ? texts::told_to_the_end : texts::no_data_lost};
+  if (outcome.leaders <= 1 && outcome.lost == 0) return {.news = finding(), .ending = true};
+  return {.news = finding(),
+          .words = texts::press_compare,
+          .control = "compare-rules",
+          .promise = "compared",
+          .ending = true};
 }
 
 }  // namespace microsims

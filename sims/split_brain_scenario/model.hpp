@@ -18,7 +18,6 @@
 
 #include "replication/log_cluster.hpp"
 #include "split_brain_scenario/text_lists.hpp"
-#include "stage/model/news.hpp"
 #include "stage/model/protocol_model.hpp"
 #include "stage/model/words.hpp"
 
@@ -131,10 +130,8 @@ class SplitBrainScenario : public ModelOfProtocol<SplitBrainScenario, LogCluster
   std::string describe() const override;
   std::string explored() const override;
   Hint hint() const override;
+  double haste() const override;
 
-  /// How things stand, in the strip below the nodes; in a conflict, and while somebody is missed, that
-  /// says more. Without a head it is the end of the story.
-  News news() const;
   /// What the split did, in a line or two, once it shows.
   std::string verdict() const;
   /// Whether the rules were compared since: a table shows what each of them led to.
@@ -191,6 +188,8 @@ class SplitBrainScenario : public ModelOfProtocol<SplitBrainScenario, LogCluster
   Hint hint_while_cut() const;
   Hint hint_in_conflict() const;
   Hint hint_after_story() const;
+  std::string finding() const;
+  std::string safe_rules() const;
   void start_over() { begin_story(chance_.split()); }
   void change_cluster();
   void compare_rules();

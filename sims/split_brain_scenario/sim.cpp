@@ -1,12 +1,12 @@
-// The picture of the split brain, from the top: the clients' writes, the nodes on both sides of the
-// cut, and a strip that says how things stand. Below the buttons the logs of the two nodes that take the
+// The picture of the split brain: the nodes on both sides of the cut, each side with the screen of its
+// client, and a strip with the timer or the conflict. Below the buttons the logs of the two nodes that take the
 // writes. What the same cut led to under each rule stands there once they were compared, and under
 // Experiments.
 
 #include <algorithm>
 #include <cmath>
 
-#include "split_brain_scenario/model.hpp"
+#include "split_brain_scenario/view.hpp"
 #include "stage/draw/cluster.hpp"
 #include "stage/draw/easing.hpp"
 #include "stage/draw/facts.hpp"
@@ -24,10 +24,11 @@ using Kind = LogClusterMessage::Kind;
 using Role = LogCluster::Role;
 using simulation::to_seconds;
 
-constexpr double cut_takes = 0.8, heal_takes = 0.5, flash_takes = 2.4, alarm_takes = 2;
+constexpr double cut_takes = 0.8, heal_takes = 0.5, flash_takes = 2.4;
 
 struct Places {
   Box clients, graph, strip;
+  std::array<Box, 2> screens;
   std::array<ImVec2, most_nodes> nodes;
   float radius = 0, middle = 0;
   int label_lines = 3;  // that there is room for beside a node
@@ -40,20 +41,33 @@ Places arrange(const Canvas& canvas, const Box& area, const Setup& setup) {
   const bool narrow = places.narrow = area.width < narrow_page;
   const Box inner = area.middle(widest_row, 12);
   const float strip_height = narrow ? 44 : 34;
-  places.clients = {inner.x, area.y + 4, inner.width, 22};
-  places.strip = {inner.x, area.bottom() - strip_height - 6, inner.width, strip_height};
+  places.clients = {inner.x, area.y + 4, inner.width,
+                    !narrow             ? 22.f
+                    : area.height < 250 ? 44.f
+                                        : 66.f};
+  places.strip = {inner.x, area.bottom() - strip_height - 4, inner.width, strip_height};
   const float top = places.clients.bottom() + 2, height = places.strip.y - 4 - top;
   places.graph = {inner.x, top, inner.width, height};
   places.middle = area.centre().x;
+  // Beside the nodes, or on a phone above them.
+  Box screen = places.clients;
+  screen.width = narrow ? inner.width / 2 - 8 : std::clamp(0.18f * inner.width, 122.f, 160.f);
+  if (!narrow) {
+    screen.height = std::min(height - 8, 150.f);
+    screen.y = top + 4 + 0.3f * (height - 8 - screen.height);
+  }
+  places.screens = {screen, screen};
+  places.screens[1].x = inner.right() - screen.width;
   const std::vector<NodeId> sides[] = {setup.side(true), setup.side(false)};
   const std::size_t most = std::max(sides[0].size(), sides[1].size());
   places.radius =
-      std::clamp(height / (3.1f * static_cast<float>(most)), 12.f, narrow ? 24.f : 30.f);
+      std::clamp(height / (3.3f * static_cast<float>(most)), 12.f, narrow ? 24.f : 30.f);
   places.crowded = most > 2;
-  const float reach = std::min(inner.width * (narrow ? 0.19f : 0.22f), 190.f);
+  const float reach = narrow ? 0.19f * inner.width : 0.42f * (inner.width / 2 - screen.width) - 8;
   const float up = height / 2 - places.radius - 6,
               crown = places.crowded ? 0 : places.radius * 0.4f;
-  if (places.crowded) places.label_lines = 2 * up / static_cast<float>(most - 1) < 36 ? 1 : 2;
+  const float pitch = 2 * (up - crown) / static_cast<float>(std::max<std::size_t>(most, 2) - 1);
+  places.label_lines = pitch < (narrow ? 30 : 42) ? 1 : pitch < (narrow ? 54 : 70) ? 2 : 3;
   for (const auto& side : sides) {
     float row = 0;
     for (const NodeId node : side) {
@@ -114,49 +128,52 @@ void draw_fencing(const Canvas& canvas, const Places& places, const SplitBrainSc
                                 places.radius + 6);
     draw_arrow(canvas, Way{way.from, way.at(canvas.reduced_motion() ? 1 : std::max(share, 0.1f))},
                hue.text, 2.5f);
-    if (node == silent.front()) draw_badge(canvas, way.at(0.5f), texts::power_off, hue);
+    const auto [x, y] = way.at(0.5f);
+    if (node == silent.front() && canvas.is_free({x - 36, y - 9, 72, 18})) {
+      draw_badge(canvas, {x, y}, texts::power_off, hue);
+    }
   }
 }
 
-// Its name, what it is and its balance stand beside a node, on its own side of the cut.
+// Beside the crown of a new leader; none where there is no room: the strip has it then.
+std::optional<ImVec2> place_of_elected(const Canvas& canvas, const Places& places,
+                                       const SplitBrainScenario& model) {
+  const auto elected = model.cluster().elected();
+  if (!elected || places.narrow || places.label_lines < 3) return std::nullopt;
+  const float half = canvas.text_width(texts::elected_new_leader, TextSize::small) / 2 + 6;
+  const auto [x, y] = places.nodes[*elected];
+  const ImVec2 at{x + 0.6f * places.radius + 6 + half, y - std::max(1.42f * places.radius, 50.f)};
+  const bool fits = at.x + half < places.screens[1].x - 2 && at.y > places.graph.y + 4;
+  return fits ? std::optional{at} : std::nullopt;
+}
+
+// Its name, what it is and its balance stand beside a node, on its own side of the cut. The way of a
+// client runs between them.
 void draw_label(const Canvas& canvas, const Places& places, const SplitBrainScenario& model,
                 NodeId node) {
   const Theme& theme = canvas.theme();
   const LogCluster& cluster = model.cluster();
   const bool left = model.setup().beside[node], narrow = places.narrow;
   const int lines = places.label_lines;
-  const float away = places.radius + (narrow ? 10 : 15), outward = left ? -1 : 1;
-  const float x = places.nodes[node].x + outward * away, y = places.nodes[node].y;
+  const float x = places.nodes[node].x + (left ? -1.f : 1.f) * (places.radius + 11);
+  const float y = places.nodes[node].y + (narrow && lines == 3 ? 8.f : 0.f);
+  const float off = !narrow ? 14.f : lines > 1 ? 8.f : 0.f;
   const Align align = left ? Align::right : Align::left;
-  const float line = lines == 3 ? (narrow ? 16.f : 18.f) : lines == 2 ? (narrow ? 8.f : 9.f) : 0;
-  if (lines == 3) canvas.text({x, y - line}, node_name(node), {TextSize::strong, 0, align});
-
-  std::string balance = money(cluster.value(node));
-  if (model.setup().promotion == Promotion::majority) {
-    const std::string in_term =
-        fill(texts::in_term, {{"balance", balance}, {"term", cluster.epoch(node)}});
-    const float room = left ? x - canvas.region().x : canvas.region().right() - x;
-    if (canvas.text_width(in_term, TextSize::small) < room) balance = in_term;
+  if (lines == 3) {
+    canvas.text({x, y - off - 16}, node_name(node), {TextSize::strong, 0, align});
   }
-  canvas.text({x, y + line}, balance, {TextSize::small, 0, align});
-
-  // In a single line its role follows the balance; on a narrow page colour and crown must do then.
-  const float behind = lines == 1 ? canvas.text_width(balance, TextSize::small) + 8 : 0;
-  const ImVec2 at{x + outward * behind, lines == 2 ? y - line : y};
-  // On a narrow page its badge stands above a new leader, where there is room until Write B is there.
-  const bool elected = cluster.elected() == node && cluster.split();
-  if (elected && (!narrow || cluster.writes().size() < 2)) {
-    const float half = canvas.text_width(texts::elected_new_leader, TextSize::small) / 2 + 6;
-    const float least = places.middle + half + 8, most = places.graph.right() - half;
-    draw_badge(canvas,
-               {std::min(std::max(narrow ? places.nodes[node].x : at.x + half, least), most),
-                narrow ? places.clients.centre().y : at.y},
-               texts::elected_new_leader, theme.gold);
+  if (lines > 1) {
+    const auto role = static_cast<std::size_t>(cluster.role(node));
+    const ImU32 colours[] = {theme.gold.text, theme.text_soft, theme.red.text};
+    canvas.text({x, y - off + (narrow ? 0.f : 1.f)}, texts::roles[role].label,
+                {TextSize::small, colours[role], align});
   }
-  if (narrow ? lines == 1 : elected) return;
-  const auto role = static_cast<std::size_t>(cluster.role(node));
-  const ImU32 colours[] = {theme.gold.text, theme.text_soft, theme.red.text};
-  canvas.text(at, texts::roles[role].label, {TextSize::small, colours[role], align});
+  const std::int64_t balance = cluster.value(node);
+  const float height = narrow || lines < 3 ? 17.f : 20.f;
+  draw_datum(canvas, {left ? x - 44 : x, y + off + 1 - height / 2, 44, height}, money(balance),
+             balance == balance_a   ? theme.orange
+             : balance == balance_b ? theme.blue
+                                    : theme.plain);
 }
 
 std::string tip_of(const SplitBrainScenario& model, NodeId node) {
@@ -206,18 +223,25 @@ DrawnNode stand_of(const Canvas& canvas, const Places& places, const SplitBrainS
   return stand;
 }
 
-// The clients' messages run from the top to the side of their node, below its crown.
+// A client's messages run from its screen to the outer side of a node; on a phone to the inner one.
 Bow way_between_lanes(const Places& places, int from, int to) {
   const int first = lane_of_node(0), client = std::min(from, to);
   const auto place = [&](int lane) { return places.nodes[static_cast<std::size_t>(lane - first)]; };
   if (client >= first) {
     return way_between(place(from), places.radius + 4, place(to), places.radius + 6);
   }
-  const float side = client == 0 ? -1 : 1, away = places.radius + 6;
+  const Box& screen = places.screens[static_cast<std::size_t>(client)];
+  const float side = client == 0 ? -1 : 1, away = places.radius + 5;
   const ImVec2 node = place(std::max(from, to));
-  const Way down{{places.middle + side * (places.narrow ? 14 : 46), places.clients.bottom() + 3},
-                 {node.x - side * 0.8f * away, node.y - 0.6f * away}};
-  return client == from ? Bow{down} : Bow{down}.back();
+  const float edge = client == 0 ? screen.right() + 3 : screen.x - 3;
+  const Bow there = places.narrow
+                        ? Bow{{places.middle + side * 18, screen.bottom() + 2},
+                              {places.middle + side * 10, node.y - 0.8f * away},
+                              {node.x - side * 0.85f * away, node.y - 0.5f * away}}
+                        : Bow{{edge, std::clamp(node.y, screen.y + 24, screen.bottom() - 10)},
+                              {edge - side * 14, node.y},
+                              {node.x + side * away, node.y}};
+  return client == from ? there : there.back();
 }
 
 ClusterPicture picture_of(const Canvas& canvas, const Places& places,
@@ -233,7 +257,7 @@ ClusterPicture picture_of(const Canvas& canvas, const Places& places,
     return write_b ? theme.blue : hue_of(theme, texts::messages[message.kind].colour);
   };
   // Of votes and elections the colour says too little. Where many stand close together there is no room
-  // for names: the strip says what goes on.
+  // for names.
   picture.named = [&places](const Message& message) {
     const Bow way = way_between_lanes(places, message.from, message.to);
     const bool crosses = std::abs(way.from.x - way.to.x) > 30;
@@ -252,7 +276,9 @@ void draw_streams(const Canvas& canvas, const ClusterPicture& picture, const Mod
     const Bow way = way_of(picture, message.from, message.to);
     const Hue hue = picture.hue(message);
     draw_arrow(canvas, way, faded(hue.text, 0.8f), 2);
-    for (const float behind : {0.36f, 0.18f}) draw_pulse(canvas, way, place->share - behind, hue);
+    for (const float behind : {0.36f, 0.18f}) {
+      if (place->share > behind) canvas.disc(way.at(place->share - behind), 4, hue.fill);
+    }
   }
 }
 
@@ -260,9 +286,9 @@ void draw_graph(Canvas& canvas, const Places& places, const SplitBrainScenario& 
   const LogCluster& cluster = model.cluster();
   const ClusterPicture picture = picture_of(canvas, places, model);
   draw_links(canvas, places, picture, model);
-  draw_fencing(canvas, places, model);
+  draw_link(canvas, picture, 0, lane_of_node(0));
+  if (model.setup().splits()) draw_link(canvas, picture, 1, lane_of_node(model.target_b()));
   draw_streams(canvas, picture, model);
-  draw_messages(canvas, picture, model);
   draw_nodes(canvas, picture, model);
   for (const NodeId node : all_nodes(cluster)) {
     const double silence = to_seconds(cluster.silence(node));
@@ -272,119 +298,26 @@ void draw_graph(Canvas& canvas, const Places& places, const SplitBrainScenario& 
     }
     draw_label(canvas, places, model, node);
   }
+  draw_fencing(canvas, places, model);
+  draw_messages(canvas, picture, model);
 }
 
 void strike(const Canvas& canvas, ImVec2 at, float width) {
   canvas.ink().AddLine({at.x, at.y + 1}, {at.x + width, at.y + 1}, canvas.theme().red.text, 1.5f);
 }
 
-// "Write A: user balance = $500" above the node it goes to, struck out once it is lost.
-void draw_clients(const Canvas& canvas, const Places& places, const SplitBrainScenario& model) {
+// "Write A: user balance = $500" above its client's screen, struck out once it is lost.
+void draw_writes(const Canvas& canvas, const Box& row, const SplitBrainScenario& model) {
   const Theme& theme = canvas.theme();
-  const Box& row = places.clients;
   for (const ClientWrite& write : model.writes()) {
     const Hue& hue = write.at == 0 ? theme.orange : theme.blue;
-    const std::string text = fill(row.width < 370 ? texts::write_brief : texts::write_of,
-                                  {{"write", write.name}, {"balance", money(write.balance)}});
-    const float half = canvas.text_width(text, TextSize::small) / 2, off = places.narrow ? 12 : 46;
-    const ImVec2 centre{places.middle + (write.at == 0 ? -off - half : off + half), row.centre().y};
+    const std::string text =
+        fill(texts::write_of, {{"write", write.name}, {"balance", money(write.balance)}});
+    const float half = canvas.text_width(text, TextSize::small) / 2;
+    const ImVec2 centre{write.at == 0 ? row.x + half + 6 : row.right() - half - 6, row.centre().y};
     draw_badge(canvas, centre, text,
                write.lost ? Hue{theme.card, hue.edge, hue.text, hue.text} : hue);
     if (write.lost) strike(canvas, {centre.x - half, centre.y}, 2 * half);
-  }
-}
-
-bool has_two_lines(const Box& strip) {
-  return strip.height > 40;
-}
-
-// Strong, or small where that has no room.
-TextSize size_within(const Canvas& canvas, std::string_view words, float room) {
-  return canvas.text_width(words, TextSize::strong) <= room ? TextSize::strong : TextSize::small;
-}
-
-void draw_timer(const Canvas& canvas, const Box& box, const SplitBrainScenario& model) {
-  const bool narrow = has_two_lines(box);
-  const float y = narrow ? box.y + 16 : box.centre().y;
-  canvas.text({box.x + 12, y},
-              model.timer() < heartbeat_timeout
-                  ? fill(texts::no_heartbeat, {{"seconds", number_text(heartbeat_timeout, 0)}})
-                  : fill(rule_of(model.setup().promotion).at_work,
-                         {{"node", node_name(model.setup().first_across())}}),
-              {.size = box.width < 350 ? TextSize::small : TextSize::body});
-  canvas.text({box.right() - 12, y}, tenths_text(model.timer()),
-              {.size = narrow ? TextSize::strong : TextSize::title, .align = Align::right});
-  Box bar = narrow ? Box{box.x + 12, box.bottom() - 14, box.width - 24, 7}
-                   : Box{box.x + 300, y - 3.5f, box.width - 396, 7};
-  canvas.rounded(bar, canvas.theme().track, 3.5f);
-  bar.width *= share_of(model.timer(), 0, heartbeat_timeout);
-  if (bar.width > bar.height) canvas.rounded(bar, canvas.theme().orange.fill, 3.5f);
-}
-
-// The banner, and beside or below it the question between the two balances.
-void draw_conflict(const Canvas& canvas, const Box& box, const SplitBrainScenario& model) {
-  const double since = model.since_conflict();
-  Hue red = canvas.theme().red;
-  if (!canvas.reduced_motion() && since < alarm_takes) {
-    const auto wave = std::cos(static_cast<float>(since) * 3 * 3.1415927f);
-    red.fill = mixed(red.edge, red.fill, 0.6f + 0.4f * wave);
-  }
-  const bool narrow = has_two_lines(box);
-  const Box banner{box.x, box.y, narrow ? box.width : box.width * 0.36f, narrow ? 21 : box.height};
-  const Box rest = narrow ? Box{box.x, banner.bottom(), box.width, box.height - banner.height - 1}
-                          : Box{banner.right(), box.y, box.width - banner.width, box.height};
-  draw_banner(canvas, banner, texts::conflict_detected, red);
-  canvas.ink().AddRect(box.low(), box.high(), red.edge, 7, 0, 2);
-  const auto [x, y] = rest.centre();
-  canvas.text({x, y}, texts::which_wins, {TextSize::strong, 0, Align::centre});
-  const auto words_of = [&](NodeId leader) {
-    const std::string balance = money(model.cluster().value(leader));
-    // Where there is no room for names, the nodes have the same balances beside them.
-    return rest.width < 400
-               ? balance
-               : fill(texts::node_has, {{"node", node_name(leader)}, {"balance", balance}});
-  };
-  const auto& leaders = model.cluster().contradiction();
-  const float aside = canvas.text_width(texts::which_wins, TextSize::strong) / 2 + 22;
-  canvas.text({x - aside, y}, words_of(leaders.front()), {.align = Align::right});
-  canvas.text({x + aside, y}, words_of(leaders.back()));
-}
-
-// What became of the writes.
-void draw_verdict(const Canvas& canvas, const Box& box, const News& news) {
-  canvas.ink().AddRect(box.low(), box.high(), colour_of(canvas.theme(), news.tone), 8, 0, 2);
-  const float room = box.width - 18;
-  const TextSize size = size_within(canvas, news.words, room);
-  const float height = canvas.line_height(size) * 1.12f;
-  const auto lines = static_cast<float>(canvas.broken(news.words, room, size).size());
-  canvas.paragraph({box.centre().x, box.centre().y - lines * height / 2}, room, news.words,
-                   {.size = size, .align = Align::centre});
-}
-
-// The timer, how many lead, the conflict, or what became of the writes.
-void draw_strip(const Canvas& canvas, const Box& box, const SplitBrainScenario& model) {
-  draw_card(canvas, box);
-  if (model.in_conflict()) return draw_conflict(canvas, box, model);
-  if (model.cluster().split() && !model.decided()) return draw_timer(canvas, box, model);
-  News news = model.news();
-  if (news.head.empty()) return draw_verdict(canvas, box, news);
-  const bool narrow = has_two_lines(box);
-  const float room = box.width - 12, words = canvas.text_width(news.words, TextSize::small);
-  const float beside = narrow || news.words.empty() ? 0 : words + 14;
-  const auto [x, y] = box.centre();
-  TextStyle head{size_within(canvas, news.head, room - beside),
-                 colour_of(canvas.theme(), news.tone), Align::centre, room};
-  const float width = canvas.text_width(news.head, head.size);
-  if (width > room) {
-    const float height = canvas.line_height(head.size) * 1.12f;
-    canvas.paragraph({x, y - height}, room, news.head, head);
-  } else if (news.words.empty() || (narrow ? words : width + beside) > room) {
-    head.size = size_within(canvas, news.head, room);
-    canvas.text({x, y}, news.head, head);
-  } else {
-    canvas.text(narrow ? ImVec2{x, y - 9} : ImVec2{x - beside / 2, y}, news.head, head);
-    canvas.soft_text(narrow ? ImVec2{x, y + 10} : ImVec2{x + width / 2 + 7, y}, news.words,
-                     Align::centre);
   }
 }
 
@@ -479,9 +412,16 @@ constexpr Question questions[] = {
 class SplitBrainView : public ViewOf<SplitBrainScenario> {
   void draw(Canvas& canvas, const Box& area, const SplitBrainScenario& model) override {
     const Places places = arrange(canvas, area, model.setup());
+    for (const int client : {0, 1}) {
+      draw_client_screen(canvas, places.screens[static_cast<std::size_t>(client)], model, client);
+    }
+    if (!places.narrow) draw_writes(canvas, places.clients, model);
+    const auto elected = place_of_elected(canvas, places, model);
+    if (elected && model.cluster().split()) {
+      draw_badge(canvas, *elected, texts::elected_new_leader, canvas.theme().gold);
+    }
+    draw_timer_strip(canvas, places.strip, model, !elected);
     draw_graph(canvas, places, model);
-    draw_clients(canvas, places, model);
-    draw_strip(canvas, places.strip, model);
   }
 
   void below(Canvas& canvas, const Box& area, const SplitBrainScenario& model) override {

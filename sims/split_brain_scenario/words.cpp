@@ -182,53 +182,6 @@ std::string SplitBrainScenario::describe() const {
   return over() ? phrase({text, " ", verdict()}) : text;
 }
 
-News SplitBrainScenario::news() const {
-  const LogCluster& cluster = this->cluster();
-  if (compared_) {
-    std::vector<std::string> safe;
-    for (std::size_t rule = 0; rule < outcomes_.size(); ++rule) {
-      if (outcomes_[rule]->lost == 0) safe.emplace_back(texts::promotions[rule].label);
-    }
-    return {Tone::good, "",
-            safe.empty()
-                ? texts::rules_none_safe
-                : fill(texts::rules_safe, {{"rules", list_of(safe)}, {"count", safe.size()}})};
-  }
-  if (over()) return {good_if(outcome().lost == 0), "", verdict()};
-  const auto leaders = cluster.leaders();
-  const std::string names = names_of(leaders);
-  if (!cluster.split()) {
-    const std::string rule =
-        fill(rule_of(setup_.promotion).asks,
-             {{"majority", setup_.nodes() / 2 + 1}, {"nodes", setup_.nodes()}});
-    if (leaders.empty()) return {Tone::plain, texts::nobody_leads, rule};
-    if (leaders.size() > 1)
-      return {Tone::plain, fill(texts::leaders_compare, {{"leaders", names}})};
-    const auto nodes = all_nodes(cluster);
-    const bool agree = std::all_of(nodes.begin(), nodes.end(), [&](NodeId node) {
-      return cluster.value(node) == cluster.value(0);
-    });
-    if (!agree) return {Tone::plain, fill(texts::taking_over, {{"leader", names}})};
-    return {Tone::plain,
-            fill(texts::all_hear, {{"balance", money(cluster.value(0))}, {"leader", names}}), rule};
-  }
-  News news{good_if(leaders.size() == 1)};
-  news.head = leaders.empty() ? texts::no_leader
-              : leaders.size() == 1
-                  ? fill(texts::one_leader, {{"leader", names}})
-                  : fill(texts::several_leaders, {{"count", leaders.size()}, {"leaders", names}});
-  if (cluster.elected() && cluster.role(*cluster.elected()) == Role::leader) {
-    news.head += fill(leaders.size() > 1 ? texts::new_after : texts::elected_after,
-                      {{"seconds", tenths_text(timer())}});
-  }
-  for (const ClientWrite& write : writes()) {
-    append(news.words,
-           {news.words.empty() ? "" : "   ",
-            fill(texts::fate_of, {{"write", write.name}, {"fate", text_of(write.fate)}})});
-  }
-  return news;
-}
-
 std::string SplitBrainScenario::verdict() const {
   const auto& [leaders, after, a, b, lost] = outcome();
   Text names[] = {texts::writes[0].label, texts::writes[1].label};

@@ -381,15 +381,23 @@ std::string untrue(const SplitBrainScenario& sim) {
   namespace key = split_brain_scenario_texts;
   const auto& cluster = sim.cluster();
   const auto leaders = cluster.leaders();
-  bool agree = true;
-  for (const NodeId node : all_nodes(cluster)) agree &= cluster.value(node) == cluster.value(0);
-  const auto news = sim.news();
-  if (says(news.head, key::all_hear) && (!agree || cluster.split() || leaders.size() != 1)) {
-    return "not all nodes hear one leader";
+  const std::string news = sim.hint().news;
+  int confirmed = 0, gone = 0;
+  for (const auto& write : sim.writes()) {
+    confirmed += write.fate == Fate::confirmed;
+    gone += write.lost;
   }
-  if (says(news.head, key::one_leader) != (cluster.split() && leaders.size() == 1) && !sim.over() &&
-      !sim.shows_rules()) {
-    return "leaders are miscounted";
+  if (says(news, key::both_confirmed) &&
+      (confirmed != 2 || leaders.size() < 2 || !cluster.split())) {
+    return "not both clients were told so by two leaders";
+  }
+  if (says(news, key::one_is_gone) && gone != 1) return "lost writes are miscounted";
+  if (says(news, key::added_by_hand) && cluster.value(leaders.front()) != 650) {
+    return "not both writes are in the balance";
+  }
+  if ((says(news, key::told_to_the_end) || says(news, key::only_one_told)) &&
+      (confirmed != 1 || gone)) {
+    return "not just one write was confirmed and kept";
   }
   if (sim.resolution() == Resolution::none) return {};
   // From $600 one write takes $100 out, and the other pays $150 in.
@@ -463,6 +471,20 @@ std::string untrue(const LeaderElection& sim) {
   if (says(news.words, key::reaches_too_few) && electable && leaders.size() != 1) {
     return "the leader has a majority";
   }
+  const std::string hint = sim.hint().news;
+  if ((says(hint, key::stuck) || says(hint, key::too_few_voters)) && sim.is_raft() && electable) {
+    return "somebody can win";
+  }
+  if (says(hint, key::rings_fill) && !leaders.empty()) return "somebody leads";
+  if (says(hint, key::bully_has_several) && leaders.size() < 2) return "Bully has one leader";
+  if (says(hint, key::won) && nodes.elections().back().winner != nodes.leader()) {
+    return "another one has won";
+  }
+  for (NodeId node = 0; node < nodes.size(); ++node) {
+    if (sim.votes(node) == 0) continue;
+    const auto [yes, no] = sim.ballots(node);
+    if (yes != sim.votes(node) || yes + no > nodes.size()) return "ballots are miscounted";
+  }
   if (sim.promises().empty() == sim.is_raft()) return "promises are judged that nobody gave";
   for (const Fact& fact : sim.is_raft() ? std::vector<Fact>{} : sim.price()) {
     if (fact.law && (!nodes.rests() || !nodes.is_whole())) return "too early to predict";
@@ -521,6 +543,11 @@ std::string broken(const CoordinationService& sim) {
   }
   if (overwritten != sim.overwritten() || refused != sim.refused_writes())
     return "writes are miscounted";
+  const std::string hint = sim.hint().news;
+  if (says(hint, key::old_over_new) && service.writes().back().token >= largest) {
+    return "the invoice has the newest total";
+  }
+  if (says(hint, key::told_to_the_end) && refused == 0) return "no token was refused";
   const std::string head = sim.news().head;
   if (says(head, key::two_writers) && overwritten == 0) return "nothing was overwritten";
   if (says(head, key::was_refused) && refused == 0) return "nothing was refused";
@@ -594,6 +621,9 @@ std::string broken(const two_phase_commit_sim::TwoPhaseCommit& sim) {
   }
   const std::string news = sim.hint().news;
   const bool half = any(Phase::committed) && any(Phase::alone);
+  if (sim.times("half") == 0 && sim.money().missing != 0) return "the money does not add up";
+  const bool unchanged = says(news, key::one_is_enough) || says(news, key::yes_was_missing);
+  if (unchanged && any(Phase::committed)) return "an account has changed";
   if (says(news, half ? key::no_harm : key::half_done)) return "half a transfer is misjudged";
   return says(news, key::must_wait) && !any(Phase::blocked) ? "no shard is blocked" : "";
 }

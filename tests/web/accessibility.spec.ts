@@ -101,7 +101,7 @@ test('a story is announced as it happens, and the words are true at any moment',
   const heard = await listen(page);
   await page.getByRole('button', { name: 'Partition Network' }).click();
   await expect(page.locator('#words')).toContainText('The network is split');
-  await expect.poll(heard).toEqual(['Nodes 2 and 3 no longer hear Node 1. Node 2 is the first to time out, after 10\u00a0s.']);
+  await expect.poll(heard).toEqual(['Node 2 hears no leader, and waits 10\u00a0s.']);
   await expect.poll(heard).toHaveLength(2);
   expect((await heard())[1]).toContain('Node 2 was elected.');
   // The state's figures are a table, by name and value.

@@ -67,10 +67,11 @@ test.describe('in the picture', () => {
 
   test('Node 1 alone is gold; after 10 seconds Node 2 flashes, and gets a crown and a label', async ({ page }) => {
     const [node, third] = [await partOf(page, 'beside-2'), await partOf(page, 'beside-3')];
-    const [left, top, width, height] = node;
+    const [left, top, width] = node;
     await pressAndAdvance(page, 'partition', 9.9);
     let count = await paint(page);
-    expect(count(LIGHT.gold)).toBeGreaterThan(2000);
+    const oneLeader = count(LIGHT.gold);
+    expect(oneLeader).toBeGreaterThan(2000);
     expect(count(LIGHT.gold, [0, 0, left, 240])).toBe(count(LIGHT.gold));
     for (const [seconds, bright] of [[0.1, true], [0.4, false], [0.4, true]] as const) {
       await advance(page, seconds);
@@ -78,7 +79,7 @@ test.describe('in the picture', () => {
       expect(count(LIGHT.gold, node) > 1500).toBe(bright);
     }
     expect(count(LIGHT.gold, [left, top - 30, width, 30])).toBeGreaterThan(300);
-    expect(count(LIGHT.gold, [left + width, top, 150, height])).toBeGreaterThan(1000);
+    expect(count(LIGHT.gold) - 2 * oneLeader).toBeGreaterThan(800); // the label
     expect(count(LIGHT.gold, third)).toBe(0);
   });
 

@@ -278,7 +278,7 @@ TEST_CASE("With a majority rule, Bully or fencing the same split ends as their r
   for (const Expected& expected : {Expected{"majority", 1, 1, Fate::refused, Fate::confirmed, false,
                                             "Node 1 has no majority and refused Write A"},
                                    Expected{"bully", 2, 2, Fate::confirmed, Fate::confirmed, true,
-                                            "Each leader has confirmed its client’s write"},
+                                            "Both clients were told “confirmed”"},
                                    Expected{"fencing", 1, 1, Fate::unanswered, Fate::confirmed,
                                             false, "Node 1 is off, and Write A got no answer"}}) {
     SplitBrainScenario sim{1};

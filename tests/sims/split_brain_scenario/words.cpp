@@ -13,18 +13,23 @@ TEST_CASE("The hints lead from two leaders to the rule that prevents them",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   play::follow_hints(sim,
-                     {{"partition", "it cuts Node 1 off from Nodes 2 and 3", 20},
-                      {"heal", "press Heal Partition", 5},
-                      {"resolve-lww", "Write A took $100 out", 5},
-                      {"compare-rules", "How could this have been prevented?", 0},
-                      {"promotion", "In this comparison the last write wins. Raft lets only", 0},
+                     {{"partition", "it cuts off Node 1", 20},
+                      {"heal", "Both clients were told “confirmed”", 5},
+                      {"resolve-lww", "the account can have only one", 5},
+                      {"compare-rules", "Client A was told “confirmed”, and its write is gone", 0},
+                      {"promotion", "Raft and Fencing lose no confirmed write.", 0},
                       {"partition", "how many will lead this time?", 20},
-                      {"heal", "Node 1 has no majority and refused Write A", 10},
-                      {"beside-3", "Click Node 3: it joins the side of Node 1", 0},
-                      {"partition", "Press Partition Network", 20},
-                      {"heal", "Node 2 has no majority and refused Write B", 60}});
+                      {"heal", "Node 1 has no majority and refused Write A", 10}});
   CHECK(sim.hint().control.empty());
-  CHECK_THAT(sim.prompt(), ContainsSubstring("only there was a write confirmed"));
+  CHECK_THAT(sim.prompt(), ContainsSubstring("Only the side with most nodes"));
+}
+
+TEST_CASE("The conflict is an ending, for a page that offers no decision",
+          "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  play_to_conflict(sim);
+  CHECK(sim.hint().ending);
+  CHECK(sim.hint().news.ends_with('.'));
 }
 
 TEST_CASE("The second conflict asks for the balance that has both writes in it",
@@ -46,18 +51,15 @@ TEST_CASE("The second conflict asks for the balance that has both writes in it",
 TEST_CASE("The picture shows the rules from their comparison to the next cut",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  CHECK_FALSE(sim.news().head.empty());
+  CHECK_FALSE(sim.shows_rules());
   press(sim, "compare-rules");
   CHECK(sim.shows_rules());
-  CHECK(sim.news().words == "Raft and Fencing lose no confirmed write.");
   play::set(sim, "promotion", "fencing");
   CHECK(sim.shows_rules());
   press(sim, "partition");
   CHECK_FALSE(sim.shows_rules());
   press(sim, "compare-rules");  // the story goes on
   CHECK_FALSE(sim.shows_rules());
-  play::set(sim, "nodes", "5");
-  CHECK_FALSE(sim.news().head.empty());
 }
 
 TEST_CASE("What each rule led to in words", "[split-brain-scenario]") {
@@ -79,12 +81,12 @@ TEST_CASE("After a decision nobody is said to catch up with what both leaders ha
   press(sim, "partition");
   sim.advance(20);
   press(sim, "heal");
-  CHECK_THAT(sim.hint().news, ContainsSubstring("both leaders send each other their logs"));
+  CHECK_THAT(sim.hint().news, ContainsSubstring("The two leaders compare their logs"));
   sim.advance(5);
   press(sim, "resolve-lww");
   REQUIRE(sim.moving());
   CHECK(sim.cluster().log(0) == sim.cluster().log(1));
-  CHECK_THAT(sim.hint().news, ContainsSubstring("Both leaders have the same log now."));
+  CHECK_THAT(sim.hint().news, ContainsSubstring("The decision goes to all nodes."));
 }
 
 TEST_CASE("A log tells its times by the clock of the run, however long somebody waits",
