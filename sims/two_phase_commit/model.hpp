@@ -29,9 +29,12 @@ struct CommitNode {
   Phase phase = Phase::idle;
   int transaction = 0;
   bool has_missed = false;  // of a shard: it heard the decision, and never the question
+  int commits = 0;          // of a shard: all transfers that have changed its account
   // Of the coordinator:
   std::set<NodeId> awaited{};  // whose answers it still needs
   bool has_told_one = false;   // to commit, and not yet the others
+  bool was_refused = false;    // a shard has said no
+  bool has_blocked = false;    // it has kept a shard waiting
   bool is_half_done = false;   // some shards have committed, and others have aborted by themselves
 };
 
@@ -44,6 +47,9 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
   static constexpr Microseconds answer_time = 130ms, telling_time = 75ms, decision_time = 250ms;
 
  public:
+  /// Each shard has one account. The owner of the first pays this to each of the others.
+  static constexpr int payment = 50;
+
   explicit TwoPhaseCommit(std::uint64_t seed)
       : ModelOfNodes({.nodes = 3,
                       .names = texts::shard_names,
@@ -61,6 +67,41 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
     });
     std::erase(shards, coordinator);
     return shards;
+  }
+
+  static Text owner(NodeId shard) {
+    constexpr Text owners[] = {texts::owner_1, texts::owner_2, texts::owner_3, texts::owner_4,
+                               texts::owner_5};
+    return owners[shard - 1];
+  }
+  static std::string dollars(int amount) {
+    return phrase({amount < 0 ? "−$" : "$", number_text(amount < 0 ? -amount : amount)});
+  }
+  /// What a transfer does to the account of a shard, and what is in that account.
+  int change(NodeId shard) const {
+    return shard == 1 ? -payment * static_cast<int>(size() - 2) : payment;
+  }
+  int balance(NodeId shard) const {
+    return (shard == 1 ? 800 : 100) + node(shard).commits * change(shard);
+  }
+  /// The sum of all accounts; what the locked ones will add to it now that one shard has committed; and
+  /// what is missing even so.
+  struct Money {
+    int sum = 0, on_its_way = 0, missing = 0;
+  };
+  Money money() const {
+    Money money;
+    const bool has_begun = !shards_in(Phase::committed).empty();
+    for (NodeId shard = 1; shard < size(); ++shard) {
+      const Phase phase = node(shard).phase;
+      money.sum += balance(shard);
+      money.missing -= node(shard).commits * change(shard);
+      if (has_begun && (phase == Phase::prepared || phase == Phase::blocked)) {
+        money.on_its_way += change(shard);
+      }
+    }
+    money.missing -= money.on_its_way;
+    return money;
   }
 
   std::vector<MessageKind> message_kinds() const override {
@@ -91,6 +132,8 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
                          static_cast<double>(shards_in(Phase::blocked).size()), true)};
   }
 
+  std::string describe() const override;
+
   /// Shard 1 has been told to commit, and the others have not. The first transfer is not held up there.
   std::string_view moment() const override {
     if (!up(coordinator) || !node(coordinator).has_told_one || times("done") == 0) return "";
@@ -98,58 +141,8 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
     return times("blocked") == 0 ? "half-told" : "";
   }
 
-  Hint hint() const override {
-    if (!moment().empty()) {
-      return {.news = texts::decided,
-              .words = texts::stop_coordinator,
-              .control = control_of(coordinator),
-              .value = false,
-              .promise = aborts_alone_ ? "half" : "blocked"};
-    }
-    const auto blocked = shards_in(Phase::blocked), alone = shards_in(Phase::alone);
-    if (moving()) {
-      return {.news = !up(coordinator)  ? texts::hear_nothing
-                      : blocked.empty() ? texts::under_way
-                                        : texts::is_back};
-    }
-    std::string half;
-    if (node(coordinator).is_half_done) {
-      half = fill(texts::half_done,
-                  {{"these", names(shards_in(Phase::committed))}, {"others", names(alone)}});
-    }
-    if (!all_up()) {
-      const bool is_late = up(coordinator) && !node(coordinator).awaited.empty();
-      const bool one_knows =
-          !shards_in(Phase::committed).empty() || !shards_in(Phase::aborted).empty();
-      Text why = one_knows ? texts::do_not_ask : texts::must_wait;
-      return hint_to_start(!blocked.empty() ? fill(why, {{"shards", names(blocked)}})
-                           : !half.empty()  ? half
-                           : !alone.empty() ? texts::no_harm
-                           : is_late        ? texts::only_one_late
-                                            : "");
-    }
-    const Hint agree{.words = texts::let_agree, .control = "refuse", .value = false};
-    const Hint wait{.words = texts::let_wait, .control = "abort-alone", .value = false};
-    Hint next = next_of(
-        {agree,
-         wait,
-         {.words = fill(texts::begin_one, {{"count", size() - 1}}),
-          .control = "begin",
-          .promise = "done"},
-         agree,
-         wait,
-         {.words = texts::begin_another, .control = "begin", .promise = "blocked"},
-         agree,
-         {.words = texts::let_abort, .control = "abort-alone", .value = true},
-         {.words = texts::begin_to_stop, .control = "begin", .promise = "half"},
-         wait,
-         {.words = texts::let_refuse, .control = "refuse", .value = true},
-         {.words = texts::begin_refused, .control = "begin", .promise = "refused"},
-         {.news = refuses_ && node(coordinator).phase == Phase::aborted ? texts::one_is_enough
-                                                                        : texts::all_seen}});
-    if (!half.empty()) next.news = half;
-    return next;
-  }
+  Hint hint() const override;
+  double haste() const override;
 
  protected:
   void declare() override {
@@ -197,6 +190,10 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
   }
 
  private:
+  std::string owners_of(const std::vector<NodeId>& shards) const;
+  std::string finding() const;
+  Hint next_step() const;
+
   // The coordinator.
 
   void await_all() {
@@ -225,6 +222,7 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
     } else if (self.phase != Phase::asking) {
       return;  // it has decided without this vote
     } else if (answer == Kind::no) {
+      self.was_refused = true;
       decide(Phase::aborted, texts::one_refused);
     } else {
       self.awaited.erase(from);
@@ -262,7 +260,7 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
 
   void vote(NodeId id, int transaction) {
     const bool refuses = refuses_ && id == refuser;
-    nodes_[id] = {refuses ? Phase::aborted : Phase::prepared, transaction};
+    nodes_[id] = {refuses ? Phase::aborted : Phase::prepared, transaction, false, node(id).commits};
     send(id, coordinator, {refuses ? Kind::no : Kind::yes, transaction});
     if (refuses) {
       mark(MarkKind::lost, "refused", fill(texts::shard_refused, {{"shard", name(id)}}), id);
@@ -274,6 +272,7 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
   /// It said yes, and no decision came.
   void hear_nothing(NodeId id) {
     nodes_[id].phase = aborts_alone_ ? Phase::alone : Phase::blocked;
+    nodes_[coordinator].has_blocked = true;
     mark(MarkKind::cut, aborts_alone_ ? "alone" : "blocked",
          fill(aborts_alone_ ? texts::shard_alone : texts::shard_blocked, {{"shard", name(id)}}),
          id);
@@ -287,7 +286,9 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
     send(id, coordinator, {is_too_late ? Kind::no : Kind::done, decision.transaction});
     if (is_too_late) return;
     const bool has_missed = node(id).has_missed || node(id).transaction < decision.transaction;
-    nodes_[id] = {commits ? Phase::committed : Phase::aborted, decision.transaction, has_missed};
+    const bool changes = commits && node(id).phase != Phase::committed;  // it may hear it twice
+    nodes_[id] = {commits ? Phase::committed : Phase::aborted, decision.transaction, has_missed,
+                  node(id).commits + changes};
     note_half();
   }
 

@@ -69,16 +69,6 @@ TEST_CASE("Two-phase commit: one no, or a missing answer, aborts it for all",
   CHECK(sim.controls().find("begin")->is_enabled());
 }
 
-TEST_CASE("Two-phase commit: a stopped shard is said to be late only if it missed a decision",
-          "[two-phase-commit]") {
-  TwoPhaseCommit sim{1};
-  play::set(sim, "node-2", "false");
-  CHECK(sim.hint().news.empty());
-  play::press(sim, "begin");
-  sim.advance(long_enough);
-  CHECK(sim.hint().news == two_phase_commit_texts::only_one_late.view());
-}
-
 TEST_CASE("Two-phase commit: shards that said yes are blocked until the coordinator is back",
           "[two-phase-commit]") {
   const play::ShowKeys keys{*find_sim("two-phase-commit")};
@@ -108,12 +98,17 @@ TEST_CASE("Two-phase commit: 125 ms after the beginning one shard has been told,
         REQUIRE(sim.shards_in(Phase::committed) == std::vector<NodeId>{1});
         REQUIRE(shards_in(sim, alone ? Phase::alone : Phase::blocked) == sim.size() - 2);
         REQUIRE(sim.times("half") == (alone ? 1 : 0));
+        const int paid = -sim.change(1);
+        REQUIRE(sim.balance(1) == 800 - paid);
+        REQUIRE(sim.money().missing == (alone ? paid : 0));
+        REQUIRE(sim.money().on_its_way == (alone ? 0 : paid));
         // Random runs rarely get as far as half a transfer.
         REQUIRE(play::broken_promise(*find_sim("two-phase-commit"), sim) == "");
         play::set(sim, "coordinator", "true");
         sim.advance(long_enough);
         REQUIRE(shards_in(sim, Phase::committed) == (alone ? 1 : sim.size() - 1));
         REQUIRE(sim.times("done") == (alone ? 0 : 1));
+        REQUIRE(sim.balance(2) == (alone ? 100 : 150));
         REQUIRE(sim.controls().find("begin")->is_enabled());
       }
     }

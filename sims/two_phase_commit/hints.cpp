@@ -1,0 +1,108 @@
+// What Two-Phase Commit says and proposes: a transfer, a coordinator that stops halfway, shards that do not
+// wait for it, and one that says no.
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "two_phase_commit/model.hpp"
+
+namespace microsims::two_phase_commit_sim {
+
+std::string TwoPhaseCommit::owners_of(const std::vector<NodeId>& shards) const {
+  std::vector<std::string> owners;
+  for (const NodeId shard : shards) owners.emplace_back(owner(shard));
+  return list_of(owners);
+}
+
+std::string TwoPhaseCommit::describe() const {
+  return phrase(
+      {NodesModel::describe(), " ", fill(texts::sum_is, {{"sum", dollars(money().sum)}})});
+}
+
+// While no message travels, a timer runs that nobody sees.
+double TwoPhaseCommit::haste() const {
+  const auto& messages = record_.messages();
+  const bool travels = std::any_of(messages.rbegin(), messages.rend(),
+                                   [](const Message& message) { return message.travels(); });
+  return travels ? 0.8 : 2.5;
+}
+
+// How the latest transfer has ended, or why it cannot end; nothing before the first.
+std::string TwoPhaseCommit::finding() const {
+  const CommitNode& self = node(coordinator);
+  const auto blocked = shards_in(Phase::blocked), alone = shards_in(Phase::alone);
+  const auto committed = shards_in(Phase::committed);
+  if (!blocked.empty()) {
+    const bool one_knows = !committed.empty() || !shards_in(Phase::aborted).empty();
+    return fill(one_knows ? texts::do_not_ask : texts::must_wait,
+                {{"owners", owners_of(blocked)}, {"count", blocked.size()}});
+  }
+  if (self.is_half_done) {
+    int missing = 0;
+    for (const NodeId shard : alone) missing += change(shard);
+    return fill(missing > 0 ? texts::half_done : texts::half_too_much,
+                {{"owners", owners_of(alone)}, {"amount", dollars(std::abs(missing))}});
+  }
+  if (!alone.empty()) return texts::no_harm;
+  if (committed.size() == size() - 1) {
+    return self.has_blocked ? texts::waiting_paid : texts::all_together;
+  }
+  if (self.phase != Phase::aborted) return {};
+  return self.was_refused ? texts::one_is_enough : texts::yes_was_missing;
+}
+
+Hint TwoPhaseCommit::next_step() const {
+  if (!all_up()) return hint_to_start();
+  const Hint agree{.words = texts::let_agree, .control = "refuse", .value = false};
+  const Hint wait{.words = texts::let_wait, .control = "abort-alone", .value = false};
+  return next_of({agree,
+                  wait,
+                  {.words = texts::begin_one, .control = "begin", .promise = "done"},
+                  agree,
+                  wait,
+                  {.words = texts::begin_another, .control = "begin", .promise = "blocked"},
+                  agree,
+                  {.words = texts::let_abort, .control = "abort-alone", .value = true},
+                  {.words = texts::begin_to_stop, .control = "begin", .promise = "half"},
+                  {.words = texts::let_refuse, .control = "refuse", .value = true},
+                  {.words = texts::begin_refused, .control = "begin", .promise = "refused"},
+                  {}});
+}
+
+Hint TwoPhaseCommit::hint() const {
+  const CommitNode& self = node(coordinator);
+  if (!moment().empty()) {
+    return {.news = texts::decided,
+            .words = texts::stop_coordinator,
+            .control = control_of(coordinator),
+            .value = false,
+            .promise = aborts_alone_ ? "half" : "blocked"};
+  }
+  if (moving()) {
+    return {.news = !up(coordinator)                 ? texts::hear_nothing
+                    : self.phase == Phase::asking    ? texts::asks_first
+                    : self.phase == Phase::committed ? texts::tells_commit
+                                                     : texts::tells_abort};
+  }
+  Hint hint = next_step();
+  hint.news = finding();
+  hint.ending = !hint.news.empty();
+  if (hint.ending) return hint;
+  if (self.phase != Phase::idle) {
+    hint.news = texts::not_all_know;
+    return hint;
+  }
+  std::vector<NodeId> paid;
+  for (NodeId shard = 2; shard < size(); ++shard) paid.push_back(shard);
+  hint.news = fill(texts::wants_to_pay, {{"payer", owner(1)},
+                                         {"amount", dollars(-change(1))},
+                                         {"owners", owners_of(paid)},
+                                         {"count", size() - 1}});
+  if (hint.control.empty()) {
+    hint.words = texts::begin_one;
+    hint.control = "begin";
+  }
+  return hint;
+}
+
+}  // namespace microsims::two_phase_commit_sim
