@@ -1,6 +1,8 @@
 // What the sim proposes: a worker that sleeps with the lock, another one that gets it meanwhile, and what
 // happens when the first wakes up; then the same with tokens that the store checks.
 
+#include <algorithm>
+
 #include "coordination_service/model.hpp"
 
 namespace microsims {
@@ -22,6 +24,34 @@ std::string_view CoordinationService::moment() const {
   return check_ ? "holds-lock-checked" : "holds-lock";
 }
 
+bool CoordinationService::is_writing() const {
+  return std::ranges::any_of(protocol_.in_flight(), [](const auto& pulse) {
+    return pulse.kind == distributed::coordination::LockMessage::Kind::write;
+  });
+}
+
+// A session may take 40 s to end, and a write is under way for 0.3 s.
+double CoordinationService::haste() const {
+  if (is_writing()) return 0.25;
+  const auto holder = protocol_.holder();
+  return holder && protocol_.worker(*holder).paused ? std::min(timeout_ / 3.0, 10.0) : 1;
+}
+
+// What became of the write of a worker that slept, as long as the invoice shows it.
+std::string CoordinationService::finding() const {
+  const auto& writes = protocol_.writes();
+  if (writes.empty()) return {};
+  if (writes.back().overwrites) {
+    return fill(texts::old_over_new, {{"worker", name(writes.back().worker)},
+                                      {"old", total(writes.back().token)},
+                                      {"newer", total(protocol_.largest_token())}});
+  }
+  // A worker that was refused takes the lock anew, and writes again.
+  const bool was_refused =
+      !writes.back().accepted || (writes.size() > 1 && !writes.end()[-2].accepted);
+  return was_refused || (refused_ > 0 && !moving()) ? texts::told_to_the_end : "";
+}
+
 Hint CoordinationService::hint() const {
   if (!protocol_.has_majority()) {
     NodeId down = 0;
@@ -29,28 +59,33 @@ Hint CoordinationService::hint() const {
     return {.news = texts::too_few_servers,
             .words = fill(texts::click_server, {{"server", down + 1}}),
             .control = phrase({"server-", down + 1}),
-            .value = true};
+            .value = true,
+            .ending = true};
   }
   if (const auto asleep = sleeper()) return hint_while_asleep(*asleep);
   if (const auto holder = protocol_.about_to_write(); holder && refused_ == 0) {
     const std::string news = fill(texts::has_not_written, {{"worker", name(*holder)}});
     if (*holder == chosen()) {
-      return {.news = news,
-              .words = fill(texts::press_pause, {{"worker", name(*holder)}}),
-              .control = "pause-worker"};
+      return {.news = news, .words = texts::press_pause, .control = "pause-worker"};
     }
     return {.news = news,
             .words = fill(texts::click_to_pause, {{"worker", name(*holder)}}),
             .control = control_of(*holder),
             .value = false};
   }
-  if (moving()) return {.news = texts::on_its_way};
-  if (full()) return {.news = texts::run_is_full, .words = texts::press_reset, .control = "reset"};
-  if (refused_ > 0) return {.news = texts::told_to_the_end};
-  if (overwritten_ > 0 && !check_) {
-    return {.words = texts::let_check, .control = "check-token", .value = true};
+  const std::string found = finding();
+  if (overwritten_ > 0 && refused_ == 0 && !check_ && !found.empty()) {
+    return {.news = found,
+            .words = texts::let_check,
+            .control = "check-token",
+            .value = true,
+            .ending = true};
   }
-  return {.words = fill(texts::press_take, {{"worker", name(chosen())}}),
+  if (refused_ > 0 && !found.empty() && !full()) return {.news = found, .ending = true};
+  if (moving()) return {.news = is_writing() ? texts::total_on_its_way : texts::on_its_way};
+  if (full()) return {.news = texts::run_is_full, .words = texts::press_reset, .control = "reset"};
+  return {.news = check_ ? texts::store_checks : texts::only_with_lock,
+          .words = fill(texts::press_take, {{"worker", name(chosen())}}),
           .control = "take-lock",
           .promise = "granted"};
 }
@@ -58,12 +93,17 @@ Hint CoordinationService::hint() const {
 Hint CoordinationService::hint_while_asleep(NodeId sleeper) const {
   const auto holder = protocol_.holder();
   const auto& asleep = protocol_.worker(sleeper);
-  Hint wake{.words = fill(texts::wake_plain, {{"worker", name(sleeper)}}),
+  const std::string sleeps = fill(asleep.believes() ? texts::sleeps_believing : texts::only_sleeps,
+                                  {{"worker", name(sleeper)}});
+  Hint wake{.news = sleeps,
+            .words = fill(texts::wake_plain, {{"worker", name(sleeper)}}),
             .control = control_of(sleeper),
             .value = true};
   if (!asleep.works) return wake;  // it has no lock, or has written
   if (protocol_.largest_token() > asleep.token) {
-    wake.words = fill(texts::click_to_wake, {{"worker", name(sleeper)}});
+    wake.news = fill(texts::newer_is_there,
+                     {{"total", total(protocol_.largest_token())}, {"worker", name(sleeper)}});
+    wake.words = texts::click_to_wake;
     wake.promise = check_ ? "refused" : "overwritten";
     return wake;
   }
@@ -83,11 +123,13 @@ Hint CoordinationService::hint_while_asleep(NodeId sleeper) const {
   }
   if (next == workers) return wake;
   if (next == chosen()) {
-    return {.words = fill(texts::other_takes, {{"worker", name(next)}}),
+    return {.news = sleeps,
+            .words = fill(texts::other_takes, {{"worker", name(next)}}),
             .control = "take-lock",
             .promise = "granted"};
   }
-  return {.words = fill(texts::choose_other, {{"worker", name(next)}}),
+  return {.news = sleeps,
+          .words = fill(texts::choose_other, {{"worker", name(next)}}),
           .control = "worker",
           .value = std::string{letters[next].id}};
 }

@@ -46,6 +46,10 @@ class CoordinationService : public ModelOfProtocol<CoordinationService, LockServ
   /// The control that lets it sleep and wakes it: "worker-a"
   static std::string control_of(NodeId worker) { return phrase({"worker-", letters[worker].id}); }
 
+  /// What a worker writes is the total of an invoice, as it was when the worker got the lock: "$160".
+  /// The order grows, so a later token has a larger total.
+  static std::string total(std::uint64_t token) { return phrase({"$", 20 * token - 500}); }
+
   /// Writes that went over the write of a larger token, and those that were refused for that.
   std::size_t overwritten() const { return overwritten_; }
   std::size_t refused_writes() const { return refused_; }
@@ -67,6 +71,7 @@ class CoordinationService : public ModelOfProtocol<CoordinationService, LockServ
   /// "holds-lock": the worker has the lock and has not written yet; "holds-lock-checked": the same while
   /// the store checks tokens.
   std::string_view moment() const override;
+  double haste() const override;
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
@@ -83,6 +88,8 @@ class CoordinationService : public ModelOfProtocol<CoordinationService, LockServ
   bool full() const { return protocol_.writes().size() >= 200; }
   bool can_take(NodeId worker) const { return !protocol_.worker(worker).wants && !full(); }
   std::optional<NodeId> sleeper() const;
+  std::string finding() const;
+  bool is_writing() const;
   Hint hint_while_asleep(NodeId sleeper) const;
 
   Worker worker_ = Worker::a;

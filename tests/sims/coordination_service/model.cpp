@@ -55,6 +55,9 @@ TEST_CASE("Who Holds the Lock: a worker that slept overwrites, unless the store 
       CHECK(sim.refused_writes() == (check ? 1 : 0));
       CHECK(sim.news().tone == (check ? Tone::good : Tone::bad));
       CHECK(play::says(sim.news().head, coordination_service_texts::holds_again) == check);
+      CHECK(sim.hint().ending);
+      CHECK(play::says(sim.hint().news, check ? coordination_service_texts::told_to_the_end
+                                              : coordination_service_texts::old_over_new));
       CHECK(sim.is_lost(0) == !check);
       CHECK(sim.is_lost(1) == check);
       sim.advance(20);
