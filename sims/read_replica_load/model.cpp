@@ -28,7 +28,6 @@ constexpr double seconds_of_burst = 0.02;  // and of the pause between two, on a
 constexpr std::uint32_t requests_at_once = 2000;
 constexpr Retries patience{.timeout = milliseconds(50), .attempts = 4, .pause = milliseconds(25)};
 constexpr double requests_of_trial = 40'000;
-constexpr auto first_look = seconds(5);  // at what a load or a change of it leads to
 
 constexpr Named readers[] = {
     {"leader", texts::to_leader}, {"replicas", texts::to_replicas}, {"all", texts::to_all}};
@@ -74,8 +73,7 @@ void ReadReplicaLoad::declare() {
       controls_.slider("replicas", texts::replicas, options_.replicas, {0, most_replicas, 1});
   replicas.changed = [this] {
     // What a run begins with is not done in it.
-    const bool begins = record_.marks_noted() == 0;
-    most_seen_ = begins ? options_.replicas : std::max(most_seen_, options_.replicas);
+    resized_ = record_.marks_noted() > 0;
     apply();
   };
   Control& measure = controls_.button("measure", texts::measure, [this] {
@@ -157,6 +155,18 @@ double ReadReplicaLoad::borne(int replicas) const {
   return request_capacity(options_, static_cast<std::uint32_t>(replicas));
 }
 
+bool ReadReplicaLoad::turns_away(bool writers) const {
+  if (nothing_measured() || test_.trouble() == Trouble::none) return false;
+  for (std::uint32_t node = 0; node <= options_.replicas; ++node) {
+    const auto load = load_of(options_, node);
+    const bool serves = writers ? node == 0 && load.writes > 0 : load.reads > 0;
+    if (serves && is_swamped(node)) return true;
+    // The leader takes no write while the log of a replica is full.
+    if (writers && 4 * line(node).log >= 3 * options_.log_limit) return true;
+  }
+  return false;
+}
+
 bool ReadReplicaLoad::law_holds() const {
   const Tally tally = test_.tally();
   const bool asked_again = nothing_measured() || tally.attempts > tally.sent;
@@ -201,7 +211,7 @@ void ReadReplicaLoad::compare_guess() {
                fill(texts::event_guessed, {{"guessed", percent_text(guess_->guessed)},
                                            {"measured", percent_text(guess_->measured)}}));
   options_.replicas = after;
-  most_seen_ = std::max(most_seen_, after);
+  resized_ = true;
   apply();
 }
 

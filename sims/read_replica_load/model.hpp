@@ -19,6 +19,8 @@ namespace microsims {
 
 class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
  public:
+  using Trouble = distributed::queueing::LoadTest::Trouble;
+
   static constexpr int most_replicas = 6, routings = 6;
   /// Requests a second that a node serves.
   static constexpr double service_rate = 4000;
@@ -29,8 +31,6 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   const distributed::queueing::ReadReplicasOptions& options() const { return options_; }
   const distributed::queueing::LoadTest& test() const { return test_; }
   int nodes() const { return static_cast<int>(test_.database().nodes()); }
-  /// The most replicas that there were in this run: what they bring is known.
-  int most_seen() const { return static_cast<int>(most_seen_); }
   /// How busy a node will be, 0 to 1; none where that cannot be told: clients ask again, or writes are
   /// refused, so that replicas have fewer of them.
   std::optional<double> predicted_busy(int node) const;
@@ -42,6 +42,14 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
     if (nothing_measured() && !test_.under_load()) return {};
     return test_.waiting(node);
   }
+
+  /// Whether its line is at least half full.
+  bool is_swamped(std::uint32_t node) const { return 2 * line(node).requests >= line_limit; }
+  bool troubled_by(Trouble trouble) const {
+    return !nothing_measured() && test_.trouble() == trouble;
+  }
+  /// Whether people who write, or people who read, get errors.
+  bool turns_away(bool writers) const;
 
   /// Requests a second at the present mix that these many replicas can bear if none is slow; the same
   /// times the leader alone; and what that comes to with ever more of them.
@@ -81,6 +89,8 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   std::string describe() const override;
   std::string explored() const override;
   Hint hint() const override;
+  double haste() const override { return is_young() ? 2 : 1; }
+  std::optional<Bet> bet() const override;
 
  protected:
   void declare() override;
@@ -88,7 +98,8 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
 
  private:
   using Options = distributed::queueing::ReadReplicasOptions;
-  using Trouble = distributed::queueing::LoadTest::Trouble;
+  /// At what a load or a change of it leads to.
+  static constexpr auto first_look = distributed::simulation::seconds(5);
 
   void declare_exploration();
   void apply();
@@ -99,14 +110,13 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   Hint relief(std::string news, double busy_at_most) const;
   /// Whether what is measured can be what theory says, but for chance.
   bool law_holds() const;
-  bool troubled_by(Trouble trouble) const {
-    return !nothing_measured() && test_.trouble() == trouble;
-  }
+  /// The load runs, and too little of it has been measured to judge it.
+  bool is_young() const { return test_.under_load() && test_.measured() < first_look; }
 
   std::uint64_t seed_;
   Options options_;
   double read_percent_ = 100 * options_.read_share, guess_percent_ = 50;
-  std::uint32_t most_seen_ = options_.replicas;
+  bool resized_ = false;  // a person has changed the number of replicas in this run
   bool slow_ = false, bursts_ = false, retries_ = false;
   bool crowd_came_ = false;  // since what is measured began: more than the load had
   distributed::queueing::LoadTest test_;

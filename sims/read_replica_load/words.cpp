@@ -260,12 +260,14 @@ Hint ReadReplicaLoad::hint() const {
                 : options_.readers == Readers::leader ? texts::only_leader_reads
                 : flows                               ? texts::refused
                                                       : texts::refused_at_end;
-    return relief(writes >= service_rate
-                      ? fill(texts::writes_fill, {{"writes", writes}, {"most", service_rate}})
-                      : news,
-                  retries_  ? 0.2
-                  : bursts_ ? 0.45
-                            : 0.9);
+    const bool hopeless = writes >= service_rate;
+    Hint hint =
+        relief(hopeless ? fill(texts::writes_fill, {{"writes", number_text(writes, 0)}}) : news,
+               retries_  ? 0.2
+               : bursts_ ? 0.45
+                         : 0.9);
+    hint.ending = hopeless;
+    return hint;
   }
   const double rate = options_.traffic.mean_rate;
   if (!flows && test_.seconds().empty()) {
@@ -274,9 +276,8 @@ Hint ReadReplicaLoad::hint() const {
             .control = "measure",
             .promise = "looked"};
   }
-  if (flows && test_.measured() < distributed::simulation::seconds(5)) {
-    return {.news = texts::every_write};
-  }
+  const bool shared = options_.replicas > 1 && options_.readers != Readers::leader;
+  if (is_young()) return {.news = resized_ && shared ? texts::reads_shared : texts::every_write};
   if (rate > borne(nodes() - 1)) return relief(fill(texts::too_many, {{"rate", rate}}), 0.9);
   if (options_.replicas < most_replicas) {
     return {.news = texts::what_do_six,
@@ -284,12 +285,36 @@ Hint ReadReplicaLoad::hint() const {
             .control = "replicas",
             .value = double{most_replicas}};
   }
-  const std::string times_leader = number_text(speedup(most_replicas), 1);
-  if (read_percent_ <= 50) return {.news = fill(texts::the_end, {{"times", times_leader}})};
-  return {.news = fill(texts::not_six_times, {{"times", times_leader}}),
+  if (!shared) {
+    return {.news = texts::only_leader_reads,
+            .words = texts::let_replicas_read,
+            .control = "reads-go-to",
+            .value = std::string{"replicas"}};
+  }
+  const std::string worth = number_text(speedup(most_replicas), 1);
+  if (read_percent_ <= 50) {
+    return {.news = fill(texts::the_end, {{"times", worth}}), .ending = true};
+  }
+  return {.news = fill(read_percent_ < 100 ? texts::not_seven_times : texts::nobody_writes,
+                       {{"times", worth}}),
           .words = texts::more_writes,
           .control = "read-share",
-          .value = 50.0};
+          .value = 50.0,
+          .ending = true};
+}
+
+// Asked when the first load has been seen, before anybody has tried more replicas.
+std::optional<Bet> ReadReplicaLoad::bet() const {
+  Bet bet{.id = "seven-machines",
+          .question = texts::bet_seven,
+          .choices = {2, 3, 4, 5, 6, 7},
+          .figure = texts::bet_figure};
+  if (options_.replicas == most_replicas) {
+    bet.answer = std::round(10 * speedup(most_replicas)) / 10;
+  } else {
+    bet.open = !resized_ && test_.measured() >= first_look && test_.trouble() == Trouble::none;
+  }
+  return bet;
 }
 
 }  // namespace microsims

@@ -76,8 +76,10 @@ test('every node shows how busy it is: with writes on all nodes, with reads on t
   for (const node of nodes) expect(node.utilisationByWrites).toBeCloseTo(0.5, 1);
   expect(nodes.map(({ reads }) => reads > 0)).toEqual([false, true, true]);
   const count = await paint(page);
-  // The three machines share the left half of the scene.
-  const colours = (colour: number) => [0, 1, 2].map((i) => count(colour, [10 + 112 * i, 90, 112, 160]) > 1000);
+  // The three machines stand in the middle of the scene, 190 px apart.
+  const { width } = (await page.locator('#canvas').boundingBox())!;
+  const colours = (colour: number) =>
+    [-1, 0, 1].map((i) => count(colour, [Math.round(width / 2) + 190 * i - 60, 140, 120, 110]) > 500);
   expect(colours(LIGHT.orange)).toEqual([true, true, true]);
   expect(colours(LIGHT.blue)).toEqual([false, true, true]);
 });

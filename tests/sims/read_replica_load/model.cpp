@@ -124,7 +124,7 @@ TEST_CASE("The capacity for reads is n (mu - w), and no more is served", "[read-
   CHECK_THAT(*fact(sim, "throughput").law, WithinAbs(7200 + 1600, 1e-6));
   CHECK(fact(sim, "throughput").tone == Tone::bad);
   CHECK(has_mark(sim, "refused"));
-  CHECK(sim.hint().news == "Lines were full, requests were refused.");
+  CHECK(sim.hint().news == "The lines were full, and people got errors.");
   CHECK(sim.hint().control == "rate");  // six replicas would be full, too
   // More writes, less for all: at half writes the replicas have nothing left for reads.
   set(sim, "rate", "12000");
@@ -366,17 +366,26 @@ TEST_CASE("The first replica brings nothing if only replicas read, the second 82
   CHECK_THAT(sim.speedup(1), WithinAbs(2 / 1.1, 1e-12));
 }
 
-TEST_CASE("A replica that was seen is known when there are fewer again", "[read-replica-load]") {
-  microsims::Session session{sim_for_play, 1};
-  const auto known = [&session] {
-    return static_cast<const ReadReplicaLoad&>(session.model()).most_seen();
-  };
-  REQUIRE_FALSE(session.begin_with("replicas", "1"));
-  CHECK(known() == 1);
-  for (const char* replicas : {"4", "2"}) {
-    REQUIRE_FALSE(session.set_text("replicas", replicas));
-    CHECK(known() == 4);
-  }
+TEST_CASE("Seven machines are guessed before they are seen, and writes then fill them all",
+          "[read-replica-load]") {
+  ReadReplicaLoad sim{1};
+  press(sim, "measure");
+  CHECK_FALSE(sim.bet()->open);
+  sim.advance(6);
+  CHECK(sim.bet()->open);
+  set(sim, "replicas", "5");
+  sim.advance(7);
+  CHECK_FALSE(sim.bet()->open);  // five give it away
+  CHECK_FALSE(sim.bet()->answer);
+  set(sim, "replicas", "6");
+  CHECK(sim.bet()->answer == 4);
+  sim.advance(7);
+  CHECK(sim.hint().ending);
+  CHECK_FALSE(sim.turns_away(false));
+  set(sim, "read-share", "50");
+  sim.advance(7);
+  CHECK(sim.hint().ending);
+  CHECK(sim.turns_away(false));
 }
 
 TEST_CASE("Without replicas it is said that the leader reads", "[read-replica-load][hints]") {

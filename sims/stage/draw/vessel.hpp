@@ -1,0 +1,35 @@
+#pragma once
+// A machine that fills with its work, one layer for each kind.
+//
+//   draw_vessel(canvas, centre, 40, {{0.2f, theme.orange.fill}, {0.6f, theme.blue.fill}}, theme.line);
+
+#include <algorithm>
+#include <vector>
+
+#include "stage/draw/canvas.hpp"
+
+namespace microsims {
+
+struct Layer {
+  float share;  // of the machine's time, and so of its height
+  ImU32 colour;
+};
+
+/// Layers from below; what is more than all of its time is cut off.
+inline void draw_vessel(const Canvas& canvas, ImVec2 centre, float radius,
+                        const std::vector<Layer>& layers, ImU32 edge) {
+  const float rim = std::clamp(radius / 12, 1.f, 3.f), inside = radius - rim;
+  canvas.disc(centre, radius, edge);
+  canvas.disc(centre, inside, canvas.theme().card);
+  float level = centre.y + inside;
+  for (const Layer& layer : layers) {
+    const float top = std::max(level - 2 * inside * layer.share, centre.y - inside);
+    if (level - top < 0.5f) continue;
+    canvas.ink().PushClipRect({centre.x - radius, top}, {centre.x + radius, level}, true);
+    canvas.disc(centre, inside, layer.colour);
+    canvas.ink().PopClipRect();
+    level = top;
+  }
+}
+
+}  // namespace microsims
