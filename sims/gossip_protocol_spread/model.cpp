@@ -92,7 +92,7 @@ void GossipProtocolSpread::start_over() {
 
 void GossipProtocolSpread::start() {
   end_messages();
-  if (started_) earlier_ = Earlier{spread_.history(), run_fanout_, spread_.exchanges()};
+  if (started_) earlier_ = Earlier{spread_.history(), run_fanout_};
   run_fanout_ = options_.fanout;
   spread_ = Dissemination{options_};
   first_ = spread_.inform_random(chance_);

@@ -60,7 +60,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   struct Earlier {
     std::vector<std::uint32_t> history;
     std::uint32_t fanout;  // 0: it had more than one, or other losses
-    std::uint64_t messages;
   };
 
   /// Calls to a peer, and those of them that told nobody anything new.
@@ -126,6 +125,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::string describe() const override;
   std::string explored() const override;
   Hint hint() const override;
+  std::optional<Bet> bet() const override;
 
   /// Of the run; those of Experiments: mean rounds and messages until all know, seconds of
   /// silence until Node 4 is suspected, what a rumor that stops leaves.
@@ -167,6 +167,10 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::size_t place_of(const Message& message) const;  // of one that is under way
 
   Calls calls() const { return {spread_.exchanges(), spread_.informed()}; }
+  /// Whether this run and the one before differ in their fanout, and in nothing else.
+  bool compares() const {
+    return run_fanout_ && earlier_ && earlier_->fanout && earlier_->fanout != run_fanout_;
+  }
   std::string outcome() const;
   void start_over();
   void start();

@@ -88,6 +88,28 @@ void draw_curves(const Canvas& canvas, const Box& box, const GossipProtocolSprea
   draw_line_chart(canvas, box, chart);
 }
 
+// A tile for each message so far: orange if it told somebody the news, gray if not. Where there are too
+// many, the tiles join to a bar.
+void draw_tally(const Canvas& canvas, const Box& box, const GossipProtocolSpread& model,
+                Align align) {
+  const auto [calls, in_vain] = model.shown_calls();
+  if (calls == 0) return;
+  const Theme& theme = canvas.theme();
+  const bool centred = align == Align::centre;
+  canvas.text({centred ? box.centre().x : box.right(), box.y + 8},
+              fill(texts::calls, {{"count", calls}, {"vain", in_vain}}),
+              {TextSize::small, 0, align});
+  const auto all = static_cast<float>(calls), useful = static_cast<float>(calls - in_vain);
+  const float height = box.height - 18, pitch = std::min(height + 1, box.width / all);
+  const Box bar{box.right() - pitch * all - (centred ? (box.width - pitch * all) / 2 : 0),
+                box.bottom() - height, pitch * all, height};
+  canvas.fill(bar, theme.line);
+  canvas.fill({bar.x, bar.y, pitch * useful, height}, theme.orange.fill);
+  for (float tile = 1; tile < all && pitch >= 3; ++tile) {
+    canvas.fill({bar.x + pitch * tile - 0.5f, bar.y, 1, height}, theme.region);
+  }
+}
+
 // How often each number of rounds was needed, and what theory expects.
 void draw_distribution(const Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
   const std::uint32_t count = model.runs(), live = model.spread().live();
@@ -259,26 +281,25 @@ class GossipProtocolSpreadView : public ViewOf<GossipProtocolSpread> {
   void draw(Canvas& canvas, const Box& area, const GossipProtocolSpread& model) override {
     const Box inner = area.middle(widest_row, 12);
     const bool narrow = area.width < narrow_page;
-    const float top = area.y + (narrow ? 48.f : 30.f);
-    const float key_height = area.width < 360 ? 36 : 20;  // two lines, or one
+    const float top = area.y + (narrow ? 52.f : 38.f);
+    // The key stands where a bet may cover it; the lowest scenes need that room for the nodes.
+    const float key_height = area.height >= 200 ? Bet::height - 6 : area.width < 360 ? 36 : 20;
     const Box key{area.x + 4, area.bottom() - 4 - key_height, area.width - 8, key_height};
-    group_.draw(canvas, {area.x + 6, top, area.width - 12, key.y - 2 - top}, model);
-
     const std::string counter = fill(texts::counter, {{"round", model.spread().round()},
                                                       {"informed", model.shown_informed()},
                                                       {"live", model.spread().live()}});
-    const auto [calls, in_vain] = model.shown_calls();
-    const std::string cost =
-        calls > 0 ? fill(texts::calls, {{"count", calls}, {"vain", in_vain}}) : "";
-    const float y = area.y + 16;
     if (narrow) {
-      canvas.text({inner.centre().x, y}, counter, {TextSize::strong, 0, Align::centre});
-      canvas.soft_text({inner.centre().x, y + 19}, cost, Align::centre);
+      canvas.text({inner.centre().x, area.y + 13}, counter, {TextSize::strong, 0, Align::centre});
+      draw_tally(canvas, {inner.x, area.y + 24, inner.width, 24}, model, Align::centre);
     } else {
-      canvas.text({inner.x, y}, counter, {.size = TextSize::strong});
-      canvas.soft_text({inner.right(), y}, cost, Align::right);
+      const float width = std::min(inner.width - 340, 500.f);
+      canvas.text({inner.x, area.y + 18}, counter, {.size = TextSize::strong});
+      draw_tally(canvas, {inner.right() - width, area.y + 5, width, 28}, model, Align::right);
     }
+    const Box field{area.x + 6, top, area.width - 12, key.y - 2 - top};
+    group_.place_nodes(field, model);
     draw_key(canvas, key, model);
+    group_.draw(canvas, model);
   }
 
   void below(Canvas& canvas, const Box& area, const GossipProtocolSpread& model) override {

@@ -27,6 +27,12 @@ std::string story(const Gossip& model, std::uint32_t i) {
              : fill(texts::in_round, {{"story", heard}, {"round", model.nodes()[i].heard_round}});
 }
 
+// Whether it brings the news to a node that does not know yet.
+bool is_news(const Gossip& model, const Message& message) {
+  const auto to = static_cast<std::uint32_t>(message.to);
+  return message.kind == Gossip::news && model.shown(to) == Status::unknown;
+}
+
 }  // namespace
 
 // On a grid, as far apart as the box allows, with room for a label below each if that leaves enough.
@@ -51,6 +57,8 @@ void GroupPicture::place_nodes(const Box& field, const Gossip& model) {
   };
   spread_out();
   radius_ = std::min(0.34f * best, 23.f);
+  // The twelve keep their signs as long as they do not touch.
+  if (count == 12) radius_ = std::max(radius_, std::min(0.45f * best, 15.f));
   if (has_dots()) {
     below = 0;
     spread_out();
@@ -73,8 +81,8 @@ void GroupPicture::place_nodes(const Box& field, const Gossip& model) {
   bends_.assign(model.small() ? places_.size() * places_.size() : 0, unknown_bend);
 }
 
-void GroupPicture::draw(Canvas& canvas, const Box& field, const Gossip& model) {
-  place_nodes(field, model);
+void GroupPicture::draw(Canvas& canvas, const Gossip& model) {
+  const Theme& theme = canvas.theme();
   ClusterPicture cluster;
   for (const ImVec2 place : places_) cluster.nodes.push_back({.centre = place});
   if (model.small()) {
@@ -86,13 +94,23 @@ void GroupPicture::draw(Canvas& canvas, const Box& field, const Gossip& model) {
       const auto& node = model.nodes()[i];
       if (node.heard_round == 0 || node.heard_round != model.spread().round()) continue;
       if (model.shown(static_cast<std::uint32_t>(i)) != Status::fresh) continue;
-      draw_link(
-          canvas, cluster, static_cast<int>(node.heard_from), static_cast<int>(i),
-          {.colour = faded(canvas.theme().orange.text, 0.75f), .thickness = 1.75f, .arrow = true});
+      draw_link(canvas, cluster, static_cast<int>(node.heard_from), static_cast<int>(i),
+                {.colour = faded(theme.orange.text, 0.75f), .thickness = 1.75f, .arrow = true});
     }
-    draw_messages(canvas, cluster, model);
+    // Ways lie below nodes and names; those of messages that tell nothing new are faint.
+    for (const Message& message : model.record().messages()) {
+      // Those of an earlier, larger group are in the record, too.
+      const bool here = std::max(message.from, message.to) < std::ssize(places_);
+      if (!here || !place_of(message, model.now())) continue;
+      draw_link(canvas, cluster, message.from, message.to,
+                {.colour = is_news(model, message) ? theme.orange.fill : faded(theme.line, 0.25f)});
+    }
   }
   has_dots() ? draw_dots(canvas, model) : draw_nodes(canvas, model, cluster);
+  cluster.hue = [&](const Message& message) {
+    return is_news(model, message) ? theme.orange : theme.plain;
+  };
+  if (model.small()) draw_messages(canvas, cluster, model);
   // Between runs any node can be the one that fails.
   const bool any_may_fail = !model.running() && !has_dots() && canvas.offers("down-node");
   for (std::uint32_t i = 0; i < places_.size(); ++i) {

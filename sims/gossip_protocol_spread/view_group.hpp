@@ -8,12 +8,13 @@ namespace microsims {
 
 class GroupPicture {
  public:
-  void draw(Canvas& canvas, const Box& field, const GossipProtocolSpread& model);
+  void place_nodes(const Box& field, const GossipProtocolSpread& model);
+  /// Last of all: its messages step aside for words.
+  void draw(Canvas& canvas, const GossipProtocolSpread& model);
   /// Too small for words.
   bool has_dots() const { return radius_ < 13; }
 
  private:
-  void place_nodes(const Box& field, const GossipProtocolSpread& model);
   void draw_dots(const Canvas& canvas, const GossipProtocolSpread& model) const;
   void draw_nodes(Canvas& canvas, const GossipProtocolSpread& model, ClusterPicture& cluster) const;
   Bow bow(int from, int to);

@@ -17,6 +17,12 @@ namespace {
 
 constexpr Unit expected_nodes{stage_texts::unit_nodes, 1, 1};
 constexpr Unit share_left{"%", 100, 1};
+constexpr std::uint32_t hundredfold = 1200;  // nodes
+
+// The first round after which all knew.
+std::ptrdiff_t rounds_until(std::uint32_t all, const std::vector<std::uint32_t>& history) {
+  return std::find(history.begin(), history.end(), all) - history.begin();
+}
 
 }  // namespace
 
@@ -151,23 +157,18 @@ std::string GossipProtocolSpread::explored() const {
                                           {"cycles", std::ssize(repair_.repairs[1].course) - 1}});
 }
 
-// What came of a run, beside the one before if both had one fanout and the same losses. In the last
-// round the newest pass on what all know: its messages count, too.
+// What came of a run. In the last round the newest pass on what all know: its messages count, too.
 std::string GossipProtocolSpread::outcome() const {
   const std::uint32_t live = spread_.live();
-  const auto rounds = [live](const std::vector<std::uint32_t>& history) {
-    return std::find(history.begin(), history.end(), live) - history.begin();
-  };
   const auto [messages, in_vain] = calls();
-  const auto needed = rounds(spread_.history());
-  if (run_fanout_ && earlier_ && earlier_->fanout && earlier_->fanout != run_fanout_) {
+  const auto needed = rounds_until(live, spread_.history());
+  if (compares()) {
     return fill(texts::compared, {{"now", run_fanout_},
                                   {"rounds", needed},
-                                  {"messages", messages},
                                   {"before", earlier_->fanout},
-                                  {"earlier", rounds(earlier_->history)},
-                                  {"calls", earlier_->messages}});
+                                  {"earlier", rounds_until(live, earlier_->history)}});
   }
+  if (!small()) return fill(texts::multiplied, {{"live", live}, {"rounds", needed}});
   return fill(texts::all_know,
               {{"live", live}, {"rounds", needed}, {"vain", in_vain}, {"messages", messages}});
 }
@@ -183,28 +184,48 @@ Hint GossipProtocolSpread::hint() const {
   constexpr Text rules[] = {texts::tell, texts::ask, texts::swap};  // by exchange
   std::string rule = fill(rules[static_cast<int>(options_.exchange)], {{"count", options_.fanout}});
   const std::string newest = fill(texts::newest_tell, {{"live", spread_.live()}});
+  // One sentence for a whole run that goes by itself: time to read another would hold up a round.
+  if (auto_ && (running() || clock_ < messages_end)) return {.news = rule};
   if (running()) {
     const std::string first = node_name(static_cast<int>(first_));
     if (shown_informed() == 0)
       return {.news = fill(texts::no_answer, {{"node", first}, {"down", down_number()}})};
     if (spread_.round() == 0) rule = fill(texts::found_out, {{"node", first}}) + rule;
     if (spread_.complete() && clock_ >= messages_end) rule = newest;
-    return auto_ ? Hint{.news = rule} : press(rule, texts::press_next, "next-round", "round");
+    return press(rule, texts::press_next, "next-round", "round");
   }
   if (clock_ < messages_end) return {.news = options_.exchange == Exchange::pull ? rule : newest};
-  // One fanout after the other, the most, then the least; then what is more than chance.
-  const std::uint32_t other = run_fanout_ == 4 ? 1 : 4;
+  // Another fanout, then a hundred times as many nodes.
+  Hint hint{.news = outcome()};
   if (options_.fanout != run_fanout_) {
-    return press(outcome(), texts::press_start_again, "start", "noticed");
+    hint = press(outcome(), texts::press_start_again, "start", "noticed");
+  } else if (small() && compares()) {
+    hint.words = fill(texts::set_nodes, {{"count", hundredfold}});
+    hint.control = "nodes";
+    hint.value = double{hundredfold};
+  } else if (small()) {
+    const double other = run_fanout_ == 4 ? 1 : 4;
+    hint.words = fill(texts::set_fanout, {{"count", other}});
+    hint.control = "fanout";
+    hint.value = other;
   }
-  if (!earlier_ || earlier_->fanout != other) {
-    return {.news = outcome(),
-            .words = fill(texts::set_fanout, {{"count", other}}),
-            .control = "fanout",
-            .value = static_cast<double>(other)};
+  hint.ending = true;
+  return hint;
+}
+
+// Open at rest before the first run of a group, so that no round waits for it.
+std::optional<Bet> GossipProtocolSpread::bet() const {
+  if (earlier_) return std::nullopt;
+  const std::uint32_t live = spread_.live();
+  Bet bet{.id = small() ? "rounds" : "rounds-of-many",
+          .question = fill(texts::bet_rounds, {{"live", live}}),
+          .choices = {2, 3, 4, 5, 8, 11},
+          .open = !started_};
+  if (!small()) bet.choices = {4, 7, 10, 30, 100, 300};
+  if (started_ && shown_informed() == live) {
+    bet.answer = static_cast<double>(rounds_until(live, spread_.history()));
   }
-  if (trials_.wanted() > 0) return {.news = outcome()};
-  return press(outcome(), texts::press_run_many, "run-many", "");
+  return bet;
 }
 
 }  // namespace microsims

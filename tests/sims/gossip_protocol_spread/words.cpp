@@ -29,13 +29,12 @@ TEST_CASE("The hint says what to do, and gives nothing away before it can be see
   Gossip sim{1};
   CHECK(sim.prompt() == "Node 4 has failed, and no other node knows it yet. Press Start Gossip.");
   start_by_hand(sim);
-  CHECK_THAT(sim.prompt(), ContainsSubstring("asks Node 4 for a heartbeat. If no answer comes"));
+  CHECK_THAT(sim.prompt(), ContainsSubstring("calls Node 4 and waits for an answer."));
   sim.advance(2);
-  CHECK_THAT(sim.prompt(), ContainsSubstring(" got no answer. Each node that knows tells"));
+  CHECK_THAT(sim.prompt(), ContainsSubstring(" got no answer. Whoever knows tells"));
   press(sim, "next-round");
   while (!sim.spread().complete()) {
-    CHECK(sim.prompt() ==
-          "Each node that knows tells 2 others, picked at random. Press Next Round.");
+    CHECK(sim.prompt() == "Whoever knows tells 2 others, picked at random. Press Next Round.");
     press(sim, "next-round");
   }
   CHECK_THAT(sim.prompt(), !ContainsSubstring("know."));
@@ -43,7 +42,7 @@ TEST_CASE("The hint says what to do, and gives nothing away before it can be see
   CHECK_THAT(sim.prompt(), ContainsSubstring("All 11 know."));
 }
 
-TEST_CASE("After a run the hints lead to other fanouts, and compare them",
+TEST_CASE("After a run the hints lead to another fanout, then to many nodes",
           "[gossip-protocol-spread]") {
   Gossip sim{1};
   std::vector<std::string> news;
@@ -55,16 +54,31 @@ TEST_CASE("After a run the hints lead to other fanouts, and compare them",
   }
   REQUIRE(news.size() == 3);
   CHECK_THAT(news[0], ContainsSubstring("messages told nothing new."));
-  CHECK_THAT(news[0], ContainsSubstring("All 11 have known since round 5;"));
-  CHECK(news[1].starts_with("This time, fanout 4: "));
-  CHECK_THAT(news[1], ContainsSubstring(" messages. Fanout 2: round 5, 82."));
-  CHECK(news[2].starts_with("This time, fanout 1: "));
+  CHECK_THAT(news[0], ContainsSubstring("All 11 have known since round 5,"));
+  CHECK(news[1].starts_with("This time "));
+  CHECK_THAT(news[1], ContainsSubstring("by round 5 with fanout 2."));
+  CHECK(news[2].starts_with("All 1199 nodes have known since "));
   // Two runs that differ in more are not compared.
+  set(sim, "nodes", "12");
+  press(sim, "start");
+  sim.advance(60);
   set(sim, "loss", "50");
   set(sim, "fanout", "2");
   press(sim, "start");
   sim.advance(60);
   CHECK(sim.hint().news.starts_with("All 11 have known since "));
+}
+
+TEST_CASE("Neither the bet nor time to read holds up a round", "[gossip-protocol-spread]") {
+  Session session{*find_sim("gossip-protocol-spread"), 1};
+  REQUIRE(session.asked_bet());
+  session.guess(3);
+  press(session, "start");
+  session.let_bets_wait();
+  for (int frame = 0; frame < 184; ++frame) session.tick(0.05);
+  const auto& sim = static_cast<const Gossip&>(session.model());
+  CHECK(sim.spread().round() == 6);  // after 9.2 s
+  CHECK(sim.bet()->answer == 5);
 }
 
 TEST_CASE("The words tell what Experiments shows", "[gossip-protocol-spread]") {
