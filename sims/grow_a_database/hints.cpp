@@ -10,15 +10,35 @@ namespace microsims {
 
 namespace texts = grow_a_database_texts;
 
+namespace {
+
+// News have no full stop of their own.
+std::string both(std::string_view first, std::string_view second) {
+  return phrase({first, ". ", second});
+}
+
+}  // namespace
+
+// What goes wrong, without a full stop.
+std::string GrowADatabase::trouble() const {
+  if (event_) return event_words();
+  return is_rising() ? texts::not_for_long : broken_promise().label;
+}
+
 Hint GrowADatabase::step(Remedy remedy, bool back) const {
-  const auto i = static_cast<std::size_t>(remedy);
+  const Text reason = back ? texts::not_needed : texts::reasons[static_cast<int>(remedy)];
+  return step(remedy, back, both(trouble(), reason));
+}
+
+Hint GrowADatabase::step(Remedy remedy, bool back, std::string news) const {
+  const Named& named = texts::remedies[static_cast<int>(remedy)];
   if (remedy != remedy_) {
-    return {.news = back ? texts::not_needed : texts::reasons[i],
-            .words = fill(texts::choose_remedy, {{"remedy", texts::remedies[i].label}}),
+    return {.news = std::move(news),
+            .words = fill(texts::choose_remedy, {{"remedy", named.label}}),
             .control = "remedy",
-            .value = texts::remedies[i].id};
+            .value = named.id};
   }
-  return {.news = back ? texts::not_needed : texts::reasons[i],
+  return {.news = std::move(news),
           .words = back ? texts::press_take_back : texts::press_apply,
           .control = back ? "take-back" : "apply",
           .promise = back ? "taken-back" : "applied"};
@@ -64,37 +84,94 @@ Hint GrowADatabase::way_out() const {
       least = then;
     }
   }
-  return best ? step(best->first, best->second) : Hint{.news = texts::no_way_out};
+  if (best) return step(best->first, best->second);
+  if (!event_) return {.news = both(trouble(), texts::no_way_out)};
+  return {
+      .news = both(trouble(), texts::no_remedy), .words = texts::press_repair, .control = "repair"};
+}
+
+std::string GrowADatabase::while_measuring() const {
+  if (challenge_ != Challenge::none && steps_.size() == 1) {
+    return phrase({texts::challenge_words[static_cast<int>(challenge_)], "."});
+  }
+  if (has_tried_) return texts::watch_change;
+  if (event_) return phrase({texts::happened[static_cast<int>(*event_)], "."});
+  return was_repaired_ ? texts::watch_repaired
+                       : fill(texts::watch, {{"requests", demand_.requests}});
+}
+
+// A promise is broken.
+Hint GrowADatabase::mending() const {
+  // In a challenge a person is to think first; the answer follows if that does not suffice.
+  const bool thinks = budget() > 0 && !has_tried_;
+  const bool too_dear =
+      budget() > 0 && distributed::growth::reached(goals(), present_.gauges, demand_);
+  if (thinks && !has_chosen_) {
+    const bool is_new = steps_.size() == 1;
+    const std::string matter =
+        is_new ? texts::challenge_words[static_cast<int>(challenge_)] : trouble();
+    return {.news = both(matter, fill(texts::budget_is, {{"budget", budget()}})),
+            .words = too_dear ? texts::think_less : texts::think,
+            .control = "remedy"};
+  }
+  Hint hint = way_out();
+  const bool back = hint.control == "take-back" || (thinks && too_dear);
+  if (has_chosen_ && changes(remedy_, back)) return step(remedy_, back, remedy_words());
+  const double searching = load_.shares[static_cast<int>(distributed::growth::Work::search)];
+  const bool waits = load_.busy() > 1 || line().slow;
+  if (budget() > 0 || event_ || setup_.index || !waits || searching < load_.busy() / 2) {
+    return hint;
+  }
+  // First what everybody tries, once; then what helps.
+  const auto untouched = [](const auto& step) { return step.second == Setup{}; };
+  if (std::all_of(steps_.begin(), steps_.end(), untouched)) {
+    return step(Remedy::machine, false, both(trouble(), texts::try_money));
+  }
+  if (setup_.cores == Setup{}.cores) return hint;
+  hint = step(Remedy::index, false, texts::money_failed);
+  hint.ending = true;
+  return hint;
+}
+
+// All promises are kept.
+Hint GrowADatabase::going_on() const {
+  if (has_chosen_ && changes(remedy_, false)) return step(remedy_, false, remedy_words());
+  if (budget() > 0) {
+    Hint hint{.news = phrase({both(news().head, news().words), "."}), .ending = true};
+    if (all_solved()) return hint;
+    hint.words = texts::press_next_challenge;
+    hint.control = "next-challenge";
+    hint.promise = "challenge";
+    return hint;
+  }
+  if (!controls_.find("grow")->is_enabled()) {
+    return {.news = fill(texts::the_end, {{"times", demand_.requests / Demand{}.requests}}),
+            .ending = true};
+  }
+  Hint hint{.news = texts::all_served,
+            .words = has_grown_ ? texts::grow_on : texts::press_grow,
+            .control = "grow",
+            .promise = "grown"};
+  // Whether the last change ended an overload.
+  const auto& [demand, before] = steps_[std::max<std::size_t>(steps_.size(), 2) - 2];
+  const bool relieved = distributed::growth::load_of(before, demand, costs_).busy() > 1;
+  if (event_) {
+    hint.news = both(texts::happened[static_cast<int>(*event_)], texts::all_served);
+    hint.words = texts::repaired_first;
+  } else if (relieved && setup_.index && !before.index) {
+    hint.news = texts::index_helped;
+    hint.ending = true;
+  } else if (relieved && setup_.cores > before.cores) {
+    hint.news = texts::money_helped;
+  } else if (!has_grown_ && setup_ == Setup{}) {
+    hint.news = texts::shop_opens;
+  }
+  return hint;
 }
 
 Hint GrowADatabase::hint() const {
-  if (measuring()) return {.news = texts::watch};
-  if (!all_kept()) {
-    // A person who has used a remedy before is to think first; the answer follows if that does not suffice.
-    const bool thinks = !has_tried_ && (steps_.size() > 3 || challenge_ != Challenge::none);
-    const bool too_dear =
-        distributed::growth::reached(goals(), present_.gauges, demand_) && budget() > 0;
-    if (thinks && !has_chosen_) {
-      return {.words = too_dear ? texts::think_less : texts::think, .control = "remedy"};
-    }
-    if (thinks && changes(remedy_, too_dear)) {
-      return {.words = too_dear ? texts::press_take_back : texts::press_apply,
-              .control = too_dear ? "take-back" : "apply",
-              .promise = too_dear ? "taken-back" : "applied"};
-    }
-    return way_out();
-  }
-  if (all_solved()) return {.news = texts::try_cheaper};
-  if (budget() > 0 || !controls_.find("grow")->is_enabled()) {
-    return {.news = budget() > 0 ? "" : texts::largest,
-            .words = texts::press_next_challenge,
-            .control = "next-challenge",
-            .promise = "challenge"};
-  }
-  return {.news = event_ ? texts::repaired_first : "",
-          .words = has_grown_ ? texts::grow_on : texts::press_grow,
-          .control = "grow",
-          .promise = "grown"};
+  if (measuring()) return {.news = while_measuring()};
+  return all_kept() ? going_on() : mending();
 }
 
 }  // namespace microsims

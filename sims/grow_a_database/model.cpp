@@ -1,6 +1,7 @@
 #include "grow_a_database/model.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "grow_a_database/text_lists.hpp"
 #include "random/distributions.hpp"
@@ -59,14 +60,39 @@ double GrowADatabase::budget() const {
   return task_of(challenge_).budget;
 }
 
+// From a sample of the last requests while they are measured, then from what was measured.
+GrowADatabase::Line GrowADatabase::line() const {
+  Line line;
+  const auto& recent = database_.recent();
+  double seconds = 0;
+  for (const auto& request : recent) {
+    seconds +=
+        request.refused ? 1 : distributed::simulation::to_seconds(request.answered_at - request.at);
+    line.refused += request.refused;
+  }
+  const auto count = static_cast<double>(std::max<std::size_t>(recent.size(), 1));
+  const double root = std::sqrt(std::sqrt(std::min(1., seconds / count)));
+  line.length = root * std::sqrt(root);
+  line.refused /= count;
+  line.slow = 1000 * seconds / count > goals().p99_ms;
+  if (measuring()) return line;
+  const Gauges& gauges = present_.gauges;
+  line.refused = gauges.answered_share < goals().answered_share ? 1 - gauges.answered_share : 0;
+  if (line.refused > 0) line.length = 1;
+  line.slow = gauges.p99_ms > goals().p99_ms;
+  line.stale = gauges.stale_share > goals().stale_share;
+  return line;
+}
+
 void GrowADatabase::declare() {
   controls_.button("grow", texts::grow, MarkKind::act, [this] { grow(); })
       .when([this] { return demand_.requests < most_customers; }, texts::largest);
-  controls_.button("next-challenge", texts::next_challenge, MarkKind::act, [this] {
+  Control& next = controls_.button("next-challenge", texts::next_challenge, MarkKind::act, [this] {
     const std::size_t now = static_cast<std::size_t>(challenge_);
     challenge_ = static_cast<Challenge>(now % challenges + 1);
     take_challenge();
   });
+  next.warning = [this] { return loss(); };
   Control& remedy = controls_.choice("remedy", texts::remedy, remedy_, texts::remedies);
   remedy.changed = [this] { has_chosen_ = true; };
   controls_.button("apply", texts::apply, MarkKind::mend, [this] { apply(false); })
@@ -79,9 +105,10 @@ void GrowADatabase::declare() {
 
 void GrowADatabase::declare_exploration() {
   controls_.explore(texts::section_challenges);
-  controls_.choice("challenge", texts::challenge, challenge_, texts::challenges).changed = [this] {
-    take_challenge();
-  };
+  Control& challenge =
+      controls_.choice("challenge", texts::challenge, challenge_, texts::challenges);
+  challenge.changed = [this] { take_challenge(); };
+  challenge.warning = [this] { return loss(); };
   controls_.button("keep", texts::keep, MarkKind::read, [this] { kept_ = present_; })
       .when([this] { return !measuring(); }, texts::measure_first);
   controls_.explore(texts::section_events);
@@ -122,6 +149,10 @@ void GrowADatabase::grow() {
   record_.mark(now(), MarkKind::act, "grown", texts::grown);
   serve();
   was_repaired_ = repairs;
+}
+
+Text GrowADatabase::loss() const {
+  return has_grown_ || !(setup_ == task_of(challenge_).setup) ? texts::replaces_shop : Text{};
 }
 
 void GrowADatabase::take_challenge() {

@@ -45,6 +45,13 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
     bool survives_machine = false, survives_region = false;
   };
 
+  /// The line of customers, as they see it at this instant.
+  struct Line {
+    double length = 0;   // 0 to 1; it grows ever more slowly with the mean wait
+    double refused = 0;  // the share of those who are turned away
+    bool slow = false, stale = false;
+  };
+
   explicit GrowADatabase(std::uint64_t seed);
 
   const distributed::growth::GrownDatabase& database() const { return database_; }
@@ -56,6 +63,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
 
   /// What has happened, and goes on.
   std::optional<Event> event() const { return event_; }
+  Line line() const;
   /// What was measured last.
   const Solution& present() const { return present_; }
   /// The one that was kept to compare it with, and the cheapest that keeps all promises, by law.
@@ -109,6 +117,8 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   int lapse() const { return static_cast<int>(std::clamp(32000 / demand_.requests, 2., 10.)); }
   void declare_exploration();
   void grow();
+  /// The warning of a new challenge; none while nothing has been built.
+  Text loss() const;
   void take_challenge();
   void serve();
   void judge(Milliseconds at);
@@ -126,8 +136,15 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   bool all_kept() const;
   bool all_solved() const { return std::popcount(solved_) == int{challenges}; }
   double badness(const Setup& setup) const;
+  /// The most urgent of the promises that are broken.
+  const Named& broken_promise() const;
+  std::string trouble() const;
+  std::string while_measuring() const;
   Hint way_out() const;
+  Hint mending() const;
+  Hint going_on() const;
   Hint step(Remedy remedy, bool back) const;
+  Hint step(Remedy remedy, bool back, std::string news) const;
 
   Remedy remedy_ = Remedy::index;
   Challenge challenge_ = Challenge::none;

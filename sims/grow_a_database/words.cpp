@@ -108,6 +108,19 @@ std::string GrowADatabase::price_words() const {
   return fill(words, {{"cost", number_text(cost, 2)}, {"least", number_text(least, 2)}});
 }
 
+const Named& GrowADatabase::broken_promise() const {
+  const std::vector<Fact> all = facts();
+  // The most urgent first: a refused request cannot be slow.
+  static constexpr Named heads[] = {{"answeredShare", texts::not_answered},
+                                    {"p99Ms", texts::too_slow},
+                                    {"staleShare", texts::too_old},
+                                    {"atRisk", texts::too_risky},
+                                    {"costPerHour", texts::too_dear}};
+  return *std::find_if(std::begin(heads), std::end(heads) - 1, [&](const Named& each) {
+    return find_fact(all, each.id).tone == Tone::bad;
+  });
+}
+
 News GrowADatabase::news() const {
   const bool in_challenge = challenge_ != Challenge::none;
   const bool is_new = in_challenge && steps_.size() == 1;
@@ -130,16 +143,7 @@ News GrowADatabase::news() const {
                 : fill(texts::solved, {{"solved", std::popcount(solved_)}, {"all", challenges}}),
             price_words()};
   }
-  const std::vector<Fact> all = facts();
-  // The most urgent first: a refused request cannot be slow.
-  constexpr Named heads[] = {{"answeredShare", texts::not_answered},
-                             {"p99Ms", texts::too_slow},
-                             {"staleShare", texts::too_old},
-                             {"atRisk", texts::too_risky},
-                             {"costPerHour", texts::too_dear}};
-  const Named& head = *std::find_if(std::begin(heads), std::end(heads) - 1, [&](const Named& each) {
-    return find_fact(all, each.id).tone == Tone::bad;
-  });
+  const Named& head = broken_promise();
   const std::string_view worst = head.id;
   // The largest part, and whatever is nearly as large.
   const double most = *std::max_element(load_.shares.begin(), load_.shares.end());

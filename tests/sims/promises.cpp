@@ -242,6 +242,13 @@ std::string broken(const ReadReplicaLoad& sim) {
     return phrase({capacity.label, ": ", *capacity.value, ", but ", *reads.value, " were"});
   }
   const Hint hint = sim.hint();
+  namespace key = read_replica_load_texts;
+  for (const Text seven : {key::not_seven_times, key::nobody_writes, key::the_end}) {
+    if (says(hint.news, seven) &&
+        (sim.nodes() != 7 || sim.turns_away(true) || sim.turns_away(false))) {
+      return "seven machines are said to do work that they do not do";
+    }
+  }
   const bool writes_alone = sim.options().traffic.mean_rate * (1 - sim.options().read_share) >
                             ReadReplicaLoad::service_rate;
   return writes_alone && hint.promise == "recovered" && hint.control != "rate"
@@ -524,6 +531,7 @@ std::string broken(const GossipProtocolSpread& sim) {
     if (says(sim.hint().news, gossip_protocol_spread_texts::newest_tell))
       return "nobody passes anything on";
   }
+  if (sim.hint().ending && sim.shown_informed() < spread.live()) return "not all know";
   const auto shown = sim.shown_calls();
   if (shown.all > spread.exchanges() || shown.in_vain > shown.all) return "messages are miscounted";
   return {};
@@ -607,6 +615,17 @@ std::string broken(const GrowADatabase& sim) {
         {key::too_dear, sim.budget() > 0 && gauges.cost_per_hour > sim.budget()}}) {
     if (missed ? news.tone == Tone::good : says(news.head, head))
       return phrase({"misjudged: ", head});
+  }
+  const std::string said = sim.hint().news;
+  const auto line = sim.line();
+  const auto& setup = sim.database().setup();
+  for (const Text served : {key::all_served, key::index_helped, key::money_helped, key::the_end}) {
+    if (says(said, served) && (line.slow || line.refused > 0)) return "customers are not served";
+  }
+  if (says(said, key::not_answered) && line.refused == 0) return "nobody is turned away";
+  if (says(said, key::money_failed) &&
+      (setup.index || setup.cores == 4 || sim.news().tone != Tone::bad)) {
+    return "money has not failed";
   }
   return {};
 }

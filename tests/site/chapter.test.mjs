@@ -41,7 +41,7 @@ const CLAIMS = {
   'Two shards wait': ({ blocked, nodes }) => blocked === 2 && nodes[1].words === 'committed',
   'half of the transfer is done': ({ nodes }) =>
     nodes.map(({ words }) => words).join() === ',committed,aborted,aborted',
-  'Requests are refused': ({ broken }) => broken.includes('answeredShare'),
+  'Customers are turned away': ({ broken }) => broken.includes('answeredShare'),
   'the same machine keeps all promises': ({ kept, machines }) => kept && machines.length === 1,
   'With a hundred times as many machines': ({ history, messages, toldNothingNew }) =>
     history.indexOf(1199) === 10 && messages === 10_682 && toldNothingNew === 9484,

@@ -47,6 +47,43 @@ TEST_CASE("Grow a Database: without an index searching takes all, with one the s
   CHECK(kept(sim));
 }
 
+TEST_CASE("Grow a Database: money shortens the line for one doubling, an index for free",
+          "[grow-a-database]") {
+  namespace texts = grow_a_database_texts;
+  const play::ShowKeys keys{*find_sim("grow-a-database")};
+  GrowADatabase sim{1};
+  CHECK(sim.line().length < 0.25);
+  press(sim, "grow");
+  press(sim, "grow");
+  CHECK(sim.line().length == 1);
+  CHECK(play::says(sim.hint().news, texts::try_money));
+  apply(sim, "cores");
+  CHECK(sim.line().refused == 0);
+  press(sim, "grow");
+  CHECK(sim.line().refused > 0.5);
+  CHECK(play::says(sim.hint().news, texts::money_failed));
+  const double cost = sim.present().gauges.cost_per_hour;
+  apply(sim, "index");
+  CHECK(sim.line().length < 0.1);
+  CHECK(sim.present().gauges.cost_per_hour == cost);
+  CHECK(play::says(sim.hint().news, texts::index_helped));
+}
+
+TEST_CASE("Grow a Database: a challenge warns only if it replaces what was built",
+          "[grow-a-database]") {
+  for (const char* id : {"next-challenge", "challenge"}) {
+    GrowADatabase sim{1};
+    const auto warns = [&] { return !sim.controls().find(id)->warning().empty(); };
+    CHECK_FALSE(warns());
+    press(sim, "grow");
+    CHECK(warns());
+    press(sim, "next-challenge");
+    CHECK_FALSE(warns());
+    apply(sim, "index");
+    CHECK(warns());
+  }
+}
+
 TEST_CASE("Grow a Database: connections harm only a full machine, and a pool ends that",
           "[grow-a-database]") {
   GrowADatabase sim{1};
@@ -193,7 +230,7 @@ TEST_CASE("Grow a Database: it says what is of no use, what is repaired, and wha
        {"index", "pool", "replica", "replica", "cores", "cores", "shards", "shards", "shards"})
     apply(sim, remedy);
   press(sim, "happen");
-  CHECK(play::says(sim.hint().news, texts::repaired_first));
+  CHECK(play::says(sim.hint().words, texts::repaired_first));
   while (!sim.controls().press("grow")) {
     CHECK(play::says(sim.news().words, texts::was_repaired) ==
           (sim.database().demand().requests == 2 * GrowADatabase::Demand{}.requests));
