@@ -21,13 +21,22 @@ export function readAbout(path, content) {
   } catch (error) {
     throw new Error(`${path} is not JSON: ${error.message}`);
   }
-  if (check(about)) return about;
+  if (check(about)) return withKnownRemedies(path, about);
   // If a value fits none of several alternatives, there is one message for the whole value, not one for each
   // part.
   const wholes = check.errors.filter(({ keyword }) => keyword === 'oneOf').map(({ instancePath }) => `${instancePath}/`);
   const told = check.errors.filter(({ instancePath }) => !wholes.some((whole) => instancePath.startsWith(whole)));
   const lines = new Set(told.map(sentence).filter(Boolean));
   throw new Error([`${path} is not as sims/about.schema.json wants it:`, ...lines].join('\n  '));
+}
+
+function withKnownRemedies(path, about) {
+  for (const [i, run] of (about.runs ?? []).entries()) {
+    const others = about.runs.filter((other) => other !== run).map(({ name }) => name);
+    if (run.then === undefined || others.includes(run.then)) continue;
+    throw new Error(`${path}: runs[${i}].then is ${short(run.then)}; allowed are the names of the other runs: ${others.join('; ')}`);
+  }
+  return about;
 }
 
 /** What is wrong, where, and what is allowed there. undefined for an error that another message covers. */

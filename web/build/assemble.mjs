@@ -122,7 +122,7 @@ for (const { id, about } of sims) {
 for (const sim of sims) {
   const { id, title, height, about, page, firstWords } = sim;
   const folder = `dist/sims/${id}`;
-  const runs = (about.runs ?? []).map((run) => fill('run.html', run)).join('');
+  const runs = (about.runs ?? []).map((run) => fill('run.html', { ...run, remedy: run.then ?? '' })).join('');
   const values = {
     id,
     title,
@@ -134,7 +134,10 @@ for (const sim of sims) {
   };
   const edits = id === WRITE_A_NODE;
   const ownStyle = edits ? '\n    <link rel="stylesheet" href="../shared/workbench.css">' : '';
-  const main = withNames(fill('sim.html', { ...values, firstWords, ownStyle, page: page(true) }), names);
+  const neighbours = neighboursOf(sims, id);
+  const next = neighbours.next ?? stopsOf(sims)[0];
+  const onward = { nextAddress: `../${next.id}/main.html`, nextQuestion: next.question };
+  const main = withNames(fill('sim.html', { ...values, ...onward, firstWords, ownStyle, page: page(true) }), names);
   put(`${folder}/main.html`, main);
   put(
     `${folder}/offline.html`,
@@ -166,7 +169,7 @@ for (const sim of sims) {
     index: lessonPage(sim, told, 0),
     picture: light,
   });
-  const placed = { ...sim, ...neighboursOf(sims, id) };
+  const placed = { ...sim, ...neighbours };
   put(`${folder}/index.md`, lessonPage(placed, told, score));
   put(`${folder}/index.html`, withNames(lessonHtml(placed, told), names));
   put(`${folder}/students.html`, withNames(studentsHtml(placed, told), names));

@@ -113,6 +113,10 @@ export function play(engine, turn, width) {
   for (let step = 0; step < STEPS; ++step) {
     const { control, value } = JSON.parse(engine.hint());
     if (control) act({ id: control, value });
+    engine.letBetsWait();
+    engine.page();
+    engine.guess(step % 2 ? Number.NaN : 1);
+    engine.passTime(0.05);
     const [message] = JSON.parse(engine.messages(1)).messages;
     if (message && step > STEPS / 2) for (const fault of ['duplicate', 'delay', 'drop']) engine.set(fault, message.id);
     wait();

@@ -6,14 +6,11 @@ import { Figure } from './figure';
 import type { Control } from '../microsim';
 import { Pane, type Engine, type Named, type Page } from '../module/engine';
 import type { Screen } from '../page/screen';
-import { Panels } from './panels';
+import { OPENERS, Panels } from './panels';
 import type { Popups } from './popups';
 import { detailsOf, lookOnFocus } from '../reader/details';
 import { Timeline } from './timeline';
 import { Row, type Actions } from './widgets';
-
-/** They open parts of the page, and have buttons of their own. */
-const OPENERS = ['explore', 'question', 'diagram'];
 
 export class Board {
   readonly timeline: Timeline;
@@ -25,7 +22,6 @@ export class Board {
   private readonly below: Figure;
   private slotted = '';
   private isHeld = false; // a pointer is down in the slot
-  private unused: string | undefined; // the values of all controls, until the first command
 
   constructor(
     engine: Engine,
@@ -85,12 +81,9 @@ export class Board {
   }
 
   /** Before anything was done there is nothing to reset. */
-  private showReset({ controls }: Page): void {
-    const values = controls.map(({ id, value, enabled }) => (OPENERS.includes(id) ? '' : `${value}${enabled}`)).join();
-    this.unused ??= values;
-    if (values !== this.unused || part('.timeline').matches('.begun')) this.unused = '';
+  private showReset({ touched }: Page): void {
     const reset = this.first.widgets.get('reset')?.input as HTMLButtonElement | undefined;
-    if (reset) reset.disabled = this.unused !== '';
+    if (reset) reset.disabled = !touched;
   }
 
   /** A control stays in the slot until another one needs it, so that a person can go on using it. */

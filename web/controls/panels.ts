@@ -9,6 +9,9 @@ import type { Screen } from '../page/screen';
 import { UnderWay } from './underway';
 import { Row, type Actions } from './widgets';
 
+/** These controls open parts of the page, and have buttons of their own. */
+export const OPENERS = ['explore', 'question', 'diagram'];
+
 /** The height of an opened panel that is scrolled into sight, at most. */
 const GLIMPSE = 220;
 
@@ -80,9 +83,9 @@ export class Panels {
     return [this.settingsRow, ...this.questions.map(({ row }) => row)];
   }
 
-  /** The button of `explore`, `question` or `diagram`. */
+  /** The button of one of the OPENERS. */
   inputOf(id: string): HTMLElement | undefined {
-    return id === 'diagram' ? this.messages.button : id === 'explore' || id === 'question' ? this.experiments.button : undefined;
+    return id === 'diagram' ? this.messages.button : OPENERS.includes(id) ? this.experiments.button : undefined;
   }
 
   /** `others`: the controls that are offered, and are not on the first screen. */

@@ -1,4 +1,4 @@
-// What lies over the page for a while: a tooltip, and the menu of a message.
+// What lies over the page for a while: a tooltip, the menu of a message, and a question before a loss.
 
 import { element, part, say } from '../common/element';
 import type { Engine, Pointed } from '../module/engine';
@@ -41,6 +41,21 @@ export class Popups {
   tellBriefly(words: string, beside: DOMRect): void {
     this.tell(words, beside);
     this.timer = window.setTimeout(() => this.tell(''), REASON_MS);
+  }
+
+  /** Asks before a command that erases something. `label` names the command. */
+  ask(question: string, label: string, yes: () => void): void {
+    const button = (words: string, value: string) => element('button', { className: 'wide', value, autofocus: !value }, words);
+    const dialog = element('dialog', { className: 'warning', role: 'alertdialog', ariaLabel: question });
+    dialog.append(element('p', {}, question), button(label, 'yes'), ' ', button('Cancel', ''));
+    dialog.addEventListener('click', (event) => {
+      if (!(event.target instanceof HTMLButtonElement)) return;
+      dialog.close();
+      if (event.target.value) yes();
+    });
+    dialog.addEventListener('close', () => dialog.remove());
+    this.page.append(dialog);
+    dialog.showModal();
   }
 
   /** Shows the words for the place of the mouse or the finger within an element. */

@@ -6,6 +6,7 @@
 #include <emscripten/bind.h>
 #include <emscripten/val.h>
 
+#include <cmath>
 #include <memory>
 #include <optional>
 #include <string>
@@ -376,6 +377,16 @@ void pause() {
   changed();
 }
 
+void let_bets_wait() {
+  session->let_bets_wait();
+  changed();
+}
+
+void guess(double value) {
+  session->guess(std::isnan(value) ? std::nullopt : std::optional{value});
+  changed();
+}
+
 void resume() {
   session->resume();
   changed();
@@ -481,6 +492,8 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("reset", &reset);
   function("pause", &pause);
   function("resume", &resume);
+  function("letBetsWait", &let_bets_wait);
+  function("guess", &guess);
   function("passTime", &pass_time);
   function("state", &state);
   function("describe", &describe);

@@ -70,6 +70,10 @@ export interface Engine {
   reset(): void;
   pause(): void;
   resume(): void;
+  /** A person gave the last command: a bet may hold the wall clock. */
+  letBetsWait(): void;
+  /** Answers the bet; NaN skips it. */
+  guess(value: number): void;
   /** Wall-clock seconds, for callers without a window that passes time. */
   passTime(seconds: number): void;
   state(): string;
@@ -135,6 +139,19 @@ export interface Named {
   value?: Value;
 }
 
+/** A number to guess (sims/stage/model/bet.hpp). */
+export interface Bet {
+  question: string;
+  /** The wall clock waits for the guess. */
+  holds: boolean;
+  choices: number[];
+  labels: string[];
+  guess?: number;
+  answer?: number;
+  /** After the guess: "You said 12. It was 46." */
+  words?: string;
+}
+
 /** Everything that is HTML around the pictures, except the timeline. */
 export interface Page extends Named {
   /** The two parts of the sentence: what there is to see, and what to do. */
@@ -144,6 +161,15 @@ export interface Page extends Named {
   terms: Record<string, string>;
   /** Says that time waits, at a decisive moment; else empty. */
   waits: string;
+  /** The news say what was found out. */
+  ending: boolean;
+  /** A run that plays as a story has ended. */
+  told: boolean;
+  /** Reset would change something. */
+  touched: boolean;
+  bet?: Bet;
+  /** What to ask before a person uses a control, by its id; may be empty. */
+  warnings: Record<string, string>;
   /** The ids of the controls on the first screen. */
   first: string[];
   panes: [scene: PaneState, below: PaneState, messages: PaneState, ...questions: QuestionState[]];

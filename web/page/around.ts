@@ -1,10 +1,12 @@
 // Brings to life all that is HTML around the scene. The first picture needs none of it, so it is a script of its own
 // that loads beside the rest of the module.
 
+import { BetStrip } from '../controls/bet';
 import { Board } from '../controls/board';
 import { part } from '../common/element';
 import type { Contract } from './contract';
 import { takeEarlyCommands } from './early';
+import { Ending, nextSim } from '../controls/ending';
 import type { Engine, Named, Page } from '../module/engine';
 import { Help } from './help';
 import { meta } from '../module/meta';
@@ -13,12 +15,17 @@ import { Popups } from '../controls/popups';
 import { Reader } from '../reader/reader';
 import type { Screen } from './screen';
 import { Sentence } from '../controls/sentence';
+import type { Story } from './story';
 import type { Actions } from '../controls/widgets';
 
 export class Around {
   /** The control that a guide asks for, in place of the sim's own sentence. */
   guided: () => Named | undefined = () => undefined;
+  story: Story | undefined;
   private readonly board: Board;
+  private readonly bet: BetStrip;
+  private readonly ending: Ending;
+  private page: Page | undefined;
   private readonly sentence: Sentence;
   private readonly reader: Reader;
 
@@ -26,20 +33,27 @@ export class Around {
     sim: Contract,
     private readonly engine: Engine,
     screen: Screen,
-    parameters: Parameters,
+    private readonly parameters: Parameters,
   ) {
     // What the page shows may be a moment old: the sim can refuse what looks possible.
     const attempt = (command: () => void) => {
       try {
         command();
+        if (this.leads()) engine.letBetsWait();
       } catch (refused) {
         this.reader.tell((refused as Error).message);
       }
       this.show(true);
     };
+    const use = (id: string, command: () => void) => {
+      const warning = this.page?.warnings[id];
+      const control = this.page?.controls.find((each) => each.id === id);
+      if (warning) popups.ask(warning, control?.kind === 'button' ? control.label : 'Go On', () => attempt(command));
+      else attempt(command);
+    };
     const actions: Actions = {
-      set: (id, value) => attempt(() => sim.set(id, value)),
-      press: (id) => attempt(() => sim.press(id)),
+      set: (id, value) => use(id, () => sim.set(id, value)),
+      press: (id) => use(id, () => sim.press(id)),
       refresh: () => this.show(),
       refuse: (why, beside) => {
         this.reader.tell(why);
@@ -50,6 +64,8 @@ export class Around {
     const popups = new Popups(engine, screen, actions);
     this.sentence = new Sentence(popups);
     this.board = new Board(engine, screen, actions, popups);
+    this.bet = new BetStrip((value = Number.NaN) => attempt(() => engine.guess(value)));
+    this.ending = new Ending(() => sim.link('moment'));
     this.reader = new Reader(about, engine, (text) => this.board.timeline.says(text));
     const help = new Help({ title: document.title, about, sim, engine, parameters });
     part('.first > header').append(...help.buttons);
@@ -62,11 +78,21 @@ export class Around {
   /** Call it when the sim may have changed; `commanded` after a command. */
   show(commanded = false): void {
     const page = JSON.parse(this.engine.page()) as Page;
+    this.page = page;
     const guided = this.guided();
     this.sentence.show(page);
     // Whatever the guide asks for, nothing goes on while the clock stands still.
     this.board.show(page, guided && (guided.control || page.control !== 'pause') ? guided : page);
+    if (!this.story?.follow(page.told)) this.story = undefined;
+    this.bet.show(this.leads() && !this.story ? page.bet : undefined);
+    const ends = this.leads() && (page.told || (page.ending && !this.story));
+    this.ending.show(ends, this.story?.remedy ?? nextSim(this.parameters.looks));
     part('#sentence').hidden = false;
     this.reader.changed(commanded);
+  }
+
+  /** A guide, and an author who chose the controls, ask their own questions and have their own next step. */
+  private leads(): boolean {
+    return !this.parameters.only && !document.querySelector('#guide');
   }
 }

@@ -138,14 +138,12 @@ async function open(): Promise<void> {
   drawOthers(engine, loadOther);
 
   let guide: Guide | undefined;
-  let story: (() => void) | undefined;
   let commanded = true;
   const follow = () => {
     around.show(commanded);
     commanded = false;
     workbench?.show();
     guide?.changed();
-    story?.();
     if (engine.frames() > 0 || !visible || parameters.renderer === 'none') contract.isReady();
     tellWatcher(contract);
   };
@@ -165,7 +163,10 @@ async function open(): Promise<void> {
       around.show();
     });
   } else if (parameters.story) {
-    void import('./story').then(({ tellStory }) => (story = tellStory(said, contract)));
+    void import('./story').then(({ tellStory }) => {
+      around.story = tellStory(said, contract, parameters.looks);
+      around.show();
+    });
   }
   if (parameters.fuzz) {
     void import('./monkey').then(({ Monkey }) => main.append(new Monkey(contract, part('#canvas'), parameters.fuzz!).element));

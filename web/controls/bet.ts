@@ -1,0 +1,47 @@
+// A number to guess, along the lower edge of the scene. Afterwards the answer is drawn over the guess.
+
+import { element, isNews, part, say } from '../common/element';
+import type { Bet } from '../module/engine';
+
+export class BetStrip {
+  private readonly words = element('p', { role: 'status' });
+  private readonly row = element('div');
+  private readonly element = element('div', { className: 'bet', role: 'group', ariaLabel: 'Your guess', tabIndex: -1, hidden: true }, this.words, this.row);
+  private cameFrom: HTMLElement | undefined; // had the focus before the question took it
+
+  /** `guess` gets no number if the question is skipped. */
+  constructor(private readonly guess: (value?: number) => void) {
+    part('.scene').append(this.element);
+  }
+
+  show(bet?: Bet): void {
+    if (!isNews(this.element, JSON.stringify(bet ?? ''))) return;
+    const hadFocus = this.element.contains(document.activeElement);
+    this.element.hidden = !bet;
+    this.element.classList.toggle('holds', !!bet?.holds);
+    this.element.classList.toggle('asks', !!bet && bet.guess === undefined);
+    // While the clock waits for the guess, the question is the page's sentence.
+    say(this.words, bet?.words ?? (bet && !bet.holds ? bet.question : ''));
+    if (bet?.guess !== undefined) this.showLine(bet, bet.guess);
+    else this.row.replaceChildren(...(bet ? this.buttons(bet) : []));
+    if (bet?.holds && document.hasFocus()) {
+      if (!hadFocus) this.cameFrom = document.activeElement as HTMLElement;
+      this.element.focus({ preventScroll: true });
+    } else if (hadFocus) {
+      (this.cameFrom?.isConnected ? this.cameFrom : document.querySelector<HTMLElement>('.controls button'))?.focus({ preventScroll: true });
+    }
+  }
+
+  private buttons({ choices, labels, holds }: Bet): HTMLElement[] {
+    const button = (label: string, value?: number) => element('button', { type: 'button', onclick: () => this.guess(value) }, label);
+    return [...choices.map((value, i) => button(labels[i]!, value)), ...(holds ? [button('Skip')] : [])];
+  }
+
+  private showLine({ choices, answer = 0 }: Bet, guess: number): void {
+    // The same elements stay, so that the answer's bar grows.
+    if (!this.row.querySelector('.line')) this.row.replaceChildren(element('div', { className: 'line', ariaHidden: 'true' }, element('b'), element('i')));
+    const most = Math.max(...choices, answer);
+    this.row.style.setProperty('--guess', `${(100 * guess) / most}%`);
+    this.row.style.setProperty('--answer', `${(100 * answer) / most}%`);
+  }
+}
