@@ -28,7 +28,10 @@ void Session::declare_timeline() {
   const std::size_t first = own_.all().size();
   own_.toggle(
       "pause", stage_texts::pause, [this] { return paused(); },
-      [this](bool pause) { pause ? void(paused_ = true) : resume(); });
+      [this](bool pause) {
+        if (!pause && waits_for_guess()) guess(std::nullopt);
+        pause ? void(paused_ = true) : resume();
+      });
   own_.button("time-back", stage_texts::time_back, [this] { back(); }).enabled = [this] {
     return can_go_back();
   };

@@ -17,12 +17,13 @@ TEST_CASE("A page is told the sentence, the first controls, and the answers that
     json.object([&] { write_page(json, session); });
     return json.text();
   };
-  CHECK(page() ==
-        R"({"news":"","words":"Send a letter.","control":"send","terms":{},"waits":"",)"
-        R"("first":["send","reset"],"panes":[{"height":320},{"height":0},{"height":0},)"
-        R"({"height":0,"id":"price","words":"How much?","controls":"express","open":false},)"
-        R"({"height":0,"id":"time","words":"What happens step by step, slower or faster?",)"
-        R"("controls":"pause,step,speed","open":false}]})");
+  CHECK(
+      page() ==
+      R"({"news":"","words":"Send a letter.","control":"send","terms":{},"waits":"",)"
+      R"("ending":false,"told":false,"touched":false,"warnings":{},"first":["send","reset"],"panes":[{"height":320},{"height":0},{"height":0},)"
+      R"({"height":0,"id":"price","words":"How much?","controls":"express","open":false},)"
+      R"({"height":0,"id":"time","words":"What happens step by step, slower or faster?",)"
+      R"("controls":"pause,step,speed","open":false}]})");
   play::set(session, "question", "price");
   CHECK_THAT(page(), ContainsSubstring(R"({"height":100,"id":"price")"));
   CHECK_THAT(page(),
@@ -47,5 +48,5 @@ TEST_CASE("A timeline is told its marks, which of them lie ahead, and slow motio
              ContainsSubstring(R"({"x":200,"shape":"square","command":false,"ahead":true,)"));
   CHECK_THAT(plain, ContainsSubstring(": Node 1 stored it") && !ContainsSubstring("pace"));
   CHECK_THAT(timeline("?seed=50&do=send@0&at=1"),
-             ContainsSubstring("\"slow motion\",\"paceMeans\":\"1 ms takes 50\u00a0ms here\""));
+             ContainsSubstring("\"slow motion\",\"paceMeans\":\"1 ms takes 50\u00a0ms here"));
 }

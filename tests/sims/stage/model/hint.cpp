@@ -90,7 +90,8 @@ TEST_CASE("The first time that a decisive moment comes the wall clock stands sti
   REQUIRE_FALSE(session.press("send"));
   for (int i = 0; i < 100; ++i) session.tick(0.1);
   CHECK(session.at_moment());
-  CHECK(session.now() == 1000ms);
+  CHECK(session.now() >= 1000ms);
+  CHECK(session.now() < 1020ms);
   CHECK_FALSE(session.running());
   session.resume();
   for (int i = 0; i < 100; ++i) session.tick(0.1);

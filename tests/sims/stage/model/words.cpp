@@ -38,7 +38,7 @@ TEST_CASE("Seconds stand beside their unit", "[words]") {
 TEST_CASE("Versions are listed, or told by their ends if they are many", "[words]") {
   CHECK(version_list({3}) == "v3");
   CHECK(version_list({3, 4, 9}) == "v3, v4 and v9");
-  CHECK(version_list({1, 2, 3, 5}) == "v1 to v5 (4 writes)");
-  CHECK(version_list({1, 2, 3, 5, 6, 7}) == "v1 to v7 (6 writes)");
+  CHECK(version_list({1, 2, 3, 5}) == "4 writes between v1 and v5");
+  CHECK(version_list({1, 2, 3, 5, 6, 7}) == "6 writes between v1 and v7");
   CHECK(ms_text(19.6) == "20\u00a0ms");
 }

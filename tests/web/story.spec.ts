@@ -1,0 +1,67 @@
+// What a person meets on the way through a sim: a bet, an ending, one next step, and a question before a loss.
+
+import { expect, test, type Page } from '@playwright/test';
+import { button, openHost, openSim, SITE, untilReady, widget } from './sim';
+
+const SHARDING = '/sims/sharding-strategies/main.html';
+
+const betOf = (page: Page) => page.getByRole('group', { name: 'Your guess' });
+const named = (page: Page) => page.evaluate(() => microsim.hint().control!);
+const rest = (page: Page) => page.evaluate(() => microsim.advance(60));
+
+test('the clock waits for a guess, and the ending has the link to its moment and the next sim', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await openSim(page, '?theme=dark', SHARDING);
+  await expect(page.locator('.ending')).toBeHidden();
+  const first = widget(page, await named(page)).getByRole('button');
+  await first.press('Enter');
+  await expect(betOf(page)).toBeFocused();
+  await expect(page.locator('#sentence')).toContainText('?');
+  expect(await page.evaluate(() => microsim.now)).toBe(0);
+
+  await betOf(page).getByRole('button', { name: '12', exact: true }).press('Enter');
+  await expect(first).toBeFocused();
+  await expect(betOf(page)).toContainText('You said 12. It was 46.', { timeout: 20_000 });
+  await button(page, 'Copy link to this moment').click();
+  await expect(button(page, 'Copied')).toBeVisible();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(await page.evaluate(() => microsim.link('moment')));
+  await page.getByRole('link', { name: /^Next: / }).click();
+  await page.waitForURL('**/consistent-hash-ring/main.html?theme=dark');
+});
+
+test('no bet stops a script, or a sim whose author chose the controls', async ({ page }) => {
+  await openSim(page, '', SHARDING);
+  await page.evaluate(() => microsim.press(microsim.hint().control!));
+  await page.waitForFunction(() => microsim.now > 0.1);
+  await expect(betOf(page)).toBeHidden();
+
+  await openSim(page, '?only=first', SHARDING);
+  await widget(page, await named(page)).click();
+  await page.waitForFunction(() => microsim.now > 0.1);
+  await rest(page);
+  await expect(betOf(page)).toBeHidden();
+  await expect(page.locator('.ending')).toBeHidden();
+});
+
+test('in a frame an ending leads to no other sim', async ({ page }) => {
+  const frame = await openHost(page, `<iframe src="${SITE}${SHARDING}" title="Sim" width="100%" height="560"></iframe>`);
+  await frame.evaluate(() => {
+    microsim.press(microsim.hint().control!);
+    microsim.advance(60);
+  });
+  await expect(frame.getByRole('button', { name: 'Copy link to this moment' })).toBeVisible();
+  await expect(frame.locator('.ending a')).toBeHidden();
+});
+
+test('an incident tells its outcome when it has ended, and leads to what helps and on to another sim', async ({ page }) => {
+  await page.goto('/');
+  await page.getByRole('link', { name: /Saved, and gone/ }).click();
+  await page.waitForURL(/play=1/);
+  await untilReady(page);
+  const outcome = page.locator('#story span');
+  await expect(outcome).toBeAttached();
+  await expect(outcome).toBeHidden();
+  await page.getByRole('link', { name: /^What helps: / }).click({ timeout: 25_000 });
+  await expect(page.getByRole('link', { name: /^Next: / })).toBeVisible({ timeout: 25_000 });
+  await expect(outcome).toBeVisible();
+});
