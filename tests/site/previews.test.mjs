@@ -11,7 +11,7 @@ import { emptyFolder } from '../packages/folders.mjs';
 
 const site = 'https://a.example/course/';
 const buildFolder = join(process.env.MODULE ?? 'build/web/web', '..');
-const PAGES = ['index.html', 'chapter.html', ...['main', 'index', 'students', 'sheet'].map((page) => `sims/cap-theorem/${page}.html`)];
+const PAGES = ['index.html', 'chapter.html', 'concepts/pacelc.html', ...['main', 'index', 'students', 'sheet'].map((page) => `sims/cap-theorem/${page}.html`)];
 const stops = [{ id: 'cap-theorem', title: 'A & B '.repeat(9), question: 'Is "W < N" enough for everybody? '.repeat(6) }];
 const tag = (file, name) => new RegExp(`<meta property="og:${name}" content="([^"]+)">`).exec(readFileSync(file, 'utf8'))?.[1];
 

@@ -13,6 +13,12 @@ const FILE = 'shell-html/concepts.json';
  *   `caption`: for a run whose own sentence cannot stand alone
  */
 
+/** @type {(entry: { term: string }) => string} */
+const idOf = ({ term }) => term.toLowerCase().replaceAll(' ', '-');
+
+/** @type {(sim: string) => string[]} */
+export const conceptIdsOf = (sim) => json(FILE).filter((entry) => entry.sim === sim).map(idOf);
+
 /**
  * A term of the glossary has its meaning from there, so that a sim and this page say the same.
  * @type {(sims: Sim[]) => Concept[]}
@@ -22,7 +28,7 @@ export function conceptsOf(sims) {
   return json(FILE).map((entry) => {
     const means = entry.means ?? glossary.find(({ term }) => term === entry.term)?.means;
     if (!means) throw new Error(`${FILE}: “${entry.term}” is not in sims/glossary.json, so it needs "means"`);
-    return { ...entry, id: entry.term.toLowerCase().replaceAll(' ', '-'), means, run: runOf(sims, entry, FILE) };
+    return { ...entry, id: idOf(entry), means, run: runOf(sims, entry, FILE) };
   });
 }
 

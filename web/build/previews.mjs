@@ -3,6 +3,7 @@
 
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { conceptIdsOf } from './concepts.mjs';
 import { escapeHtml } from './template.mjs';
 
 /**
@@ -15,7 +16,10 @@ const previewsOf = (stops) => [
   ...stops.map((stop) => ({
     ...stop,
     image: `sims/${stop.id}/preview.png`,
-    pages: ['main', 'index', 'students', 'sheet'].map((page) => `sims/${stop.id}/${page}.html`),
+    pages: [
+      ...['main', 'index', 'students', 'sheet'].map((page) => `sims/${stop.id}/${page}.html`),
+      ...conceptIdsOf(stop.id).map((id) => `concepts/${id}.html`),
+    ],
   })),
 ];
 

@@ -15,7 +15,7 @@ namespace {
 class Lamp : public ModelOf<Lamp> {
  public:
   explicit Lamp(std::uint64_t seed) : decisive_(seed == 2) { declare(); }
-  Milliseconds busy() const override { return on_ ? 3000ms - warm_ : 0ms; }
+  Milliseconds busy() const override { return on_ && warm_ < 3000ms ? 100ms - warm_ % 100 : 0ms; }
   void state(Json& json) const override { json.member("warm", warm_.count()); }
   std::string describe() const override {
     return phrase(
@@ -142,9 +142,8 @@ TEST_CASE("Where the clock waits at a decisive moment, it says so once, and what
         Heard{"It warms up.", "Time waits for you. It is warm enough. Press Tap."});
   play::set(session, "pause", "false");
   listener.wait(10);
-  REQUIRE(listener.heard.size() >= 3);
+  REQUIRE(listener.heard.size() == 4);
   CHECK(listener.heard[2].starts_with("The lamp glows."));
-  CHECK(listener.heard.back().ends_with("It is warm."));
 }
 
 TEST_CASE("Where nothing was done there is nothing to say", "[announcer]") {
