@@ -110,6 +110,8 @@ std::optional<Refusal> Session::act(Command command) {
   if (workshop_ && workshop_->takes(*this, command)) return std::nullopt;
   if (waits_for_guess()) bets_.settle(std::nullopt);
   bets_.move_on();
+  // The sentence at rest has replaced the one that was being read.
+  if (!model_->moving()) reading_ = {};
   bets_wait_ = false;
   keep_checkpoint();
   fork();
