@@ -43,6 +43,13 @@ void ProtocolModel::pass(Milliseconds time) {
 
 void ProtocolModel::act(Callback<void()> what) {
   if (goes_on_) return what();  // it follows from something that pass() notes
+  if (now() > gone_to_ && !record_.clock().empty()) {
+    // The protocol's clock stood still while the run went on, and so must the clock that is shown.
+    const double shown = record_.shown_time(in_milliseconds(gone_to_));
+    const double rate = record_.clock().back().rate;
+    record_.change_clock({gone_to_, shown, 0});
+    record_.change_clock({now(), shown, rate});
+  }
   pace_.stand_still(now() - gone_to_);
   gone_to_ = now();
   what();
