@@ -45,7 +45,7 @@ void CapTheorem::request(const char* id, Text label, std::uint32_t client, bool 
       const char* name = client == 0 ? "A" : "B";
       told_ = {Tone::plain, t::asks,
                writes ? fill(t::writes_value,
-                             {{"client", name}, {"value", protocol_.requests().back().value}})
+                             {{"client", name}, {"amount", dollars(Account::withdrawal[client])}})
                       : fill(t::reads, {{"client", name}})};
       replies_[client] = {};
     });
@@ -71,9 +71,9 @@ void CapTheorem::declare() {
     act([this] {
       protocol_.heal();
       const bool alike = protocol_.value(0) == protocol_.value(1);
-      begin_to_measure({Tone::plain, t::healed_head,
-                        alike ? fill(t::healed_alike, {{"value", value_words(protocol_.value(0))}})
-                              : t::healed_apart});
+      begin_to_measure(
+          {Tone::plain, t::healed_head,
+           alike ? fill(t::all_hold, {{"value", money(protocol_.value(0))}}) : t::healed_apart});
     });
   });
   heal.when([this] { return is_cut(); }, t::is_whole);
@@ -127,7 +127,11 @@ void CapTheorem::cut() {
 // What was said before was about another network, or another choice.
 void CapTheorem::begin_to_measure(News news) {
   told_ = std::move(news);
-  for (News& reply : replies_) reply = {};
+  outcome_.clear();
+  for (std::uint32_t client = 0; client < 2; ++client) {
+    const std::string paid = dollars(Account::withdrawal[client]);
+    if (replies_[client].words != fill(t::reply_wrote, {{"amount", paid}})) replies_[client] = {};
+  }
 }
 
 double CapTheorem::round_trip() const {
@@ -173,6 +177,17 @@ const SiteRequest* CapTheorem::last_request(bool writes) const {
   return nullptr;
 }
 
+const SiteRequest* CapTheorem::last_write() const {
+  const SiteRequest* write = last_request(true);
+  if (write || !is_cut()) return write;
+  for (const SiteRequest& request : protocol_.requests()) {
+    const bool apart = protocol_.value(request.client) == request.value &&
+                       protocol_.value(1 - request.client) != request.value;
+    if (request.writes && request.outcome == SiteRequest::ok && apart) write = &request;
+  }
+  return write && !is_merged(*write) ? write : nullptr;
+}
+
 bool CapTheorem::wrote(std::uint32_t client) const {
   const std::vector<SiteRequest>& requests = protocol_.requests();
   return std::any_of(requests.begin() + static_cast<std::ptrdiff_t>(protocol_.first_measured()),
@@ -190,23 +205,32 @@ bool CapTheorem::under_way(const SiteRequest& write) const {
 
 // What shows something new.
 CapTheorem::Step CapTheorem::next() const {
-  const SiteRequest* write = last_write();
-  const auto waits = [this](const SiteRequest& request) {
-    return request.outcome == SiteRequest::waiting && moving();
-  };
-  if (!write) {
-    const bool compares = !is_cut() && protocol_.value(0) != protocol_.value(1) && moving();
-    return compares ? Step::wait : Step::write;
-  }
-  const SiteRequest& last = *last_request();
-  if (waits(*write) || waits(last)) return Step::wait;
+  const SiteRequest *write = last_write(), *last = last_request();
+  if (awaited()) return Step::wait;
   if (!available() && is_cut()) return choice_ == Choice::cp ? Step::choose : Step::heal;
+  if (!write) return !last && !is_cut() && moving() && outcome_.empty() ? Step::wait : Step::write;
   if (!consistent()) {
-    if (!is_cut()) return was_cut_ ? Step::explore : Step::cut;
-    return choice_ == Choice::cp || wrote(1 - write->client) ? Step::heal : Step::write_too;
+    if (!is_cut()) return was_cut_ ? Step::end : Step::cut;
+    const bool both = wrote(1 - write->client) || diverged();
+    return choice_ == Choice::cp || both ? Step::heal : Step::write_too;
   }
-  if (last.writes || last.client == write->client) return Step::read;
-  return is_cut() ? Step::heal : was_cut_ ? Step::explore : Step::cut;
+  if (write->outcome != SiteRequest::ok) return is_cut() ? Step::heal : Step::write;
+  if (!last || last->writes || last->client == write->client) return Step::read;
+  return is_cut() ? Step::heal : was_cut_ ? Step::end : Step::cut;
+}
+
+// The last request, or the last write, if its answer is still to come.
+const SiteRequest* CapTheorem::awaited() const {
+  for (const SiteRequest* request : {last_request(), last_write()}) {
+    if (request && request->outcome == SiteRequest::waiting && moving()) return request;
+  }
+  return nullptr;
+}
+
+// Each site knows of a withdrawal that the other lacks.
+bool CapTheorem::diverged() const {
+  const std::uint32_t a = protocol_.value(0), b = protocol_.value(1);
+  return account_.missing(a, b) > 0 && account_.missing(b, a) > 0;
 }
 
 int CapTheorem::lane_of(NodeId node, NodeId) const {
@@ -214,6 +238,7 @@ int CapTheorem::lane_of(NodeId node, NodeId) const {
 }
 
 void CapTheorem::note(Milliseconds) {
+  account_.follow(protocol_);
   for (const SiteEvent& event : protocol_.take_events()) tell(event);
   if (consistent()) {
     witness_.clear();

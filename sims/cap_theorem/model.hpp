@@ -1,7 +1,7 @@
 #pragma once
-// Two sites with a client at each, and a network that can be cut: what is given up now, C or A?
+// Two sites with a cash machine at each, and a cable that can be cut: what is given up now, C or A?
 //
-//   Client A ── 3 nodes ════════╳════════ 2 nodes ── Client B
+//   Machine A ── 3 nodes ════════╳════════ 2 nodes ── Machine B
 //
 //            P    is the network cut?
 //          /   \                              lit by what is measured since the network or the
@@ -17,6 +17,7 @@
 #include <string>
 #include <vector>
 
+#include "cap_theorem/account.hpp"
 #include "replication/pacelc.hpp"
 #include "stage/model/database_messages.hpp"
 #include "stage/model/news.hpp"
@@ -55,10 +56,14 @@ class CapTheorem : public ModelOfProtocol<CapTheorem, TwoSites> {
 
   /// What happened last, as far as the clients are concerned.
   const News& news() const { return told_; }
-  /// What a client was told last, since the network or the choice changed.
+  /// What the screen of a machine shows, large and small. Only a receipt outlasts a change of the
+  /// network or the choice.
   const News& reply(int client) const { return replies_[client]; }
   /// "3"; of one that keeps two "1+2".
   std::string value_words(std::uint32_t value) const;
+  /// The balance that a value stands for: "$400"
+  std::string money(std::uint32_t value) const { return dollars(account_.balance(value)); }
+  static std::string dollars(int amount);
   /// "error", "wait", "old value"
   static Text words_of(SiteStudy::Fate fate);
   /// "Virginia–Ireland, 81 ms there and back"
@@ -90,7 +95,7 @@ class CapTheorem : public ModelOfProtocol<CapTheorem, TwoSites> {
   enum class Regions : std::uint8_t { ireland, oregon, tokyo, sydney, farthest };
 
   // The way through both halves of the proof, and to the everyday price.
-  enum class Step : std::uint8_t { write, wait, read, cut, choose, write_too, heal, explore };
+  enum class Step : std::uint8_t { write, wait, read, cut, choose, write_too, heal, end };
 
   bool full() const { return protocol_.requests().size() >= most_requests / 2; }
   void declare_exploring();
@@ -105,12 +110,15 @@ class CapTheorem : public ModelOfProtocol<CapTheorem, TwoSites> {
   }
   /// What a client asked last since the network or the choice changed; null: nothing.
   const SiteRequest* last_request(bool writes = false) const;
-  const SiteRequest* last_write() const { return last_request(true); }
+  /// The same of writes; else one that the cut keeps from the other side.
+  const SiteRequest* last_write() const;
+  const SiteRequest* awaited() const;
+  bool diverged() const;
   bool wrote(std::uint32_t client) const;
   bool under_way(const SiteRequest& write) const;
   std::string_view fate_of_read(std::uint32_t client) const;
   Step next() const;
-  Text price() const;
+  std::string finding() const;
   void write_value(Json& json, std::uint32_t value) const;
   void find_witness();
   void tell(const distributed::replication::SiteEvent& event);
@@ -123,6 +131,8 @@ class CapTheorem : public ModelOfProtocol<CapTheorem, TwoSites> {
   Regions regions_ = Regions::ireland;
   int uncertainty_ms_ = 7;
   bool was_cut_ = false;
+  Account account_;
+  std::string outcome_;  // of two balances that met, since the network or the choice changed
   News told_, replies_[2];
   distributed::replication::SiteEvent::Kind last_{};
   std::string witness_;  // what cannot stand together, once the history is not linearizable

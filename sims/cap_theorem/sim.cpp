@@ -1,13 +1,13 @@
-// Two sites with their clients, the network between them, and the triangle of what is left. Under
-// Experiments: what the same choices cost while the network is whole.
+// The bank, and under Experiments the triangle of what is left, and what the same choices cost while the
+// network is whole.
 
 #include <algorithm>
 
 #include "cap_theorem/model.hpp"
 #include "cap_theorem/text_lists.hpp"
+#include "cap_theorem/view_bank.hpp"
 #include "replication/commit_wait.hpp"
 #include "stage/draw/charts.hpp"
-#include "stage/draw/cluster.hpp"
 #include "stage/draw/shapes.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
@@ -19,156 +19,6 @@ using namespace distributed::replication;
 
 namespace t = cap_theorem_texts;
 
-constexpr NodeId first_node[] = {0, TwoSites::larger, TwoSites::nodes};
-constexpr int client_lane[] = {0, TwoSites::nodes + 1};
-
-struct Places {
-  Box site[2], triangle;
-  bool beside;  // the triangle, of the sites; else it is below them
-  bool roomy;   // the sites, for their names
-  float nodes_y, node_radius, client_radius;
-};
-
-Places arrange(const Box& area) {
-  const Box inner = area.middle(widest_row, 12);
-  Places places;
-  Box sites{inner.x, inner.y + 4, inner.width, std::max(100.f, inner.height * 0.47f)};
-  places.beside = area.width >= narrow_page;
-  if (places.beside) {
-    const float width = std::max(284.f, inner.width * 0.37f);
-    const float height = std::min(inner.height - 20, 250.f), top = inner.centre().y - height / 2;
-    sites = {inner.x, top, inner.width - width - 12, height};
-    places.triangle = {inner.right() - width, top, width, height};
-  } else {
-    const float top = sites.bottom() + 4;
-    places.triangle = {inner.x, top, inner.width, inner.bottom() - top - 2};
-  }
-  const float gap = std::clamp(sites.width * 0.11f, 28.f, 80.f);
-  const float larger = (sites.width - gap) * 0.55f;
-  places.site[0] = {sites.x, sites.y, larger, sites.height};
-  places.site[1] = {sites.x + larger + gap, sites.y, sites.width - gap - larger, sites.height};
-  places.roomy = sites.height >= 170;
-  places.node_radius = std::min({25.f, larger * 0.12f, sites.height * 0.15f});
-  places.client_radius = std::clamp(places.node_radius * 0.75f, 12.f, 18.f);
-  places.nodes_y = sites.y + places.node_radius + (places.roomy ? sites.height * 0.3f : 25);
-  return places;
-}
-
-// Where the network is cut.
-float line_between(const Places& places) {
-  return (places.site[0].right() + places.site[1].x) / 2;
-}
-
-// Sites that hold different values differ in colour too.
-Hue hue_of_value(const Theme& theme, std::uint32_t value) {
-  const Hue* hues[] = {&theme.teal, &theme.orange, &theme.purple};
-  return value == 0 ? theme.plain : *hues[value % 3];
-}
-
-ClusterPicture picture_of(const Theme& theme, const Places& places, const CapTheorem& model) {
-  ClusterPicture picture;
-  picture.ground = theme.card;
-  picture.nodes.resize(TwoSites::nodes + 2);
-  for (int site = 0; site < 2; ++site) {
-    const Box& box = places.site[site];
-    const NodeId first = first_node[site], end = first_node[site + 1];
-    const float pitch = box.width / static_cast<float>(end - first);
-    for (NodeId node = first; node < end; ++node) {
-      const auto& cluster = model.sites().cluster();
-      const auto value = static_cast<std::uint32_t>(cluster.value(node));
-      picture.nodes[node + 1] = {
-          .centre = {box.x + pitch * (static_cast<float>(node - first) + 0.5f), places.nodes_y},
-          .radius = places.node_radius,
-          .hue = hue_of_value(theme, value),
-          .label = model.value_words(value),
-          .tip = fill(t::node_holds, {{"node", node_name(static_cast<int>(node))},
-                                      {"value", model.value_words(value)}})};
-    }
-    const News& reply = model.reply(site);
-    const bool told = !reply.head.empty(), bad = reply.tone == Tone::bad;
-    const char* letter = site == 0 ? "A" : "B";
-    const float radius = places.client_radius, inset = places.roomy ? 16 : 6;
-    // With the longest reply beside it, a client is in the middle of its site.
-    const float aside = std::max(5.f, box.width / 2 - radius - 40);
-    picture.nodes[client_lane[site]] = {
-        .centre = {box.x + aside + radius, box.bottom() - inset - radius},
-        .radius = radius,
-        .hue = theme.blue,
-        .label = letter,
-        .caption = !told ? fill(t::client, {{"client", letter}})
-                   : bad ? ""
-                         : reply.head,
-        .caption_side = Side::right,
-        .caption_colour = told ? theme.text : theme.text_soft};
-  }
-  return picture;
-}
-
-// What gets through between the sites, in each direction, and through Node 3.
-void draw_network(const Canvas& canvas, const Places& places, const CapTheorem& model) {
-  const Theme& theme = canvas.theme();
-  const auto& network = model.sites().cluster().network();
-  const float left = places.site[0].right() + 3, right = places.site[1].x - 3;
-  const float middle = line_between(places), top = places.nodes_y, apart = places.node_radius;
-  const auto way = [&](float y, NodeId from, NodeId to) {
-    const Way line = from < to ? Way{{left, y}, {right, y}} : Way{{right, y}, {left, y}};
-    if (network.connected(from, to)) {
-      draw_arrow(canvas, line, theme.line, 1.5f);
-    } else {
-      draw_dashes(canvas, line, faded(theme.red.text, 0.7f), 1.5f, 4);
-    }
-  };
-  way(top - apart, TwoSites::larger - 1, TwoSites::larger);
-  way(top, 0, TwoSites::larger);
-  way(top + apart, TwoSites::larger, 0);
-  const float share = canvas.glide("cut", model.is_cut() ? 1.f : 0.f, 0.4f);
-  const Box& site = places.site[0];
-  if (share > 0) {
-    draw_dashes(canvas, Way{{middle, site.y}, {middle, site.y + site.height * share}},
-                theme.red.text, 3, 9);
-  }
-}
-
-void draw_sites(Canvas& canvas, const Places& places, const CapTheorem& model) {
-  const Theme& theme = canvas.theme();
-  for (int site = 0; site < 2; ++site) {
-    const Box& box = places.site[site];
-    draw_card(canvas, box);
-    if (!places.roomy) continue;
-    canvas.text({box.centre().x, box.y + 18}, fill(t::site, {{"site", site == 0 ? "A" : "B"}}),
-                {.size = TextSize::strong, .align = Align::centre});
-  }
-  ClusterPicture picture = picture_of(theme, places, model);
-  // Between nodes they pass below those that stand between, each direction on its own side; what is lost
-  // at the cut is seen to end there, half-way.
-  picture.way = [&stands = picture.nodes, line = line_between(places)](int from, int to) -> Bow {
-    const DrawnNode &a = stands[static_cast<std::size_t>(from)],
-                    &b = stands[static_cast<std::size_t>(to)];
-    const bool of_client =
-        std::min(from, to) == client_lane[0] || std::max(from, to) == client_lane[1];
-    const float bend = of_client ? 0 : from < to ? 0.18f : -0.3f;
-    Bow bow = bow_between(a.centre, a.radius + 4, b.centre, b.radius + 4, bend);
-    const bool crosses = (a.centre.x < line) != (b.centre.x < line);
-    if (crosses) bow.bend.x = 2 * line - (bow.from.x + bow.to.x) / 2;
-    return bow;
-  };
-  for (NodeId node = 0; node < TwoSites::nodes; ++node) {
-    const DrawnNode& stand = picture.nodes[node + 1];
-    canvas.soft_text({stand.centre.x, stand.centre.y - stand.radius - 12},
-                     node_name(static_cast<int>(node)), Align::centre);
-  }
-  draw_network(canvas, places, model);
-  draw_messages(canvas, picture, model);
-  draw_nodes(canvas, picture, model);
-  for (int site = 0; site < 2; ++site) {
-    const News& reply = model.reply(site);
-    if (reply.tone != Tone::bad) continue;
-    const auto [x, y] = picture.nodes[static_cast<std::size_t>(client_lane[site])].centre;
-    const float half = canvas.text_width(reply.head, TextSize::small) / 2 + 6;
-    draw_badge(canvas, {x + places.client_radius + 4 + half, y}, reply.head, theme.red);
-  }
-}
-
 struct Corner {
   ImVec2 at;
   const char* letter;
@@ -177,11 +27,8 @@ struct Corner {
   bool lit, given_up;
 };
 
-// Where the words of a corner stand; `around`: its name to the left of it, the rest to the right.
-enum class Labelled { below, above, around };
-
 void draw_corner(const Canvas& canvas, const Corner& corner, float radius, const Hue& lit,
-                 Labelled labelled) {
+                 bool words_above) {
   const Theme& theme = canvas.theme();
   const Hue& hue = corner.given_up ? theme.red : corner.lit ? lit : theme.plain;
   if (corner.given_up) {
@@ -196,27 +43,21 @@ void draw_corner(const Canvas& canvas, const Corner& corner, float radius, const
     draw_node(canvas, corner.at, radius, {.hue = hue, .label = corner.letter});
   }
   const auto [x, y] = corner.at;
-  TextStyle name{TextSize::strong, theme.text, Align::centre};
-  TextStyle words{TextSize::small, corner.given_up || corner.lit ? hue.text : theme.text_soft,
-                  Align::centre};
-  ImVec2 name_at{x, labelled == Labelled::above ? y - radius - 29 : y + radius + 11};
-  ImVec2 words_at{x, name_at.y + 16};
-  if (labelled == Labelled::around) {
-    name.align = Align::right;
-    words.align = Align::left;
-    name_at = {x - radius - 6, y - 4};
-    words_at = {x + radius + 6, y - 4};
-  }
+  const TextStyle name{TextSize::strong, theme.text, Align::centre};
+  const TextStyle words{TextSize::small, corner.given_up || corner.lit ? hue.text : theme.text_soft,
+                        Align::centre};
+  const ImVec2 name_at{x, words_above ? y - radius - 29 : y + radius + 11};
+  const ImVec2 words_at{x, name_at.y + 16};
   canvas.text(name_at, corner.name, name);
   canvas.text(words_at, corner.words, words);
 }
 
-void draw_triangle(const Canvas& canvas, const Places& places, const CapTheorem& model) {
+void draw_triangle(const Canvas& canvas, const Box& box, const CapTheorem& model) {
   const Theme& theme = canvas.theme();
-  const Box& box = places.triangle;
+  canvas.answer().lines = {t::corners_words};
   const float radius = std::clamp(box.height * 0.1f, 12.f, 20.f);
   const float middle = box.centre().x, reach = std::min(box.width / 2 - 66, 96.f);
-  const float top = box.y + radius + (places.beside ? 38 : 3), base = box.bottom() - radius - 35;
+  const float top = box.y + radius + 38, base = box.bottom() - radius - 35;
   const TwoSites::Measured& measured = model.sites().measured();
   // Without a read nothing is known of C, unless it has cost an answer.
   const bool judged = model.measured() && (model.has_read() || !model.available());
@@ -256,15 +97,12 @@ void draw_triangle(const Canvas& canvas, const Places& places, const CapTheorem&
   }
   if (judged) {
     const std::string_view left = model.left();
-    // A flat triangle has no room inside.
-    const bool inside = base - top > 64;
-    canvas.text({middle, inside ? top + (base - top) * 0.66f : base + 13}, left,
-                {.size = inside && left.size() <= 2 ? TextSize::title : TextSize::strong,
-                 .align = Align::centre});
+    canvas.text(
+        {middle, top + (base - top) * 0.66f}, left,
+        {.size = left.size() <= 2 ? TextSize::title : TextSize::strong, .align = Align::centre});
   }
-  draw_corner(canvas, corners[0], radius, theme.accent,
-              places.beside ? Labelled::above : Labelled::around);
-  for (const int i : {1, 2}) draw_corner(canvas, corners[i], radius, theme.green, Labelled::below);
+  draw_corner(canvas, corners[0], radius, theme.accent, true);
+  for (const int i : {1, 2}) draw_corner(canvas, corners[i], radius, theme.green, false);
 }
 
 void draw_plane(const Canvas& canvas, const Box& box, const CapTheorem& model) {
@@ -359,6 +197,7 @@ void tell_systems(const Canvas& canvas, const Box&, const CapTheorem& model) {
 }
 
 constexpr Question questions[] = {
+    {"corners", t::ask_corners, "", answer_by<draw_triangle>, 220},
     {"cuts", t::ask_cuts, "cut-kind,otherwise"},
     {"heal", t::ask_heal, "at-heal"},
     {"else", t::ask_else, "regions,steady", answer_by<draw_plane>, 220},
@@ -366,22 +205,15 @@ constexpr Question questions[] = {
     {"news", t::ask_news, "", answer_by<draw_handovers>, 220},
     {"commit-wait", t::ask_commit_wait, "uncertainty", answer_by<draw_commit_wait>, 220}};
 
-class CapTheoremView : public ViewOf<CapTheorem> {
-  void draw(Canvas& canvas, const Box& area, const CapTheorem& model) override {
-    const Places places = arrange(draw_news(canvas, area, model.news()));
-    draw_sites(canvas, places, model);
-    draw_triangle(canvas, places, model);
-  }
-};
-
 }  // namespace
 
 extern const Sim cap_theorem;
-const Sim cap_theorem = sim_of<CapTheorem, CapTheoremView>({.id = "cap-theorem",
-                                                            .title = cap_theorem_texts::title,
-                                                            .texts = cap_theorem_texts::all_texts,
-                                                            .step = 0.5,
-                                                            .first = "write-a,read-b,cut",
-                                                            .questions = questions});
+const Sim cap_theorem = sim_of<CapTheorem, BankView>({.id = "cap-theorem",
+                                                      .title = cap_theorem_texts::title,
+                                                      .texts = cap_theorem_texts::all_texts,
+                                                      .step = 0.5,
+                                                      .first = "write-a,read-b,cut",
+                                                      .specified = "write-a,read-b,cut,choice",
+                                                      .questions = questions});
 
 }  // namespace microsims

@@ -42,10 +42,14 @@ std::string CapTheorem::value_words(std::uint32_t value) const {
   return phrase({value_words(both.older), "+", value_words(both.newer)});
 }
 
+std::string CapTheorem::dollars(int amount) {
+  return fill(amount < 0 ? t::debt : t::money, {{"amount", amount < 0 ? -amount : amount}});
+}
+
 void CapTheorem::tell(const SiteEvent& event) {
   const SiteRequest& request = protocol_.requests()[event.request];
   const char* client = letters[request.client];
-  const std::string value = value_words(event.value), other = value_words(event.other);
+  const std::string value = money(event.value), other = money(event.other);
   const NodeId reached = protocol_.reached(request.client), needed = TwoSites::majority;
   const bool by_chance = reached >= needed;  // somebody has dropped messages
   struct {
@@ -54,21 +58,22 @@ void CapTheorem::tell(const SiteEvent& event) {
     MarkKind mark;
     const char* id;
     std::string words;
-    std::string reply{};  // of the client, if it is about one
+    std::string large{}, small{};  // on the screen of the client, if it is about one
   } told{Tone::bad,
          t::error,
          MarkKind::lost,
          "refused",
          fill(by_chance ? t::refused_by_chance : t::refused,
               {{"client", client}, {"needed", needed}, {"reached", reached}}),
-         t::reply_error};
+         t::error,
+         t::reply_sorry};
   // Under steady requests somebody waits nearly always.
   const bool waits =
       std::any_of(protocol_.requests().begin(), protocol_.requests().end(),
                   [](const SiteRequest& each) { return each.outcome == SiteRequest::waiting; });
   switch (event.kind) {
     case SiteEvent::answered: {
-      const std::string seen = value_words(request.value);
+      const std::string seen = money(request.value);
       const std::string what =
           fill(request.writes ? t::wrote : t::did_read, {{"client", client}, {"value", seen}});
       if (request.missed) {
@@ -76,8 +81,9 @@ void CapTheorem::tell(const SiteEvent& event) {
                 t::old_value,
                 MarkKind::conflict,
                 "old-value",
-                fill(t::though, {{"what", what}, {"newer", value_words(request.missed)}}),
-                fill(t::reply_old, {{"value", seen}})};
+                fill(t::though, {{"what", what}, {"newer", money(request.missed)}}),
+                seen,
+                t::reply_old};
       } else {
         told = {
             Tone::good,
@@ -86,7 +92,10 @@ void CapTheorem::tell(const SiteEvent& event) {
             request.writes ? "written" : "read-answered",
             fill(t::within, {{"what", what},
                              {"time", ms_text(to_milliseconds(request.ended - request.called))}}),
-            fill(request.writes ? t::reply_wrote : t::reply_read, {{"value", seen}})};
+            seen,
+            request.writes
+                ? fill(t::reply_wrote, {{"amount", dollars(Account::withdrawal[request.client])}})
+                : std::string{t::reply_read}};
       }
       break;
     }
@@ -97,19 +106,34 @@ void CapTheorem::tell(const SiteEvent& event) {
       told.id = "waits";
       told.words = fill(by_chance ? t::waits_by_chance : t::goes_on,
                         {{"client", client}, {"needed", needed}, {"reached", reached}});
-      told.reply = t::reply_none;
+      told.large = t::reply_none;
+      told.small = t::please_wait;
       break;
-    case SiteEvent::lost:
-      told = {Tone::bad, fill(t::lost, {{"older", value}}), MarkKind::lost, "overwritten",
-              fill(t::later, {{"newer", other}, {"older", value}})};
+    case SiteEvent::lost: {
+      const int missing = account_.missing(event.value, event.other);
+      told = {Tone::bad, fill(t::lost, {{"amount", dollars(missing)}}), MarkKind::lost,
+              "overwritten", fill(t::later, {{"newer", other}, {"older", value}})};
+      // A machine counts on from its own last withdrawal, even before its nodes have that.
+      if (missing == 0) {
+        told.head = t::replaced;
+        break;
+      }
+      outcome_ = fill(t::forgot, {{"amount", dollars(missing)}});
+      for (const SiteRequest& write : protocol_.requests()) {
+        News& reply = replies_[write.client];
+        if (!write.writes || write.value != event.value || reply.head != value) continue;
+        reply = {Tone::bad, value, t::reply_lost};
+      }
       break;
+    }
     case SiteEvent::merged:
+      outcome_ = t::kept_both;
       told = {Tone::good, t::both_kept, MarkKind::conflict, "kept-both",
-              fill(t::merged, {{"client", client}, {"value", value_words(request.value)}})};
+              fill(t::merged, {{"client", client}, {"value", money(request.value)}})};
       break;
     case SiteEvent::agreed:
       told = {Tone::good, t::agree_again, MarkKind::settled, "agreed",
-              fill(t::all_hold, {{"value", value_words(protocol_.value(0))}})};
+              fill(t::all_hold, {{"value", money(protocol_.value(0))}})};
       break;
   }
   // What became of the values is more than that the sites agree.
@@ -118,8 +142,8 @@ void CapTheorem::tell(const SiteEvent& event) {
   last_ = event.kind;
   const bool of_client = event.kind == SiteEvent::answered || event.kind == SiteEvent::refused ||
                          event.kind == SiteEvent::overdue;
-  if (!told.reply.empty() && event.request >= protocol_.first_measured()) {
-    replies_[request.client] = {told.tone, std::move(told.reply)};
+  if (!told.large.empty()) {
+    replies_[request.client] = {told.tone, std::move(told.large), std::move(told.small)};
   }
   record_.mark(instant_of(event.at), told.mark, told.id, std::move(told.words),
                of_client ? client_lanes[request.client] : nobody);
@@ -143,7 +167,7 @@ void CapTheorem::find_witness() {
         fill(is_merged(request) ? t::merged
              : request.writes   ? t::wrote
                                 : t::did_read,
-             {{"client", letters[request.client]}, {"value", value_words(request.value)}});
+             {{"client", letters[request.client]}, {"value", money(request.value)}});
     witness_ = witness_.empty() ? next : fill(t::then, {{"before", witness_}, {"after", next}});
   }
 }
@@ -201,8 +225,8 @@ std::string CapTheorem::describe() const {
   const TwoSites::Measured& measured = protocol_.measured();
   std::string text = phrase({told_.head, ": ", told_.words, ". "});
   text += fill(t::sites_hold, {{"state", is_cut() ? t::cut_state : t::whole_state},
-                               {"a", value_words(protocol_.value(0))},
-                               {"b", value_words(protocol_.value(1))}});
+                               {"a", money(protocol_.value(0))},
+                               {"b", money(protocol_.value(1))}});
   if (!this->measured()) return text;
   text += fill(t::answered_of, {{"answered", measured.answered}, {"asked", measured.requests}});
   if (!consistent()) return text + fill(t::no_register, {{"witness", witness_}});
@@ -239,61 +263,80 @@ std::string_view CapTheorem::moment() const {
   return choice_ == Choice::cp ? "under-way-cp" : "under-way-ap";
 }
 
-// What it has cost that the network is whole.
-Text CapTheorem::price() const {
-  if (!consistent()) return t::faster;
-  return longest_wait() >= 2 * round_trip() ? t::slower : waited() ? t::slow : t::all_well;
+// What was measured, in a sentence.
+std::string CapTheorem::finding() const {
+  const auto& requests = protocol_.requests();
+  for (std::size_t i = requests.size(); i-- > protocol_.first_measured();) {
+    const SiteRequest& request = requests[i];
+    const char* client = letters[request.client];
+    if (request.outcome == SiteRequest::error) return fill(t::only_error, {{"client", client}});
+    if (request.outcome == SiteRequest::waiting && request.overdue) {
+      return fill(t::no_answer, {{"client", client}});
+    }
+    if (!request.missed) continue;
+    return fill(
+        is_cut() ? t::old_answer : t::faster,
+        {{"client", client}, {"old", money(request.value)}, {"new", money(request.missed)}});
+  }
+  if (!consistent()) return t::contradict;
+  if (is_cut()) return t::enough;
+  return waited() ? fill(t::slow, {{"time", ms_text(longest_wait())}}) : std::string{t::all_well};
 }
 
 Hint CapTheorem::hint() const {
   if (full()) return {.words = full_run, .control = "reset"};
   const SiteRequest* write = last_write();
-  Text network = is_cut() ? t::network_is_cut : was_cut_ ? t::network_is_whole : "";
+  const std::uint32_t here = write ? write->client : 0, there = 1 - here;
+  const bool found = !consistent() || !available();
   switch (next()) {
     case Step::write:
-      return {.news = network,
-              .words = was_cut_ ? t::write_again : t::write_first,
-              .control = "write-a",
-              .promise = "written"};
+      if (!outcome_.empty() && !last_request()) {
+        return {outcome_, t::write_again, "write-a", {}, "written", true};
+      }
+      return {found ? finding()
+                    : std::string{is_cut()   ? t::network_is_cut
+                                  : was_cut_ ? t::network_is_whole
+                                             : t::one_account},
+              fill(t::write_first, {{"amount", dollars(Account::withdrawal[0])}}),
+              "write-a",
+              {},
+              "written"};
     case Step::wait: {
-      if (!write) return {.news = t::comparing};
-      const SiteRequest& last = *last_request();
-      const SiteRequest& waits = last.outcome == SiteRequest::waiting ? last : *write;
-      return {.news = fill(t::waits, {{"client", letters[waits.client]}})};
+      const SiteRequest* request = awaited();
+      if (!request) return {.news = t::comparing};
+      const bool local = request->alone || protocol_.rules().reads == Needs::site;
+      return {.news = fill(request->writes ? t::waits_to_pay
+                           : local         ? t::asks_site
+                                           : t::asks_majority,
+                           {{"client", letters[request->client]}})};
     }
-    case Step::read: {
-      const std::uint32_t other = 1 - write->client;
-      return {.news = under_way(*write) ? std::string{t::is_under_way}
-                                        : fill(t::written, {{"client", letters[write->client]}}),
-              .words = fill(t::read_there, {{"client", letters[other]}}),
-              .control = other == 0 ? "read-a" : "read-b",
-              .promise = fate_of_read(other)};
-    }
+    case Step::read:
+      return {
+          .news = fill(!last_request(true) ? t::not_there
+                       : under_way(*write) ? t::is_under_way
+                                           : t::written,
+                       {{"client", letters[here]}, {"amount", dollars(Account::withdrawal[here])}}),
+          .words = fill(t::read_there, {{"client", letters[there]}}),
+          .control = there == 0 ? "read-a" : "read-b",
+          .promise = fate_of_read(there)};
     case Step::cut:
-      return {.news = price(), .words = t::cut_now, .control = "cut"};
+      return {.news = finding(), .words = t::cut_now, .control = "cut"};
     case Step::choose:
-      return {.news = otherwise_ == Otherwise::waits ? t::no_answer : t::only_error,
-              .words = t::choose_ap,
-              .control = "choice",
-              .value = std::string{"ap"}};
-    case Step::write_too: {
-      const std::uint32_t other = 1 - write->client;
-      return {.news = t::old_answer,
-              .words = fill(t::write_too, {{"client", letters[other]}}),
-              .control = other == 0 ? "write-a" : "write-b",
-              .promise = "written"};
-    }
+      return {finding(), t::choose_ap, "choice", std::string{"ap"}, {}, true};
+    case Step::write_too:
+      return {finding(),
+              fill(t::write_too, {{"client", letters[there]}}),
+              there == 0 ? "write-a" : "write-b",
+              {},
+              "written",
+              true};
     case Step::heal:
-      return {.news = consistent() ? t::enough
-                      : protocol_.value(0) != protocol_.value(1) && wrote(0) && wrote(1)
-                          ? t::two_values
-                          : t::old_answer,
-              .words = t::heal_now,
-              .control = "heal"};
-    case Step::explore:
+      if (diverged() && available()) return {t::two_values, t::heal_now, "heal"};
+      return {.news = finding(), .words = t::heal_now, .control = "heal", .ending = found};
+    case Step::end:
       break;
   }
-  return {.news = price(), .words = t::explore, .control = "explore", .value = true};
+  return {.news = finding(), .ending = true};
 }
 
 }  // namespace microsims

@@ -14,9 +14,12 @@ using distributed::simulation::milliseconds;
 
 namespace {
 
-constexpr Named node_choices[] = {{"1", "1"}, {"2", "2"}, {"3", "3"}};
-constexpr Named receiver_choices[] = {
-    {"others", texts::both_others}, {"1", "1"}, {"2", "2"}, {"3", "3"}};
+constexpr Named node_choices[] = {
+    {"1", texts::editor_1}, {"2", texts::editor_2}, {"3", texts::editor_3}};
+constexpr Named receiver_choices[] = {{"others", texts::both_others},
+                                      {"1", texts::editor_1},
+                                      {"2", texts::editor_2},
+                                      {"3", texts::editor_3}};
 // In the order of Stamp.
 constexpr Named stamp_names[] = {{"wall", texts::wall},
                                  {"lamport", texts::lamport},
@@ -42,6 +45,10 @@ ClocksAndOrder::ClocksAndOrder(std::uint64_t seed)
     : ModelOfProtocol({slow_motion},
                       {offsets_of(initial_skew), Generator{seed}, bounds_of(initial_skew)}) {
   declare();
+}
+
+Time ClocksAndOrder::offset(NodeId node) const {
+  return offsets_of(skew_)[node];
 }
 
 std::vector<NodeId> ClocksAndOrder::receivers() const {
@@ -114,12 +121,40 @@ bool ClocksAndOrder::told_apart(std::size_t a, std::size_t b) const {
   return protocol_.events().compare(stamp_, a, b) == Order::concurrent;
 }
 
+// Whether the last write did not know of the one before.
+bool ClocksAndOrder::last_two_cross() const {
+  const Writes writes = protocol_.events().writes();
+  return writes.size() > 1 &&
+         !protocol_.events().happened_before(writes[writes.size() - 2], writes.back());
+}
+
+// Whether vector clocks judge, and have kept two writes side by side.
+bool ClocksAndOrder::kept_a_conflict() const {
+  const Writes writes = protocol_.events().writes();
+  for (std::size_t i = 1; i < writes.size() && stamp_ == Stamp::vector; ++i) {
+    if (told_apart(writes[i - 1], writes[i])) return true;
+  }
+  return false;
+}
+
+// Who is to save before having seen the last write.
+NodeId ClocksAndOrder::second_writer() const {
+  const NodeId first = event(protocol_.events().writes().back()).node;
+  return chosen() != first ? chosen() : first == 1 ? 0 : 1;
+}
+
 // Long enough after a write that the next one is seen to come later. Each kind of clock is worth it.
 std::string_view ClocksAndOrder::moment() const {
   const auto pulses = protocol_.in_flight();
-  const bool unheard = !pulses.empty() && pulses.front().from == pulses.back().from &&
-                       protocol_.now() - pulses.back().sent_at >= milliseconds(20);
-  return unheard && !full() ? id_of(stamp_names, stamp_) : "";
+  if (pulses.empty() || full() || kept_a_conflict()) return {};
+  const Writes writes = protocol_.events().writes();
+  const StampedEvents::Event& last = event(writes.back());
+  const bool first = !last_two_cross();
+  const auto& known = protocol_.known(second_writer());
+  const bool unheard = known.empty() || known.back() != writes.back();
+  return first && unheard && protocol_.now() - last.at >= milliseconds(20)
+             ? id_of(stamp_names, stamp_)
+             : "";
 }
 
 void ClocksAndOrder::state(Json& json) const {
@@ -129,7 +164,7 @@ void ClocksAndOrder::state(Json& json) const {
   json.objects("nodes", std::vector<NodeId>{0, 1, 2}, [&](NodeId node) {
     const Writes values = protocol_.values(node, stamp_);
     json.member("id", node_id(static_cast<int>(node)));
-    json.member("offsetMs", distributed::simulation::to_milliseconds(offsets_of(skew_)[node]));
+    json.member("offsetMs", distributed::simulation::to_milliseconds(offset(node)));
     json.member("value", values.size() == 1 ? std::optional{id(values[0])} : std::nullopt);
     json.values("values", values, id);
   });

@@ -1,5 +1,5 @@
 #pragma once
-// Writes of one value on three nodes whose clocks disagree, and which of them stays.
+// Editors save one headline on three nodes whose clocks disagree: which save stays?
 //
 //   Node 1  ──①──────◦──      a write, and messages that tell the others of it
 //   Node 2  ────╲──②──╱──      what node 2 keeps depends on the stamps of ① and ②
@@ -13,7 +13,6 @@
 
 #include "clocks/stamp_study.hpp"
 #include "clocks/stamped_copies.hpp"
-#include "stage/model/news.hpp"
 #include "stage/model/protocol_model.hpp"
 #include "stage/model/text.hpp"
 #include "stage/model/words.hpp"
@@ -38,12 +37,15 @@ class ClocksAndOrder : public ModelOfProtocol<ClocksAndOrder, StampedCopies> {
   int skew() const { return skew_; }
   distributed::StampStudies studies() const;
   Milliseconds seen_at(std::size_t event) const { return seen_at_[event]; }  ///< in the run
-  /// Of the writes, from 1; "1 and 2"
-  std::size_t number(std::size_t write) const;
-  std::string numbers(const Writes& writes) const;
+  /// Who works on a node.
+  static Text editor(NodeId node);
+  /// What a write saved.
+  Text headline(std::size_t write) const;
+  /// By how much a node's clock is ahead.
+  Time offset(NodeId node) const;
   /// What the chosen clock gave an event: "120 ms", "[1 0 2]"
   std::string stamp_text(std::size_t event) const;
-  /// By how much a node's clock is ahead: "40 ms ahead"
+  /// "40 ms ahead"
   std::string clock_words(NodeId node) const;
   /// Whether the chosen clock can tell that two writes did not know of each other.
   bool told_apart(std::size_t a, std::size_t b) const;
@@ -51,7 +53,6 @@ class ClocksAndOrder : public ModelOfProtocol<ClocksAndOrder, StampedCopies> {
   Writes gone() const;
   /// The same, and those that were lost in that way before another write followed.
   Writes ever_gone(Stamp stamp) const;
-  News news() const;
 
   void state(Json& json) const override;
   std::vector<Fact> facts() const override;
@@ -75,6 +76,12 @@ class ClocksAndOrder : public ModelOfProtocol<ClocksAndOrder, StampedCopies> {
   bool full() const { return protocol_.events().writes().size() >= most_writes; }
   bool copies_agree() const;
   std::string why_gone(std::size_t lost, std::size_t kept) const;
+  std::string quoted_headlines(const Writes& writes) const;
+  bool kept_a_conflict() const;
+  bool last_two_cross() const;
+  NodeId second_writer() const;
+  Text writer(std::size_t write) const { return editor(event(write).node); }
+  Hint hint_at_rest() const;
   void note_copy(Milliseconds at, NodeId of, const Writes& before);
   static std::string node(NodeId node) { return node_name(static_cast<int>(node)); }
 

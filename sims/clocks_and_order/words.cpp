@@ -15,16 +15,35 @@ namespace texts = clocks_and_order_texts;
 
 using distributed::simulation::to_milliseconds;
 
-std::size_t ClocksAndOrder::number(std::size_t write) const {
-  const Writes writes = protocol_.events().writes();
-  const auto place = std::find(writes.begin(), writes.end(), write);
-  return static_cast<std::size_t>(place - writes.begin()) + 1;
+namespace {
+
+Hint save(std::string news, std::string words) {
+  return {std::move(news), std::move(words), "write", {}, "written"};
 }
 
-std::string ClocksAndOrder::numbers(const Writes& writes) const {
-  std::vector<int> numbers;
-  for (const std::size_t write : writes) numbers.push_back(static_cast<int>(number(write)));
-  return list_of_numbers(numbers);
+Hint choose(std::string news, Text words, NodeId node) {
+  return {std::move(news), fill(words, {{"editor", texts::editors[node]}}), "node",
+          phrase({node + 1})};
+}
+
+}  // namespace
+
+Text ClocksAndOrder::editor(NodeId node) {
+  return texts::editors[node];
+}
+
+Text ClocksAndOrder::headline(std::size_t write) const {
+  const Writes writes = protocol_.events().writes();
+  const auto place = std::find(writes.begin(), writes.end(), write) - writes.begin();
+  return texts::headlines[static_cast<std::size_t>(place) % std::size(texts::headlines)];
+}
+
+std::string ClocksAndOrder::quoted_headlines(const Writes& writes) const {
+  std::vector<std::string> all;
+  for (const std::size_t write : writes) {
+    all.push_back(fill(texts::in_quotes, {{"headline", headline(write)}}));
+  }
+  return all.empty() ? texts::no_value : list_of(all);
 }
 
 std::string ClocksAndOrder::stamp_text(std::size_t of) const {
@@ -50,7 +69,7 @@ std::string ClocksAndOrder::stamp_text(std::size_t of) const {
 }
 
 std::string ClocksAndOrder::clock_words(NodeId node) const {
-  const int ahead = node == 0 ? skew_ : node == 2 ? skew_ / 2 : 0;
+  const double ahead = to_milliseconds(offset(node));
   return ahead > 0 ? fill(texts::clock_ahead, {{"time", ms_text(ahead)}})
                    : std::string{texts::clock_right};
 }
@@ -60,9 +79,10 @@ void ClocksAndOrder::note(Milliseconds at) {
     const std::size_t now = seen_at_.size();
     seen_at_.push_back(at);
     if (event(now).kind != StampedEvents::Event::write) continue;
-    record_.mark(at, MarkKind::write, "written",
-                 fill(texts::written, {{"node", node(event(now).node)}, {"number", number(now)}}),
-                 static_cast<int>(event(now).node));
+    record_.mark(
+        at, MarkKind::write, "written",
+        fill(texts::written, {{"editor", writer(now)}, {"headline", quoted_headlines({now})}}),
+        static_cast<int>(event(now).node));
   }
   for (NodeId node = 0; node < nodes; ++node) {
     const Writes before = std::exchange(shown_[node], protocol_.values(node, stamp_));
@@ -75,60 +95,33 @@ void ClocksAndOrder::note_copy(Milliseconds at, NodeId of, const Writes& before)
   const Writes& now = shown_[of];
   if (now.empty() || (now.size() == 1 && event(now[0]).node == of)) return;
   const bool lost = now.size() == 1 && !before.empty() && before.back() > now[0];
-  record_.mark(
-      at, lost ? MarkKind::conflict : MarkKind::settled, lost ? "later-lost" : "heard",
-      lost ? fill(texts::later_lost,
-                  {{"node", node(of)}, {"later", numbers(before)}, {"earlier", numbers(now)}})
-           : fill(texts::heard, {{"node", node(of)}, {"writes", numbers(now)}}),
-      static_cast<int>(of));
+  record_.mark(at, lost ? MarkKind::conflict : MarkKind::settled, lost ? "later-lost" : "heard",
+               lost
+                   ? fill(texts::later_lost, {{"node", node(of)},
+                                              {"later", quoted_headlines(before)},
+                                              {"earlier", quoted_headlines(now)}})
+                   : fill(texts::heard, {{"node", node(of)}, {"headlines", quoted_headlines(now)}}),
+               static_cast<int>(of));
 }
 
 std::string ClocksAndOrder::why_gone(std::size_t lost, std::size_t kept) const {
   const StampedEvents::Event &later = event(lost), &earlier = event(kept);
   if (stamp_ == Stamp::lamport) {
-    return fill(texts::counted_less,
-                {{"node", node(later.node)}, {"less", later.lamport}, {"more", earlier.lamport}});
+    return fill(texts::counted_less, {{"later", writer(lost)},
+                                      {"earlier", writer(kept)},
+                                      {"less", later.lamport},
+                                      {"more", earlier.lamport}});
   }
-  const auto ms = [](Time time) { return ms_text(std::round(to_milliseconds(time))); };
+  if (later.node == earlier.node) return fill(texts::clock_set_back, {{"later", writer(lost)}});
+  // A hybrid clock takes over the lead of any clock that it hears from.
+  const auto lead = [this](const StampedEvents::Event& of) {
+    return (stamp_ == Stamp::hybrid ? of.hybrid.time : of.wall) - of.at;
+  };
   const bool knew = protocol_.events().happened_before(kept, lost);
-  return fill(later.node == earlier.node ? texts::clock_set_back
-              : knew                     ? texts::lost_though_known
-                                         : texts::clock_was_ahead,
-              {{"gap", ms(later.at - earlier.at)},
-               {"earlier", number(kept)},
-               {"node", node(earlier.node)},
-               {"ahead", ms((earlier.wall - earlier.at) - (later.wall - later.at))}});
-}
-
-News ClocksAndOrder::news() const {
-  const Writes writes = protocol_.events().writes(), kept = protocol_.values(0, stamp_);
-  if (writes.empty()) {
-    return {Tone::plain, texts::nothing_written,
-            fill(texts::clocks_differ, {{"time", ms_text(skew_)}})};
-  }
-  const std::size_t last = writes.back();
-  const bool agree = copies_agree();
-  if (const Writes lost = gone(); agree && !lost.empty()) {
-    return {Tone::bad, fill(texts::last_gone, {{"write", numbers({lost.back()})}}),
-            why_gone(lost.back(), kept[0])};
-  }
-  if (moving()) {
-    if (agree)
-      return {Tone::plain, fill(texts::not_done, {{"write", number(last)}}), texts::writer_waits};
-    return {Tone::plain, fill(texts::on_its_way, {{"write", number(last)}}),
-            texts::others_will_hear};
-  }
-  if (!agree) return {Tone::bad, texts::copies_differ, texts::not_told};
-  if (kept.size() > 1) {
-    return {Tone::good, fill(texts::all_kept, {{"numbers", numbers(kept)}}), texts::none_knew};
-  }
-  if (kept[0] == last)
-    return {Tone::good, fill(texts::last_stays, {{"write", number(last)}}), texts::largest};
-  const double gap = std::round(to_milliseconds(event(last).at - event(kept[0]).at));
-  return {Tone::plain,
-          fill(texts::same_time, {{"last", number(last)}, {"earlier", number(kept[0])}}),
-          gap > 0 ? fill(texts::within_wait, {{"gap", ms_text(gap)}})
-                  : std::string{texts::either_may_stay}};
+  return fill(knew ? texts::lost_though_known : texts::clock_was_ahead,
+              {{"later", writer(lost)},
+               {"earlier", writer(kept)},
+               {"ahead", ms_text(std::round(to_milliseconds(lead(earlier) - lead(later))))}});
 }
 
 std::vector<Fact> ClocksAndOrder::facts() const {
@@ -146,16 +139,14 @@ std::vector<Fact> ClocksAndOrder::facts() const {
 }
 
 std::string ClocksAndOrder::describe() const {
-  const News now = news();
-  std::string text = phrase({now.head, ". ", now.words, ". "});
+  std::string text = hint().news;
   for (NodeId i = 0; i < nodes; ++i) {
-    const Writes values = protocol_.values(i, stamp_);
-    text +=
-        fill(texts::node_has, {{"node", node(i)},
-                               {"clock", clock_words(i)},
-                               {"numbers", values.empty() ? texts::no_value : numbers(values)}});
+    text += fill(texts::node_has, {{"editor", editor(i)},
+                                   {"clock", clock_words(i)},
+                                   {"node", node(i)},
+                                   {"headlines", quoted_headlines(protocol_.values(i, stamp_))}});
   }
-  return text + facts_in_words(facts());
+  return phrase({text, " ", facts_in_words(facts())});
 }
 
 distributed::StampStudies ClocksAndOrder::studies() const {
@@ -179,35 +170,72 @@ std::string ClocksAndOrder::explored() const {
   return text + texts::wait_words;
 }
 
-// A node whose clock is behind that of another one loses: so the story begins where it is ahead.
+// All nodes agree, and no later write is gone.
+Hint ClocksAndOrder::hint_at_rest() const {
+  const StampedEvents& events = protocol_.events();
+  const Writes writes = events.writes(), kept = protocol_.values(0, stamp_);
+  const std::size_t last = writes.back();
+  if (kept.size() > 1) {
+    Hint hint = save(fill(texts::all_kept, {{"count", kept.size()}}),
+                     fill(texts::press_merge, {{"editor", editor(chosen())}}));
+    hint.ending = true;
+    return hint;
+  }
+  if (kept[0] != last) {
+    const double gap = to_milliseconds(event(last).at - event(kept[0]).at);
+    return save(
+        fill(gap > 0 ? texts::within_wait : texts::same_instant,
+             {{"later", writer(last)}, {"earlier", writer(kept[0])}, {"gap", ms_text(gap)}}),
+        texts::press_write_again);
+  }
+  if (last_two_cross()) return {.news = texts::stays_this_time, .ending = true};
+  if (stamp_ == Stamp::bounded && writes.size() > 1) {
+    const double wait = to_milliseconds(events.done(stamp_, last) - event(last).at);
+    return {.news = fill(texts::wait_is_sure, {{"time", ms_text(std::round(wait))}}),
+            .ending = true};
+  }
+  if (kept_a_conflict()) return {.news = texts::merged, .ending = true};
+  // A node whose clock is behind that of another one loses: so the story begins where it is ahead.
+  std::string news = fill(texts::last_stays, {{"editor", writer(last)}});
+  if (chosen() != 0) return choose(std::move(news), texts::choose_ahead, 0);
+  return save(std::move(news), texts::write_and_be_quick);
+}
+
 Hint ClocksAndOrder::hint() const {
-  const auto write = [&](Text words) {
-    return Hint{
-        .words = fill(words, {{"node", node(chosen())}}), .control = "write", .promise = "written"};
-  };
-  const auto choose = [&](NodeId of, Text words) {
-    return Hint{
-        .words = fill(words, {{"node", node(of)}}), .control = "node", .value = phrase({of + 1})};
-  };
   const Writes writes = protocol_.events().writes();
   if (full()) return {.news = texts::run_is_full, .words = texts::press_reset, .control = "reset"};
-  if (writes.empty()) return write(texts::press_write);
-  if (!moment().empty()) {
-    const NodeId writer = event(writes.back()).node;
-    if (chosen() != writer) return write(texts::other_writes);
-    return choose(writer == 1 ? 2 : 1, texts::choose_other);
+  if (writes.empty()) {
+    return save(texts::one_headline, fill(texts::press_write, {{"editor", editor(chosen())}}));
   }
-  if (moving()) return {.news = texts::watch_right};
-  if (!copies_agree()) return write(texts::press_write_to_tell);
-  const bool lost = !gone().empty();
-  if (lost || protocol_.values(0, stamp_).size() > 1) {
-    return {.words = lost ? texts::try_vector : texts::try_truetime,
+  const std::size_t last = writes.back();
+  const bool agree = copies_agree();
+  if (const Writes lost = gone(); agree && !lost.empty()) {
+    return {.news = why_gone(lost.back(), protocol_.values(0, stamp_)[0]),
+            .words = texts::try_vector,
             .control = "stamp",
-            .value = std::string{lost ? "vector" : "truetime"}};
+            .value = std::string{"vector"},
+            .ending = true};
   }
-  if (writes.size() > 1 && stamp_ == Stamp::bounded) return {.news = texts::told_to_the_end};
-  if (chosen() != 0) return choose(0, texts::choose_ahead);
-  return write(texts::write_and_be_quick);
+  if (!moment().empty()) {
+    const NodeId other = second_writer();
+    std::string news = fill(chosen() == other ? texts::other_writes : texts::not_seen,
+                            {{"other", editor(other)}, {"editor", writer(last)}});
+    return chosen() == other ? save(std::move(news), texts::whose_stays)
+                             : choose(std::move(news), texts::choose, other);
+  }
+  if (!moving())
+    return agree ? hint_at_rest() : save(texts::copies_differ, texts::press_write_again);
+  const auto pulses = protocol_.in_flight();
+  if (pulses.empty()) {
+    std::size_t waits = last;
+    for (const std::size_t write : writes) {
+      if (protocol_.events().done(stamp_, write) > protocol_.now()) waits = write;
+    }
+    return {.news = fill(texts::writer_waits, {{"editor", writer(waits)}})};
+  }
+  if (pulses.back().sent_at != event(last).at) return {.news = texts::messages_travel};
+  if (last_two_cross()) return {.news = texts::stamps_compared};
+  return {.news = fill(texts::on_its_way, {{"editor", writer(last)}})};
 }
 
 }  // namespace microsims

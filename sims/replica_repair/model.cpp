@@ -55,7 +55,8 @@ std::optional<NodeId> ReplicaRepair::home_down() const {
 void ReplicaRepair::write(bool deleted) {
   if (!deleted) row_ = (row_ + 7) % rows;
   written_ = true;
-  repaired_ = compared_ = false;
+  compared_ = false;
+  healer_ = Healer::none;
   act([this, deleted] { deleted ? protocol_.erase(row_) : protocol_.write(row_); });
 }
 
@@ -68,13 +69,15 @@ void ReplicaRepair::compare() {
   });
 }
 
-void ReplicaRepair::skip(double hours) {
-  act([this, hours] { protocol_.skip(seconds(hours * 3600)); });
+void ReplicaRepair::skip(int hours) {
+  hours_ += hours;
+  act([this, hours] { protocol_.skip(seconds(hours * 3600.0)); });
 }
 
 void ReplicaRepair::declare() {
   const auto resting = [this] { return !moving(); };
   controls_.button("write", texts::write, MarkKind::write, [this] { write(false); });
+  controls_.button("delete", texts::erase, MarkKind::write, [this] { write(true); });
   controls_.button("read", texts::read, [this] { act([this] { protocol_.read(row_); }); })
       .when([this] { return written_ && homes_up() > 0; },
             [this] { return written_ ? texts::all_homes_down : texts::nothing_to_read; });
@@ -83,12 +86,9 @@ void ReplicaRepair::declare() {
             [this] { return moving() ? texts::messages_travel : texts::one_home_up; });
   controls_.button("later", texts::later, [this] { skip(4); })
       .when(resting, texts::messages_travel);
-  declare_picture();
-  controls_.explore(texts::section_delete);
-  controls_.button("delete", texts::erase, MarkKind::write, [this] { write(true); })
-      .when([this] { return written_; }, texts::nothing_to_read);
   controls_.button("days-later", texts::days_later, [this] { skip(11 * 24); })
       .when(resting, texts::messages_travel);
+  declare_picture();
   controls_.explore(texts::section_mechanisms);
   const auto changed = [this] {
     act([this] {
@@ -109,6 +109,7 @@ void ReplicaRepair::declare_picture() {
             [this, node] { return !protocol_.up(node); },
             [this, node](bool on) {
               compared_ &= node >= homes;
+              if (node < homes) healer_ = Healer::none;
               act([this, node, on] { on ? protocol_.crash(node) : protocol_.restart(node); });
             })
         .in_picture(MarkKind::cut, MarkKind::mend);

@@ -1,5 +1,5 @@
 #pragma once
-// A ring of six nodes, of which three keep the same rows, and what brings a copy what it has missed.
+// Six nodes, of which three keep the same album (a photo is a row), and what brings a copy what it has missed.
 //
 //   (6)──(5)──(4)      these stand in for a node that is down
 //    │   You    │
@@ -12,7 +12,6 @@
 #include <vector>
 
 #include "repair/replicated_rows.hpp"
-#include "stage/model/news.hpp"
 #include "stage/model/protocol_model.hpp"
 
 namespace microsims {
@@ -44,7 +43,10 @@ class ReplicaRepair : public ModelOfProtocol<ReplicaRepair, ReplicatedRows> {
   std::string node_words(NodeId node) const;
   /// What each way to repair does, and when.
   static std::vector<std::string> mechanisms();
-  News news() const;
+  /// The photo on the phone: the one that was changed last.
+  RowId shown_row() const { return row_; }
+  /// How many the person has let pass.
+  int hours() const { return hours_; }
 
   void state(Json& json) const override;
   std::vector<Fact> facts() const override;
@@ -68,18 +70,24 @@ class ReplicaRepair : public ModelOfProtocol<ReplicaRepair, ReplicatedRows> {
     RowMessage::Kind kind;
   };
 
+  enum class Healer : std::uint8_t { none, neighbour, read, comparison };
+
   void declare_picture();
   void write(bool deleted);
   void compare();
-  void skip(double hours);
+  void skip(int hours);
   std::size_t homes_up() const;
   std::optional<NodeId> home_down() const;
-  News news_of_messages() const;
+  bool misses_deletion(NodeId node) const;
+  Hint hint_while_up() const;
   Hint hint_while_down(NodeId node) const;
 
   RowId row_;  // that was written last
   bool hints_ = true, read_repair_ = true;
-  bool written_ = false, handed_back_ = false, repaired_ = false, compared_ = false;
+  bool written_ = false, handed_back_ = false, compared_ = false;
+  Healer healer_ = Healer::none;   // the last one since a change or a failure
+  std::optional<NodeId> reviver_;  // that brought a deleted row back last
+  int hours_ = 0;
   std::uint32_t revived_ = 0;
   std::vector<Arrival> arrived_;  // since the last note
 };

@@ -26,22 +26,30 @@ constexpr MessageKind kinds[] = {{"write", texts::message_write, MarkKind::write
 
 // What is said while it travels, and the event that its arrival is.
 struct Told {
-  Text head, words;
+  Text travels;
   const char* id = "";
   Text arrived{};
 };
-constexpr Told told[] = {
-    {texts::write_travels, texts::write_words, "written", texts::written},
-    {texts::hint_travels, texts::hint_words, "hint-kept", texts::hint_kept},
-    {texts::hand_back_travels, texts::hand_back_words, "handed-back", texts::handed_back},
-    {texts::read_travels, texts::read_words},
-    {texts::read_travels, texts::answer_words},
-    {texts::repair_travels, texts::repair_words, "repaired", texts::repaired},
-    {texts::hashes_travel, texts::hashes_words},
-    {texts::rows_travel, texts::rows_words, "compared", texts::compared}};
+constexpr Told told[] = {{texts::write_travels, "written", texts::written},
+                         {texts::write_travels, "hint-kept", texts::hint_kept},
+                         {texts::hand_back_travels, "handed-back", texts::handed_back},
+                         {texts::read_travels},
+                         {texts::read_travels},
+                         {texts::repair_travels, "repaired", texts::repaired},
+                         {texts::hashes_travel},
+                         {texts::hashes_travel, "compared", texts::compared}};
 
 std::string name(NodeId node) {
   return node_name(static_cast<int>(node));
+}
+
+Hint click(std::string news, Text words, NodeId node, bool down, bool ending = false) {
+  return {std::move(news),
+          fill(words, {{"node", name(node)}}),
+          ReplicaRepair::control_of(node),
+          down,
+          {},
+          ending};
 }
 
 }  // namespace
@@ -66,53 +74,41 @@ void ReplicaRepair::note(Milliseconds at) {
   for (const auto& [node, kind] : std::exchange(arrived_, {})) {
     const Told& how = told[static_cast<std::size_t>(kind)];
     handed_back_ |= kind == Kind::hand_back;
-    repaired_ |= kind == Kind::repair || kind == Kind::rows;
+    if (kind == Kind::hand_back) healer_ = Healer::neighbour;
+    if (kind == Kind::repair) healer_ = Healer::read;
+    if (kind == Kind::rows) healer_ = Healer::comparison;
     if (*how.id == 0) continue;
     record_.mark(at, kinds[static_cast<std::size_t>(kind)].colour, how.id,
                  fill(how.arrived, {{"node", name(node)}}), static_cast<int>(node) + 1);
   }
-  if (revived() > revived_) record_.mark(at, MarkKind::conflict, "came-back", texts::came_back);
+  if (revived() > revived_) {
+    record_.mark(at, MarkKind::conflict, "came-back", texts::came_back);
+    for (NodeId node = 0; node < homes; ++node) {
+      for (RowId row = 0; row < rows; ++row) {
+        if (protocol_.up(node) && protocol_.is_back(row) &&
+            row_state(node, row) == RowState::revived)
+          reviver_ = node;
+      }
+    }
+  }
   revived_ = revived();
 }
 
 std::string ReplicaRepair::node_words(NodeId node) const {
-  if (!protocol_.up(node)) return texts::is_down;
+  if (!protocol_.up(node)) {
+    const auto hours =
+        node < homes ? protocol_.down_for(node) / distributed::simulation::seconds(3600) : 0;
+    if (hours == 0) return texts::is_down;
+    return fill(hours < 24 ? texts::down_hours : texts::down_days,
+                {{"count", hours < 24 ? hours : hours / 24}});
+  }
   if (node >= homes) {
     const std::size_t kept = hints_of(node);
     return kept > 0 ? fill(texts::keeps_hints, {{"count", kept}}) : std::string{texts::stands_in};
   }
-  const std::uint32_t old = behind(node);
+  std::uint32_t old = behind(node);
+  for (RowId row = 0; row < rows; ++row) old += row_state(node, row) == RowState::revived;
   return old > 0 ? fill(texts::has_old, {{"count", old}}) : std::string{texts::up_to_date};
-}
-
-News ReplicaRepair::news_of_messages() const {
-  const auto pulses = protocol_.in_flight();
-  if (pulses.empty()) return {Tone::plain, texts::read_travels, texts::read_words};
-  const Told& how = told[static_cast<std::size_t>(pulses.back().kind)];
-  return {Tone::plain, how.head, how.words};
-}
-
-News ReplicaRepair::news() const {
-  if (revived() > 0) return {Tone::bad, texts::is_back, texts::why_back};
-  if (moving()) return news_of_messages();
-  const std::uint32_t differing = protocol_.differing();
-  const auto down = home_down();
-  if (differing == 0 && !down) {
-    const std::string row =
-        written_ ? fill(texts::new_row, {{"row", row_ + 1}}) : texts::three_copies;
-    return {Tone::good, texts::all_agree, repaired_ ? texts::by_repair : row};
-  }
-  const std::string head = differing > 0 ? fill(texts::rows_differ, {{"count", differing}})
-                                         : fill(texts::node_down, {{"node", name(*down)}});
-  for (const auto& hint : protocol_.hints()) {
-    if (!protocol_.up(hint.keeper)) continue;
-    return {
-        Tone::plain, head,
-        fill(texts::neighbour_keeps, {{"keeper", name(hint.keeper)}, {"owner", name(hint.owner)}})};
-  }
-  if (differing == 0 && protocol_.hints().empty())
-    return {Tone::plain, head, texts::nothing_missed};
-  return {Tone::bad, head, down ? texts::nobody_keeps : texts::nobody_noticed};
 }
 
 std::vector<Fact> ReplicaRepair::facts() const {
@@ -123,8 +119,7 @@ std::vector<Fact> ReplicaRepair::facts() const {
 }
 
 std::string ReplicaRepair::describe() const {
-  const News now = news();
-  std::string text = phrase({now.head, ". ", now.words, ". "});
+  std::string text = hint().news + " ";
   for (NodeId node = 0; node < nodes; ++node) {
     text += fill(texts::node_sentence, {{"node", name(node)}, {"words", node_words(node)}});
   }
@@ -156,53 +151,103 @@ std::string ReplicaRepair::explored() const {
   return text;
 }
 
-Hint ReplicaRepair::hint_while_down(NodeId node) const {
-  Hint start{.words = fill(texts::click_to_start, {{"node", name(node)}}),
-             .control = control_of(node),
-             .value = false};
-  for (const auto& hint : protocol_.hints()) {
-    if (hint.owner != node || !protocol_.up(hint.keeper)) continue;
-    start.news = fill(texts::keeps_for, {{"keeper", name(hint.keeper)}, {"owner", name(node)}});
-    start.promise = "handed-back";
-    return start;
+// The node has a photo of which another node has the tombstone.
+bool ReplicaRepair::misses_deletion(NodeId node) const {
+  const auto& own = protocol_.copy(node, row_);
+  for (NodeId other = 0; other < homes && own.version > 0 && !own.deleted; ++other) {
+    const auto& copy = protocol_.copy(other, row_);
+    if (protocol_.up(other) && copy.deleted && copy.version > own.version) return true;
   }
-  if (protocol_.differing() > 0) start.news = texts::kept_by_nobody;
-  if (protocol_.differing() > 0 || homes_up() == 0) return start;
-  const bool long_down = protocol_.down_for(node) > protocol_.options().hint_window;
-  if (handed_back_ && !long_down) return {.words = texts::press_later, .control = "later"};
-  return {.words = fill(long_down ? texts::write_unkept : texts::write_while_down,
-                        {{"node", name(node)}}),
-          .control = "write",
-          .promise = "written"};
+  return false;
 }
 
-// First a hint that heals, then a longer failure that none does, and what finds out.
-Hint ReplicaRepair::hint() const {
-  if (moving()) return {.news = texts::watch};
-  if (revived() > 0) return {.news = texts::told_of_graves};
-  if (const auto down = home_down()) return hint_while_down(*down);
-  if (protocol_.differing() > 0) {
-    bool read_helps = false;
-    for (NodeId node = 0; node < homes; ++node) {
-      read_helps |= row_state(node, row_) == RowState::old;
-    }
-    if (read_helps && written_ && read_repair_) {
-      return {.news = texts::still_old,
-              .words = texts::press_read,
-              .control = "read",
-              .promise = "repaired"};
-    }
-    return {.news = texts::others_still_old,
-            .words = texts::press_compare,
-            .control = "compare",
-            .promise = "compared"};
+Hint ReplicaRepair::hint_while_down(NodeId node) const {
+  const auto say = [node](Text news) { return fill(news, {{"node", name(node)}}); };
+  const auto start = [node](std::string news) {
+    return click(std::move(news), texts::click_to_start, node, false);
+  };
+  if (homes_up() == 0) return start(texts::all_homes_down);
+  if (!reviver_ && misses_deletion(node)) {
+    return {say(texts::still_has), texts::press_days_later, "days-later"};
   }
-  if (repaired_) return {.news = texts::told_to_the_end};
-  return {.news = handed_back_ ? texts::hint_helped : "",
-          .words = fill(handed_back_ ? texts::click_again : texts::click_to_stop,
-                        {{"node", node_name(1)}}),
-          .control = control_of(1),
-          .value = true};
+  for (const auto& kept : protocol_.hints()) {
+    if (kept.owner != node || !protocol_.up(kept.keeper)) continue;
+    Hint hint =
+        start(fill(texts::keeps_for, {{"keeper", name(kept.keeper)}, {"owner", name(node)}}));
+    hint.promise = "handed-back";
+    return hint;
+  }
+  for (RowId row = 0; row < rows; ++row) {
+    if (row_state(node, row) == RowState::revived && !protocol_.is_back(row))
+      return start(say(texts::forgotten));
+  }
+  const bool long_down = protocol_.down_for(node) > protocol_.options().hint_window;
+  if (const std::uint32_t missed = behind(node); missed > 0) {
+    std::string news = fill(texts::has_missed, {{"node", name(node)}, {"count", missed}});
+    // With two old photos a read leaves one for the comparison.
+    if (missed > 1) return start(std::move(news));
+    return {std::move(news), texts::press_write_again, "write", {}, "written"};
+  }
+  if (long_down) return {say(texts::long_down), texts::press_write, "write", {}, "written"};
+  const bool has_photo = row_state(node, row_) != RowState::deleted;
+  if (has_photo && (!reviver_ || protocol_.is_back(row_))) {
+    return {say(texts::node_down), texts::press_delete, "delete", {}, "written"};
+  }
+  if (handed_back_) return {say(texts::node_down), texts::press_later, "later"};
+  return {say(texts::node_down), texts::press_write, "write", {}, "written"};
+}
+
+Hint ReplicaRepair::hint_while_up() const {
+  constexpr NodeId victim = 1;
+  const bool back = revived() > 0;
+  if (const std::uint32_t differing = protocol_.differing(); differing > 0) {
+    bool read_helps = false;
+    for (NodeId node = 0; node < homes; ++node)
+      read_helps |= row_state(node, row_) == RowState::old;
+    const std::string old = fill(texts::still_old, {{"count", differing}});
+    if (!back && read_helps && written_ && read_repair_)
+      return {old, texts::press_read, "read", {}, "repaired"};
+    const bool was_read = healer_ == Healer::read;
+    return {back       ? fill(texts::is_back, {{"node", name(reviver_.value_or(victim))}})
+            : was_read ? texts::others_still_old
+                       : old,
+            texts::press_compare,
+            "compare",
+            {},
+            "compared",
+            back || was_read};
+  }
+  if (back && protocol_.is_back(row_))
+    return click(texts::has_spread, texts::click_to_retry, victim, true, true);
+  if (back) return {.news = texts::has_spread, .ending = true};
+  switch (healer_) {
+    case Healer::none:
+      break;
+    case Healer::neighbour:
+      return click(texts::hint_helped, texts::click_for_longer, victim, true, true);
+    case Healer::read:
+      return click(texts::read_helped, texts::click_to_retry, victim, true, true);
+    case Healer::comparison:
+      if (reviver_) return {.news = texts::comparison_helped, .ending = true};
+      return click(texts::comparison_helped, texts::click_for_deletion, victim, true, true);
+  }
+  return click(written_ ? texts::all_agree : texts::three_copies, texts::click_to_stop, victim,
+               true);
+}
+
+// A deleted photo comes back; then a neighbour helps in time; then it is too late for that, and a read and a
+// comparison find what is old.
+Hint ReplicaRepair::hint() const {
+  if (moving()) {
+    const auto pulses = protocol_.in_flight();
+    if (pulses.empty()) return {.news = texts::read_travels};
+    const RowMessage::Kind kind = pulses.back().kind;
+    if (kind == RowMessage::Kind::write && protocol_.differing() > 0)
+      return {.news = texts::more_travels};
+    return {.news = told[static_cast<std::size_t>(kind)].travels};
+  }
+  const auto down = home_down();
+  return down ? hint_while_down(*down) : hint_while_up();
 }
 
 }  // namespace microsims

@@ -364,11 +364,18 @@ std::string broken(const CapTheorem& sim) {
     refused |= request.outcome == distributed::replication::SiteRequest::error;
   }
   for (const std::uint32_t client : {0u, 1u}) {
-    const std::string told = fill(key::written, {{"client", client == 0 ? "A" : "B"}});
+    const std::string told =
+        fill(key::written, {{"client", client == 0 ? "A" : "B"},
+                            {"amount", sim.dollars(Account::withdrawal[client])}});
     if (news.find(told) != news.npos && !written[client])
       return "a client is told of what it never wrote";
   }
-  if (says(news, key::no_answer) && refused) return "an error is called no answer";
+  if (says(news, key::no_answer) && sim.available()) return "nobody is kept waiting";
+  if ((says(news, key::old_answer) || says(news, key::two_values)) && !sim.is_cut())
+    return "the cable is not cut";
+  if (says(news, key::faster) && sim.is_cut()) return "the cable is not whole";
+  const bool praised = says(news, key::enough) || says(news, key::all_well);
+  if (praised && !(sim.consistent() && sim.available())) return "something was given up";
   if (says(news, key::only_error) && !refused) return "there was no error";
   return {};
 }
@@ -568,17 +575,24 @@ std::string broken(const ClocksAndOrder& sim) {
   namespace key = clocks_and_order_texts;
   const bool vector = sim.stamp() == Stamp::vector;
   if (vector && !sim.gone().empty()) return "vector clocks have lost a write";
-  const std::string head = sim.news().head;
+  const std::string head = sim.hint().news;
+  const bool gone = says(head, key::clock_was_ahead) || says(head, key::lost_though_known) ||
+                    says(head, key::clock_set_back) || says(head, key::counted_less);
+  if (gone && (sim.gone().empty() || head.find("was -") != head.npos))
+    return "no clock has lost a write";
+  if (!vector && (says(head, key::all_kept) || says(head, key::merged)))
+    return "these are no vector clocks";
   for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
     const auto kept = sim.copies().values(node, sim.stamp());
     const auto has = [&](std::size_t write) {
       return std::count(kept.begin(), kept.end(), write) > 0;
     };
     if (kept.size() > 1 && !vector) return "a node keeps two writes";
-    if (says(head, key::last_stays) && !has(sim.copies().events().writes().back())) {
+    if ((says(head, key::last_stays) || says(head, key::stays_this_time)) &&
+        !has(sim.copies().events().writes().back())) {
       return "the last write did not stay";
     }
-    if (says(head, key::last_gone) && has(sim.gone().back())) return "the write is not gone";
+    if (gone && has(sim.gone().back())) return "the write is not gone";
   }
   return {};
 }
@@ -594,11 +608,18 @@ std::string broken(const ReplicaRepair& sim) {
       differ |= replicas.copy(node, row).version != replicas.copy(0, row).version;
     }
   }
-  const News news = sim.news();
-  if (says(news.head, differ ? key::all_agree : key::rows_differ)) return "copies are misjudged";
-  if (says(news.head, key::is_back) && !forgotten) return "a row is back despite its tombstone";
-  return says(news.words, key::neighbour_keeps) && replicas.hints().empty() ? "there is no hint"
-                                                                            : "";
+  const std::string news = sim.hint().news;
+  for (const Text healed : {key::all_agree, key::has_spread, key::hint_helped, key::read_helped,
+                            key::comparison_helped}) {
+    if (differ && says(news, healed)) return "copies that differ are called the same";
+  }
+  if (!differ && (says(news, key::still_old) || says(news, key::others_still_old) ||
+                  says(news, key::has_missed))) {
+    return "no copy is old";
+  }
+  if ((says(news, key::is_back) || says(news, key::forgotten)) && !forgotten)
+    return "a row is back despite its tombstone";
+  return says(news, key::keeps_for) && replicas.hints().empty() ? "there is no hint" : "";
 }
 
 // The headline names a goal that is missed, and praises only if none is.

@@ -111,9 +111,9 @@ test('a story is announced as it happens, and the words are true at any moment',
 
 /** What each sim must have said after its first story, from its state. */
 const OUTCOMES: Record<string, (state: any) => string> = {
-  'cap-theorem': () => 'Client A was told that its value is written',
+  'cap-theorem': () => 'Machine A has paid you $100',
   'consistency-levels': ({ history }) => `Client A wrote ${history[0].value}`,
-  'clocks-and-order': () => 'Node 2 has 1 now',
+  'clocks-and-order': () => 'Node 2 has “Mayor resigns”',
   'coordination-service': ({ writes }) => `The last write came from Worker A, with token ${writes[0].token}`,
   'consistent-hash-ring': ({ migrated }) => `Only ${migrated} keys moved`,
   'gossip-protocol-spread': ({ total }) => `All ${total} live nodes know`,
@@ -121,7 +121,7 @@ const OUTCOMES: Record<string, (state: any) => string> = {
   'leader-election': ({ leader }) => `${leader.replace('node-', 'Node ')} leads in term`,
   'quorum-calculator': ({ latestVersion }) => `Write v${latestVersion} was acknowledged by nodes `,
   'read-replica-load': ({ throughput }) => `${Math.round(throughput)} answers a second`,
-  'replica-repair': ({ lastRow }) => `All three have the new row ${lastRow}`,
+  'replica-repair': () => 'All three albums are the same',
   'replication-lag': ({ writes }) => `You were told that v${writes[0].version} is done`,
   'replication-topology-comparison': ({ panels }) => `the client waited ${Math.round(panels['single-leader'].measured.clientLatencyMs * 10) / 10} ms`,
   'sharding-strategies': ({ moved }) => `${moved} rows moved`,

@@ -22,16 +22,16 @@ test('the specification can be played through', async ({ page }) => {
   await button(page, 'Settings').click();
   // The button that the sentence names may be there twice.
   const press = (name: string) => button(page, name).last().click();
-  await press('Write A');
+  await press('Withdraw at A');
   await expect.poll(() => last(page)).toMatchObject({ client: 'a', kind: 'write', value: 1, outcome: 'ok' });
-  await press('Cut Network');
-  await press('Write B');
+  await press('Cut Cable');
+  await press('Withdraw at B');
   await expect.poll(() => last(page)).toMatchObject({ client: 'b', outcome: 'error' });
-  await press('Read A');
+  await press('Balance at A');
   await expect.poll(() => last(page)).toMatchObject({ client: 'a', kind: 'read', value: 1, outcome: 'ok' });
   expect(await state(page)).toMatchObject({ cut: true, givenUp: 'A', measured: { answeredShare: 0.5 } });
-  await press('Heal');
-  await press('Read B');
+  await press('Mend Cable');
+  await press('Balance at B');
   await expect.poll(() => last(page)).toMatchObject({ client: 'b', value: 1, outcome: 'ok' });
   await press('Reset');
   await expect.poll(async () => (await state(page)).requests).toEqual([]);
@@ -50,14 +50,12 @@ test('the mouse chooses AP: the sites differ in colour and value, and C is given
   const { sides, givenUp, pacelc } = await state(page);
   expect([sides.map(({ value }) => value), givenUp, pacelc]).toEqual([[1, 2], 'C', 'PA/EL']);
   const count = await paint(page);
-  // The cut runs between the sites at about three tenths of the scene's width.
+  // The newest balance is orange, and only site B, in the right half, has it.
   const { width, height } = (await page.locator('#canvas').boundingBox())!;
-  const cut = Math.round(width * 0.3);
-  const siteA: Part = [0, 0, cut, Math.floor(height)], siteB: Part = [cut, 0, cut, Math.floor(height)];
-  for (const [site, colour, other] of [[siteA, LIGHT.orange, LIGHT.purple], [siteB, LIGHT.purple, LIGHT.orange]] as const) {
-    expect(count(colour, site)).toBeGreaterThan(1000);
-    expect(count(other, site)).toBe(0);
-  }
+  const half = Math.floor(width / 2);
+  const siteA: Part = [0, 0, half, Math.floor(height)], siteB: Part = [half, 0, half, Math.floor(height)];
+  expect(count(LIGHT.orange, siteA)).toBe(0);
+  expect(count(LIGHT.orange, siteB)).toBeGreaterThan(500);
   await pressAndAdvance(page, 'heal', 20);
   expect((await state(page)).sides.map(({ value }) => value)).toEqual([2, 2]);
   expect(await page.evaluate(() => microsim.history().map(({ id }) => id))).toContain('overwritten');

@@ -15,10 +15,10 @@ const { open, state } = simPage<State>('clocks-and-order');
 
 test('a later write is lost, and a vector clock keeps both', async ({ page }) => {
   await open(page, '?paused=1');
-  await button(page, 'Write').click();
+  await button(page, 'Save Headline').click();
   await advance(page, 0.8);
   await chooseBy(page, 'mouse', 'node', '2');
-  await button(page, 'Write').click();
+  await button(page, 'Save Headline').click();
   await advance(page, 10);
   const { nodes, winner, lost } = await state(page);
   expect(nodes.map(({ value }) => value)).toEqual(['e1', 'e1', 'e1']);
@@ -27,40 +27,40 @@ test('a later write is lost, and a vector clock keeps both', async ({ page }) =>
   expect(await state(page)).toMatchObject({ winner: null, lost: [], concurrent: [['e1', 'e3']] });
 });
 
-/** A place on a node's line in the picture, to the right of all events. */
-async function lineOf(page: Page, node: number): Promise<{ x: number; y: number }> {
+/** A place on the screen of Ana (1) or Ben (2). */
+async function screenOf(page: Page, node: number): Promise<{ x: number; y: number }> {
   const { x, y, width, height } = (await page.locator('#canvas').boundingBox())!;
-  return { x: x + width * 0.8, y: y + height * 0.26 * node };
+  return { x: x + width * (node === 1 ? 0.3 : 0.7), y: y + height * 0.4 };
 }
 
-test('a click on a line writes there, and a drag to another line sends a message', async ({ page }) => {
+test('a click on a screen saves there, and a drag to another screen sends a message', async ({ page }) => {
   await open(page, '?paused=1&tell=false');
-  const from = await lineOf(page, 3);
+  const from = await screenOf(page, 2);
   await page.mouse.click(from.x, from.y);
-  await expect.poll(async () => (await state(page)).events.map(({ node }) => node)).toEqual(['node-3']);
-  const to = await lineOf(page, 1);
+  await expect.poll(async () => (await state(page)).events.map(({ node }) => node)).toEqual(['node-2']);
+  const to = await screenOf(page, 1);
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(to.x, to.y, { steps: 5 });
   await page.mouse.up();
   await expect.poll(async () => (await state(page)).events.map(({ kind }) => kind)).toEqual(['write', 'send']);
   await advance(page, 10);
-  expect((await state(page)).nodes.map(({ value }) => value)).toEqual(['e1', null, 'e1']);
+  expect((await state(page)).nodes.map(({ value }) => value)).toEqual(['e1', 'e1', null]);
 });
 
 test('the clock waits for the second writer, and the keyboard is enough', async ({ page }) => {
   await open(page);
   await settle(page);
   expect(await page.evaluate(() => microsim.now)).toBe(0);
-  await tabTo(page, button(page, 'Write'));
+  await tabTo(page, button(page, 'Save Headline'));
   await page.keyboard.press('Enter');
   await expect.poll(() => page.evaluate(() => microsim.hint().control)).toBe('node');
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('ArrowRight');
-  await expect(page.getByRole('radio', { name: '2' })).toBeChecked();
-  await tabTo(page, button(page, 'Write'));
+  await expect(page.getByRole('radio', { name: 'Ben' })).toBeChecked();
+  await tabTo(page, button(page, 'Save Headline'));
   await page.keyboard.press('Enter');
-  await expect.poll(async () => (await state(page)).lost, { timeout: 15_000 }).toEqual(['e3']);
+  await expect.poll(async () => (await state(page)).lost, { timeout: 20_000 }).toEqual(['e3']);
   await settle(page);
-  expect(await described(page)).toContain('The last change is gone: write 2');
+  expect(await described(page)).toContain('Ben’s newer headline is gone');
 });

@@ -23,7 +23,7 @@ test('a neighbour delivers the write that it kept; after a longer time only a co
     await advance(page, 5);
   };
   await clickNode(false);
-  await press('Write');
+  await press('Edit Photo');
   expect((await state(page)).nodes[3]!.hints).toBe(1);
   await clickNode(true);
   expect((await state(page)).differing).toBe(0);
@@ -31,15 +31,16 @@ test('a neighbour delivers the write that it kept; after a longer time only a co
   await clickNode(false);
   await button(page, 'Settings').click();
   await press('4 Hours Later');
-  await press('Write');
+  await press('Edit Photo');
   await clickNode(true);
   expect((await state(page)).nodes[1]!.behind).toBe(1);
-  await press('Compare Trees');
+  await press('Compare Albums');
   expect(await state(page)).toMatchObject({ differing: 0, lastCompare: { rows: 1 } });
 });
 
 test('a deleted row comes back by the keyboard alone', async ({ page }) => {
-  await open(page, '?paused=1&question=delete');
+  await open(page, '?paused=1');
+  await button(page, 'Settings').press('Enter');
   const use = async (key: string, control: Locator) => {
     await tabTo(page, control);
     await expect(control).toBeEnabled();
@@ -48,14 +49,14 @@ test('a deleted row comes back by the keyboard alone', async ({ page }) => {
   };
   const press = (name: string) => use('Enter', button(page, name).last());
   const node = () => use('Space', page.getByRole('checkbox', { name: 'Node 2 is down' }));
-  await press('Write');
+  await press('Edit Photo');
   await node();
-  await press('Delete Last Written Row');
+  await press('Delete Photo');
   await press('11 Days Later');
   await node();
-  await press('Compare Trees');
+  await press('Compare Albums');
   expect((await state(page)).revived).toBe(1);
-  expect(await described(page)).toContain('A deleted row is back');
+  expect(await described(page)).toContain('every album has the deleted photo');
 });
 
 test('the sim is at rest until a person does something', async ({ page }) => {

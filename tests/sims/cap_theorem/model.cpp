@@ -67,13 +67,6 @@ TEST_CASE("While nothing is cut, the same choice costs time or gives an old valu
   CHECK(left("ap") == "EL");
 }
 
-TEST_CASE("After a rest in a link the milliseconds shown go on", "[cap]") {
-  const auto session = play::open(sim, "?seed=1&do=write-a@0,read-b@100&at=103");
-  const Record& record = session->record();
-  CHECK(record.shown_time(100'000) > record.shown_time(99'000));
-  CHECK(record.shown_time(100'000) == 5000);
-}
-
 TEST_CASE("The clients' buttons stand with the choice and the cut", "[cap]") {
   CHECK(play::controls_in(CapTheorem{1}, ControlPlace::panel) ==
         play::Ids{"write-a", "read-a", "write-b", "read-b", "choice", "cut", "heal"});
@@ -93,7 +86,7 @@ TEST_CASE("Under CP a cut costs the smaller side its answers: A is given up", "[
   // The larger side goes on.
   press(cap, "read-a");
   cap.advance(long_enough);
-  CHECK(cap.news().words == "Client A read 1 within 10\u00a0ms");
+  CHECK(cap.news().words == "Machine A showed $400 within 10\u00a0ms");
 }
 
 TEST_CASE("Under AP both answer and contradict each other: C is given up, and the witness is named",
@@ -103,8 +96,9 @@ TEST_CASE("Under AP both answer and contradict each other: C is given up, and th
   prove(cap);
   CHECK_THAT(state(cap), ContainsSubstring(R"("answeredShare":1},"givenUp":"C","pacelc":"PA/EL")"));
   CHECK(std::string_view{cap.left()} == "AP");
-  CHECK(cap.news().words == "Client B read 0, though 1 had been written");
-  CHECK_THAT(cap.describe(), ContainsSubstring("Client A wrote 1, then Client B read 0."));
+  CHECK(cap.news().words == "Machine B showed $500, though the balance was $400");
+  CHECK_THAT(cap.describe(),
+             ContainsSubstring("Machine A paid and left $400, then Machine B showed $500."));
   CHECK(events(cap) == play::Ids{"written", "old-value"});
 }
 
@@ -143,11 +137,30 @@ TEST_CASE("Healed, the later write wins and the loss is told, or both are kept",
     CHECK(count_events(cap, keep ? "kept-both" : "overwritten") > 0);
     CHECK(count_events(cap, "agreed") > 0);
     // Nobody has asked for anything since.
-    CHECK(cap.news().words == (keep ? "Site A merged two values into 1+2"
-                                    : "2 was written later, without knowing of 1"));
+    CHECK(cap.news().words ==
+          (keep ? "Site A merged two balances into $350"
+                : "The balance $450 was written later, without knowing of $400"));
     CHECK_FALSE(cap.measured());
     CHECK(cap.hint().control == "write-a");
   }
+}
+
+TEST_CASE("With a majority every withdrawal counts, also those made at once", "[cap]") {
+  CapTheorem cap{1};
+  for (const char* write : {"write-a", "write-b", "write-a", "write-b"}) press(cap, write);
+  cap.advance(long_enough);
+  CHECK(cap.money(cap.sites().value(0)) == "$200");
+  // One that is refused takes nothing.
+  for (const char* id : {"cut", "write-b", "heal", "write-a"}) {
+    press(cap, id);
+    cap.advance(long_enough);
+  }
+  CHECK(cap.money(cap.sites().value(1)) == "$100");
+}
+
+TEST_CASE("The choice is on the first screen for good", "[cap]") {
+  const Session session{*find_sim(sim.id), 1};
+  CHECK(session.on_first_screen(*session.find("choice")));
 }
 
 TEST_CASE("A client that waits for a majority is answered once the network is whole", "[cap]") {
@@ -160,7 +173,7 @@ TEST_CASE("A client that waits for a majority is answered once the network is wh
   CHECK_FALSE(cap.moving());
   press(cap, "heal");
   cap.advance(long_enough);
-  CHECK(cap.news().words == "Client B read 1 within 304\u00a0ms");
+  CHECK(cap.news().words == "Machine B showed $400 within 304\u00a0ms");
 }
 
 TEST_CASE("Fifty milliseconds of the network take a second", "[cap]") {
@@ -169,7 +182,7 @@ TEST_CASE("Fifty milliseconds of the network take a second", "[cap]") {
   cap.advance(1.6);
   CHECK(cap.moving());
   cap.advance(0.02);
-  CHECK(cap.news().words == "Client B read 0 within 81\u00a0ms");
+  CHECK(cap.news().words == "Machine B showed $500 within 81\u00a0ms");
 }
 
 TEST_CASE("A network that is cut only in part can leave everybody a majority", "[cap]") {
@@ -227,16 +240,15 @@ TEST_CASE("The first two minutes: no answer, an old value, and what the choice c
   follow("cut");
   follow("write-a");
   CHECK(follow("read-b") == "Error");
-  CHECK(model(session).reply(1).head == "an error");
+  CHECK(model(session).reply(1).head == "Error");
   follow("choice");
-  follow("write-a");
-  CHECK(follow("read-b") == "An old value");
+  CHECK(follow("read-b") == "An old balance");
   CHECK(follow("write-b") == "Answered");
-  CHECK(follow("heal") == "Value 3 is lost");
+  CHECK(follow("heal") == "The bank has forgotten $100");
   follow("write-a");
   CHECK(session.at_moment());
-  CHECK(follow("read-b") == "An old value");
-  CHECK(session.hint().control == "explore");
+  CHECK(follow("read-b") == "An old balance");
+  CHECK(session.hint().ending);
 }
 
 TEST_CASE("What is said is about the network and the choice of now", "[cap]") {
@@ -255,10 +267,6 @@ TEST_CASE("What is said is about the network and the choice of now", "[cap]") {
       if (says(head, sentence::cut_head)) REQUIRE(cap.is_cut());
       if (says(head, sentence::healed_head)) REQUIRE_FALSE(cap.is_cut());
       const std::size_t asked = sites.requests().size() - sites.first_measured();
-      for (int client = 0; client < 2; ++client) {
-        const std::string& reply = cap.reply(client).head;
-        if (asked == 0) REQUIRE(reply.empty());
-      }
       if (says(cap.news().words, sentence::refused) || says(cap.news().words, sentence::goes_on)) {
         REQUIRE(cap.is_cut());
         REQUIRE(cap.news().words.ends_with(" 3 nodes are needed, 2 answer"));

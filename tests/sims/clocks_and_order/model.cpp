@@ -5,6 +5,7 @@
 #include "../keys.hpp"
 #include "../play.hpp"
 #include "clocks_and_order/texts.hpp"
+#include "stage/model/session.hpp"
 
 using namespace microsims;
 using play::press;
@@ -37,7 +38,7 @@ TEST_CASE(
     const ClocksAndOrder sim = two_writes(40, gap);
     CAPTURE(gap);
     CHECK(sim.gone().size() == (gap < 40 ? 1 : 0));
-    CHECK((sim.news().tone == Tone::bad) == (gap < 40));
+    CHECK((sim.hint().control == "stamp") == (gap < 40));
   }
 }
 
@@ -107,6 +108,35 @@ TEST_CASE("Whose Write Came Last: with TrueTime a later write is still said to b
     ClocksAndOrder sim = two_writes(40, gap);
     set(sim, "stamp", "truetime");
     sim.advance(60);
-    CHECK(play::says(sim.news().words, clocks_and_order_texts::within_wait) == (gap > 0));
+    CHECK(play::says(sim.hint().news, clocks_and_order_texts::within_wait) == (gap > 0));
   }
+}
+
+TEST_CASE("Whose Write Came Last: after a rest in a link a write is shown at its own time",
+          "[clocks-and-order]") {
+  const auto session =
+      play::open(*find_sim("clocks-and-order"), "?skew=100&do=write@0,node=2@2.6,write@2.6&at=5");
+  const Record& record = session->record();
+  for (const auto& [run, shown] :
+       {std::pair{2400, "60"}, {2500, "60"}, {2600, "60"}, {5000, "120"}}) {
+    CHECK(time_text(record, Milliseconds{run}) == phrase({shown, "\u00a0ms"}));
+  }
+  CHECK(static_cast<const ClocksAndOrder&>(session->model()).event(4).at ==
+        distributed::simulation::milliseconds(60));
+}
+
+TEST_CASE("Whose Write Came Last: three steps lose a headline, and vector clocks keep it",
+          "[clocks-and-order]") {
+  namespace key = clocks_and_order_texts;
+  const Sim& sim = *find_sim("clocks-and-order");
+  const play::ShowKeys keys{sim};
+  Session session{sim, 1};
+  for (const char* control : {"write", "node", "write"}) play::follow_next_hint(session, control);
+  CHECK(play::says(session.hint().news, key::clock_was_ahead));
+  CHECK(session.hint().ending);
+  play::follow_next_hint(session, "stamp");
+  CHECK(play::says(session.hint().news, key::all_kept));
+  play::follow_next_hint(session, "write");
+  session.advance(10);
+  CHECK(play::says(session.hint().news, key::merged));
 }

@@ -2,6 +2,11 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../keys.hpp"
+#include "../play.hpp"
+#include "replica_repair/texts.hpp"
+#include "stage/model/session.hpp"
+
 using namespace microsims;
 
 namespace {
@@ -64,7 +69,7 @@ TEST_CASE("How Copies Heal: a deleted row is back if its tombstone was forgotten
     press(sim, too_late ? "days-later" : "later");
     set(sim, "node-2-down", false);
     press(sim, "compare");
-    CHECK((sim.news().tone == Tone::bad) == too_late);
+    CHECK(sim.revived() == (too_late ? 1 : 0));
     CHECK(sim.replicas().differing() == 0);
   }
 }
@@ -78,4 +83,36 @@ TEST_CASE("How Copies Heal: what is switched off repairs nothing", "[replica-rep
   set(sim, "node-2-down", false);
   press(sim, "read");
   CHECK(sim.behind(1) == 1);
+}
+
+TEST_CASE("How Copies Heal: time that is skipped is on the calendar and at the node that is down",
+          "[replica-repair]") {
+  ReplicaRepair sim{1};
+  set(sim, "node-2-down", true);
+  press(sim, "later");
+  CHECK(sim.hours() == 4);
+  CHECK(sim.node_words(1).find(" 4 ") != std::string::npos);
+  press(sim, "days-later");
+  CHECK(sim.hours() == 4 + 11 * 24);
+  CHECK(sim.node_words(1).find(" 11 ") != std::string::npos);
+}
+
+TEST_CASE("How Copies Heal: four steps bring a deleted photo back, and each repair follows",
+          "[replica-repair]") {
+  namespace key = replica_repair_texts;
+  const Sim& sim = *find_sim("replica-repair");
+  const play::ShowKeys keys{sim};
+  Session session{sim, 1};
+  const auto lead_to = [&](std::initializer_list<const char*> controls, Text news) {
+    for (const char* control : controls) play::follow_next_hint(session, control);
+    CHECK(play::says(session.hint().news, news));
+    CHECK(session.hint().ending);
+  };
+  const char* node = "node-2-down";
+  lead_to({node, "delete", "days-later", node}, key::is_back);
+  lead_to({"compare"}, key::has_spread);
+  lead_to({node, "delete", node}, key::hint_helped);
+  lead_to({node, "later", "write", "write", node, "read"}, key::others_still_old);
+  lead_to({"compare"}, key::comparison_helped);
+  CHECK(session.hint().control.empty());
 }

@@ -1,0 +1,55 @@
+#include "cap_theorem/account.hpp"
+
+namespace microsims {
+
+using distributed::replication::Cut, distributed::replication::SiteRequest,
+    distributed::replication::TwoSites;
+
+namespace {
+
+// The newest earlier value that a writer knows: its own, that of its site, or one of a majority.
+std::uint32_t known_to(const SiteRequest& write, const TwoSites& sites) {
+  const SiteRequest* newest = nullptr;
+  for (const SiteRequest& other : sites.requests()) {
+    if (!other.writes || other.version == 0 || other.version >= write.version) continue;
+    const bool reached = other.client == write.client || (!write.alone && sites.cut() == Cut::none);
+    const bool confirmed = !write.alone && !other.alone && other.outcome == SiteRequest::ok;
+    const bool known = sites.value(write.client) == other.value || confirmed ||
+                       (reached && other.outcome != SiteRequest::error);
+    if (known && (!newest || other.version > newest->version)) newest = &other;
+  }
+  return newest ? newest->value : 0;
+}
+
+}  // namespace
+
+void Account::follow(const TwoSites& sites) {
+  for (const SiteRequest& write : sites.requests()) {
+    if (!write.writes || write.version == 0) continue;
+    if (write.value >= entries_.size()) entries_.resize(write.value + std::size_t{1});
+    Entry& entry = entries_[write.value];
+    if (entry.booked) continue;
+    const auto [older, newer] = sites.both(write.value);
+    entry = newer != 0 ? Entry{true, 0, 0, older, newer}
+                       : Entry{true, withdrawal[write.client], 0, known_to(write, sites)};
+    entry.taken = taken({write.value});
+  }
+}
+
+int Account::taken(std::initializer_list<std::uint32_t> values) const {
+  std::vector<std::uint32_t> open = values;
+  std::vector<std::uint8_t> counted(entries_.size());
+  int sum = 0;
+  while (!open.empty()) {
+    const std::uint32_t value = open.back();
+    open.pop_back();
+    if (value >= entries_.size() || counted[value]) continue;
+    counted[value] = true;
+    sum += entries_[value].amount;
+    open.push_back(entries_[value].before);
+    open.push_back(entries_[value].also);
+  }
+  return sum;
+}
+
+}  // namespace microsims
