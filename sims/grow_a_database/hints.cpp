@@ -85,6 +85,11 @@ Hint GrowADatabase::way_out() const {
     }
   }
   if (best) return step(best->first, best->second);
+  // The law knows nothing of a report, or of the line that one leaves behind.
+  const Remedy more = event_ ? Remedy::replica : Remedy::shards;
+  const bool unforeseen = (!event_ || event_ == Event::report) && budget() == 0 && line().slow;
+  if (unforeseen && changes(more, false))
+    return step(more, false, both(trouble(), texts::more_help));
   if (!event_) return {.news = both(trouble(), texts::no_way_out)};
   return {
       .news = both(trouble(), texts::no_remedy), .words = texts::press_repair, .control = "repair"};
