@@ -25,9 +25,10 @@ std::string_view CoordinationService::moment() const {
 }
 
 bool CoordinationService::is_writing() const {
-  return std::ranges::any_of(protocol_.in_flight(), [](const auto& pulse) {
-    return pulse.kind == distributed::coordination::LockMessage::Kind::write;
-  });
+  return std::any_of(protocol_.in_flight().begin(), protocol_.in_flight().end(),
+                     [](const auto& pulse) {
+                       return pulse.kind == distributed::coordination::LockMessage::Kind::write;
+                     });
 }
 
 // A session may take 40 s to end, and a write is under way for 0.3 s.
