@@ -1,5 +1,5 @@
 #pragma once
-// A leader and three replicas: what you wrote, who has received it, whose readers see it.
+// A leader and three replicas: the comment that you saved, who has received it, whose readers see it.
 //
 //   You ──write──► leader   | 1 | 2 | 3 | 4 |
 //    ▲               ├────► | 1 | 2 | 3 |        received: acknowledged, in the log
@@ -47,6 +47,20 @@ class ReplicationLag : public ModelOfProtocol<ReplicationLag, ReplicaSet> {
     return distributed::simulation::to_milliseconds(at - protocol_.origin());
   }
 
+  /// How a comment stands on the phone; the last two are said only of the whole page.
+  enum class Shown : std::uint8_t { there, sending, saved, gone, lost, back, loading };
+  struct Comment {
+    std::uint32_t write;
+    Shown how;
+  };
+  struct Page {
+    std::vector<Comment> comments;  // the oldest first
+    Shown status = Shown::there;
+  };
+  Page page() const;
+  /// Whether only others have done anything: the phone is theirs then.
+  bool shows_visitors() const;
+
   /// What the client knows.
   News news() const;
   /// "leader-1", which leads first, "replica-1", ...; "Replica 1"; "12 ms, 1 write behind"
@@ -69,6 +83,7 @@ class ReplicationLag : public ModelOfProtocol<ReplicationLag, ReplicaSet> {
   /// "only-leader-has-it": a crash now would lose it; "some-have-it": the leader has waited for them,
   /// and a crash now would not.
   std::string_view moment() const override;
+  double haste() const override;
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override { return database_message_kinds(); }
@@ -90,10 +105,19 @@ class ReplicationLag : public ModelOfProtocol<ReplicationLag, ReplicaSet> {
   std::string wrote(const distributed::replication::WriteRecord& own) const;
   News news_of(const distributed::replication::WriteRecord& write) const;
   News news_of(const distributed::replication::NodeRead& read) const;
-  Hint hint_before_write() const;
+  void load_page(const distributed::replication::NodeRead& read);
+  /// Whether the page that was loaded last has it, and the one before lacked it.
+  bool is_back(const distributed::replication::WriteRecord& own) const;
+  /// Whether the present leader has it from an earlier one.
+  bool has_outlived_leader(const distributed::replication::WriteRecord& own) const;
+  /// How many replicas the leader waits for at present.
+  int awaited() const;
+  Hint hint_without_write() const;
+  Hint hint_before_write(const distributed::replication::WriteRecord& own) const;
+  Hint hint_after_miss(const distributed::replication::WriteRecord& own) const;
   Hint hint_after_write(const distributed::replication::WriteRecord& own) const;
   Hint hint_after_read(const distributed::replication::WriteRecord& own) const;
-  Hint write_hint(std::string news) const;
+  Hint write_hint(std::string news, bool ending = false) const;
   Hint start_hint(NodeId node, std::string news) const;
   /// What a read now would come to if nobody interferes; none: no answer within 10 ms.
   std::optional<ReplicaSet::Outcome> forecast() const;
@@ -117,6 +141,8 @@ class ReplicationLag : public ModelOfProtocol<ReplicationLag, ReplicaSet> {
   From from_ = From::replica_2;
   distributed::replication::Remedy remedy_ = distributed::replication::Remedy::none;
   int read_after_ms_ = 60;
+  std::uint32_t loaded_ = 0;  // the read that was answered last; 0: none
+  std::vector<std::uint32_t> loaded_comments_{1, 2};
 };
 
 }  // namespace microsims

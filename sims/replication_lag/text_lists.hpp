@@ -9,5 +9,11 @@ constexpr Text remedy_heads[] = {remedy_head_miss_own, remedy_head_go_back, reme
                                  remedy_head_wait_ms};
 constexpr Text remedy_rows[] = {remedy_row_none, remedy_row_leader, remedy_row_leader_after_write,
                                 remedy_row_wait_for_position, remedy_row_one_replica};
+constexpr Text your_comments[] = {comment_cute, comment_wow, comment_nice, comment_haha};
+constexpr Text their_comments[] = {comment_fluffy, comment_name, comment_aww, comment_meow,
+                                   comment_mine};
+// In the order of ReplicationLag::Shown.
+constexpr Text phone_says[] = {{},         phone_saving, phone_saved,  phone_gone,
+                               phone_lost, phone_back,   phone_loading};
 
 }  // namespace microsims::replication_lag_texts

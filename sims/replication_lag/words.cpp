@@ -55,6 +55,7 @@ void ReplicationLag::tell(Milliseconds at, const ReplicaSetEvent& event) {
   const std::string node = name(event.node);
   if (is_read) {
     const NodeRead& read = protocol_.cluster().reads()[event.write - 1];
+    load_page(read);
     const auto out = protocol_.outcome(read);
     const auto bad = [&](const char* id, Text words, std::uint32_t missed) {
       record_.mark(at, MarkKind::conflict, id,

@@ -86,7 +86,7 @@ test('a disabled control keeps the focus, says why it is disabled and does nothi
 test('at a decisive moment the clock waits for a person who uses the keyboard, however long that takes', async ({ page }) => {
   await openSim(page, '', '/sims/replication-lag/main.html');
   const stands = async () => (await controls(page)).find(({ id }) => id === 'pause')!.value;
-  await tabTo(page, button(page, 'Write'));
+  await tabTo(page, button(page, 'Save Comment'));
   await page.keyboard.press('Enter');
   await expect.poll(stands, { timeout: 30_000 }).toBe(true);
   await settle(page);

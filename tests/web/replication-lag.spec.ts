@@ -23,15 +23,15 @@ async function painted(page: Page, colour: number): Promise<number> {
   return (await paint(page))(colour, [0, 0, Math.floor(width), Math.floor(height)]);
 }
 
-test('the specification can be played through; the clock waits at “done”, so that a person can miss their write', async ({ page }) => {
+test('the specification can be played through; the clock waits at “Saved”, so that a person can miss their write', async ({ page }) => {
   await open(page);
-  await button(page, 'Write').click();
-  await expect(page.locator('#sentence')).toContainText('Press Read');
+  await button(page, 'Save Comment').click();
+  await expect(page.locator('#sentence')).toContainText('Press Reload');
   await settle(page);
-  await button(page, 'Read').click();
+  await button(page, 'Reload').click();
   await expect.poll(async () => (await state(page)).reads).toMatchObject([{ from: 'replica-2', stale: true }]);
   await expect.poll(async () => (await state(page)).writes[0]!.copies, { timeout: 20_000 }).toBe(4);
-  await button(page, 'Write').click();
+  await button(page, 'Save Comment').click();
   await expect.poll(async () => (await state(page)).writes[1]?.answeredAt).toEqual(expect.any(Number));
   await button(page, 'Crash Leader').click();
   await expect.poll(() => state(page)).toMatchObject({ leader: 'replica-1', lost: [4] });
@@ -53,7 +53,7 @@ test('Settings choose where to read, and a safer mode, with which the client wai
 
 test('the keyboard writes, and chooses a mode under Settings', async ({ page }) => {
   await open(page);
-  for (const name of ['Write', 'Settings']) {
+  for (const name of ['Save Comment', 'Settings']) {
     await tabTo(page, button(page, name));
     await page.keyboard.press('Enter');
   }
@@ -63,23 +63,22 @@ test('the keyboard writes, and chooses a mode under Settings', async ({ page }) 
   await expect.poll(async () => (await state(page)).mode).toBe('semi-synchronous');
 });
 
-test('a stale read is red, and says what was written and what was read', async ({ page }) => {
+test('after a stale read the phone is red, and the summary says what was written and what was read', async ({ page }) => {
   await open(page, '?paused=1&seed=1&do=write@0,read@0.5&at=0.9');
   const before = await painted(page, LIGHT.red);
   await advance(page, 0.1);
-  expect(await painted(page, LIGHT.red)).toBeGreaterThan(before + 10_000);
+  expect(await painted(page, LIGHT.red)).toBeGreaterThan(before + 3000);
   expect(await described(page)).toContain('Stale read: You wrote v3 at 0\u00a0ms; Replica 2 answered v2 at 20\u00a0ms');
   expect((await state(page)).reads).toMatchObject([{ version: 2, from: 'replica-2', ownLatest: 3, stale: true }]);
 });
 
-test('applied writes are filled, writes that are only received have an outline', async ({ page }) => {
-  const filled = async (at: number) => {
-    await open(page, `?paused=1&apply=20&seed=1&do=write@0&at=${at}`);
-    return painted(page, LIGHT.teal);
+test('a comment is blue on each machine whose readers see it', async ({ page }) => {
+  const blue = async (at: number) => {
+    await open(page, `?paused=1&seed=1&do=write@0&at=${at}`);
+    return painted(page, LIGHT.blue);
   };
-  const before = await filled(1.2), received = await filled(1.26), applied = await filled(20);
-  expect(Math.abs(received - before)).toBeLessThan(120);
-  expect(applied).toBeGreaterThan(before + 300);
+  const onLeader = await blue(1.2);
+  expect(await blue(20)).toBeGreaterThan(onLeader + 1500);
 });
 
 test('a crash loses a confirmed write, which comes back when a click restarts the old leader', async ({ page }) => {

@@ -13,7 +13,7 @@ const FILE = 'shell-html/incidents.json';
  */
 
 /** @type {(sims: Sim[]) => Incident[]} */
-const incidentsOf = (sims) => json(FILE).map((entry) => ({ ...entry, run: runOf(sims, entry, FILE), at: entry.film[1] }));
+const incidentsOf = (sims) => json(FILE).map((entry) => ({ ...entry, run: runOf(sims, entry, FILE), at: entry.at ?? entry.film[1] }));
 
 /** @param {Sim[]} sims */
 export const incidentCards = (sims) =>

@@ -152,7 +152,7 @@ TEST_CASE("Each replica's lag is told in milliseconds and in writes", "[replicat
   CHECK(lag.lag_words(1) == "20\u00a0ms, 2 writes behind");
   CHECK(lag.lag_words(0) == "leads");
   lag.advance(long_enough);
-  CHECK(lag.lag_words(1) == "in step");
+  CHECK(lag.lag_words(1) == "in step now");
 }
 
 TEST_CASE("After a crash the replica with the least lag leads; lost and diverged writes are listed",
@@ -413,7 +413,7 @@ TEST_CASE("A write that nobody answers leaves the page at rest", "[replication-l
   lag.advance(long_enough);
   CHECK_FALSE(lag.moving());
   CHECK_FALSE(find_fact(lag.facts(), "writeLatency").value);
-  CHECK_THAT(lag.prompt(), ContainsSubstring("no write is confirmed without Replica 3"));
+  CHECK_THAT(lag.prompt(), ContainsSubstring("no comment is called “Saved” without Replica 3"));
   CHECK(lag.hint().control == "replica-3");
 }
 
@@ -426,7 +426,7 @@ TEST_CASE("What a crashed leader had sent is refused, and not called dropped whi
   lag.advance(long_enough);
   // Replicas 2 and 3 had it for a moment.
   CHECK(lag.set().diverged() == std::vector<std::uint32_t>{3});
-  CHECK(lag.hint().words == "Click Old leader: it still has v3.");
+  CHECK(lag.hint().words == "Click Old leader to restart it.");
   CHECK(lag.losses() == "Confirmed but lost: v3");
   std::string refused;
   for (const Message& message : lag.record().messages()) {
@@ -459,7 +459,8 @@ TEST_CASE("Synchronous is proposed once", "[replication-lag][hints]") {
     press(lag, command);
     lag.advance(long_enough);
   }
-  CHECK(lag.hint().text() == "Experiments has more.");
+  CHECK(lag.hint().control.empty());
+  CHECK(lag.hint().ending);
 }
 
 TEST_CASE("A dropped log entry is sent again", "[replication-lag]") {
@@ -474,12 +475,12 @@ TEST_CASE("The leader is said to wait for replicas only while it does",
   press(lag, "write");
   lag.advance(0.3);
   CHECK(lag.set().last_own()->acknowledged_at == distributed::simulation::never);
-  CHECK(lag.hint().news == "The leader has v3, and its “done” is on the way to you.");
+  CHECK(lag.hint().news == "Your phone waits for the leader’s “Saved”.");
   ReplicationLag waits{1};
   play::set(waits, "mode", "synchronous");
   press(waits, "write");
   waits.advance(0.3);
-  CHECK(waits.hint().news == "The leader has v3, and waits for replicas to confirm it.");
+  CHECK(waits.hint().news == "This “Saved” takes longer: 3 replicas must confirm.");
 }
 
 TEST_CASE("An old leader that still has a lost write is not in step", "[replication-lag][hints]") {
@@ -487,12 +488,11 @@ TEST_CASE("An old leader that still has a lost write is not in step", "[replicat
   press(lag, "write");
   lag.advance(0.6);
   press(lag, "crash-leader");
-  CHECK_THAT(lag.hint().news, ContainsSubstring("it had not reached the new leader"));
+  CHECK_THAT(lag.hint().news, ContainsSubstring("no copy reached the new leader"));
   lag.advance(long_enough);
   play::set(lag, "leader-1", "true");
   CHECK(lag.lag_words(0) == "has 1 lost write");
-  CHECK(lag.hint().news == "How not to lose a write?");
   lag.advance(long_enough);
-  CHECK(lag.lag_words(0) == "in step");
-  CHECK(lag.hint().news == "No node has v3 any more. How not to lose a write?");
+  CHECK(lag.lag_words(0) == "in step now");
+  CHECK(lag.hint().control == "mode");
 }

@@ -1,0 +1,73 @@
+// What the phone shows: the page that was loaded last, and the comments that were sent since.
+
+#include <algorithm>
+
+#include "replication_lag/model.hpp"
+
+namespace microsims {
+
+using namespace distributed::replication;
+using distributed::simulation::never;
+
+void ReplicationLag::load_page(const NodeRead& read) {
+  loaded_ = read.number;
+  loaded_comments_.clear();
+  for (const LogEntry& entry : protocol_.cluster().log(read.node)) {
+    if (entry.write < read.version) loaded_comments_.push_back(entry.write);
+  }
+  // The node may have dropped it while its answer travelled.
+  if (read.version > 0) loaded_comments_.push_back(read.version);
+}
+
+bool ReplicationLag::shows_visitors() const {
+  const SingleLeader& cluster = protocol_.cluster();
+  return !protocol_.last_own() && cluster.reads().empty() &&
+         cluster.writes().size() > ReplicaSet::writes_before;
+}
+
+ReplicationLag::Page ReplicationLag::page() const {
+  const SingleLeader& cluster = protocol_.cluster();
+  const NodeRead* read = loaded_ ? &cluster.reads()[loaded_ - 1] : nullptr;
+  const ReplicaSet::Outcome outcome = read ? protocol_.outcome(*read) : ReplicaSet::Outcome{};
+  const WriteRecord* own = protocol_.last_own();
+  const bool visitors = shows_visitors();
+  Page page{.comments = {}, .status = Shown::there};
+  for (const WriteRecord& write : cluster.writes()) {
+    const auto add = [&](Shown how) { page.comments.push_back({write.number, how}); };
+    const bool told = write.acknowledged_at != never;
+    const auto& loaded = loaded_comments_;
+    if (write.lost && (&write == own || (visitors && told))) {
+      add(Shown::lost);
+    } else if (std::find(loaded.begin(), loaded.end(), write.number) != loaded.end()) {
+      add(Shown::there);
+    } else if (write.lost) {
+      continue;
+    } else if (visitors) {
+      if (told) add(write.number > ReplicaSet::writes_before ? Shown::saved : Shown::there);
+    } else if (protocol_.is_own(write.number)) {
+      add(!told ? Shown::sending : write.number <= outcome.sent ? Shown::gone : Shown::saved);
+    } else if (write.number <= outcome.seen) {
+      add(Shown::gone);
+    }
+  }
+  for (const Comment& comment : page.comments) {
+    const bool bad = comment.how == Shown::gone || comment.how == Shown::lost;
+    const bool first_told = visitors && page.status == Shown::there;
+    if (bad || first_told || (own && comment.write == own->number)) page.status = comment.how;
+  }
+  if (page.status == Shown::there && own && is_back(*own)) page.status = Shown::back;
+  if (!cluster.reads().empty() && is_under_way(cluster.reads().back())) {
+    page.status = Shown::loading;
+  }
+  return page;
+}
+
+bool ReplicationLag::is_back(const WriteRecord& own) const {
+  const auto& reads = protocol_.cluster().reads();
+  if (loaded_ < 2 || reads[loaded_ - 2].answered_at == never) return false;
+  const auto now = protocol_.outcome(reads[loaded_ - 1]);
+  const auto before = protocol_.outcome(reads[loaded_ - 2]);
+  return now.sent == own.number && now.sees_last && before.sent == own.number && !before.sees_last;
+}
+
+}  // namespace microsims

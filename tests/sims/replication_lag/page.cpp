@@ -1,0 +1,78 @@
+// What the phone shows.
+
+#include <catch2/catch_test_macros.hpp>
+
+#include "../keys.hpp"
+#include "../play.hpp"
+#include "replication_lag/model.hpp"
+#include "replication_lag/texts.hpp"
+
+using namespace microsims;
+
+namespace {
+
+using OnPhone = ReplicationLag::Shown;
+
+std::size_t count_on_phone(const ReplicationLag& lag, OnPhone how) {
+  std::size_t count = 0;
+  for (const auto& comment : lag.page().comments) count += comment.how == how;
+  return count;
+}
+
+}  // namespace
+
+TEST_CASE("A comment is saved, gone after a reload, and back after the next", "[replication-lag]") {
+  const play::ShowKeys keys{*find_sim("replication-lag")};
+  ReplicationLag lag{1};
+  CHECK(count_on_phone(lag, OnPhone::there) == 2);
+  play::press(lag, "write");
+  CHECK(lag.page().status == OnPhone::sending);
+  lag.advance(0.5);
+  CHECK(lag.page().status == OnPhone::saved);
+  play::press(lag, "read");
+  CHECK(lag.page().status == OnPhone::loading);
+  lag.advance(0.6);
+  CHECK(lag.page().status == OnPhone::gone);
+  CHECK(play::says(lag.hint().news, replication_lag_texts::is_gone));
+
+  // The replica catches up; the page does not.
+  lag.advance(play::long_enough);
+  CHECK(count_on_phone(lag, OnPhone::gone) == 1);
+  CHECK(play::says(lag.hint().news, replication_lag_texts::has_it_now));
+  play::press(lag, "read");
+  lag.advance(play::long_enough);
+  CHECK(lag.page().status == OnPhone::back);
+  CHECK(count_on_phone(lag, OnPhone::there) == 3);
+  CHECK(lag.hint().ending);
+}
+
+TEST_CASE("Visitors see the comments that a cut has lost, and none if the leader waits",
+          "[replication-lag]") {
+  for (const bool waits : {false, true}) {
+    ReplicationLag lag{1};
+    if (waits) play::set(lag, "mode", "semi-synchronous");
+    play::set(lag, "rate", "120");
+    play::press(lag, "others-write");
+    lag.advance(5);
+    play::set(lag, "cut-leader", "true");
+    lag.advance(5);
+    REQUIRE(lag.shows_visitors());
+    CHECK(lag.set().lost().empty() == waits);
+    CHECK(count_on_phone(lag, OnPhone::lost) == lag.set().lost().size());
+    CHECK(lag.hint().ending);
+  }
+}
+
+TEST_CASE("Comments of others that a second reload lacks leave gaps", "[replication-lag]") {
+  ReplicationLag lag{1};
+  play::set(lag, "read-from", "leader");
+  play::press(lag, "burst");
+  lag.advance(1);
+  play::press(lag, "read");
+  lag.advance(0.6);
+  CHECK(count_on_phone(lag, OnPhone::there) == 12);
+  play::set(lag, "read-from", "replica-3");
+  play::press(lag, "read");
+  lag.advance(0.6);
+  CHECK(count_on_phone(lag, OnPhone::gone) == 10);
+}
