@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "order/stable_sort.hpp"
 #include "random/distributions.hpp"
 #include "sharding_strategies/text_lists.hpp"
 #include "stage/model/words.hpp"
@@ -75,6 +76,7 @@ void ShardingStrategies::declare_exploration() {
               [this] {
                 const auto rows = std::max<std::uint32_t>(10, table().users().size() / 10);
                 for (Side& side : sides_) side.table->insert(rows);
+                inserted_ = true;
                 begin();
               })
       .when([this] { return table().users().size() < most_rows + most_rows / 2; },
@@ -242,6 +244,25 @@ void ShardingStrategies::finish(bool rows_too) {
 
 int ShardingStrategies::shown_shards() const {
   return shards() + (table().change().kind == Kind::left && clock_ < end_of_moves());
+}
+
+std::vector<int> ShardingStrategies::order(int side) const {
+  const ShardedTable& placed = table(side);
+  std::vector<int> shards;
+  for (int shard = 1; shard <= shown_shards(); ++shard) shards.push_back(shard);
+  if (placed.scheme().strategy != Strategy::range) return shards;
+  // Twice the lowest key; one that leaves stands before the neighbour that takes its keys.
+  std::vector<std::uint32_t> lowest(most_shards + 1, UINT32_MAX);
+  for (std::uint32_t row = 0; row < placed.users().size(); ++row) {
+    const std::uint32_t key = 2 * placed.users().value(row, placed.scheme().key);
+    const std::uint8_t owner = placed.owners()[row], before = placed.before()[row];
+    lowest[owner] = std::min(lowest[owner], key + 1);
+    if (before > this->shards()) lowest[before] = std::min(lowest[before], key);
+  }
+  distributed::stable_sort(shards, [&lowest](int a, int b) {
+    return lowest[static_cast<std::size_t>(a)] < lowest[static_cast<std::size_t>(b)];
+  });
+  return shards;
 }
 
 std::vector<std::size_t> ShardingStrategies::held(int side) const {

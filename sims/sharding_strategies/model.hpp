@@ -54,6 +54,8 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   /// A slow answer and the others, in ms; on the stage the work takes slow_motion times as long.
   static constexpr double slow_ms = 100, fast_ms = 5, fast_most_ms = 15;
   static constexpr int slow_motion = 20;
+  /// For so long after a change the rows that must move look like the others: that is when one bets.
+  static constexpr Milliseconds undecided = 100ms;
   /// From the router to a shard, or back.
   static constexpr Microseconds hop = 300'000us;
 
@@ -83,6 +85,8 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   int shards() const { return table().shards(); }
   /// Shards with one that has left and is shown for as long as rows leave it.
   int shown_shards() const;
+  /// Their numbers from left to right: ranges stand in the order of their keys.
+  std::vector<int> order(int side) const;
   /// Since the last change, and the rows that it sent on their way.
   Milliseconds clock() const { return clock_; }
   const Departures& departures(int side = 0) const { return sides_[side].departures; }
@@ -117,6 +121,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   struct Verdict {
     int hot;
     std::string words;
+    std::string brief{};  // of one that is hot: why, in a few words
   };
   Verdict verdict(int side = 0) const;
   std::string answer() const;
@@ -142,6 +147,8 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   std::string describe() const override;
   std::string explored() const override;
   Hint hint() const override;
+  double haste() const override;
+  std::optional<Bet> bet() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
 
@@ -163,6 +170,8 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   std::string seen() const;
   std::string news() const;
   std::string moving_news() const;
+  std::string news_of_new_rows() const;
+  Hint next_step() const;
   void start_over();
   void lay_out_anew();
   void begin();
@@ -186,6 +195,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   distributed::QueryKind query_kind_ = distributed::QueryKind::one_key;
   bool query_chosen_ = false;  // and not run yet
   bool ranged_ = false;        // a range was asked for once
+  bool inserted_ = false;      // new users have come once
   bool directory_down_ = false, shards_redirect_ = false;
 
   distributed::Generator chance_;

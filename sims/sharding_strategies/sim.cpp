@@ -1,6 +1,6 @@
-// The router and the shards of two strategies, side by side below it or, on a narrow page, above and
-// below it: boxes that fill with rows up to the even share and beyond; with each what the last change
-// moved. Under Experiments: what each method moves, what each shard key does, what it costs to ask many
+// The shards of two strategies, side by side or, on a narrow page, above each other: boxes that fill with rows
+// up to the even share and beyond, and above them what the last change moved. The router comes with the first
+// query. Under Experiments: what each method moves, what each shard key does, what it costs to ask many
 // shards, how a directory's answers are remembered.
 
 #include <algorithm>
@@ -14,7 +14,7 @@
 #include "stage/draw/easing.hpp"
 #include "stage/draw/facts.hpp"
 #include "stage/draw/layout.hpp"
-#include "stage/draw/palette.hpp"
+#include "stage/draw/legend.hpp"
 #include "stage/draw/shapes.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
@@ -32,60 +32,45 @@ TextSize size_in(const Canvas& canvas, std::string_view words, float room) {
   return canvas.text_width(words, TextSize::strong) <= room ? TextSize::strong : TextSize::small;
 }
 
-// What each shard of a side holds, briefly if need be; nothing if one of them has no room for that.
-void draw_contents(const Canvas& canvas, const std::vector<Box>& boxes,
-                   const ShardingStrategies& model, int side) {
-  if (!has_foot(boxes.front())) return;
-  const float room = boxes.front().width - 3;
+// A hot shard is marked only while the head of its side has room to say why. That ranges of user ids have one
+// is left for later, unless they were chosen.
+int marked_hot(const ShardingStrategies& model, int side) {
+  using Kind = ShardingStrategies::Kind;
+  const Kind kind = model.table().change().kind;
+  const bool matters = side == 0 || model.table(side).scheme().key != distributed::Column::user_id;
+  const bool marked = kind == Kind::inserted || (kind == Kind::none && matters);
+  return marked && !model.asked() ? model.verdict(side).hot : 0;
+}
+
+// Which keys a shard has, where that can be said in plain words that fit.
+std::string keys_of(const Canvas& canvas, const ShardingStrategies& model, int side, int shard,
+                    float room) {
+  using distributed::Strategy;
+  const Strategy strategy = model.table(side).scheme().strategy;
+  if (strategy != Strategy::range && strategy != Strategy::geographic) return {};
   for (const bool brief : {false, true}) {
-    std::vector<std::string> words;
-    for (int shard = 1; shard <= model.shown_shards(); ++shard) {
-      words.push_back(model.contents(shard, side, brief));
-    }
-    const auto fits = [&](const std::string& contents) {
-      return canvas.text_width(contents, TextSize::small) <= (brief ? 1.15f : 1) * room;
-    };
-    if (!std::all_of(std::begin(words), std::end(words), fits)) continue;
-    for (std::size_t i = 0; i < boxes.size(); ++i) {
-      canvas.soft_text({boxes[i].centre().x, boxes[i].bottom() - 10}, words[i], Align::centre,
-                       room);
-    }
-    return;
+    std::string words = model.contents(shard, side, brief);
+    if (canvas.text_width(words, TextSize::small) <= room) return words;
   }
+  return {};
 }
 
 void draw_shard(Canvas& canvas, const Box& box, const ShardingStrategies& model, int side,
-                int shard, std::size_t rows, bool below_router) {
+                int shard, std::size_t rows, bool hot) {
   const Theme& theme = canvas.theme();
-  const Hue hue = node_hue(theme, static_cast<unsigned>(shard));
   const Asked::Shard* asked = model.asked_of(shard, side);
-  const Microseconds now = model.now();
-  const bool lit = asked && now >= asked->asked, done = asked && now >= asked->answered;
-  draw_card(canvas, box);
-  if (lit) {
-    canvas.rounded(box, faded(theme.blue.fill, 0.16f), 8);
-    canvas.ink().AddRect(box.low(), box.high(), theme.blue.text, 8, 0, 2.5f);
-  }
-  const float top = box.y + 12, number = box.x + (box.width < 60 ? 11.f : 14.f);
-  canvas.disc({number, top}, 9, hue.fill, hue.edge, 1.25f);
-  canvas.text({number, top}, phrase({shard}), {TextSize::small, hue.ink, Align::centre});
-  const std::string count = phrase({rows});
-  if (box.width >= 38 && canvas.text_width(count, TextSize::small) <= box.width - 23) {
-    canvas.soft_text({box.right() - (box.width < 60 ? 3.f : 8.f), top}, count, Align::right);
-  }
-  if (shard == model.verdict(side).hot) {
-    if (box.width >= 110) {
-      draw_badge(canvas, {box.centre().x, top}, texts::hot, theme.red);
-    } else {
-      // Its head has no room: it stands between the shard and the router.
-      const Box sign{box.centre().x - 17, below_router ? box.y - 13 : box.bottom(), 34, 13};
-      canvas.rounded(sign, theme.red.fill, 4);
-      canvas.text(sign.centre(), texts::hot, {TextSize::small, theme.red.ink, Align::centre});
-    }
-  } else if (lit && box.width >= 60) {
-    done ? draw_tick(canvas, {box.centre().x, top}, 6, theme.blue.text)
-         : canvas.disc({box.centre().x, top}, 4, theme.blue.fill);
-  }
+  const bool lit = asked && model.now() >= asked->asked;
+  const bool joined =
+      model.table().change().kind == ShardingStrategies::Kind::joined && shard == model.shards();
+  const Hue& hue = lit ? theme.blue : hot ? theme.red : joined ? theme.orange : theme.plain;
+  const bool plain = &hue == &theme.plain;
+  canvas.framed(box, theme.card, plain ? theme.card_edge : hue.text, 6, plain ? 1 : 2);
+  const float y = box.bottom() - 12;
+  const std::string keys = keys_of(canvas, model, side, shard, box.width - 27);
+  const std::string words = keys.empty() ? phrase({rows}) : keys;
+  const bool fits = canvas.text_width(words, TextSize::small) <= box.width - 27;
+  draw_node(canvas, {fits ? box.x + 13 : box.centre().x, y}, 8.5f, {hue, phrase({shard})});
+  if (fits) canvas.soft_text({box.right() - 4, y}, words, Align::right);
   if (canvas.pointed_at(box)) canvas.tooltip(model.words_for_shard(shard, rows, side));
 }
 
@@ -93,39 +78,63 @@ Text strategy_name(const ShardingStrategies& model, int side) {
   return texts::strategies[static_cast<int>(model.table(side).scheme().strategy)].label;
 }
 
-// The strategy and what it has moved, or whom it asks. In a second line its rule, as long as what is to
-// be said of that figure leaves room for it.
-constexpr float line_height = 19;
+// The strategy and what it has moved, or whom it asks. In a second line its rule, or what is to be said of that
+// figure.
+constexpr float line_height = 20;
 void draw_head(const Canvas& canvas, const Box& box, const ShardingStrategies& model, int side) {
   const Theme& theme = canvas.theme();
-  const std::string told = model.comparison_told(side);
-  std::string figure = model.counter(side, true), remark = model.comparison_of(side);
-  ImU32 colour = told.empty() ? theme.text : remark.empty() ? theme.green.text : theme.red.text;
+  const distributed::ShardedTable& table = model.table(side);
+  const bool high = box.height > 2 * line_height;
+  std::string figure, remark;
+  ImU32 colour = theme.orange.text;
   const bool asks = !model.asked_words(side).empty();
   if (asks) {
     const Asked& asked = *model.asked();
     figure = fill(texts::shards_are_asked,
                   {{"asked", asked.of(side).size()}, {"shards", model.shards()}});
-    remark = side == 1 || model.query_under_way()
-                 ? ""
-                 : fill(texts::slowest_took, {{"ms", number_text(asked.slowest_ms, 0)}});
+    if (side == 0 && !model.query_under_way()) {
+      remark = fill(texts::slowest_took, {{"ms", number_text(asked.slowest_ms, 0)}});
+    }
     colour = theme.blue.text;
+  } else if (marked_hot(model, side)) {
+    figure = model.verdict(side).brief;
+    colour = theme.red.text;
+  } else if (table.change().moved > 0 || !model.comparison_told(side).empty()) {
+    figure = model.counter(side, true);
+    if (!model.moving()) remark = model.comparison_of(side);
   }
   const Text name = strategy_name(model, side);
-  const float y = box.y + line_height / 2;
+  const float y = box.y + (high ? 13 : line_height / 2);
   const float room = box.width - canvas.text_width(name, TextSize::strong) - 8;
+  const bool large = high && canvas.text_width(figure, TextSize::title) <= room;
   canvas.text({box.x, y}, name, {.size = TextSize::strong});
-  canvas.text({box.right(), y}, figure, {size_in(canvas, figure, room), colour, Align::right});
+  canvas.text(
+      {box.right(), y}, figure,
+      {large ? TextSize::title : size_in(canvas, figure, room), colour, Align::right, room});
   if (canvas.pointed_at(box)) {
-    canvas.tooltip(phrase({name, ": ", model.rule(side), ".", told, "\n",
+    canvas.tooltip(phrase({name, ": ", model.rule(side), ".", model.comparison_told(side), "\n",
                            asks ? model.asked_words(side) : model.verdict(side).words}));
   }
-  if (box.height < 2 * line_height) return;
-  canvas.soft_text({box.right(), y + line_height}, remark, Align::right);
-  const std::string rule = model.rule(side);
+  if (!high) return;
+  const bool divides = table.scheme().strategy == distributed::Strategy::hash &&
+                       table.scheme().hash_by == distributed::HashBy::mod_n;
+  const std::string rule =
+      divides ? fill(texts::plain_mod_n, {{"shards", model.shards()}}) : model.rule(side);
   if (canvas.text_width(rule + remark, TextSize::small) + 10 <= box.width) {
-    canvas.soft_text({box.x, y + line_height}, rule);
+    canvas.soft_text({box.right(), y + 22}, remark, Align::right);
   }
+  canvas.soft_text({box.x, y + 22}, rule);
+}
+
+void draw_row_key(const Canvas& canvas, const Box& box, const ShardingStrategies& model) {
+  const Theme& theme = canvas.theme();
+  std::vector<LegendEntry> entries{{Sign::square, row_hue(theme), texts::key_row}};
+  if (model.table().change().kind != ShardingStrategies::Kind::none) {
+    entries.push_back(
+        {Sign::square, theme.orange, model.moving() ? texts::key_moves : texts::key_moved});
+  }
+  entries.push_back({Sign::dashes, theme.plain, texts::even_share});
+  draw_legend(canvas, box, entries);
 }
 
 void tell_rules(const Canvas& canvas, const Box&, const ShardingStrategies& model) {
@@ -250,42 +259,56 @@ void draw_router(const Canvas& canvas, const Box& box, const ShardingStrategies&
 }
 
 struct Places {
-  Box router, directory;
-  std::array<Box, 2> heads;  // by side
-  std::array<std::vector<Box>, 2> shards;
+  bool routes;  // the router is there, in place of the key
+  Box router, directory, key;
+  std::array<Box, 2> heads;                // by side
+  std::array<std::vector<Box>, 2> shards;  // by side and number
 };
 
 Places places_of(const Box& area, const ShardingStrategies& model) {
   constexpr float router_height = 26, directory_width = 88;
   const bool narrow = area.width < narrow_page;
-  const Box inner = area.shrunk(narrow ? 4 : 8).middle(widest_row, 4);
-  Places places;
+  Box inner = area.shrunk(narrow ? 3 : 6).middle(widest_row, narrow ? 2 : 6);
+  Places places{};
+  places.routes = model.asked() || model.router().has_directory() ||
+                  model.table().change().kind == ShardingStrategies::Kind::inserted;
+  // A bet lies where the key is, and is never made while the router is there.
+  places.key = {inner.x, area.bottom() - Bet::height, inner.width, Bet::height};
+  inner.height = places.key.y - inner.y - 1;
   std::array<Box, 2> rows;
   if (narrow) {
-    constexpr float gap = 13;
-    const float head = line_height * (area.height < 330 ? 1 : 2) + 2;
-    const float height = (inner.height - router_height) / 2 - head - gap;
+    constexpr float gap = (Bet::height - router_height) / 2 - 2;
+    const float height = inner.height - 2 * line_height - 3;
     const float taken = model.router().has_directory() ? directory_width + 16 : 0;
-    rows[0] = {inner.x, inner.y + head, inner.width, height};
+    rows[0] = {inner.x, inner.y + line_height, inner.width, height / 2};
     places.router = {inner.x, rows[0].bottom() + gap, inner.width - taken, router_height};
-    rows[1] = {inner.x, places.router.bottom() + gap, inner.width, height};
-    places.heads = {Box{inner.x, inner.y, inner.width, head},
-                    Box{inner.x, rows[1].bottom() + 2, inner.width, head}};
+    const float top =
+        places.routes ? places.router.bottom() + gap : rows[0].bottom() + line_height + 3;
+    rows[1] = {inner.x, top, inner.width, height / 2};
+    places.heads = {Box{inner.x, inner.y, inner.width, line_height},
+                    Box{inner.x, places.routes ? rows[1].bottom() + 3 : top - line_height,
+                        inner.width, line_height}};
   } else {
-    const float head = 2 * line_height, width = 0.58f * inner.width;
-    places.router = {inner.centre().x - width / 2, inner.y, width, router_height};
-    const float top = places.router.bottom() + 0.1f * area.height;
+    const float head = area.height < 280 ? line_height + 4 : 48, width = 0.58f * inner.width;
+    places.router = {inner.centre().x - width / 2, area.bottom() - router_height - 3, width,
+                     router_height};
     const auto halves = columns_or_stacked(inner, 2, 32, false);
     for (std::size_t side = 0; side < 2; ++side) {
       const Box& half = halves[side];
-      places.heads[side] = {half.x, half.bottom() - head, half.width, head};
-      rows[side] = {half.x, top, half.width, half.bottom() - head - 5 - top};
+      places.heads[side] = {half.x, half.y, half.width, head};
+      rows[side] = {half.x, half.y + head, half.width, half.height - head};
     }
   }
   places.directory = {std::min(places.router.right() + 40, inner.right() - directory_width),
                       places.router.y, directory_width, router_height};
-  for (std::size_t side = 0; side < 2; ++side) {
-    places.shards[side] = columns_or_stacked(rows[side], model.shown_shards(), 4, false);
+  for (int side = 0; side < 2; ++side) {
+    const Box& row = rows[static_cast<std::size_t>(side)];
+    const std::vector<Box> columns = columns_or_stacked(row, model.shown_shards(), 4, false);
+    std::vector<Box>& boxes = places.shards[static_cast<std::size_t>(side)] = columns;
+    std::size_t column = 0;
+    for (const int shard : model.order(side)) {
+      boxes[static_cast<std::size_t>(shard - 1)] = columns[column++];
+    }
   }
   return places;
 }
@@ -314,21 +337,24 @@ class ShardingStrategiesView : public ViewOf<ShardingStrategies> {
     for (int side = 0; side < 2; ++side) {
       const std::vector<Box>& boxes = places.shards[static_cast<std::size_t>(side)];
       const std::vector<std::size_t> held = model.held(side);
+      const int hot = marked_hot(model, side);
       for (std::size_t i = 0; i < boxes.size(); ++i) {
         const int shard = static_cast<int>(i) + 1;
         const bool lit = model.asked_of(shard, side) != nullptr;
-        draw_line(canvas, way_to_shard(router, boxes[i]),
-                  lit ? theme.blue.text : faded(theme.line, 0.6f), lit ? 2.f : 1.25f);
-        draw_shard(canvas, boxes[i], model, side, shard, held[i + 1], boxes[i].y > router.y);
+        if (places.routes) {
+          draw_line(canvas, way_to_shard(router, boxes[i]),
+                    lit ? theme.blue.text : faded(theme.line, 0.6f), lit ? 2.f : 1.25f);
+        }
+        draw_shard(canvas, boxes[i], model, side, shard, held[i + 1], shard == hot);
       }
-      draw_contents(canvas, boxes, model, side);
-      draw_rows(canvas, boxes, router.centre(), model, side);
       draw_head(canvas, places.heads[static_cast<std::size_t>(side)], model, side);
+      draw_rows(canvas, boxes, router.centre(), model, side);
     }
-    draw_messages(canvas, cluster, model);
-    draw_query_beside(canvas, router, places.shards[1], model);
+    if (!places.routes) return draw_row_key(canvas, places.key, model);
     draw_router(canvas, router, model);
     if (model.router().has_directory()) draw_directory_box(canvas, places.directory, model);
+    draw_messages(canvas, cluster, model);
+    draw_query_beside(canvas, router, places.shards[1], model);
   }
 };
 

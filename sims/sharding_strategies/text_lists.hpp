@@ -18,6 +18,7 @@ constexpr Named queries[] = {{"one-key", query_one_key},
                              {"range", query_range},
                              {"country", query_country},
                              {"join", query_join}};
+constexpr Text query_aims[] = {aim_one_key, aim_range, aim_country, aim_join};
 constexpr Named hashes[] = {{"mod-n", hash_mod_n}, {"ring", hash_ring}, {"logical", hash_logical}};
 constexpr Named growths[] = {{"split", growth_split}, {"recut", growth_recut}};
 constexpr Text by[] = {by_hash, by_range, by_directory, by_geographic};

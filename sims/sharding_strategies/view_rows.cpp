@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "sharding_strategies/text_lists.hpp"
 #include "stage/draw/easing.hpp"
 #include "stage/draw/palette.hpp"
 #include "stage/draw/shapes.hpp"
@@ -12,15 +11,13 @@
 namespace microsims {
 namespace {
 
-namespace texts = sharding_strategies_texts;
-
 constexpr float widest_pitch = 28;
 
 // What of a box is filled.
 Box room_of(const Box& box) {
-  constexpr float head = 24, margin = 4;
-  const float foot = has_foot(box) ? 19 : margin;
-  return {box.x + margin, box.y + head, box.width - 2 * margin, box.height - head - foot};
+  constexpr float margin = 2;
+  return {box.x + margin, box.y + margin, box.width - 2 * margin,
+          box.height - margin - foot_height};
 }
 
 // Places for rows in a box, from below: as wide apart as their number allows.
@@ -41,10 +38,10 @@ struct Grid {
   }
 };
 
-// Above the straight way in its middle.
-ImVec2 on_way(ImVec2 from, ImVec2 to, float share) {
+// Up to the height `top` in its middle.
+ImVec2 on_way(ImVec2 from, ImVec2 to, float top, float share) {
   const ImVec2 at = Way{from, to}.at(share);
-  return {at.x, at.y - 30 * 4 * share * (1 - share)};
+  return {at.x, at.y - std::max(0.f, (from.y + to.y) / 2 - top) * 4 * share * (1 - share)};
 }
 
 // By shard. Until all rows have landed, a shard has room for those it had and for those it will have.
@@ -70,49 +67,54 @@ class Painter {
     const std::vector<std::size_t> other = places_taken(model, 1 - side);
     most_ = std::max({most_, *std::max_element(now.begin(), now.end()),
                       *std::max_element(other.begin(), other.end())});
-    const auto first = now.begin() + 1;
-    const auto least = std::min_element(first, first + static_cast<std::ptrdiff_t>(boxes.size()));
-    emptiest_ = static_cast<std::size_t>(least - first);
-    least_ = static_cast<double>(*least);
   }
 
   void draw_dots() const {
+    const Theme& theme = canvas_.theme();
     const Grid grid{rooms_.front(), most_};
-    // Above the dots that even boxes have: only those that are too many stand higher.
+    // Above the rows that even boxes have: only those that are too many stand higher.
     draw_even(grid.pitch * std::ceil(static_cast<float>(even_) / static_cast<float>(grid.columns)));
-    std::vector<std::size_t> old(256), now(256);
-    std::uint32_t number = 0;
+    // The next free places of each shard: before the change, and of the rows that stay, leave and come.
+    std::vector<std::size_t> old(256), stays(256), leaves(256);
+    for (std::size_t row = 0; row < after_.size(); ++row)
+      leaves[after_[row]] += before_[row] == after_[row];
+    std::vector<std::size_t> comes = leaves;
     const bool still = canvas_.reduced_motion();
-    // Gaps close while the others travel.
-    const float closed =
-        still || !moves()
-            ? 1
-            : ease_in_out(share_of(model_.clock(), departures_.wait, departures_.end()));
-    std::vector<Dot> above;
+    const bool decided = !moves() || model_.clock() >= ShardingStrategies::undecided;
+    const float sorted =
+        still || !moves() || departures_.wait == 0ms
+            ? decided
+            : ease_in_out(
+                  share_of(model_.clock(), 3 * ShardingStrategies::undecided, departures_.wait));
+    const float half = grid.pitch * 0.45f;
+    std::vector<Dot> dots;
+    std::vector<ImVec2> flying;
+    std::uint32_t number = 0;
     for (std::uint32_t row = 0; row < after_.size(); ++row) {
       const std::uint8_t from = before_[row], to = after_[row];
-      const ImVec2 end = grid.at(rooms_[to - 1], now[to]++);
-      const std::size_t place = old[from]++;
       const bool stood = from != 0 && from <= rooms_.size();
-      const ImVec2 begin = stood ? grid.at(rooms_[from - 1], place) : router_;
-      const Hue hue = node_hue(canvas_.theme(), to);
+      ImVec2 begin = router_;
+      if (stood) {
+        const Box& room = rooms_[from - 1];
+        const std::size_t place = (from == to ? stays : leaves)[from]++;
+        begin = Way{grid.at(room, old[from]++), grid.at(room, place)}.at(sorted);
+      }
       if (from == to) {
-        draw({row, Way{begin, end}.at(closed), hue, grid.pitch * 0.4f, 0});
+        dots.push_back({row, begin, row_hue(theme)});
         continue;
       }
+      const ImVec2 end = grid.at(rooms_[to - 1], comes[to]++);
       const float share = share_on_way(number++);
       if (share >= 1) {
-        draw({row, end, hue, grid.pitch * 0.4f, 0, from != 0});
-        if (stood && moves()) {
-          draw_square(begin, grid.pitch * 0.4f, faded(canvas_.theme().orange.fill, 0.3f));
-        }
-      } else if (from != 0 || (share > 0 && !still)) {
-        const Hue& sign = from != 0 ? canvas_.theme().orange : canvas_.theme().gold;
-        above.push_back({row, still ? begin : on_way(begin, end, ease_in_out(share)), sign,
-                         grid.pitch * (share > 0 ? 0.44f : 0.4f), to});
+        dots.push_back({row, end, theme.orange});
+      } else if (share > 0 && !still) {
+        flying.push_back(on_way(begin, end, top_of_way(row, from), ease_in_out(share)));
+      } else if (stood) {
+        dots.push_back({row, begin, decided ? theme.orange : row_hue(theme)});
       }
     }
-    for (const Dot& dot : above) draw(dot);
+    for (const Dot& dot : dots) draw(dot, half, sorted == 0 || sorted == 1);
+    for (const ImVec2 at : flying) draw_square(at, 0.75f * half, theme.orange);
   }
 
   // A sample of those on their way are dots.
@@ -121,7 +123,7 @@ class Painter {
     std::vector<std::size_t> still(256), waiting(256);
     const std::uint32_t landed = departures_.landed(model_.clock()),
                         departed = departures_.departed(model_.clock()),
-                        every = std::max(1u, departures_.count / 240);
+                        every = std::max(1u, departures_.count / 60);
     std::vector<std::pair<std::uint32_t, std::uint32_t>> sample;  // a row, and its number
     std::uint32_t number = 0;
     for (std::uint32_t row = 0; row < after_.size(); ++row) {
@@ -142,7 +144,7 @@ class Painter {
     };
     for (std::size_t box = 1; box <= rooms_.size(); ++box) {
       const Box& room = rooms_[box - 1];
-      const Hue hue = node_hue(theme, static_cast<unsigned>(box));
+      const Hue hue = row_hue(theme);
       const float upper = top(box),
                   middle = upper + room.height * static_cast<float>(waiting[box]) * unit;
       canvas_.rounded({room.x, upper, room.width, middle - upper}, theme.orange.fill, 0);
@@ -158,9 +160,9 @@ class Painter {
         return ImVec2{room.centre().x + spread * room.width * 0.8f, top(box)};
       };
       const std::uint8_t from = before_[row];
-      canvas_.disc(on_way(from == 0 ? router_ : mouth(from), mouth(after_[row]),
-                          ease_in_out(share_on_way(place))),
-                   4, from == 0 ? theme.gold.fill : theme.orange.fill);
+      draw_square(on_way(from == 0 ? router_ : mouth(from), mouth(after_[row]),
+                         top_of_way(row, from), ease_in_out(share_on_way(place))),
+                  3.5f, theme.orange);
     }
   }
 
@@ -169,12 +171,8 @@ class Painter {
     std::uint32_t row;
     ImVec2 at;
     Hue hue;
-    float radius;
-    int label;           // 0: none
-    bool moved = false;  // and has arrived
   };
 
-  // Until all have landed, a copy stays at either place.
   bool moves() const { return model_.clock() < departures_.end(); }
 
   float share_on_way(std::uint32_t number) const {
@@ -182,43 +180,39 @@ class Painter {
     return share_of(model_.clock(), departs, departs + departures_.way);
   }
 
-  // The level of even boxes; its name stands in the emptiest.
+  // Not all fly equally high. New rows come straight from the router.
+  float top_of_way(std::uint32_t row, std::uint8_t from) const {
+    return from == 0 ? 1e6f : rooms_.front().y + 9 + 4 * static_cast<float>(row % 4);
+  }
+
+  // The level of even boxes.
   void draw_even(float height) const {
     for (const Box& room : rooms_) {
       const float y = room.bottom() - height;
-      draw_dashes(canvas_, Way{{room.x - 4, y}, {room.right() + 4, y}}, canvas_.theme().text_soft,
-                  1.25f, 4);
+      draw_dashes(canvas_, Way{{room.x, y}, {room.right(), y}}, canvas_.theme().text_soft, 1.25f,
+                  4);
     }
-    const Box& room = rooms_[emptiest_];
-    const float width = canvas_.text_width(texts::even_share, TextSize::small);
-    if (least_ > even_ || room.height - height < 15 || width > room.width + 10) return;
-    canvas_.soft_text({room.centre().x, room.bottom() - height - 8}, texts::even_share,
-                      Align::centre);
   }
 
-  // Data are square; machines are round.
-  void draw_square(ImVec2 at, float half, ImU32 colour) const {
-    canvas_.rounded({at.x - half, at.y - half, 2 * half, 2 * half}, colour, half * 0.3f);
+  void draw_square(ImVec2 at, float half, const Hue& hue) const {
+    const Box box{at.x - half, at.y - half, 2 * half, 2 * half};
+    half > 3 ? canvas_.framed(box, hue, 2) : canvas_.rounded(box, hue.fill, 1);
   }
 
   // Where a query looks for rows, those that it has found stand out.
-  void draw(const Dot& dot) const {
+  void draw(const Dot& dot, float half, bool rests) const {
+    const Theme& theme = canvas_.theme();
     const auto* asked = model_.searches() ? model_.asked_of(after_[dot.row], side_) : nullptr;
     const bool lit = asked && model_.now() >= asked->answered && model_.finds(dot.row);
-    const float shown = lit || !model_.searches() ? 1 : 0.25f;
-    if (lit) draw_square(dot.at, dot.radius + 1.5f, canvas_.theme().text);
-    if (dot.radius > 3 && shown == 1) {
-      const ImU32 edge = dot.moved ? canvas_.theme().orange.fill : dot.hue.edge;
-      draw_square(dot.at, dot.radius, edge);
-      draw_square(dot.at, dot.radius - (dot.moved ? std::min(2.5f, dot.radius / 2.5f) : 1),
-                  dot.hue.fill);
-    } else {
-      draw_square(dot.at, dot.radius, faded(dot.hue.fill, shown));
+    const Hue& hue = lit ? theme.blue : model_.searches() ? theme.plain : dot.hue;
+    draw_square(dot.at, half, hue);
+    if (rests && half >= 6.25f && canvas_.is_free({dot.at.x - 6.5f, dot.at.y - 5, 13, 10})) {
+      constexpr auto name = distributed::Column::name;
+      const std::string initial =
+          distributed::Users::text(name, model_.table().users().value(dot.row, name)).substr(0, 1);
+      canvas_.text(dot.at, initial, {TextSize::small, hue.ink, Align::centre});
     }
-    if (dot.label && dot.radius >= 7) {
-      canvas_.text(dot.at, phrase({dot.label}), {TextSize::small, dot.hue.ink, Align::centre, 10});
-    }
-    if (canvas_.pointed_at(dot.at, std::max(dot.radius, 4.f))) {
+    if (canvas_.pointed_at(dot.at, std::max(half, 4.f))) {
       canvas_.tooltip(model_.words_for(dot.row, side_));
     }
   }
@@ -234,11 +228,14 @@ class Painter {
   const Departures& departures_ = model_.departures(side_);
   // Rows of a shard, if all had as many.
   double even_ = static_cast<double>(after_.size()) / model_.shards();
-  std::size_t most_ = 1, emptiest_ = 0;
-  double least_ = 0;  // that the emptiest has
+  std::size_t most_ = 1;
 };
 
 }  // namespace
+
+Hue row_hue(const Theme& theme) {
+  return {mixed(theme.card, theme.teal.fill, 0.35f), theme.teal.fill, theme.text, theme.teal.text};
+}
 
 void draw_rows(const Canvas& canvas, const std::vector<Box>& boxes, ImVec2 router,
                const ShardingStrategies& model, int side) {

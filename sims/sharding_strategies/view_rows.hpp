@@ -1,7 +1,7 @@
 #pragma once
-// The rows on the shards of a side. Their boxes fill from below: squares as long as each can be seen, many as a
-// level. Rows that change their shard are orange, travel, and keep an orange rim; those that are new are gold
-// and come from the router.
+// The rows on the shards of a side. Their boxes fill from below: squares with the users' initials as long as each
+// can be seen, many as a level. Rows that must move turn orange, rise above those that stay, and fly over the
+// boxes; new ones come from the router.
 
 #include <vector>
 
@@ -10,11 +10,13 @@
 
 namespace microsims {
 
-/// Whether the box of a shard is high enough to keep a line free below its rows.
-inline bool has_foot(const Box& shard) {
-  return shard.height >= 84;
-}
+/// The lower edge of a shard's box, which has its number and no rows.
+constexpr float foot_height = 23;
 
+/// The colour of a row that stays where it is.
+Hue row_hue(const Theme& theme);
+
+/// `boxes` are those of shard 1, 2, ...
 void draw_rows(const Canvas& canvas, const std::vector<Box>& boxes, ImVec2 router,
                const ShardingStrategies& model, int side);
 

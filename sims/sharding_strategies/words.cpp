@@ -23,9 +23,6 @@ constexpr Unit rows_unit{texts::unit_rows, 1, 1};
 Text by_strategy(Strategy strategy) {
   return texts::by[static_cast<std::size_t>(strategy)];
 }
-Text By_strategy(Strategy strategy) {
-  return texts::By[static_cast<std::size_t>(strategy)];
-}
 
 std::size_t hottest(const std::vector<std::size_t>& counts) {
   return static_cast<std::size_t>(std::max_element(counts.begin(), counts.end()) - counts.begin());
@@ -218,7 +215,8 @@ ShardingStrategies::Verdict ShardingStrategies::verdict(int side) const {
     return {static_cast<int>(newest),
             rises && placed.scheme().strategy == Strategy::range
                 ? fill(texts::hot_highest, {{"key", key}, {"shard", newest}, {"rows", rows}})
-                : fill(texts::hot_newest, {{"shard", newest}, {"rows", rows}})};
+                : fill(texts::hot_newest, {{"shard", newest}, {"rows", rows}}),
+            fill(texts::hot_newest_brief, {{"shard", newest}, {"rows", rows}})};
   }
   const std::vector<std::size_t> counts = placed.counts();
   const std::size_t full = hottest(counts);
@@ -227,7 +225,8 @@ ShardingStrategies::Verdict ShardingStrategies::verdict(int side) const {
   if (times <= 1.2) return {0, fill(texts::even_by_luck, {{"key", key}})};
   return {
       static_cast<int>(full),
-      fill(texts::hot_together, {{"key", key}, {"shard", full}, {"times", number_text(times, 2)}})};
+      fill(texts::hot_together, {{"key", key}, {"shard", full}, {"times", number_text(times, 2)}}),
+      fill(texts::hot_together_brief, {{"shard", full}, {"times", number_text(times, 1)}})};
 }
 
 std::string ShardingStrategies::answer() const {
@@ -367,98 +366,6 @@ std::vector<Lane> ShardingStrategies::lanes() const {
 
 std::vector<MessageKind> ShardingStrategies::message_kinds() const {
   return {std::begin(texts::messages), std::end(texts::messages)};
-}
-
-// What there is to see now.
-std::string ShardingStrategies::news() const {
-  if (asked_ && asked_->failed()) return texts::directory_silent;
-  if (asked_ && asked_->query.kind == QueryKind::join) {
-    return asked_->query.joins_by_itself(table().placement())
-               ? texts::joins_by_itself
-               : fill(texts::join_travels,
-                      {{"share",
-                        percent_text(rows_travelling(static_cast<std::size_t>(shards())), 0)}});
-  }
-  if (asked_) {
-    return fill(texts::asked_by, {{"By", By_strategy(scheme_.strategy)},
-                                  {"asked", asked_->shards.size()},
-                                  {"shards", shards()},
-                                  {"beside", by_strategy(beside_)},
-                                  {"others", asked_->beside.size()}});
-  }
-  const ShardedTable::Change &change = table(0).change(), &other = table(1).change();
-  const std::uint32_t rows = table().users().size();
-  switch (change.kind) {
-    case Kind::none:
-      return fill(texts::same_rows, {{"rows", rows},
-                                     {"by", by_strategy(scheme_.strategy)},
-                                     {"beside", by_strategy(beside_)}});
-    case Kind::inserted:
-      return fill(texts::new_rows, {{"rows", change.rows}});
-    case Kind::moved_by_hand:
-      return texts::logical_went;
-    case Kind::joined:
-    case Kind::left:
-      break;
-  }
-  return fill(texts::moved_by, {{"By", By_strategy(scheme_.strategy)},
-                                {"moved", change.moved},
-                                {"rows", rows},
-                                {"beside", by_strategy(beside_)},
-                                {"others", other.moved}});
-}
-
-std::string ShardingStrategies::moving_news() const {
-  switch (table().change().kind) {
-    case Kind::inserted:
-      return texts::arrive;
-    case Kind::moved_by_hand:
-      return texts::logical_goes;
-    case Kind::left:
-      return fill(texts::leaves, {{"shard", shards() + 1}});
-    default:
-      return fill(texts::joined, {{"shard", shards()}});
-  }
-}
-
-Hint ShardingStrategies::hint() const {
-  if (query_under_way()) {
-    const bool steps = asked_->failed() || asked_->route.lookup;
-    return {.news = steps ? texts::query_steps : texts::query_goes};
-  }
-  if (clock_ < end_of_moves()) return {.news = moving_news()};
-  const Kind change = table().change().kind;
-  const bool waits = query_chosen_ || asked_;
-  if (!waits && (change == Kind::none || change == Kind::inserted)) {
-    const bool adds = shards() < most_shards;
-    return {.news = news(),
-            .words = adds ? texts::press_add : texts::press_remove,
-            .control = adds ? "add-shard" : "remove-shard",
-            .promise = "moved"};
-  }
-  if (!waits && !ranged_ && query_kind_ != QueryKind::range) {
-    return {.news = news(),
-            .words = texts::choose_range,
-            .control = "query",
-            .value = id_of(texts::queries, QueryKind::range)};
-  }
-  if (!asked_) {
-    return {.news = news(),
-            .words = texts::press_run,
-            .control = "run-query",
-            .promise = "query-answered"};
-  }
-  // Each strategy once; then all has been seen that hints lead to.
-  for (const auto& [strategy, words] : {std::pair{Strategy::directory, texts::choose_directory},
-                                        {Strategy::geographic, texts::choose_geographic},
-                                        {Strategy::hash, texts::choose_hash}}) {
-    if (tried_ >> static_cast<int>(strategy) & 1 || strategy == scheme_.strategy) continue;
-    return {.news = news(),
-            .words = words,
-            .control = "strategy",
-            .value = id_of(texts::strategies, strategy)};
-  }
-  return {.news = news()};
 }
 
 }  // namespace microsims

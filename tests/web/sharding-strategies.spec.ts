@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import {
-  advance, button, chooseBy, described, HUES, LIGHT, paint, pressAndAdvance, pressBy, settle, simPage,
+  advance, button, chooseBy, described, LIGHT, paint, pressAndAdvance, pressBy, settle, simPage,
 } from './sim';
 
 interface State {
@@ -50,21 +50,16 @@ test('the specification can be played through, and the sim comes to rest', async
   expect((await state(page)).query).toBeNull();
 });
 
-test('rows that must move are orange, then travel, then have the colour of their shard', async ({ page }) => {
+test('rows that must move turn orange, and stay so until the next change', async ({ page }) => {
   await open(page, '?paused=1');
   expect((await paint(page))(LIGHT.orange)).toBe(0);
-  await pressAndAdvance(page, 'add-shard', 0.5);
-  const waiting = await paint(page);
-  expect(waiting(LIGHT.orange)).toBeGreaterThan(2000);
-  await advance(page, 1.9);
-  const underWay = (await paint(page))(LIGHT.orange);
-  expect(underWay).toBeLessThan(waiting(LIGHT.orange));
-  expect(underWay).toBeGreaterThan(0);
+  await pressAndAdvance(page, 'add-shard', 0.05);
+  // While one can bet, only the new shard is orange.
+  const undecided = (await paint(page))(LIGHT.orange);
+  await advance(page, 0.15);
+  expect((await paint(page))(LIGHT.orange)).toBeGreaterThan(undecided + 2000);
   await advance(page, 10);
-  const arrived = await paint(page);
-  expect(arrived(HUES[4]!)).toBeGreaterThan(waiting(HUES[4]!) + 1000);
-  // An outline marks them until the next change.
-  expect(arrived(LIGHT.orange)).toBeGreaterThan(0);
+  expect((await paint(page))(LIGHT.orange)).toBeGreaterThan(undecided + 2000);
   await chooseBy(page, 'mouse', 'strategy', 'directory');
   expect((await paint(page))(LIGHT.orange)).toBe(0);
 });
@@ -106,5 +101,6 @@ test('100,000 rows move and are counted, but not listed', async ({ page }) => {
   const { moved, rows } = await state(page);
   expect(moved / 100_000).toBeCloseTo(0.8, 1);
   expect(rows).toEqual([]);
-  expect((await paint(page))(LIGHT.orange)).toBe(0);
+  // What is left of it marks the new shard.
+  expect((await paint(page))(LIGHT.orange)).toBeLessThan(1000);
 });

@@ -407,7 +407,7 @@ TEST_CASE("A verdict warns where it says hot, and a name can be even by luck",
     ShardingStrategies sim{seed};
     for (const char* key : {"user-id", "name", "country", "signup"}) {
       set(sim, "shard-key", key);
-      const auto [hot, words] = sim.verdict();
+      const auto [hot, words, brief] = sim.verdict();
       CHECK((hot > 0) == (says(words, sentence::hot_newest) || says(words, sentence::hot_highest) ||
                           says(words, sentence::hot_together)));
       by_luck += says(words, sentence::even_by_luck);
@@ -508,14 +508,14 @@ TEST_CASE("The same rows are placed by two strategies, and one Add Shard changes
   CHECK(sim.table(1).change().moved == 7);
   CHECK(sim.hint().news == "Shard 5 has joined. Orange rows must move.");
   sim.advance(long_enough);
-  CHECK_THAT(sim.hint().news, ContainsSubstring("of 60 rows moved, by range 7."));
+  CHECK_THAT(sim.hint().news, ContainsSubstring("of 60 rows moved where 12 would do"));
   CHECK_THAT(sim.record().marks().back().words, ContainsSubstring(" by hash, 7 by range"));
   set(sim, "query", "range");
   press(sim, "run-query");
   sim.advance(long_enough);
   CHECK(sim.asked()->shards.size() == 5);
   CHECK(sim.asked()->beside.size() <= 2);
-  CHECK_THAT(sim.hint().news, ContainsSubstring("By hash 5 of 5 shards were asked, by range "));
+  CHECK_THAT(sim.hint().news, ContainsSubstring("ask 5 of 5 shards, by range "));
 }
 
 TEST_CASE("No strategy is compared with itself: the two change places", "[sharding-strategies]") {
@@ -562,7 +562,8 @@ TEST_CASE("The rows that move are messages between their shards", "[sharding-str
   }
 }
 
-TEST_CASE("The hints lead through all strategies, and end", "[sharding-strategies]") {
+TEST_CASE("The hints lead to what moves fewer rows, and to what each strategy costs",
+          "[sharding-strategies]") {
   ShardingStrategies sim{1};
   std::string way;
   for (int i = 0; i < 20 && !sim.hint().control.empty(); ++i) {
@@ -571,6 +572,32 @@ TEST_CASE("The hints lead through all strategies, and end", "[sharding-strategie
     play::follow(sim, hint);
     sim.advance(long_enough);
   }
-  CHECK(way ==
-        "add-shard query run-query strategy add-shard run-query strategy add-shard run-query ");
+  CHECK(way == "add-shard strategy add-shard query run-query insert ");
+  CHECK_THAT(sim.hint().news, ContainsSubstring("By range all 10 new users went to shard 5"));
+}
+
+TEST_CASE("Ranges stand in the order of their keys, also while one leaves",
+          "[sharding-strategies]") {
+  ShardingStrategies sim{1};
+  press(sim, "add-shard");
+  CHECK(sim.order(0) == std::vector{1, 2, 3, 4, 5});
+  CHECK(sim.order(1) == std::vector{1, 5, 2, 3, 4});
+  sim.advance(long_enough);
+  press(sim, "remove-shard");
+  CHECK(sim.order(1) == std::vector{1, 5, 2, 3, 4});
+  sim.advance(long_enough);
+  CHECK(sim.order(1) == std::vector{1, 2, 3, 4});
+}
+
+TEST_CASE("The bet is made before a row turns orange, and answered when all have landed",
+          "[sharding-strategies]") {
+  ShardingStrategies sim{1};
+  CHECK_FALSE(sim.bet());
+  press(sim, "add-shard");
+  CHECK(sim.bet()->open);
+  sim.run(ShardingStrategies::undecided);
+  CHECK_FALSE(sim.bet()->open);
+  CHECK_FALSE(sim.bet()->answer);
+  sim.advance(long_enough);
+  CHECK(sim.bet()->answer == 46);
 }
