@@ -151,6 +151,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   std::string describe() const override;
   std::string explored() const override;
   Hint hint() const override;
+  std::optional<Bet> bet() const override;
 
  protected:
   void declare() override;

@@ -187,7 +187,13 @@ constexpr Question questions[] = {
     {"limit", texts::ask_limit, "bound", answer_by<tell_limit>}};
 
 class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
-  void draw(Canvas& canvas, const Box& area, const ConsistentHashRing& model) override {
+  void draw(Canvas& canvas, const Box& scene, const ConsistentHashRing& model) override {
+    // The ring makes room for the bet as long as its keys can still be read, and grows when that is over.
+    constexpr float least_height = 188;
+    const bool yields =
+        model.bet() && !canvas.on_paper() && scene.height - Bet::height >= least_height;
+    Box area = scene;
+    area.height -= canvas.glide("bet", yields ? Bet::height : 0);
     // The counter stands where it leaves the larger ring: beside it, or below it.
     const bool wide = area.width >= three_abreast;
     const float words = wide ? 300 : 146, gap = wide ? 44 : 8, counter_height = 24;
@@ -200,6 +206,8 @@ class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
 
     RingPicture ring{canvas, model, square.centre(), side / 2};
     Focus pointed = ring.pointed_at();
+    // A finger stays where it has tapped: words and fading would hide the keys that move.
+    if (canvas.rests_after_click() || model.arrived() < model.change().moved) pointed.node = 0;
     pointed_node_ = pointed.node;
     if (!pointed.on_something()) pointed.node = pointed_bar_;
     ring.draw(pointed.on_something() ? pointed : at_rest(canvas, model),

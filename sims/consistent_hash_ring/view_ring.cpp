@@ -285,8 +285,7 @@ void RingPicture::draw_key(std::size_t i, bool away) const {
     // Its place stays marked while the key is under way, and the way that is left shows where it goes.
     Hue empty = hue;
     empty.fill = theme.region;
-    empty.ink = hue.text;
-    draw_key_sign(canvas_, at(angle, radius), key_label(i), empty);
+    draw_key_sign(canvas_, at(angle, radius), "", empty);
     const float left = angle_of(key.way()) * (1 - gone(key));
     if (left * radius_ >= 26) {
       draw_way(angle_of(key.token) - left, left, radius_, faded(hue.edge, 0.9f), 2.5f);

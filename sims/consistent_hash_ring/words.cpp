@@ -180,9 +180,13 @@ std::string ConsistentHashRing::outcome() const {
     return moved == 0 ? texts::limited : fill(texts::moved_in_limits, {{"count", moved}});
   if (change_.kind == Kind::joined) {
     if (moved == 0) return fill(texts::none_joined, {{"node", node}});
-    const bool few = moved < change_.by_hash_mod;
-    return fill(few ? texts::few_joined : texts::many_joined,
-                {{"count", moved}, {"node", node}, {"more", change_.by_hash_mod}});
+    if (vnodes_ > 1) {
+      return fill(texts::many_joined, {{"count", moved}, {"all", keys_.size()}, {"node", node}});
+    }
+    const NodeId giver = compared_.before.next(home_of(compared_.node)).owner;
+    return fill(
+        texts::few_joined,
+        {{"count", moved}, {"all", keys_.size()}, {"node", node}, {"giver", node_label(giver)}});
   }
   if (vnodes_ > 1) return fill(texts::shared_out, {{"node", node}, {"heirs", compared_.heirs()}});
   if (moved == 0)
@@ -216,7 +220,11 @@ std::string ConsistentHashRing::news() const {
     default:
       break;
   }
-  if (arrived() == change_.moved) return outcome();
+  if (!moving()) return outcome();
+  if (change_.moved == 0) {
+    return fill(change_.kind == Kind::joined ? texts::node_joins : texts::node_leaves,
+                {{"node", node_label(change_.node)}});
+  }
   if (bound() != 0) return texts::makes_move;
   return fill(change_.kind == Kind::joined ? texts::joins : texts::leaves,
               {{"node", node_label(change_.node)}});
@@ -244,7 +252,23 @@ Hint ConsistentHashRing::next_step() const {
 Hint ConsistentHashRing::hint() const {
   Hint hint = moving() ? Hint{} : next_step();
   hint.news = news();
+  const bool found = change_.of_membership() && (change_.moved > 0 || vnodes_ > 1);
+  hint.ending = !moving() && (found || hint.control.empty());
   return hint;
+}
+
+// It is open before Add Node is pressed, which it must not delay.
+std::optional<Bet> ConsistentHashRing::bet() const {
+  const bool open = change_.kind == Kind::none && nodes().size() < most_now_;
+  const bool first = change_.kind == Kind::joined && migrated_in_all_ == change_.moved;
+  if (keys_.size() > keys_to_name || !(open || first)) return std::nullopt;
+  Bet bet{.id = "moved",
+          .question = fill(texts::bet_moved, {{"all", keys_.size()}}),
+          .choices = {0, 2, 4, 6, 8},
+          .open = open};
+  if (keys_.size() > 8) bet.choices.push_back(static_cast<double>(keys_.size()));
+  if (first && !moving()) bet.answer = change_.moved;
+  return bet;
 }
 
 std::vector<std::string> ConsistentHashRing::methods_in_words() const {

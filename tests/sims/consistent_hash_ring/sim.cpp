@@ -46,10 +46,20 @@ TEST_CASE("Every part of the ring tells whose it is, and a click on a key follow
     INFO(degrees << " degrees");
     const auto point = static_cast<ConsistentHashRing::Point>(degrees / 360 * 4294967296.0);
     const std::string owner = node_label(sim.ring().next(point).owner);
-    CHECK(watched.point(place(degrees, 114)).words.starts_with("Node " + owner + ", "));
+    CHECK(watched.point(place(degrees, 98)).words.starts_with("Node " + owner + ", "));
   }
   const Command asked =
-      watched.click(place(distributed::Ring::degrees(sim.keys()[4].point), 91)).at(0);
+      watched.click(place(distributed::Ring::degrees(sim.keys()[4].point), 75)).at(0);
   REQUIRE_FALSE(session.set(asked.id, *asked.value));
   CHECK(sim.followed() == 4u);
+}
+
+TEST_CASE("A tap on a node leaves no words over the keys that move", "[consistent-hash-ring]") {
+  Session session{*find_sim("consistent-hash-ring"), 1};
+  Watched watched{session};
+  const ImVec2 node = watched.scene.place_of("remove-node-3")->centre();
+  CHECK_FALSE(watched.point(node).words.empty());
+  play::press(session, watched.click(node).at(0).id);
+  REQUIRE_FALSE(session.advance(0.5));
+  CHECK(watched.point(node).words.empty());
 }

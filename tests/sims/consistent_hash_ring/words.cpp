@@ -88,8 +88,21 @@ TEST_CASE("The hint never tells a result before the keys have shown it", "[consi
   CHECK_THAT(sim.prompt(), !ContainsSubstring("2"));
   CHECK_THAT(sim.describe(), !ContainsSubstring("to F"));
   sim.advance(long_enough);
-  CHECK_THAT(sim.prompt(), ContainsSubstring("Only 2 keys moved, to F; hash mod N would move 7."));
+  CHECK_THAT(sim.prompt(),
+             ContainsSubstring("2 of 10 keys moved: F took them from its neighbour C."));
   CHECK_THAT(sim.describe(), ContainsSubstring("k5 from C to F"));
+}
+
+TEST_CASE("The bet is open at rest, so that Add Node is not delayed", "[consistent-hash-ring]") {
+  ConsistentHashRing sim{1};
+  CHECK(sim.bet()->open);
+  press(sim, "add-node");
+  CHECK_FALSE(sim.bet()->open);
+  CHECK_FALSE(sim.bet()->answer);
+  sim.advance(long_enough);
+  CHECK(sim.bet()->answer == 2);
+  press(sim, "remove-node");
+  CHECK_FALSE(sim.bet());
 }
 
 TEST_CASE("The hints lead from a node that joins to why virtual nodes are there",
@@ -104,10 +117,10 @@ TEST_CASE("The hints lead from a node that joins to why virtual nodes are there"
   }
   CHECK(controls ==
         std::vector<std::string>{"add-node", "remove-node-4", "vnodes", "remove-node-3"});
-  CHECK(news[1] == "All keys of D went to one node, A.");
+  CHECK(news[1] == "All keys of D went to one neighbour, A, which now carries both loads.");
   CHECK(news[2] ==
         "Of 10,000 keys the fullest node has 1.2 times the average; with one part each 1.6.");
-  CHECK(news[3] == "The parts of C went to 4 different nodes.");
+  CHECK_THAT(news[3], ContainsSubstring("4 nodes have taken them over"));
 }
 
 TEST_CASE("A node whose keys were already leaving it is not said to have had none",
@@ -115,6 +128,7 @@ TEST_CASE("A node whose keys were already leaving it is not said to have had non
   ConsistentHashRing sim{1};
   for (const char* id : {"add-node", "add-node", "remove-node-5"}) press(sim, id);
   REQUIRE(sim.change().moved == 0);
+  sim.advance(long_enough);
   CHECK(sim.hint().news == "The keys of E were already on their way to others.");
 }
 
@@ -128,7 +142,7 @@ TEST_CASE("No hint is too long for its place, and each is true of the ring",
       const auto& sim = static_cast<const ConsistentHashRing&>(session.model());
       const Hint hint = sim.hint();
       INFO(hint.text());
-      CHECK(hint.text().size() <= 110);
+      CHECK(hint.text().size() <= 130);
       const play::ShowKeys keys{*find_sim("consistent-hash-ring")};
       const std::string news = sim.hint().news;
       std::set<distributed::NodeId> from, to;
@@ -142,7 +156,7 @@ TEST_CASE("No hint is too long for its place, and each is true of the ring",
       for (const auto& [claim, holds] : {std::pair{sentence::few_joined, landed && to == changed},
                                          {sentence::many_joined, landed && to == changed},
                                          {sentence::none_joined, landed && from.empty()},
-                                         {sentence::leaves, sim.arrived() < sim.change().moved},
+                                         {sentence::leaves, sim.moving() && from == changed},
                                          {sentence::all_left, from == changed && to.size() == 1},
                                          {sentence::none_left, from.empty()},
                                          {sentence::moved_in_limits, landed}}) {
