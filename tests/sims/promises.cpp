@@ -29,6 +29,7 @@
 #include "replication_topology_comparison/model.hpp"
 #include "replication_topology_comparison/texts.hpp"
 #include "sharding_strategies/model.hpp"
+#include "sharding_strategies/texts.hpp"
 #include "split_brain_scenario/model.hpp"
 #include "stage/model/text.hpp"
 #include "two_phase_commit/model.hpp"
@@ -54,6 +55,12 @@ std::string untrue(const ConsistentHashRing& sim) {
   const std::string news = sim.hint().news;
   if (says(news, worse ? key::many_arcs : key::by_chance)) {
     return "it is not said whether virtual nodes have helped";
+  }
+  for (const auto& moved : sim.keys()) {
+    const auto giver = sim.compared_change().before.next(moved.token).owner;
+    if (says(news, key::few_joined) && moved.changes_hands() && moved.from != giver) {
+      return "a key came from another node than the neighbour";
+    }
   }
   const bool of_copies = !says(sim.capacity_in_words(), key::most_without_copies);
   for (const auto& load : sim.loads()) {
@@ -113,6 +120,15 @@ std::string broken(const ShardingStrategies& sim) {
       return "a shard is called hot that is not";
     }
   }
+  namespace key = sharding_strategies_texts;
+  const std::string news = sim.hint().news;
+  if (says(news, key::most_moved) && 2 * sim.landed() <= users.size())
+    return "most rows have stayed";
+  if (says(news, key::least_moved) && sim.landed() != sim.table().change().expected.least) {
+    return "more rows have moved than had to";
+  }
+  if (says(news, key::runs_hot) && sim.verdict(0).hot + sim.verdict(1).hot == 0)
+    return "no shard is hot";
   const bool alike = sim.table(0).scheme().strategy == sim.table(1).scheme().strategy;
   return alike ? "a strategy is compared with itself" : "";
 }
@@ -184,6 +200,26 @@ std::string broken(const ReplicationLag& sim) {
       return "a write is called good that is not";
     }
   }
+  using Shown = ReplicationLag::Shown;
+  const std::string told = sim.hint().news;
+  const Shown phone = sim.page().status;
+  const auto replica_shows_it = [&] {
+    return cluster.visible_at(cluster.reads().back().node, own->number) <= set.now();
+  };
+  if (says(told, key::is_gone) && (phone != Shown::gone || replica_shows_it())) {
+    return "the comment is not gone";
+  }
+  if (says(told, key::has_it_now) && (phone != Shown::gone || !replica_shows_it())) {
+    return "the replica is not ahead of the phone";
+  }
+  if (says(told, key::is_back) && phone != Shown::back) return "the comment is not back";
+  if (says(told, key::lost_though_saved) && !(own->lost && own->confirmed)) {
+    return "no saved comment is lost";
+  }
+  if (says(told, key::outlived) && (own->lost || set.failovers() == 0)) {
+    return "the comment has outlived no leader";
+  }
+  if (says(told, key::none_lost) && !set.lost().empty()) return "a saved comment is lost";
   const std::string losses = sim.losses();
   const bool both = says(losses, key::lost_and_diverged);
   if ((both || says(losses, key::confirmed_but_lost)) && set.lost().empty())
