@@ -55,6 +55,7 @@ add_sim(replica_repair)
 add_sim(gossip_protocol_spread)
 add_sim(grow_a_database)
 add_sim(two_phase_commit)
+add_sim(write_a_node)
 
 # The list of all sims, as code.
 set(declarations)

@@ -52,7 +52,7 @@ void take(Wishes& wishes, const std::string& name, const std::string& value) {
     wishes.actions.emplace_back(name, value);
   } else {
     wishes.link += "&" + name + "=" + value;
-    if (name == "seed") return;
+    if (name == "seed" || name == "program") return;
     wishes.controls.push_back(name);
     if (!wishes.actions.empty()) {
       wishes.note = "\n" + name + "=" + value + " holds from the beginning; set=" + name + ":" +

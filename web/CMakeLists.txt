@@ -1,5 +1,5 @@
 # The module with all sims. The pages get it in parts, so that a page loads only what it shows.
-add_executable(microsims module/bindings.cpp)
+add_executable(microsims module/bindings.cpp module/program_bindings.cpp)
 target_link_libraries(microsims PRIVATE own-code shipped-code sims stage)
 target_compile_definitions(microsims PRIVATE
   MICROSIMS_VERSION="${PROJECT_VERSION}"

@@ -91,6 +91,19 @@ void Player::use(const Control& control) {
   // A message that cannot be disturbed says so; nothing else is refused.
   if (!Session::fault_of(id)) expect(!refusal, refusal ? refusal->words() : "");
   if (id == "other-run") seen_.clear();
+  if (!session_.workshop()) return;
+  // A workshop may start the run over. What it tells of its work is in no link, and Run puts that away.
+  if (session_.working() && below(4) == 0) expect(!session_.advance(0), "the work does not end");
+  if (session_.working() || session_.hint().ending) {
+    const std::string broken = broken_promise(session_.sim(), session_.model());
+    expect(broken.empty(), broken);
+    open_page();
+    expect(!session_.press("run"), "Run is refused");
+  }
+  if (session_.workshop()->owns(id)) {
+    seen_.clear();
+    session_.go_to_end();
+  }
 }
 
 void Player::let_time_pass() {

@@ -33,6 +33,7 @@
 #include "split_brain_scenario/model.hpp"
 #include "stage/model/text.hpp"
 #include "two_phase_commit/model.hpp"
+#include "write_a_node/model.hpp"
 
 using namespace microsims;
 
@@ -704,6 +705,24 @@ std::string broken(const two_phase_commit_sim::TwoPhaseCommit& sim) {
   return says(news, key::must_wait) && !any(Phase::blocked) ? "no shard is blocked" : "";
 }
 
+// The record has what the run has, also after a disturbance has computed it anew. A program is praised
+// only if its run passed, and one from a link has not run.
+std::string broken(const write_a_node_sim::WriteANode& sim) {
+  namespace key = write_a_node_texts;
+  const auto* run = sim.run_shown();
+  if (!run) return sim.solved() ? "it is solved without a run" : "";
+  if (sim.unread()) return "a program from a link has run by itself";
+  const bool praised = sim.hint().ending || says(sim.hint().news, key::passed);
+  if (praised != (sim.judged() && run->verdict.passed())) return "the run is misjudged";
+  if (!sim.moving() && !sim.judged()) return "the run ends without its verdict";
+  for (const Message& message : sim.record().messages()) {
+    if (message.number <= sim.record().forgotten()) continue;
+    if (sim.content_of(message).empty()) return "a message of the record is not in the run";
+    if (message.travels() && message.due <= sim.now()) return "a message is overdue";
+  }
+  return {};
+}
+
 template <typename... Sims>
 std::string first_broken(const Model& model) {
   std::string words;
@@ -732,7 +751,7 @@ std::string broken_promise(const Sim& sim, const Model& model) {
                       ReplicationLag, ReadReplicaLoad, QuorumCalculator, ConsistencyLevels,
                       CapTheorem, SplitBrainScenario, LeaderElection, GossipProtocolSpread,
                       CoordinationService, ClocksAndOrder, ReplicaRepair, GrowADatabase,
-                      two_phase_commit_sim::TwoPhaseCommit>(model);
+                      two_phase_commit_sim::TwoPhaseCommit, write_a_node_sim::WriteANode>(model);
 }
 
 }  // namespace play

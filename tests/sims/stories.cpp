@@ -26,6 +26,7 @@ struct Shown {
   double seconds = 0;      // of the wall clock, while the run played
   double idle = 0;         // the longest time without a new figure, mark or message
   bool by_itself = false;  // time replaced it, not a command
+  bool works = false;      // it stands as long as a computation takes
 };
 
 std::string link_to(const Session& session) {
@@ -48,7 +49,7 @@ std::vector<Shown> story_of(const Sim& sim, std::uint32_t seed,
     if (story.empty() ||
         without_numbers(story.back().hint.text()) != without_numbers(hint.text())) {
       if (!story.empty()) story.back().by_itself = by_itself;
-      story.push_back({hint, link_to(session)});
+      story.push_back({.hint = hint, .link = link_to(session), .works = session.working()});
       idle = 0;
     }
     const auto& messages = session.record().messages();
@@ -73,6 +74,9 @@ std::vector<Shown> story_of(const Sim& sim, std::uint32_t seed,
     }
     if (session.waits_for_guess()) {
       session.guess(session.asked_bet()->choices.front());
+    } else if (session.workshop() && hint.control.empty() && !hint.ending) {
+      // No control mends a program: this person takes the solution.
+      REQUIRE_FALSE(session.workshop()->set_program(session, "solution", false));
     } else if (const Control* control = session.find(hint.control); !control) {
       break;
     } else if (control->kind == ControlKind::button) {
@@ -131,6 +135,7 @@ TEST_CASE("Each sentence stands long enough to be read, and no wait is longer th
     for (std::uint32_t seed = 1; seed <= story_seeds; ++seed) {
       for (const Shown& shown : story_of(*sim, seed)) {
         INFO(sim->id << ": '" << shown.hint.text() << "' at " << shown.link);
+        if (shown.works) continue;
         const double needed = seconds_to_read(shown.hint.text());
         // A plural or a longer number may have added a word meanwhile.
         if (shown.by_itself) CHECK(shown.seconds >= needed - 0.2 - 2 * story_frame);

@@ -127,10 +127,11 @@ const OUTCOMES: Record<string, (state: any) => string> = {
   'sharding-strategies': ({ moved }) => `${moved} rows moved`,
   'split-brain-scenario': ({ leaders }) => `${leaders[1].replace('node-', 'Node ')} was elected`,
   'two-phase-commit': () => 'All accounts have changed',
+  'write-a-node': () => 'This run passed',
 };
 
 test('every sim announces each action and its result: once, briefly and correctly', async ({ context }) => {
-  test.slow(); // sixteen pages
+  test.slow(); // seventeen pages
   await Promise.all(
     SIMS.map(async (id) => {
       const page = await context.newPage();

@@ -1,15 +1,19 @@
 // The module of the pages outside of a browser: everything works there except the window.
 
+import { installInterpreter } from './interpreter.mjs';
+
 /** Takes the text of microsims.js and the bytes of microsims.wasm. */
 export async function openEngine(script, wasm) {
   const createMicroSims = new Function('window', 'document', `${script}; return createMicroSims;`)({}, {});
   const module = await WebAssembly.compile(wasm);
-  return createMicroSims({
+  const engine = await createMicroSims({
     instantiateWasm: (imports, done) => {
       WebAssembly.instantiate(module, imports).then(done);
       return {};
     },
   });
+  await installInterpreter(engine);
+  return engine;
 }
 
 /** Begins a sim as the page with that address does. */
@@ -21,6 +25,7 @@ export function openLink(engine, id, query) {
     const text = given.get(control.id);
     if (text !== null) said.push(engine.beginWith(control.id, text));
   }
+  if (given.has('program')) said.push(engine.beginWith('program', given.get('program')));
   if (given.has('do')) said.push(...JSON.parse(engine.play(given.get('do'), given.get('at') ?? '')));
   const wrong = said.filter(Boolean);
   if (wrong.length) throw new Error(`${id}?${query}: ${wrong.join('; ')}`);

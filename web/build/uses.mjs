@@ -64,11 +64,13 @@ export async function usesOf(script, wasm) {
     for (const width of WIDTHS) for (const height of HEIGHTS) open(id, { width, height, dark: height > 300, contrast: height > 300 });
     for (const only of ['first', 'x']) open(id, { only, timeline: false, stored: true });
     for (const settings of settingsOf(JSON.parse(engine.controls()))) open(id, { settings });
+    openPrograms(engine, turn, () => open(id));
     const first = ran();
     for (const width of WIDTHS.slice(0, 2)) {
       open(id, { width });
       play(engine, turn, width);
     }
+    playPrograms(engine, turn, () => open(id));
     engine.visit(id, 1);
     engine.comeBack();
     uses.set(id, { first, all: ran() });
@@ -158,6 +160,37 @@ export function play(engine, turn, width) {
   for (const table of ['x\0', '@plural\0n = 1\0stage.node_name\0{number|a|b}\0', '']) {
     engine.useTexts(table);
     look();
+  }
+}
+
+/** In a sim with a program: addresses that bring one. */
+function openPrograms(engine, turn, open) {
+  for (const text of engine.program() ? ['solution', 'x', 'x'.repeat(30_000)] : []) {
+    open();
+    engine.beginWith('program', text);
+    engine.setVisible(true);
+    turn();
+  }
+}
+
+/** In a sim with a program: each challenge with its solution, and with a program that fails. */
+function playPrograms(engine, turn, open) {
+  if (!engine.program()) return;
+  for (const challenge of JSON.parse(engine.controls()).find(({ id }) => id === 'challenge').options) {
+    for (const text of ['solution', '', 'x']) {
+      open();
+      engine.setVisible(true);
+      engine.set('challenge', challenge);
+      engine.setProgram(text);
+      for (const seconds of [0, 1]) {
+        engine.press('find');
+        engine.findMore();
+        seconds ? engine.advance(seconds) : engine.stopSearch();
+        turn();
+      }
+      for (const question of ['page', 'state', 'describe']) engine[question]();
+      engine.link('moment');
+    }
   }
 }
 

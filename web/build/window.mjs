@@ -1,5 +1,7 @@
 // Runs sims with a window under Node. They draw as in a page, but the pictures are lost unless `paint` takes them.
 
+import { installInterpreter } from './interpreter.mjs';
+
 const ignore = () => {};
 
 /**
@@ -38,6 +40,7 @@ export function windowsOf(script, paint = ignore) {
         return {};
       },
     });
+    await installInterpreter(engine);
     /** Draws the next frame, if there is one. */
     const turn = () => {
       const now = frames;

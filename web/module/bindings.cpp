@@ -2,6 +2,8 @@
 // with more than one value is JSON. A call that can be refused returns an empty text, or {"kind":
 // "type" or "range", "reason": ...}.
 
+#include "bindings.hpp"
+
 #include <emscripten.h>
 #include <emscripten/bind.h>
 #include <emscripten/val.h>
@@ -455,6 +457,14 @@ void resized() {
 }
 
 }  // namespace
+
+Session& page_session() {
+  return *session;
+}
+
+std::string page_answer(const std::optional<Refusal>& refusal) {
+  return answer(refusal);
+}
 
 EMSCRIPTEN_BINDINGS(microsims) {
   using emscripten::function;

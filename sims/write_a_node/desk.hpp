@@ -1,0 +1,35 @@
+#pragma once
+// What lies beside the run: the person's program, and the search. The workshop changes it, and all
+// models of its session read it.
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "stage/model/workshop.hpp"
+#include "write_a_node/playback.hpp"
+#include "write_a_node/programs.hpp"
+#include "write_a_node/search.hpp"
+
+namespace microsims::write_a_node_sim {
+
+struct Desk {
+  Source source;
+  Challenge written_for = Challenge::unique_ids;
+  bool unread = false;  // it came with a link, and nobody has pressed Run yet
+  std::optional<Search> search;
+  std::optional<Solved> solved;
+  /// The latest runs of this program. Going back in time repeats commands, and must not compute them again.
+  mutable std::vector<std::shared_ptr<const Playback>> finished;
+
+  /// Other challenges have their starting programs.
+  Source source_for(Challenge challenge) const {
+    return challenge == written_for ? source : Source{};
+  }
+};
+
+constexpr std::size_t longest_program = 20'000;  // bytes
+
+std::unique_ptr<Workshop> make_node_workshop();
+
+}  // namespace microsims::write_a_node_sim

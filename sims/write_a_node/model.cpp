@@ -1,0 +1,150 @@
+#include "write_a_node/model.hpp"
+
+#include <algorithm>
+
+#include "stage/model/words.hpp"
+
+namespace microsims::write_a_node_sim {
+namespace {
+
+using distributed::simulation::milliseconds;
+
+constexpr Time delayed_by = milliseconds(500), copy_later_by = milliseconds(150);
+// Each one computes the run anew, and a link computes it for each.
+constexpr std::size_t most_disturbances = 20;
+
+}  // namespace
+
+void WriteANode::declare() {
+  const auto changed = [this] { put_run_away(); };
+  controls_.choice("challenge", texts::challenge, setup_.challenge, challenges).changed = changed;
+  controls_.button("run", texts::run, [this] { begin_run(); });
+  // The workshop takes this press: a search is no part of a run.
+  controls_.button("find", texts::find, [] {}).when([this] { return !unread(); }, texts::run_first);
+  controls_.slider("nodes", texts::nodes, setup_.nodes, {1, workload::most_nodes, 1}).changed =
+      changed;
+  controls_.slider("operations", texts::operations, setup_.operations, {1, most_operations, 1})
+      .changed = changed;
+  controls_.toggle("lose", texts::lose, setup_.lose).changed = changed;
+  controls_.toggle("cut", texts::cut, setup_.cut).changed = changed;
+  controls_.toggle("restart", texts::restart, setup_.restart).changed = changed;
+}
+
+void WriteANode::put_run_away() {
+  record_.end_all(Delivery::lost, now());
+  earlier_ = record_.forgotten();
+  playback_.reset();
+  played_ = 0;
+}
+
+void WriteANode::begin_run() {
+  put_run_away();
+  if (record_.clock().empty()) record_.change_clock({});  // the timeline counts milliseconds
+  origin_ = now();
+  compute(setup_.settings(seed_));
+  next_event_ = 0;
+  note_events();
+}
+
+void WriteANode::compute(const workload::Settings& settings) {
+  constexpr std::size_t most_events_kept = 300'000;
+  std::vector<std::shared_ptr<const Playback>> none;
+  auto& finished = desk_ ? desk_->finished : none;
+  std::size_t events = 0;
+  for (const auto& playback : finished) {
+    if (playback->run.settings == settings) return void(playback_ = playback);
+    events += playback->events.size();
+  }
+  const auto program = load_program(setup_.challenge, source());
+  playback_ = std::make_shared<const Playback>(workload::run_workload(*program, settings));
+  if (events > most_events_kept || finished.size() > 2 * most_disturbances) finished.clear();
+  finished.push_back(playback_);
+}
+
+void WriteANode::note_events() {
+  for (const std::size_t end = playback_->first_after(played_); next_event_ < end; ++next_event_) {
+    playback_->note(playback_->events[next_event_], record_, origin_, earlier_);
+  }
+}
+
+Milliseconds WriteANode::busy() const {
+  return Milliseconds{playback_ ? std::max<Time>(0, whole_ms(playback_->run.ended_at - played_))
+                                : 0};
+}
+
+void WriteANode::pass(Milliseconds time) {
+  played_ += Microseconds{time}.count();
+  note_events();
+}
+
+// The clients' three seconds take five; the wait for the nodes to catch up takes two at most.
+double WriteANode::haste() const {
+  if (!playback_) return 1;
+  const Run& run = playback_->run;
+  if (played_ < run.settings.duration) return 0.6;
+  return std::clamp(distributed::simulation::to_seconds(run.ended_at - run.settings.duration) / 2,
+                    0.6, 10.0);
+}
+
+std::optional<Milliseconds> WriteANode::fails_at() const {
+  if (!playback_ || playback_->run.verdict.passed()) return std::nullopt;
+  return origin_ + Milliseconds{whole_ms(playback_->run.verdict.at)};
+}
+
+const workload::Fault* WriteANode::fault_now(workload::Fault::Kind kind,
+                                             std::optional<NodeId> node) const {
+  if (!playback_) return nullptr;
+  for (const workload::Fault& fault : playback_->run.faults) {
+    if (fault.kind != kind || played_ < fault.from || played_ >= fault.until) continue;
+    if (!node || std::count(fault.nodes.begin(), fault.nodes.end(), *node) > 0) return &fault;
+  }
+  return nullptr;
+}
+
+std::vector<Lane> WriteANode::lanes() const {
+  std::vector<Lane> lanes = lanes_of({}, static_cast<int>(setup_.nodes));
+  for (NodeId node = 0; node < setup_.nodes; ++node) {
+    lanes.push_back({fill(texts::lane_client, {{"node", node + 1}}), true});
+  }
+  if (playback_ && playback_->uses_service) lanes.push_back({"lin-kv"});
+  return lanes;
+}
+
+std::vector<MessageKind> WriteANode::message_kinds() const {
+  return {{"request", texts::kind_request, MarkKind::read},
+          {"answer", texts::kind_answer, MarkKind::settled},
+          {"message", texts::kind_message, MarkKind::write}};
+}
+
+std::optional<std::string> WriteANode::undisturbable(const Message&, Fault) const {
+  if (!moving()) return texts::run_is_over;
+  if (playback_->run.settings.disturbances.size() < most_disturbances) return std::nullopt;
+  return fill(texts::enough_disturbed, {{"count", most_disturbances}});
+}
+
+void WriteANode::disturb(const Message& message, Fault fault) {
+  using workload::Disturbance;
+  const MessageNumber number = message.number;  // the record may move its messages
+  const MessageNumber id = number - earlier_;
+  workload::Settings settings = playback_->run.settings;
+  settings.disturbances.push_back(
+      fault == Fault::drop    ? Disturbance{Disturbance::drop, id, played_}
+      : fault == Fault::delay ? Disturbance{Disturbance::delay, id, played_, delayed_by}
+                              : Disturbance{Disturbance::duplicate, id, played_, copy_later_by});
+  compute(settings);
+  // The past is the same, and is in the record. Only what the disturbance does at once is missing.
+  next_event_ = playback_->first_after(played_);
+  const std::vector<workload::Message>& messages = playback_->run.messages;
+  if (fault == Fault::drop) {
+    record_.end(number, Delivery::dropped, now());
+  } else if (fault == Fault::delay && id <= messages.size()) {
+    record_.postpone(number, origin_ + Microseconds{messages[id - 1].arrives_at});
+  }
+  for (std::size_t i = 0; i < messages.size(); ++i) {
+    const bool is_new = messages[i].copy_of && messages[i].copied_at == played_ &&
+                        !record_.find(earlier_ + static_cast<MessageNumber>(i + 1));
+    if (is_new) playback_->note({played_, Playback::Event::sent, i}, record_, origin_, earlier_);
+  }
+}
+
+}  // namespace microsims::write_a_node_sim

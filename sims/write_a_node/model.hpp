@@ -1,0 +1,76 @@
+#pragma once
+// Write a Node: a person's program runs on each node, clients ask, faults come, and a judge reads the
+// answers. Run computes the whole run at once; the model then plays it, one millisecond for each of its
+// own. The lanes are the core's places: the nodes, their clients, and the service.
+
+#include <memory>
+#include <optional>
+
+#include "stage/model/model.hpp"
+#include "write_a_node/desk.hpp"
+#include "write_a_node/playback.hpp"
+
+namespace microsims::write_a_node_sim {
+
+class WriteANode : public ModelOf<WriteANode> {
+ public:
+  explicit WriteANode(std::uint64_t seed) : seed_(seed) { declare(); }
+
+  /// Without a desk it runs the starting programs.
+  void use(std::shared_ptr<const Desk> desk) { desk_ = std::move(desk); }
+
+  const Setup& setup() const { return setup_; }
+  std::uint64_t seed() const { return seed_; }
+  Source source() const { return desk_ ? desk_->source_for(setup_.challenge) : Source{}; }
+  /// Whether the program came with a link, and has not run yet.
+  bool unread() const { return desk_ && desk_->unread && desk_->written_for == setup_.challenge; }
+  /// Null unless one is going on, or has just found no failing run.
+  const Search* search() const { return desk_ && desk_->search ? &*desk_->search : nullptr; }
+  const Solved* solved() const { return desk_ && desk_->solved ? &*desk_->solved : nullptr; }
+
+  /// Null before Run, and after a setting has changed.
+  const Run* run_shown() const { return playback_ ? &playback_->run : nullptr; }
+  /// How far that run has been played.
+  Time played() const { return played_; }
+  /// Whether it has been played up to its verdict.
+  bool judged() const { return playback_ && played_ >= playback_->run.verdict.at; }
+  std::optional<Milliseconds> fails_at() const;
+  /// The fault of that kind that goes on now, at that node if one is given; null if there is none.
+  const workload::Fault* fault_now(workload::Fault::Kind kind,
+                                   std::optional<NodeId> node = std::nullopt) const;
+
+  Milliseconds busy() const override;
+  double haste() const override;
+  void state(Json& json) const override;
+  std::vector<Fact> facts() const override;
+  std::string describe() const override;
+  Hint hint() const override;
+
+  std::vector<Lane> lanes() const override;
+  std::vector<MessageKind> message_kinds() const override;
+  std::string content_of(const Message& message) const override;
+  std::optional<std::string> undisturbable(const Message& message, Fault fault) const override;
+  void disturb(const Message& message, Fault fault) override;
+
+ protected:
+  void declare() override;
+  void pass(Milliseconds time) override;
+
+ private:
+  void put_run_away();
+  void begin_run();
+  void compute(const workload::Settings& settings);
+  void note_events();
+  Hint ending() const;
+
+  std::uint64_t seed_;
+  Setup setup_;
+  std::shared_ptr<const Desk> desk_;
+  std::shared_ptr<const Playback> playback_;
+  Milliseconds origin_ = 0ms;  // when Run was pressed
+  MessageNumber earlier_ = 0;  // messages of the runs before
+  Time played_ = 0;
+  std::size_t next_event_ = 0;
+};
+
+}  // namespace microsims::write_a_node_sim

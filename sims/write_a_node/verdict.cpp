@@ -1,0 +1,265 @@
+#include "write_a_node/verdict.hpp"
+
+#include <algorithm>
+
+#include "stage/model/words.hpp"
+
+namespace microsims::write_a_node_sim {
+namespace {
+
+// A string without its quotes; other JSON as it is.
+std::string_view unquoted(std::string_view json) {
+  return json.size() > 2 && json.front() == '"' ? json.substr(1, json.size() - 2) : json;
+}
+
+std::string value_in_words(std::string_view json) {
+  return clipped(unquoted(json), 24);
+}
+
+const Operation& named(const Run& run, std::size_t which) {
+  return run.operations[run.verdict.operations[which]];
+}
+
+// Why the verdict's node may not know what another one knows. A message that was lost on its way to that
+// node tells more than one that was lost elsewhere.
+Text advice_on_missing(const Run& run, Text without_faults) {
+  using distributed::simulation::Loss;
+  if (!run.verdict.restarts.empty()) return texts::advice_restart;
+  Loss loss = Loss::none;
+  for (const workload::Message& message : run.messages) {
+    const bool tells_more = loss == Loss::none || message.to == run.verdict.node;
+    if (message.lost() && tells_more) loss = message.loss;
+  }
+  if (loss == Loss::none) return without_faults;
+  return loss == Loss::cut ? texts::advice_cut : texts::advice_lost;
+}
+
+Judgement duplicate_id(const Run& run) {
+  const Operation &first = named(run, 0), &second = named(run, 1);
+  const std::string id = value_in_words(run.verdict.value);
+  const std::string at = time_of(first.ended_at), later = time_of(second.ended_at);
+  if (first.node != second.node) {
+    return {"duplicate-id",
+            fill(texts::id_at_two_nodes, {{"node", first.node + 1},
+                                          {"id", id},
+                                          {"client", first.client},
+                                          {"time", at},
+                                          {"other_node", second.node + 1},
+                                          {"other", second.client},
+                                          {"later", later}}),
+            texts::advice_two_nodes};
+  }
+  const bool restarted = !run.verdict.restarts.empty();
+  const std::string words = first.client == second.client
+                                ? fill(restarted ? texts::id_again_after_restart : texts::id_again,
+                                       {{"node", first.node + 1},
+                                        {"id", id},
+                                        {"client", first.client},
+                                        {"time", at},
+                                        {"later", later}})
+                                : fill(restarted ? texts::id_twice_after_restart : texts::id_twice,
+                                       {{"node", first.node + 1},
+                                        {"id", id},
+                                        {"client", first.client},
+                                        {"time", at},
+                                        {"other", second.client},
+                                        {"later", later}});
+  return {"duplicate-id", words, restarted ? texts::advice_restart : texts::advice_same_node};
+}
+
+// "Node 2 read 1 at 910 ms."
+std::string register_sentence(const Operation& operation) {
+  const NodeId node = operation.node + 1;
+  const bool open = operation.outcome == Operation::unknown;
+  const std::string time = time_of(open ? operation.called_at : operation.ended_at);
+  const std::string to = value_in_words(operation.argument), from = value_in_words(operation.from);
+  if (operation.outcome == Operation::failed) {
+    if (operation.code == workload::error_code::key_does_not_exist) {
+      return fill(texts::found_nothing, {{"node", node}, {"time", time}});
+    }
+    if (operation.kind == Operation::cas &&
+        operation.code == workload::error_code::precondition_failed) {
+      return fill(texts::found_other, {{"node", node}, {"from", from}, {"time", time}});
+    }
+    return fill(texts::refused,
+                {{"node", node}, {"row", row_of(operation, false)}, {"time", time}});
+  }
+  if (operation.kind == Operation::cas) {
+    return fill(open ? texts::may_have_changed : texts::changed,
+                {{"node", node}, {"from", from}, {"to", to}, {"time", time}});
+  }
+  if (operation.kind == Operation::write) {
+    return fill(open ? texts::may_have_written : texts::wrote,
+                {{"node", node}, {"value", to}, {"time", time}});
+  }
+  return fill(texts::has_read,
+              {{"node", node}, {"value", value_in_words(operation.result)}, {"time", time}});
+}
+
+Judgement not_linearizable(const Run& run) {
+  constexpr std::size_t most_named = 3;
+  const std::size_t count = run.verdict.operations.size();
+  std::string words;
+  for (std::size_t i = count > most_named ? count - 1 : 0; i < count; ++i) {
+    append(words, {register_sentence(named(run, i)), " "});
+  }
+  words += count > most_named ? fill(texts::no_order_of_many, {{"count", count - 1}})
+                              : std::string{texts::no_order};
+  return {"not-linearizable", words, texts::advice_one_copy};
+}
+
+Judgement wrong_sum(const Run& run) {
+  const Verdict& verdict = run.verdict;
+  const NodeId node = verdict.node + 1;
+  const std::string value = value_in_words(verdict.value), time = time_of(verdict.at);
+  const std::string words =
+      verdict.least == verdict.most
+          ? fill(texts::wrong_sum,
+                 {{"node", node}, {"value", value}, {"time", time}, {"sum", verdict.least}})
+          : fill(texts::wrong_sum_between, {{"node", node},
+                                            {"value", value},
+                                            {"time", time},
+                                            {"least", verdict.least},
+                                            {"most", verdict.most}});
+  const bool too_much = workload::whole_number(verdict.value).value_or(0) > verdict.most;
+  return {
+      "wrong-sum", words,
+      too_much ? texts::advice_counted_twice : advice_on_missing(run, texts::advice_same_moment)};
+}
+
+// The program has broken a rule of the interface, or a limit.
+Judgement stopped(const Run& run) {
+  const Verdict& verdict = run.verdict;
+  const NodeId node = verdict.node + 1;
+  const std::string value = value_in_words(verdict.value), time = time_of(verdict.at);
+  const auto at_line = [&](Text with, Text without) {
+    return verdict.line ? fill(with, {{"node", node}, {"line", verdict.line}})
+                        : fill(without, {{"node", node}});
+  };
+  switch (verdict.kind) {
+    case Verdict::too_many_steps:
+      return {"too-many-steps", at_line(texts::endless_in_line, texts::endless),
+              texts::advice_endless};
+    case Verdict::too_much_memory:
+      return {"too-much-memory", at_line(texts::memory_in_line, texts::memory),
+              texts::advice_memory};
+    case Verdict::too_many_messages:
+      return {"too-many-messages",
+              fill(texts::flood, {{"count", run.messages.size()}, {"time", time}, {"type", value}}),
+              texts::advice_flood};
+    case Verdict::too_many_timers:
+      return {"too-many-timers", fill(texts::timers, {{"time", time}}), texts::advice_timers};
+    case Verdict::too_many_bytes:
+      return {"too-many-bytes",
+              fill(texts::bytes,
+                   {{"megabytes", run.settings.limits.bytes / 1'000'000}, {"time", time}}),
+              texts::advice_bytes};
+    case Verdict::unknown_receiver:
+      return {"unknown-receiver", fill(texts::unknown_receiver, {{"node", node}, {"name", value}}),
+              texts::advice_receiver};
+    case Verdict::not_a_reply:
+      return {"not-a-reply", fill(texts::not_a_reply, {{"node", node}, {"time", time}}),
+              texts::advice_reply};
+    case Verdict::no_setup:
+      return {"no-setup", fill(texts::no_setup, {{"node", node}, {"type", value}}),
+              fill(texts::advice_setup, {{"type", value}})};
+    default: {
+      const std::string error = clipped(verdict.value, 110);
+      return {"error",
+              verdict.line ? fill(texts::error_in_line,
+                                  {{"node", node}, {"line", verdict.line}, {"error", error}})
+                           : fill(texts::error, {{"node", node}, {"error", error}}),
+              texts::advice_error};
+    }
+  }
+}
+
+}  // namespace
+
+std::string time_of(Time at) {
+  return ms_text(static_cast<double>(whole_ms(at)));
+}
+
+std::string clipped(std::string_view value, std::size_t most) {
+  if (value.size() <= most) return std::string{value};
+  // Not within a character of several bytes.
+  while (most > 0 && (static_cast<unsigned char>(value[most]) & 0xc0) == 0x80) --most;
+  return phrase({value.substr(0, most), "…"});
+}
+
+std::string row_of(const Operation& operation, bool ended) {
+  std::string request{workload::name_of(operation.kind)};
+  if (!operation.from.empty()) append(request, {" ", operation.from, "→", operation.argument});
+  if (operation.from.empty() && !operation.argument.empty()) {
+    append(request, {" ", unquoted(operation.argument)});
+  }
+  if (!ended) return request;
+  if (operation.code)
+    return fill(texts::row_error, {{"request", request}, {"code", *operation.code}});
+  if (operation.outcome != Operation::ok)
+    return fill(texts::row_unanswered, {{"request", request}});
+  if (operation.kind == Operation::read) return phrase({request, " ", operation.result});
+  return operation.result.empty() ? request : std::string{unquoted(operation.result)};
+}
+
+Judgement judgement_of(const Run& run) {
+  const Verdict& verdict = run.verdict;
+  const NodeId node = verdict.node + 1;
+  const std::string value = value_in_words(verdict.value), time = time_of(verdict.at);
+  const auto request = [&] { return workload::name_of(named(run, 0).kind); };
+  switch (verdict.kind) {
+    case Verdict::ok:
+      return {"ok", fill(texts::passed, {{"count", run.figures.ok}}), texts::advice_find};
+    case Verdict::wrong_type:
+      return {"wrong-type",
+              fill(texts::wrong_type, {{"node", node}, {"request", request()}, {"type", value}}),
+              fill(texts::advice_type, {{"type", verdict.expected}})};
+    case Verdict::bad_member:
+      return {"bad-member",
+              fill(texts::bad_member,
+                   {{"node", node}, {"request", request()}, {"member", verdict.expected}}),
+              texts::advice_member};
+    case Verdict::no_answer:
+      return {"no-answer",
+              fill(texts::no_answer, {{"node", node},
+                                      {"request", request()},
+                                      {"client", named(run, 0).client},
+                                      {"time", time_of(named(run, 0).called_at)}}),
+              texts::advice_answer};
+    case Verdict::only_errors:
+      return {"only-errors",
+              fill(texts::only_errors, {{"node", node}, {"request", request()}, {"code", value}}),
+              fill(texts::advice_errors, {{"request", request()}})};
+    case Verdict::wrong_echo:
+      return {"wrong-echo",
+              fill(texts::wrong_echo, {{"client", named(run, 0).client},
+                                       {"node", node},
+                                       {"sent", clipped(verdict.expected, 32)},
+                                       {"value", clipped(verdict.value, 32)}}),
+              texts::advice_echo};
+    case Verdict::duplicate_id:
+      return duplicate_id(run);
+    case Verdict::lost_message:
+      return {"lost-message",
+              fill(texts::lost_message, {{"node", named(run, 0).node + 1},
+                                         {"value", value},
+                                         {"time", time_of(named(run, 0).ended_at)},
+                                         {"other", named(run, 1).node + 1},
+                                         {"later", time}}),
+              advice_on_missing(run, texts::advice_pass_on)};
+    case Verdict::invented_message:
+      return {"invented-message",
+              fill(texts::invented, {{"node", node}, {"value", value}, {"time", time}}),
+              texts::advice_invented};
+    case Verdict::wrong_sum:
+      return wrong_sum(run);
+    case Verdict::not_linearizable:
+      return not_linearizable(run);
+    case Verdict::undecided:
+      return {"undecided", texts::undecided, texts::advice_undecided};
+    default:
+      return stopped(run);
+  }
+}
+
+}  // namespace microsims::write_a_node_sim

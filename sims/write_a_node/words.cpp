@@ -1,0 +1,166 @@
+// What Write a Node tells: its state, its figures, and the sentence above the scene.
+
+#include <algorithm>
+
+#include "stage/model/words.hpp"
+#include "write_a_node/model.hpp"
+#include "write_a_node/verdict.hpp"
+
+namespace microsims::write_a_node_sim {
+namespace {
+
+constexpr const char* outcome_ids[] = {"ok", "failed", "unknown"};
+constexpr const char* source_ids[] = {"start", "solution", "own"};
+
+void write_verdict(Json& json, const Run& run) {
+  const Judgement judgement = judgement_of(run);
+  json.member("ok", run.verdict.passed());
+  json.member("kind", judgement.id);
+  json.member("words", judgement.words);
+  json.member("seed", run.settings.seed);
+  json.member("atMs", whole_ms(run.verdict.at));
+  if (run.verdict.line) json.member("line", run.verdict.line);
+  json.objects("operations", run.verdict.operations, [&](std::size_t place) {
+    const Operation& operation = run.operations[place];
+    json.member("type", workload::name_of(operation.kind));
+    json.member("client", operation.client);
+    json.member("node", workload::node_name(operation.node));
+    json.member("calledAtMs", whole_ms(operation.called_at));
+    json.member("endedAtMs", whole_ms(operation.ended_at));
+    json.member("outcome", outcome_ids[operation.outcome]);
+    json.member("words", clipped(row_of(operation), 200));
+  });
+}
+
+void write_solved(Json& json, const Solved& solved) {
+  json.member("runs", solved.runs);
+  json.member("meetsGoals", solved.meets_goals());
+  json.objects("goals", solved.goals, [&](const Goal& goal) {
+    json.member("id", goal.id);
+    json.member("value", goal.value);
+    json.member("below", goal.below);
+    json.member("met", goal.met());
+  });
+}
+
+void write_search(Json& json, const Search& search) {
+  json.member("tried", search.tried());
+  json.member("of", search.planned());
+}
+
+template <typename Part>
+void write_or_null(Json& json, const char* name, const Part* part,
+                   void (*write)(Json&, const Part&)) {
+  json.key(name);
+  part ? json.object([&] { write(json, *part); }) : json.null();
+}
+
+std::string progress_of(const Search& search) {
+  if (search.shortens()) return texts::shortening;
+  return fill(texts::progress, {{"tried", search.tried()}, {"all", search.planned()}});
+}
+
+}  // namespace
+
+void WriteANode::state(Json& json) const {
+  constexpr std::size_t most_lines = 200;
+  const Run* run = run_shown();
+  json.member("challenge", id_of(challenges, setup_.challenge));
+  json.member("nodes", setup_.nodes);
+  json.member("program", unread() ? "link" : source_ids[static_cast<int>(source().kind)]);
+  json.member("running", search() != nullptr);
+  json.member("judged", judged());
+  write_or_null(json, "search", search(), write_search);
+  write_or_null(json, "solved", solved(), write_solved);
+  write_or_null(json, "verdict", run, write_verdict);
+  write_facts(json, facts());
+  std::span<const workload::LogLine> lines;
+  if (run) lines = std::span{run->log}.first(std::min(run->log.size(), most_lines));
+  json.objects("log", lines, [&](const workload::LogLine& line) {
+    json.member("atMs", whole_ms(line.at));
+    json.member("node", workload::node_name(line.node));
+    json.member("text", line.text);
+  });
+}
+
+// Of the whole run, however far it has been played.
+std::vector<Fact> WriteANode::facts() const {
+  const Run* run = run_shown();
+  const workload::Figures figures = run ? run->figures : workload::Figures{};
+  const auto known = [run](auto value) {
+    return run ? std::optional{static_cast<double>(value)} : std::nullopt;
+  };
+  return {counted_fact("operations", texts::operations,
+                       known(run ? run->operations.size() : 0).value_or(0)),
+          counted_fact("messages", texts::fact_messages, figures.between_nodes),
+          {"messagesPerOperation", texts::fact_per_operation, known(figures.per_operation)},
+          {"medianMs", texts::fact_median, known(whole_ms(figures.median)), milliseconds_unit},
+          {"slowestMs", texts::fact_slowest, known(whole_ms(figures.slowest)), milliseconds_unit}};
+}
+
+std::string WriteANode::describe() const {
+  const Named& challenge = challenges[static_cast<int>(setup_.challenge)];
+  std::string words = fill(
+      texts::situation,
+      {{"challenge", challenge.label}, {"nodes", setup_.nodes}, {"operations", setup_.operations}});
+  const auto add = [&](std::string_view sentence) { append(words, {" ", sentence}); };
+  if (setup_.lose) add(texts::will_lose);
+  if (setup_.cut) add(texts::will_cut);
+  if (setup_.restart) add(texts::will_restart);
+  if (search()) add(progress_of(*search()));
+  if (!playback_) {
+    add(demands_of(setup_.challenge).task);
+  } else if (!judged()) {
+    add(texts::playing);
+  } else {
+    add(judgement_of(playback_->run).words);
+    add(facts_in_words(facts()));
+  }
+  if (!solved()) return words;
+  add(ending().news);
+  for (const Goal& goal : solved()->goals) {
+    add(fill(
+        goal.met() ? texts::goal_met : texts::goal_missed,
+        {{"label", goal.label}, {"value", number_text(goal.value, 1)}, {"below", goal.below}}));
+  }
+  return words;
+}
+
+Hint WriteANode::ending() const {
+  Hint hint{.news = fill(solved()->meets_goals() ? texts::solved : texts::solved_without_goals,
+                         {{"runs", solved()->runs}}),
+            .words = texts::last_challenge,
+            .ending = true};
+  const std::size_t next = static_cast<std::size_t>(setup_.challenge) + 1;
+  if (next == std::size(challenges)) return hint;
+  hint.words = fill(texts::next_challenge, {{"challenge", challenges[next].label}});
+  hint.control = "challenge";
+  hint.value = std::string{challenges[next].id};
+  return hint;
+}
+
+Hint WriteANode::hint() const {
+  // A search may be over at once: the scene has its progress.
+  if (search()) return {.news = texts::searching};
+  if (solved()) return ending();
+  if (unread()) return {texts::came_with_link, texts::read_then_run, "run"};
+  if (!playback_) return {demands_of(setup_.challenge).task, texts::press_run, "run"};
+  if (!judged()) return {.news = texts::playing};
+  Judgement judgement = judgement_of(playback_->run);
+  return {std::move(judgement.words), std::move(judgement.advice),
+          playback_->run.verdict.passed() ? "find" : ""};
+}
+
+std::string WriteANode::content_of(const Message& message) const {
+  if (!playback_ || message.number <= earlier_) return {};
+  // The record of a session may be ahead of this model, and know messages of a later disturbance.
+  const std::size_t place = message.number - earlier_ - 1;
+  const auto& messages = playback_->run.messages;
+  const bool same = place < messages.size() &&
+                    static_cast<int>(messages[place].from) == message.from &&
+                    static_cast<int>(messages[place].to) == message.to &&
+                    origin_ + Microseconds{messages[place].sent_at} == message.sent;
+  return same ? clipped(messages[place].body.json, 120) : std::string{};
+}
+
+}  // namespace microsims::write_a_node_sim

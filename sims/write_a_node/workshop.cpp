@@ -1,0 +1,157 @@
+// The workshop of Write a Node: takes the program, holds a link back, and drives the search.
+
+#include <utility>
+
+#include "stage/model/session.hpp"
+#include "write_a_node/model.hpp"
+
+namespace microsims::write_a_node_sim {
+namespace {
+
+const WriteANode& node_sim(const Model& model) {
+  return static_cast<const WriteANode&>(model);
+}
+
+std::string query_of(const workload::Settings& settings) {
+  return phrase({"nodes=", settings.nodes, "&operations=", settings.operations,
+                 "&lose=", int{settings.lose}, "&cut=", int{settings.cut},
+                 "&restart=", int{settings.restart}});
+}
+
+class NodeWorkshop : public Workshop {
+ public:
+  void equip(Model& model) const override { static_cast<WriteANode&>(model).use(desk_); }
+
+  std::string program(const Model& model) const override {
+    const Source source = node_sim(model).source();
+    if (source.kind == Source::Kind::own) return source.text;
+    return example_text(node_sim(model).setup().challenge, source.kind);
+  }
+
+  std::optional<Refusal> set_program(Session& session, std::string_view text,
+                                     bool with_link) override {
+    if (text.size() > longest_program) {
+      return Refusal{Refusal::Kind::range,
+                     fill(texts::too_long, {{"most", longest_program}, {"bytes", text.size()}})};
+    }
+    const Challenge challenge = node_sim(session.model()).setup().challenge;
+    Source source = source_of(challenge, text);
+    if (source == desk_->source_for(challenge)) return std::nullopt;
+    stop();
+    held_.reset();
+    desk_->unread = with_link && source.kind == Source::Kind::own;
+    desk_->source = std::move(source);
+    desk_->written_for = challenge;
+    desk_->finished.clear();
+    session.start_over(session.seed(), "", true);
+    return std::nullopt;
+  }
+
+  std::string query(const Model& model) const override {
+    const Source source = node_sim(model).source();
+    if (source.kind == Source::Kind::start) return {};
+    return phrase(
+        {"&program=", source.kind == Source::Kind::own ? encoded(source.text) : "solution"});
+  }
+
+  bool holds_back(std::string_view commands, std::optional<std::string_view> at) override {
+    if (desk_->unread) held_ = Held{std::string{commands}, std::optional<std::string>{at}};
+    return desk_->unread;
+  }
+
+  bool owns(std::string_view control) const override { return control == "find"; }
+
+  bool takes(Session& session, const Command& command) override {
+    const Setup setup = node_sim(session.model()).setup();
+    const Control* control = session.model().controls().find(command.id);
+    if (control && command.value && control->value() == *command.value) return false;
+    stop();
+    const std::optional<Held> held = std::exchange(held_, std::nullopt);
+    if (command.id == "find") {
+      session.start_over(session.seed(), "", false);
+      if (own_settings_.empty()) own_settings_ = query_of(setup.settings(0));
+      desk_->search.emplace(setup, session.seed());
+      return true;
+    }
+    if (command.id == "run") return prepare_run(session, held);
+    if (!control) return false;
+    // The faults that a search has switched on for one challenge are not asked of the next.
+    const std::string settings = std::exchange(own_settings_, {});
+    if (command.id == "challenge" && !settings.empty()) {
+      session.start_over(session.seed(), settings, false);
+    }
+    return false;
+  }
+
+  bool working() const override { return desk_->search.has_value(); }
+
+  void work(Session& session) override {
+    const WriteANode& model = node_sim(session.model());
+    desk_->search->step(*load_program(model.setup().challenge, model.source()));
+    if (!desk_->search->done()) return;
+    const Search search = *std::exchange(desk_->search, std::nullopt);
+    session.start_over(static_cast<std::uint32_t>(search.outcome().seed),
+                       query_of(search.outcome()), false);
+    (void)session.press("run");
+    (void)session.advance(seconds_of(session.model().busy()));
+    if (const auto at = place_to_show(session.model())) (void)session.seek(seconds_of(*at));
+    desk_->solved = search.solved();
+  }
+
+  void reset() override {
+    stop();
+    own_settings_.clear();
+  }
+
+  std::optional<Milliseconds> place_to_show(const Model& model) const override {
+    return node_sim(model).fails_at();
+  }
+
+ private:
+  /// The moment of a link whose program has not run yet.
+  struct Held {
+    std::string commands;
+    std::optional<std::string> at;
+  };
+
+  static Source source_of(Challenge challenge, std::string_view text) {
+    using Kind = Source::Kind;
+    if (text.empty() || text == example_text(challenge, Kind::start)) return {};
+    if (text == "solution" || text == example_text(challenge, Kind::solution)) {
+      return {Kind::solution};
+    }
+    return {Kind::own, std::string{text}};
+  }
+
+  void stop() {
+    desk_->search.reset();
+    desk_->solved.reset();
+  }
+
+  // True if a link has run the program already.
+  bool prepare_run(Session& session, const std::optional<Held>& held) {
+    if (node_sim(session.model()).unread()) desk_->unread = false;
+    desk_->finished.clear();
+    if (held) {
+      (void)session.play(held->commands, held->at);
+      if (node_sim(session.model()).run_shown()) return true;
+    }
+    // Each run begins at 0 ms, so that the times in its verdict are those of the timeline.
+    if (session.end() > 0ms || node_sim(session.model()).run_shown()) {
+      session.start_over(session.seed(), "", false);
+    }
+    return false;
+  }
+
+  std::shared_ptr<Desk> desk_ = std::make_shared<Desk>();
+  std::optional<Held> held_;
+  std::string own_settings_;  // as the person had them before a search changed them
+};
+
+}  // namespace
+
+std::unique_ptr<Workshop> make_node_workshop() {
+  return std::make_unique<NodeWorkshop>();
+}
+
+}  // namespace microsims::write_a_node_sim

@@ -1,0 +1,214 @@
+// Write a Node with the core's C++ programs: how a run is played, searched for, and linked.
+
+#include "write_a_node/model.hpp"
+
+#include <algorithm>
+#include <catch2/catch_test_macros.hpp>
+
+#include "../keys.hpp"
+#include "../play.hpp"
+
+using namespace microsims;
+using namespace microsims::write_a_node_sim;
+
+namespace {
+
+std::unique_ptr<Session> open_node(std::string_view query) {
+  return play::open(*find_sim("write-a-node"), query);
+}
+
+const WriteANode& model_of(const Session& session) {
+  return static_cast<const WriteANode&>(session.model());
+}
+
+std::string link_of(const Session& session) {
+  std::string query;
+  REQUIRE_FALSE(session.moment_query(query));
+  return query;
+}
+
+void search(Session& session) {
+  play::press(session, "find");
+  REQUIRE_FALSE(session.advance(0));
+}
+
+double watch(Session& session) {
+  double wall = 0;
+  for (; session.running() && wall < 60; wall += 0.02) session.tick(0.02);
+  return wall;
+}
+
+const Message& first_between_nodes(Session& session) {
+  const auto travels = [](const Message& message) { return message.travels(); };
+  while (std::ranges::none_of(session.record().messages(), travels) && session.model().moving()) {
+    REQUIRE_FALSE(session.advance(0.01));
+  }
+  REQUIRE(session.model().moving());
+  return *std::ranges::find_if(session.record().messages(), travels);
+}
+
+}  // namespace
+
+TEST_CASE("Run has its verdict at once, and messages come as time passes", "[write-a-node]") {
+  const auto session = open_node("?challenge=broadcast");
+  CHECK(play::state(session->model()).find("\"verdict\":null") != std::string::npos);
+  play::press(*session, "run");
+  CHECK(play::state(session->model()).find("\"verdict\":{\"ok\":true") != std::string::npos);
+  const std::size_t early = session->record().messages().size();
+  REQUIRE_FALSE(session->advance(play::long_enough));
+  const Run& run = *model_of(*session).run_shown();
+  const auto shown = std::ranges::count_if(run.messages, [](const auto& m) { return !m.setup; });
+  CHECK(early < 5);
+  CHECK(std::ssize(session->record().messages()) == shown);
+  CHECK(session->hint().control == "find");
+  CHECK_FALSE(session->hint().ending);
+}
+
+TEST_CASE("Each starting program but Echo's is broken by a search", "[write-a-node]") {
+  for (const auto& [challenge, kind, fault] :
+       {std::tuple{"unique-ids", Verdict::duplicate_id, true},
+        {"broadcast", Verdict::lost_message, true},
+        {"counter", Verdict::wrong_sum, false},
+        {"register", Verdict::not_linearizable, false}}) {
+    INFO(challenge);
+    const auto session = open_node(phrase({"?challenge=", challenge}));
+    search(*session);
+    const WriteANode& model = model_of(*session);
+    CHECK(model.run_shown()->verdict.kind == kind);
+    CHECK(model.run_shown()->faults.empty() != fault);
+    CHECK(model.fails_at() == session->now());
+    CHECK_FALSE(model.solved());
+    CHECK(session->hint().control.empty());
+    CHECK(play::all_of(open_node(link_of(*session))->model()) == play::all_of(model));
+    CHECK(link_of(*session).find("find") == std::string::npos);
+  }
+}
+
+TEST_CASE("A search that finds nothing is the ending, with goals and the next challenge",
+          "[write-a-node]") {
+  for (std::size_t i = 0; i < std::size(challenges); ++i) {
+    INFO(challenges[i].id);
+    const auto session = open_node(phrase({"?program=solution&challenge=", challenges[i].id}));
+    search(*session);
+    REQUIRE(model_of(*session).solved());
+    CHECK(model_of(*session).solved()->runs > 200);
+    CHECK(session->hint().ending);
+    if (i + 1 == std::size(challenges)) break;
+    CHECK(session->hint().value == Value{challenges[i + 1].id});
+    play::follow(*session, session->hint());
+    CHECK_FALSE(model_of(*session).solved());
+    CHECK(model_of(*session).source().kind == Source::Kind::start);
+  }
+}
+
+TEST_CASE("One node and one operation solve nothing", "[write-a-node]") {
+  const auto session = open_node("?challenge=counter&nodes=1&operations=1");
+  search(*session);
+  CHECK(model_of(*session).fails_at());
+}
+
+TEST_CASE("A search works in slices, also while paused, and any command ends it",
+          "[write-a-node]") {
+  const auto session = open_node("?challenge=echo");
+  session->pause();
+  play::press(*session, "find");
+  for (int i = 0; i < 5; ++i) session->tick(0.016);
+  REQUIRE(model_of(*session).search());
+  CHECK(model_of(*session).search()->tried() == 5);
+  CHECK(play::state(session->model()).find("\"running\":true") != std::string::npos);
+  play::set(*session, "nodes", "4");
+  CHECK_FALSE(session->working());
+  std::vector<std::string> warnings;
+  CHECK_FALSE(play::open(session->sim(), "?do=find@0", &warnings)->working());
+  CHECK(warnings.size() == 1);
+}
+
+TEST_CASE("Reset and the next challenge undo what a search has set", "[write-a-node]") {
+  const auto session = open_node("?seed=7&lose=true");
+  const std::string loaded = link_of(*session);
+  search(*session);
+  CHECK(model_of(*session).setup().restart);
+  play::press(*session, "reset");
+  CHECK(link_of(*session) == loaded);
+  search(*session);
+  play::set(*session, "challenge", "broadcast");
+  const Setup& setup = model_of(*session).setup();
+  CHECK((setup.lose && !setup.restart && setup.operations == 12));
+}
+
+TEST_CASE("The wall clock plays a run to its end, then shows where it failed", "[write-a-node]") {
+  const auto session = open_node("");
+  search(*session);
+  play::press(*session, "run");
+  CHECK(session->now() == 0ms);
+  const double wall = watch(*session);
+  CHECK((wall > 3 && wall < 9));
+  CHECK(session->now() == model_of(*session).fails_at());
+  CHECK(session->end() == Microseconds{model_of(*session).run_shown()->ended_at});
+  session->resume();
+  watch(*session);
+  CHECK(session->at_end());
+}
+
+TEST_CASE("A dropped message changes the verdict, and not the past", "[write-a-node]") {
+  const auto session = open_node("?challenge=broadcast&do=run@0");
+  const Message message = first_between_nodes(*session);
+  CHECK(session->words_of(message).find(": {\"type\":") != std::string::npos);
+  const double before = seconds_of(session->now()) - 0.001;
+  play::set(*session, "drop", phrase({"m", message.number}));
+  CHECK(model_of(*session).run_shown()->verdict.kind == Verdict::lost_message);
+  REQUIRE_FALSE(session->advance(play::long_enough));
+  CHECK(session->record().find(message.number)->fate == Delivery::dropped);
+  REQUIRE_FALSE(session->seek(before));
+  CHECK(model_of(*session).run_shown()->verdict.passed());
+}
+
+TEST_CASE("A delayed message and a copy arrive later", "[write-a-node]") {
+  const auto session = open_node("?challenge=broadcast&do=run@0");
+  const Message message = first_between_nodes(*session);
+  for (const char* fault : {"duplicate", "delay"})
+    play::set(*session, fault, phrase({"m", message.number}));
+  REQUIRE_FALSE(session->advance(play::long_enough));
+  const auto& messages = session->record().messages();
+  CHECK(session->record().find(message.number)->ended == message.due + 500ms);
+  REQUIRE(std::ranges::count(messages, message.number, &Message::copy_of) == 1);
+  CHECK(std::ranges::find(messages, message.number, &Message::copy_of)->ended ==
+        message.due + 150ms);
+}
+
+TEST_CASE("Another program starts over with the same seed and settings, and is in the link once",
+          "[write-a-node]") {
+  const auto session = open_node("");
+  search(*session);
+  const std::uint32_t seed = session->seed();
+  Workshop& workshop = *session->workshop();
+  REQUIRE_FALSE(workshop.set_program(*session, "", false));
+  CHECK(model_of(*session).fails_at());
+  REQUIRE_FALSE(workshop.set_program(*session, "solution", false));
+  CHECK((session->end() == 0ms && session->seed() == seed && model_of(*session).setup().restart));
+  play::press(*session, "run");
+  CHECK(model_of(*session).run_shown()->verdict.passed());
+
+  REQUIRE_FALSE(workshop.set_program(*session, "a & b\n", false));
+  play::press(*session, "reset");
+  for (const std::string& query : {link_of(*session), session->settings_query()}) {
+    CHECK(query.find("program=") == query.rfind("program="));
+    const auto linked = open_node(query);
+    CHECK(linked->workshop()->program(linked->model()) == "a & b\n");
+  }
+  CHECK(workshop.set_program(*session, std::string(longest_program + 1, ' '), false));
+  CHECK(workshop.program(session->model()) == "a & b\n");
+}
+
+TEST_CASE("A program from a link waits for Run, and its moment comes then", "[write-a-node]") {
+  const auto session = open_node("?program=x&do=nodes=5@0,run@0&at=0.5");
+  const play::ShowKeys keys{session->sim()};
+  REQUIRE_FALSE(session->advance(1));
+  CHECK_FALSE(model_of(*session).run_shown());
+  CHECK(play::says(session->hint().news, texts::came_with_link));
+  CHECK(session->press("find"));
+  play::press(*session, "run");
+  CHECK(model_of(*session).run_shown()->settings.nodes == 5);
+  CHECK(session->now() == 500ms);
+  CHECK(play::enabled(session->model(), "find"));
+}

@@ -1,0 +1,93 @@
+// Each kind of verdict in words.
+
+#include "write_a_node/verdict.hpp"
+
+#include <catch2/catch_test_macros.hpp>
+#include <set>
+
+#include "../grammar.hpp"
+#include "stage/model/announcer.hpp"
+#include "workload/examples.hpp"
+
+using namespace microsims;
+using namespace microsims::write_a_node_sim;
+
+namespace {
+
+Operation answered(Operation::Kind kind, NodeId node, std::uint32_t client, Time ms) {
+  return {.kind = kind,
+          .outcome = Operation::ok,
+          .client = client,
+          .node = node,
+          .called_at = 1000 * ms,
+          .ended_at = 1000 * ms};
+}
+
+}  // namespace
+
+TEST_CASE("A verdict names the answers that contradict each other", "[write-a-node]") {
+  Run run;
+  run.operations = {answered(Operation::generate, 1, 1, 40),
+                    answered(Operation::generate, 1, 3, 910)};
+  run.verdict = {
+      .kind = Verdict::duplicate_id, .operations = {0, 1}, .restarts = {0}, .value = "\"n2-17\""};
+  CHECK(judgement_of(run).words ==
+        "Node 2 gave n2-17 to client 1 at 40\u00a0ms and to client 3 at 910\u00a0ms, after its "
+        "restart.");
+  run.operations[1].node = 2;
+  CHECK(judgement_of(run).words.find("and Node 3 gave it") != std::string::npos);
+
+  run.operations = {answered(Operation::write, 0, 1, 40), answered(Operation::read, 1, 2, 90)};
+  run.operations[0].argument = "3";
+  run.operations[1].result = "1";
+  run.verdict.kind = Verdict::not_linearizable;
+  CHECK(judgement_of(run).words.starts_with(
+      "Node 1 wrote 3 at 40\u00a0ms. Node 2 read 1 at 90\u00a0ms."));
+
+  run.verdict = {.kind = Verdict::program_error, .value = "ReferenceError: x", .line = 7};
+  CHECK(judgement_of(run).words == "Node 1 stopped in line 7 with “ReferenceError: x”.");
+}
+
+TEST_CASE("Each kind of verdict has its own words and advice, short enough to be said",
+          "[write-a-node]") {
+  Run run;
+  run.operations = {answered(Operation::broadcast, 0, 1, 2040),
+                    answered(Operation::read, 24, 25, 7910)};
+  std::set<std::string> ids, sentences;
+  for (int kind = Verdict::ok; kind <= Verdict::undecided; ++kind) {
+    run.verdict = {.kind = static_cast<Verdict::Kind>(kind),
+                   .at = 7'910'000,
+                   .node = 24,
+                   .operations = {0, 1},
+                   .value = std::string(500, 'v'),
+                   .expected = "broadcast_ok",
+                   .line = 120};
+    const Judgement judgement = judgement_of(run);
+    const std::string said = judgement.words + " " + judgement.advice;
+    INFO(said);
+    CHECK(ids.insert(judgement.id).second);
+    CHECK(sentences.insert(judgement.words).second);
+    CHECK_FALSE(judgement.advice.empty());
+    CHECK(said.size() <= Announcer::longest);
+    CHECK(play::badly_begun(said) == "");
+  }
+}
+
+TEST_CASE("What the starting programs get to hear fits an announcement", "[write-a-node]") {
+  for (const Challenge challenge :
+       {Challenge::unique_ids, Challenge::broadcast, Challenge::g_counter, Challenge::lin_kv}) {
+    for (std::uint32_t seed = 0; seed < 100; ++seed) {
+      const Setup setup{challenge,     2 + seed % 24, 1 + seed,
+                        seed % 2 == 0, seed % 3 == 0, seed % 5 == 0};
+      const Judgement judgement = judgement_of(
+          workload::run_workload(*workload::naive_program(challenge), setup.settings(seed)));
+      INFO(judgement.words);
+      CHECK(judgement.words.size() + judgement.advice.size() < Announcer::longest);
+    }
+  }
+}
+
+TEST_CASE("A long value is cut between characters", "[write-a-node]") {
+  CHECK(clipped("äöü", 6) == "äöü");
+  CHECK(clipped("äöü", 3) == "ä…");
+}

@@ -1,0 +1,97 @@
+// Between the module and the page of a sim in which a person writes a program; web/module/engine.ts has
+// the types. The page sets `interpreter` and `example` on the module.
+//
+// Every page loads the bound functions and all that they call by name. So they only call the workshop's
+// virtual functions, which are in the parts of the sim that has one.
+
+#include <emscripten.h>
+#include <emscripten/bind.h>
+#include <emscripten/val.h>
+
+#include <utility>
+
+#include "bindings.hpp"
+#include "write_a_node/programs.hpp"
+
+using emscripten::val;
+using namespace microsims;
+
+namespace {
+
+// clang-format off
+// In quotes, or the Closure Compiler renames the property.
+EM_JS(emscripten::EM_VAL, call_page, (bool example, const char* first, const char* second), {
+  const ask = Module[example ? "example" : "interpreter"];
+  return Emval.toHandle(ask && ask(UTF8ToString(first), second ? UTF8ToString(second) : undefined));
+});
+// clang-format on
+
+/// Nothing if the page has not installed that function.
+std::optional<std::string> ask_page(bool example, const char* first, const char* second) {
+  const val answer = val::take_ownership(call_page(example, first, second));
+  return answer.isString() ? std::optional{answer.as<std::string>()} : std::nullopt;
+}
+
+std::string program() {
+  const Workshop* workshop = page_session().workshop();
+  return workshop ? workshop->program(page_session().model()) : std::string{};
+}
+
+std::string set_program(const val& text) {
+  Workshop* workshop = page_session().workshop();
+  if (!workshop || !text.isString()) {
+    return page_answer(Refusal{Refusal::Kind::type,
+                               workshop ? "program takes a text" : "this sim has no program"});
+  }
+  return page_answer(workshop->set_program(page_session(), text.as<std::string>(), false));
+}
+
+bool find_more() {
+  Session& session = page_session();
+  if (!session.working()) return false;
+  session.workshop()->work(session);
+  page_answer({});
+  return session.working();
+}
+
+void stop_search() {
+  if (!page_session().working()) return;
+  page_session().workshop()->reset();
+  page_answer({});
+}
+
+}  // namespace
+
+// These two replace the weak ones of sims/write_a_node/programs.cpp.
+namespace microsims::write_a_node_sim {
+
+std::string example_text(Challenge challenge, Source::Kind kind) {
+  return ask_page(true, id_of(challenges, challenge),
+                  kind == Source::Kind::start ? "start" : "solution")
+      .value_or("");
+}
+
+std::unique_ptr<workload::Program> load_program(Challenge challenge, const Source& source) {
+  struct Interpreted : workload::Program {
+    std::string text;
+
+    workload::Effects handle(const workload::Call& call) override {
+      const auto effects = ask_page(false, workload::call_text(call).c_str(),
+                                    call.kind == workload::Call::begin ? text.c_str() : nullptr);
+      return effects ? workload::parse_effects(*effects) : missing_interpreter()->handle(call);
+    }
+  };
+  auto interpreted = std::make_unique<Interpreted>();
+  interpreted->text =
+      source.kind == Source::Kind::own ? source.text : example_text(challenge, source.kind);
+  return interpreted;
+}
+
+}  // namespace microsims::write_a_node_sim
+
+EMSCRIPTEN_BINDINGS(microsims_programs) {
+  emscripten::function("program", &program);
+  emscripten::function("setProgram", &set_program);
+  emscripten::function("findMore", &find_more);
+  emscripten::function("stopSearch", &stop_search);
+}
