@@ -2,17 +2,10 @@
 // reason. At random, from fixed seeds; PLAYS=100 plays a hundred times as long.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { test } from 'node:test';
-import { bundle } from '../../web/build/bundle.mjs';
-import { openEngine } from '../../web/build/engine.mjs';
+import { load, newEngine } from './play.mjs';
 
-const folder = process.env.MODULE ?? 'build/web/web';
-const engine = await openEngine(
-  readFileSync(join(folder, 'microsims.js'), 'utf8'),
-  readFileSync(join(folder, 'microsims.wasm')),
-);
+const engine = await newEngine();
 const ids = JSON.parse(engine.simIds());
 const plays = Number(process.env.PLAYS ?? 1);
 
@@ -26,8 +19,6 @@ globalThis.window = {
   parent: { postMessage: (message) => said.push(message) },
   addEventListener: (_type, listener) => (hear = listener),
 };
-const load = async (path) =>
-  import(`data:text/javascript,${encodeURIComponent(await bundle(path, { minify: false, format: 'esm' }))}`);
 const { Parameters } = await load('web/page/parameters.ts');
 const { Contract } = await load('web/page/contract.ts');
 const { listenToHost } = await load('web/page/messages.ts');

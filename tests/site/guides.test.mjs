@@ -2,25 +2,18 @@
 // begins, doing what it says ends it, and a guess then has an outcome.
 
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { aboutSim } from '../../web/build/about.mjs';
-import { bundle } from '../../web/build/bundle.mjs';
-import { sims } from './play.mjs';
+import { load, simIds, sims } from './play.mjs';
 
 const PATIENCE = 60; // simulated seconds
 const LOOK = 0.25;
 const READING = 70; // between two steps
 
-const code = await bundle('web/page/conditions.ts', { minify: false, format: 'esm' });
-const { holds, read } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
+const { holds, read } = await load('web/page/conditions.ts');
 const open = await sims();
 
-const ids = readdirSync('sims')
-  .filter((folder) => existsSync(`sims/${folder}/about.json`))
-  .map((folder) => folder.replaceAll('_', '-'));
-
-for (const id of ids) {
+for (const id of simIds) {
   const { guide } = aboutSim(id);
   test(`the guide of ${id} can be played to its end`, (t) => {
     const sim = open(id);

@@ -5,16 +5,13 @@
 //   LESSON=leader-election node --test tests/site/lessons.test.mjs
 
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { aboutSim } from '../../web/build/about.mjs';
-import { sims } from './play.mjs';
+import { simIds, sims } from './play.mjs';
 import { study } from './student.mjs';
 
-const ids = readdirSync('sims')
-  .filter((folder) => existsSync(`sims/${folder}/about.json`))
-  .map((folder) => folder.replaceAll('_', '-'))
-  .filter((id) => (process.env.LESSON ?? id) === id);
+const ids = simIds.filter((id) => (process.env.LESSON ?? id) === id);
 
 const ABOUT = /on average|\bmean\b/i;
 const MOSTLY = /mostly|\bmost\b|usually|often|rarely|chance|nearly always|of ten|in ten/i;

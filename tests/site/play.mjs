@@ -5,17 +5,27 @@
 //
 // MODULE names the folder of another module than the one from tools/build.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { bundle } from '../../web/build/bundle.mjs';
 import { openEngine, openLink } from '../../web/build/engine.mjs';
 
 const folder = process.env.MODULE ?? 'build/web/web';
 
+/** The ids of all sims that have a lesson. */
+export const simIds = readdirSync('sims')
+  .filter((name) => existsSync(`sims/${name}/about.json`))
+  .map((name) => name.replaceAll('_', '-'));
+
+/** Imports a script of the pages. */
+export const load = async (path) =>
+  import(`data:text/javascript,${encodeURIComponent(await bundle(path, { minify: false, format: 'esm' }))}`);
+
+export const newEngine = () =>
+  openEngine(readFileSync(join(folder, 'microsims.js'), 'utf8'), readFileSync(join(folder, 'microsims.wasm')));
+
 export async function sims() {
-  const engine = await openEngine(
-    readFileSync(join(folder, 'microsims.js'), 'utf8'),
-    readFileSync(join(folder, 'microsims.wasm')),
-  );
+  const engine = await newEngine();
   const act = (refusal) => {
     if (refusal) throw new Error(JSON.parse(refusal).reason);
   };

@@ -5,8 +5,7 @@
 // Time is wall-clock time, so the sim waits for the student where it waits for people.
 
 import assert from 'node:assert/strict';
-import { bundle } from '../../web/build/bundle.mjs';
-import { sims } from './play.mjs';
+import { load, sims } from './play.mjs';
 
 const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);
 const PATIENCE = 240; // seconds
@@ -14,8 +13,7 @@ const LOOK = 0.25;
 /** Seconds that a student thinks before each action: everybody has a different pace. */
 const THOUGHT = [0.5, 0, 1.5, 4, 11];
 
-const code = await bundle('web/page/conditions.ts', { minify: false, format: 'esm' });
-const { holds, read } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
+const { holds, read } = await load('web/page/conditions.ts');
 const open = await sims();
 
 /** The value that a finding looks at, and whether the finding is true. */

@@ -172,15 +172,9 @@ TEST_CASE("The messages of an election can be seen on their way", "[election]") 
 }
 
 TEST_CASE("Bully refuses invalid clusters and starters", "[election]") {
-  BullyOptions none;
-  none.nodes = 0;
-  CHECK_THROWS_AS(Bully(none, Generator{1}), std::invalid_argument);
-  BullyOptions hasty;
-  hasty.answer_timeout = 0;
-  CHECK_THROWS_AS(Bully(hasty, Generator{1}), std::invalid_argument);
-  BullyOptions silent;
-  silent.timeout_low = 0;
-  CHECK_THROWS_AS(Bully(silent, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Bully({.nodes = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Bully({.answer_timeout = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Bully({.timeout_low = 0}, Generator{1}), std::invalid_argument);
   CHECK_THROWS_AS(bully_messages({true, false}, 1), std::invalid_argument);
   CHECK_THROWS_AS(bully_messages({true, false}, 2), std::out_of_range);
   Bully bully = bully_of(3);

@@ -3,7 +3,6 @@
 #include <catch2/catch_test_macros.hpp>
 #include <set>
 #include <stdexcept>
-#include <string>
 
 #include "../simulation/disturbed.hpp"
 
@@ -247,41 +246,14 @@ TEST_CASE("A timeout can be set, so that votes split or a node stands first", "[
   CHECK(raft.victories().size() == 1);
 }
 
-TEST_CASE("The same seed elects the same leaders", "[election]") {
-  RaftOptions options;
-  options.latency = simulation::Latency::exponential(milliseconds(5), milliseconds(30));
-  options.loss = 0.05;
-  const auto run = [&](std::uint64_t seed) {
-    Raft raft(options, Generator{seed});
-    std::string history;
-    for (int i = 1; i <= 20; ++i) {
-      raft.advance_to(seconds(i));
-      const NodeId node = static_cast<NodeId>(i % 5);
-      if (i % 2 == 0) raft.crash(node);
-      if (i % 3 == 0) raft.restart((node + 1) % 5);
-    }
-    for (const Raft::Victory& victory : raft.victories()) {
-      history += std::to_string(victory.term) + ":" + std::to_string(victory.leader) + "@" +
-                 std::to_string(victory.at) + " ";
-    }
-    return history;
-  };
-  CHECK(run(1) == run(1));
-  CHECK(run(1) != run(2));
-}
-
 TEST_CASE("Raft refuses invalid clusters", "[election]") {
-  const auto make = [](auto change) {
-    RaftOptions options;
-    change(options);
-    return Raft(options, Generator{1});
-  };
-  CHECK_THROWS_AS(make([](RaftOptions& o) { o.nodes = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](RaftOptions& o) { o.nodes = 65; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](RaftOptions& o) { o.timeout_low = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](RaftOptions& o) { o.timeout_high = 1; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](RaftOptions& o) { o.heartbeat_interval = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](RaftOptions& o) { o.loss = 2; }), std::invalid_argument);
+  CHECK_THROWS_AS(Raft({.nodes = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Raft({.nodes = 65}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Raft({.timeout_low = 0}, Generator{1}), std::invalid_argument);
+  CHECK_NOTHROW(Raft({.timeout_low = 1, .timeout_high = 1}, Generator{1}));  // a microsecond
+  CHECK_THROWS_AS(Raft({.timeout_high = 1}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Raft({.heartbeat_interval = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Raft({.loss = 2}, Generator{1}), std::invalid_argument);
   Raft raft = raft_of(3, 1);
   CHECK_THROWS_AS(raft.crash(3), std::out_of_range);
   CHECK_THROWS_AS(raft.restart(3), std::out_of_range);
@@ -381,12 +353,4 @@ TEST_CASE("A vote or a request for it that arrives twice changes neither the win
       }
     }
   }
-}
-
-TEST_CASE("The shortest timeout is a microsecond", "[election]") {
-  RaftOptions options;
-  options.timeout_low = options.timeout_high = 1;
-  CHECK_NOTHROW(Raft{options, Generator{1}});
-  options.timeout_low = 0;
-  CHECK_THROWS_AS(Raft(options, Generator{1}), std::invalid_argument);
 }

@@ -49,13 +49,3 @@ TEST_CASE("Leaving out a rule of Raft breaks the promise that the rule protects"
     CHECK(broken);
   }
 }
-
-TEST_CASE("The same seed runs the same schedule", "[election]") {
-  Generator first{63}, second{63};
-  for (int i = 0; i < 100; ++i) {
-    const ScheduleResult a = run_random_schedule(first), b = run_random_schedule(second);
-    REQUIRE(a.events == b.events);
-    REQUIRE(a.elections == b.elections);
-    REQUIRE(a.leaders == b.leaders);
-  }
-}

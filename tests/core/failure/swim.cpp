@@ -5,7 +5,6 @@
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <stdexcept>
-#include <string>
 
 #include "failure/swim_detection.hpp"
 #include "random/distributions.hpp"
@@ -18,21 +17,6 @@ namespace {
 
 constexpr MemberState alive = MemberState::alive, suspect = MemberState::suspect,
                       dead = MemberState::dead;
-
-// All that is observable, as text.
-std::string picture(const Swim& group) {
-  std::string text;
-  for (std::uint32_t a = 0; a < group.members(); ++a) {
-    for (std::uint32_t b = 0; b < group.members(); ++b) {
-      text += "ASD"[static_cast<int>(group.opinion(a, b).state)];
-      text += std::to_string(group.opinion(a, b).incarnation);
-    }
-  }
-  for (const SwimMessage& message : group.messages()) {
-    text += ' ' + std::to_string(message.from) + '>' + std::to_string(message.to);
-  }
-  return text;
-}
 
 }  // namespace
 
@@ -52,23 +36,6 @@ TEST_CASE("An update changes an opinion exactly as SWIM's table says", "[failure
       CHECK_FALSE(wins(alive, i, dead, j));
       CHECK_FALSE(wins(suspect, i, dead, j));
       CHECK_FALSE(wins(dead, i, dead, j));
-    }
-  }
-}
-
-TEST_CASE("An update that arrives twice, or after a later one, changes nothing", "[failure]") {
-  const MemberState states[] = {alive, suspect, dead};
-  std::vector<MemberUpdate> updates;
-  for (std::uint32_t incarnation = 0; incarnation < 3; ++incarnation) {
-    for (const MemberState state : states) updates.push_back({0, state, incarnation});
-  }
-  for (const MemberUpdate& first : updates) {
-    CHECK_FALSE(overrides(first, first));
-    for (const MemberUpdate& second : updates) {
-      // Whichever won, neither changes the opinion again.
-      const MemberUpdate& kept = overrides(second, first) ? second : first;
-      if (overrides(second, first)) CHECK_FALSE(overrides(first, kept));
-      CHECK_FALSE(overrides(kept, kept));
     }
   }
 }
@@ -251,19 +218,6 @@ TEST_CASE("Opinions obey SWIM in every run: no incarnation falls, nobody rises f
       }
     }
   }
-}
-
-TEST_CASE("The same seed gives the same group, another seed another", "[failure]") {
-  std::vector<std::string> pictures;
-  for (const std::uint64_t seed : {1u, 1u, 2u}) {
-    Generator chance{seed};
-    Swim group{{.members = 9, .loss = 0.2}, chance};
-    group.stop(3);
-    for (int period = 0; period < 7; ++period) group.run_period(chance);
-    pictures.push_back(picture(group));
-  }
-  CHECK(pictures[0] == pictures[1]);
-  CHECK(pictures[0] != pictures[2]);
 }
 
 TEST_CASE("Swim refuses what makes no sense", "[failure]") {

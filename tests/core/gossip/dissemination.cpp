@@ -28,21 +28,6 @@ double mean_rounds(Exchange exchange, std::uint32_t nodes, int runs, std::uint64
   return sum / runs;
 }
 
-// Everything that a page shows of a state.
-std::vector<int> picture(const Dissemination& spread) {
-  std::vector<int> seen;
-  for (std::uint32_t node = 0; node < spread.nodes(); ++node) {
-    seen.push_back(static_cast<int>(spread.status(node)));
-  }
-  for (const Contact& contact : spread.contacts()) {
-    seen.push_back(static_cast<int>(contact.from));
-    seen.push_back(static_cast<int>(contact.to));
-    seen.push_back(contact.useful);
-    seen.push_back(contact.lost);
-  }
-  return seen;
-}
-
 }  // namespace
 
 TEST_CASE("The rounds until all know have the means of the random phone call model", "[gossip]") {
@@ -212,20 +197,6 @@ TEST_CASE("Recording the contacts does not change what happens", "[gossip]") {
   CHECK(spread.history() == silent.history());
   CHECK(first() == second());
   CHECK(silent.contacts().empty());
-}
-
-TEST_CASE("The same seed gives the same spread, another seed another", "[gossip]") {
-  const std::uint32_t nodes = GENERATE(12u, 500u);
-  std::vector<std::vector<int>> pictures;
-  for (const std::uint64_t seed : {1u, 1u, 2u}) {
-    Generator chance{seed};
-    Dissemination spread{{.nodes = nodes, .fanout = 2, .loss = 0.1, .record_contacts = true}};
-    spread.inform_random(chance);
-    for (int round = 0; round < 3; ++round) spread.run_round(chance);
-    pictures.push_back(picture(spread));
-  }
-  CHECK(pictures[0] == pictures[1]);
-  CHECK(pictures[0] != pictures[2]);
 }
 
 TEST_CASE("Loss and dead peers slow a spread down as the theory says", "[gossip]") {

@@ -28,12 +28,15 @@ Traffic poisson_traffic(Generator& chance, const ApplyLoad& load, int writes) {
   return traffic;
 }
 
-// Lets all traffic through a follower, which starts empty, and waits until it is done.
-std::vector<ApplyQueue::Applied> apply_all(const Traffic& traffic) {
+// Lets all traffic through a follower, which starts empty, and waits until it is done. Each wait
+// is cut into `steps`.
+std::vector<ApplyQueue::Applied> apply_all(const Traffic& traffic, int steps = 1) {
   ApplyQueue follower;
   std::vector<ApplyQueue::Applied> applied;
   const auto pass = [&](double seconds) {
-    for (const ApplyQueue::Applied& write : follower.advance(seconds)) applied.push_back(write);
+    for (int i = 0; i < steps; ++i) {
+      for (const auto& write : follower.advance(seconds / steps)) applied.push_back(write);
+    }
   };
   for (std::size_t i = 0; i < traffic.gaps.size(); ++i) {
     pass(traffic.gaps[i]);
@@ -135,19 +138,7 @@ TEST_CASE("The simulated apply queue follows the M/M/1 law", "[lag]") {
 TEST_CASE("However finely time is cut, the same writes become visible at the same times", "[lag]") {
   Generator chance{84};
   const Traffic traffic = poisson_traffic(chance, {90, 100}, 200);
-  const auto at_once = apply_all(traffic);
-  ApplyQueue follower;
-  std::vector<ApplyQueue::Applied> in_steps;
-  const auto pass = [&](double seconds) {
-    for (int i = 0; i < 7; ++i) {
-      for (const auto& write : follower.advance(seconds / 7)) in_steps.push_back(write);
-    }
-  };
-  for (std::size_t i = 0; i < traffic.gaps.size(); ++i) {
-    pass(traffic.gaps[i]);
-    follower.commit(traffic.services[i]);
-  }
-  pass(100);
+  const auto at_once = apply_all(traffic), in_steps = apply_all(traffic, 7);
   REQUIRE(in_steps.size() == at_once.size());
   for (std::size_t i = 0; i < at_once.size(); ++i) {
     CHECK(in_steps[i].number == at_once[i].number);

@@ -5,18 +5,10 @@
 
 #include "partition/balance.hpp"
 #include "partition/migration.hpp"
+#include "some_nodes.hpp"
 
 using namespace distributed;
-
-namespace {
-
-std::vector<Node> some_nodes(NodeId count) {
-  std::vector<Node> nodes;
-  for (NodeId id = 1; id <= count; ++id) nodes.push_back({.id = id, .name = std::to_string(id)});
-  return nodes;
-}
-
-}  // namespace
+using testing::some_nodes;
 
 static_assert(Partitioner<ListPartitioner>);
 

@@ -5,24 +5,14 @@
 
 #include "partition/migration.hpp"
 #include "some_keys.hpp"
+#include "some_nodes.hpp"
 
 using namespace distributed;
 using Catch::Matchers::WithinAbs;
-
-namespace {
-
-Ring ring_of(std::uint32_t nodes, std::uint32_t vnodes) {
-  Ring ring{{.vnodes = vnodes}};
-  for (std::uint32_t id = 1; id <= nodes; ++id) {
-    ring.join({.id = id, .name = "node-" + std::to_string(id)});
-  }
-  return ring;
-}
-
-}  // namespace
+using testing::some_nodes;
 
 TEST_CASE("By hash mod N, a node that joins N others moves N of N + 1 keys", "[partition]") {
-  const MembershipChange change{ring_of(5, 1), {.id = 6, .name = "f"}, true};
+  const MembershipChange change{Ring{{.vnodes = 1}, some_nodes(5)}, {.id = 6, .name = "f"}, true};
   CHECK(change.joined());
   CHECK_THAT(change.hash_mod_law(), WithinAbs(5.0 / 6, 1e-12));
   CHECK_THAT(change.least(), WithinAbs(1.0 / 6, 1e-12));
@@ -33,7 +23,7 @@ TEST_CASE("By hash mod N, a node that joins N others moves N of N + 1 keys", "[p
 TEST_CASE("With one point a node has one heir, with many the others share its arcs",
           "[partition]") {
   for (const std::uint32_t vnodes : {1u, 100u}) {
-    const Ring ring = ring_of(6, vnodes);
+    const Ring ring{{.vnodes = vnodes}, some_nodes(6)};
     const MembershipChange change{ring, ring.nodes().at(4), false};
     CHECK_FALSE(change.joined());
     CHECK(change.heirs() == (vnodes == 1 ? 1u : 5u));
@@ -42,7 +32,7 @@ TEST_CASE("With one point a node has one heir, with many the others share its ar
 
 TEST_CASE("All methods but hash mod N move little more than they must", "[partition]") {
   const auto keys = testing::some_keys(20000);
-  const MembershipChange change{ring_of(7, 200), {.id = 8, .name = "h"}, true};
+  const MembershipChange change{Ring{{.vnodes = 200}, some_nodes(7)}, {.id = 8, .name = "h"}, true};
   const auto methods = compare_methods(change, keys);
   REQUIRE(methods.size() == 5);
   CHECK(methods[0].moved == migration(change.before, change.after, keys).moves.size());

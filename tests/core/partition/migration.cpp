@@ -7,9 +7,11 @@
 #include "partition/hash_mod.hpp"
 #include "partition/jump.hpp"
 #include "partition/range.hpp"
+#include "some_nodes.hpp"
 
 using namespace distributed;
 using Catch::Matchers::WithinAbs;
+using testing::some_nodes;
 
 TEST_CASE("A migration lists each key that moves, from where to where", "[partition]") {
   RangePartitioner before{{"g", "p"}, {{.id = 1, .name = "a"}, {.id = 2, .name = "b"}}};
@@ -36,18 +38,9 @@ TEST_CASE("No key moves between equal partitioners, and the fraction of no keys 
 TEST_CASE("Flows conserve keys, and hash mod N moves what theory says", "[partition]") {
   std::vector<std::string> keys;
   for (int i = 0; i < 20000; ++i) keys.push_back(std::to_string(i));
-  HashModPartitioner mod;
-  JumpPartitioner jump;
-  for (NodeId id = 0; id < 9; ++id) {
-    mod.join({.id = id, .name = std::to_string(id)});
-    jump.join({.id = id, .name = std::to_string(id)});
-  }
-  const HashModPartitioner mod_before = mod;
-  const JumpPartitioner jump_before = jump;
-  mod.join({.id = 9, .name = "9"});
-  jump.join({.id = 9, .name = "9"});
-
-  const Migration all = migration(mod_before, mod, keys), few = migration(jump_before, jump, keys);
+  const auto nine = some_nodes(9, 0), ten = some_nodes(10, 0);
+  const Migration all = migration(HashModPartitioner{nine}, HashModPartitioner{ten}, keys);
+  const Migration few = migration(JumpPartitioner{nine}, JumpPartitioner{ten}, keys);
   // Five standard deviations of a binomial share of 20,000 keys.
   CHECK_THAT(all.fraction(), WithinAbs(0.9, 0.011));
   CHECK_THAT(few.fraction(), WithinAbs(0.1, 0.011));

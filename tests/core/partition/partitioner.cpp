@@ -24,6 +24,7 @@
 
 using namespace distributed;
 using Catch::Matchers::WithinAbs;
+using Catch::Matchers::WithinRel;
 using testing::some_keys;
 
 namespace {
@@ -33,9 +34,9 @@ Node node(NodeId id, double weight = 1) {
 }
 
 template <typename P>
-P grown(NodeId count) {
+P grown(NodeId count, double heavier_each = 0) {
   P cluster;
-  for (NodeId id = 0; id < count; ++id) cluster.join(node(id));
+  for (NodeId id = 0; id < count; ++id) cluster.join(node(id, 1 + id * heavier_each));
   return cluster;
 }
 
@@ -86,6 +87,7 @@ TEMPLATE_TEST_CASE("Every partitioner refuses bad nodes and stays as it was", "[
   TestType cluster = grown<TestType>(3);
   const TestType before = cluster;
   CHECK_THROWS_AS(cluster.join(node(1)), std::invalid_argument);
+  CHECK_THROWS_AS(cluster.join({.id = 1, .name = "other", .region = "eu"}), std::invalid_argument);
   CHECK_THROWS_AS(cluster.join({.id = 7, .name = "node-1", .region = "eu"}), std::invalid_argument);
   CHECK_THROWS_AS(cluster.join({.id = 7, .name = "", .region = "eu"}), std::invalid_argument);
   CHECK_THROWS_AS(cluster.join(node(7, 0)), std::invalid_argument);
@@ -111,7 +113,8 @@ TEMPLATE_TEST_CASE("A key moves only to the node that joins", "[partition]", Rin
       REQUIRE(cluster.owner(key) == id);
       ++moved;
     }
-    CHECK(moved > 0);
+    // 1/(N+1) on average; the share on a ring varies by sqrt((N-1)/(kN+1)), here at most 24 %.
+    CHECK_THAT(static_cast<double>(moved) / 5000, WithinRel(1.0 / (id + 1), 0.5));
   }
 }
 
@@ -125,6 +128,37 @@ TEMPLATE_TEST_CASE("A key moves only if its node leaves", "[partition]", Ring, C
     cluster.leave(id);
     for (const std::string& key : keys) {
       if (before.owner(key) != id) REQUIRE(cluster.owner(key) == before.owner(key));
+    }
+  }
+}
+
+TEMPLATE_TEST_CASE("A heavier node only takes keys, and a lighter one only gives keys",
+                   "[partition]", Ring, RendezvousPartitioner) {
+  const TestType before = grown<TestType>(8, 0.5);
+  TestType heavier = before;
+  heavier.reweight(3, 4);
+  TestType lighter = heavier;
+  lighter.reweight(3, 0.25);
+  TestType without = lighter;
+  without.leave(3);
+  for (const std::string& key : some_keys(20000)) {
+    if (heavier.owner(key) != before.owner(key)) REQUIRE(heavier.owner(key) == 3);
+    if (lighter.owner(key) != heavier.owner(key)) REQUIRE(heavier.owner(key) == 3);
+    REQUIRE((without.owner(key) != lighter.owner(key)) == (lighter.owner(key) == 3));
+  }
+}
+
+TEMPLATE_TEST_CASE("A preference list has the owner, then the nodes that would take over",
+                   "[partition]", Ring, RendezvousPartitioner) {
+  const TestType cluster = grown<TestType>(8, 0.5);
+  for (const std::string& key : some_keys(500)) {
+    const std::vector<NodeId> all = cluster.preference_list(key, 20);
+    REQUIRE(all.size() == 8);
+    REQUIRE(cluster.preference_list(key, 3) == std::vector(all.begin(), all.begin() + 3));
+    TestType fewer = cluster;
+    for (const NodeId id : all) {
+      REQUIRE(fewer.owner(key) == id);
+      fewer.leave(id);
     }
   }
 }

@@ -12,6 +12,7 @@
 #include "partition/list.hpp"
 #include "partition/range.hpp"
 #include "partition/ring.hpp"
+#include "some_nodes.hpp"
 
 using namespace distributed;
 using Catch::Matchers::WithinRel;
@@ -20,19 +21,12 @@ namespace {
 
 using Asked = std::vector<NodeId>;
 
-std::vector<Node> four_nodes() {
-  return {{.id = 1, .name = "a"},
-          {.id = 2, .name = "b"},
-          {.id = 3, .name = "c"},
-          {.id = 4, .name = "d"}};
-}
-
 }  // namespace
 
 TEMPLATE_TEST_CASE("A query for one key asks its owner, any other asks all nodes", "[partition]",
                    HashModPartitioner, Ring, LogicalShards, Directory<>, ListPartitioner) {
   TestType cluster;
-  for (Node& node : four_nodes()) cluster.join(node);
+  for (Node& node : testing::some_nodes(4)) cluster.join(node);
   const Asked all{1, 2, 3, 4};
   CHECK(shards_asked(cluster, {Query::one_key, "alice"}) == Asked{cluster.owner("alice")});
   CHECK(shards_asked(cluster, {Query::key_range, "alice", "bob"}) == all);
@@ -43,7 +37,7 @@ TEMPLATE_TEST_CASE("A query for one key asks its owner, any other asks all nodes
 }
 
 TEST_CASE("A range of keys asks only the neighbours that hold ranges", "[partition]") {
-  const RangePartitioner cluster{{"g", "n", "t"}, four_nodes()};
+  const RangePartitioner cluster{{"g", "n", "t"}, testing::some_nodes(4)};
   CHECK(shards_asked(cluster, {Query::key_range, "a", "c"}) == Asked{1});
   CHECK(shards_asked(cluster, {Query::key_range, "a", "g"}) == Asked{1});
   CHECK(shards_asked(cluster, {Query::key_range, "f", "h"}) == Asked{1, 2});

@@ -1,3 +1,4 @@
+// partitioner.cpp tests what rings have in common with other partitioners.
 #include "partition/ring.hpp"
 
 #include <algorithm>
@@ -7,28 +8,20 @@
 #include <cmath>
 #include <limits>
 #include <map>
-#include <set>
 #include <stdexcept>
 #include <string>
 #include <vector>
 
 #include "hash/md5.hpp"
 #include "partition/balance.hpp"
-#include "partition/partitioner.hpp"
 #include "random/distributions.hpp"
+#include "some_nodes.hpp"
 
 using namespace distributed;
 using Catch::Matchers::WithinRel;
+using testing::some_nodes;
 
 namespace {
-
-std::vector<Node> numbered(NodeId count, double weight = 1) {
-  std::vector<Node> nodes;
-  for (NodeId id = 0; id < count; ++id) {
-    nodes.push_back({.id = id, .name = "node-" + std::to_string(id), .weight = weight});
-  }
-  return nodes;
-}
 
 std::vector<Node> envoy_hosts(std::vector<double> weights) {
   std::vector<Node> nodes;
@@ -184,54 +177,6 @@ TEMPLATE_TEST_CASE("A ring that grew and shrank is the ring built at once", "[pa
   }
 }
 
-TEMPLATE_TEST_CASE("A node that joins takes keys, and no other key moves", "[partition]",
-                   PlainPoints, CassandraTokens) {
-  HashRing<TestType> ring{{}, numbered(9)};
-  const HashRing<TestType> before = ring;
-  ring.join({.id = 9, .name = "node-9"});
-  int moved = 0;
-  constexpr int keys = 20000;
-  for (int i = 0; i < keys; ++i) {
-    const std::string key = "key-" + std::to_string(i);
-    const NodeId from = before.owner(key), to = ring.owner(key);
-    if (from == to) continue;
-    REQUIRE(to == 9);
-    ++moved;
-  }
-  // 1/(N+1) on average; the share of a node varies by sqrt((N-1)/(kN+1)), here at most 24 %.
-  CHECK_THAT(moved / double{keys}, WithinRel(0.1, 0.5));
-
-  ring.leave(9);
-  CHECK(same_points(ring, before));
-}
-
-TEST_CASE("Only the keys of a node that leaves move", "[partition]") {
-  Ring ring{{}, numbered(10)};
-  const Ring before = ring;
-  ring.leave(4);
-  for (int i = 0; i < 20000; ++i) {
-    const std::string key = "key-" + std::to_string(i);
-    const NodeId from = before.owner(key), to = ring.owner(key);
-    REQUIRE(to != 4);
-    if (from != 4) REQUIRE(from == to);
-  }
-}
-
-TEST_CASE("A node that becomes heavier only takes keys, one that becomes lighter only gives keys",
-          "[partition]") {
-  Ring ring{{}, numbered(10)};
-  const Ring before = ring;
-  ring.reweight(3, 2);
-  const Ring heavier = ring;
-  ring.reweight(3, 0.5);
-  for (int i = 0; i < 20000; ++i) {
-    const std::string key = "key-" + std::to_string(i);
-    const NodeId first = before.owner(key), second = heavier.owner(key), third = ring.owner(key);
-    if (first != second) REQUIRE(second == 3);
-    if (second != third) REQUIRE(second == 3);
-  }
-}
-
 TEST_CASE("The share of a node on a ring varies as the theory says", "[partition]") {
   // A share is Beta(k, (N-1)k) distributed: coefficient of variation sqrt((N-1)/(kN+1)).
   constexpr NodeId n = 10;
@@ -251,27 +196,8 @@ TEST_CASE("The share of a node on a ring varies as the theory says", "[partition
   }
 }
 
-TEST_CASE("A preference list has distinct nodes, the owner first, in clockwise order",
-          "[partition]") {
-  const Ring ring{{.vnodes = 20}, numbered(7)};
-  for (int i = 0; i < 500; ++i) {
-    const std::string key = "key-" + std::to_string(i);
-    const std::vector<NodeId> list = ring.preference_list(key, 3);
-    REQUIRE(list.size() == 3);
-    REQUIRE(list[0] == ring.owner(key));
-    REQUIRE(std::set<NodeId>(list.begin(), list.end()).size() == 3);
-
-    // Without the owner the next of the list takes over, and so on.
-    Ring fewer = ring;
-    fewer.leave(list[0]);
-    REQUIRE(fewer.owner(key) == list[1]);
-    fewer.leave(list[1]);
-    REQUIRE(fewer.owner(key) == list[2]);
-  }
-}
-
 TEST_CASE("A preference list has all nodes if there are fewer than replicas", "[partition]") {
-  const Ring ring{{}, numbered(2)};
+  const Ring ring{{}, some_nodes(2, 0)};
   CHECK(ring.preference_list("key", 5).size() == 2);
   CHECK(ring.preference_list("key", 0).empty());
   CHECK(Ring{}.preference_list("key", 3).empty());
@@ -279,7 +205,7 @@ TEST_CASE("A preference list has all nodes if there are fewer than replicas", "[
 
 TEMPLATE_TEST_CASE("Looking up keys together gives the same as one by one", "[partition]",
                    PlainPoints, KetamaPoints, EnvoyPoints, CassandraTokens) {
-  const HashRing<TestType> ring{{}, numbered(20)};
+  const HashRing<TestType> ring{{}, some_nodes(20, 0)};
   std::vector<std::string> texts;
   for (int i = 0; i < 300; ++i) texts.push_back(std::to_string(i * 7919));
   const std::vector<std::string_view> keys(texts.begin(), texts.end());
@@ -289,17 +215,8 @@ TEMPLATE_TEST_CASE("Looking up keys together gives the same as one by one", "[pa
   CHECK_THROWS_AS(ring.owners(keys, std::span(owners).first(5)), std::invalid_argument);
 }
 
-TEST_CASE("An empty ring has no owner, and says so", "[partition]") {
-  Ring ring;
-  CHECK_THROWS_AS(ring.owner("key"), std::out_of_range);
-  CHECK_THROWS_AS(ring.next(0), std::out_of_range);
-  ring.join({.id = 1, .name = "a"});
-  CHECK(ring.owner("key") == 1);
-  CHECK_THROWS_AS(ring.join({.id = 1, .name = "b"}), std::invalid_argument);
-  CHECK_THROWS_AS(ring.leave(2), std::out_of_range);
-  CHECK_THROWS_AS(ring.reweight(1, -1), std::invalid_argument);
-  ring.leave(1);
-  CHECK_THROWS_AS(ring.owner("key"), std::out_of_range);
+TEST_CASE("An empty ring has no next point, and says so", "[partition]") {
+  CHECK_THROWS_AS(Ring{}.next(0), std::out_of_range);
 }
 
 TEST_CASE("Points are shown as degrees", "[partition]") {
@@ -311,7 +228,7 @@ TEST_CASE("Points are shown as degrees", "[partition]") {
 }
 
 TEST_CASE("The tokens of a node are its points, and next finds them", "[partition]") {
-  const Ring ring{{.vnodes = 16}, numbered(4)};
+  const Ring ring{{.vnodes = 16}, some_nodes(4, 0)};
   std::size_t all = 0;
   for (NodeId id = 0; id < 4; ++id) {
     const std::vector<std::uint32_t> tokens = ring.points_of(id);
@@ -326,15 +243,8 @@ TEST_CASE("The tokens of a node are its points, and next finds them", "[partitio
   CHECK_THROWS_AS(ring.points_of(4), std::out_of_range);
 }
 
-TEST_CASE("Rings are partitioners", "[partition]") {
-  STATIC_REQUIRE(Partitioner<Ring>);
-  STATIC_REQUIRE(Partitioner<KetamaRing>);
-  STATIC_REQUIRE(Partitioner<EnvoyRing>);
-  STATIC_REQUIRE(Partitioner<CassandraRing>);
-}
-
 TEST_CASE("The next point of a node is the first clockwise that is its own", "[partition]") {
-  const Ring ring{{.vnodes = 5}, numbered(6)};
+  const Ring ring{{.vnodes = 5}, some_nodes(6, 0)};
   distributed::Generator chance{3};
   for (int trial = 0; trial < 200; ++trial) {
     const auto hash = static_cast<Ring::Point>(chance());

@@ -53,30 +53,16 @@ TEST_CASE("No more shards move than the new shares require", "[partition]") {
   }
 }
 
-TEST_CASE("Nodes have shards by weight, and equal ones differ by at most one", "[partition]") {
-  const ShardMap equal{16,
-                       {{.id = 1, .name = "a"}, {.id = 2, .name = "b"}, {.id = 3, .name = "c"}}};
-  CHECK(equal.shards_of(1).size() == 6);
-  CHECK(equal.shards_of(2).size() == 5);
-  CHECK(equal.shards_of(3).size() == 5);
-  const ShardMap weighted{100,
-                          {{.id = 1, .name = "a", .weight = 0.1},
-                           {.id = 2, .name = "b", .weight = 0.3},
-                           {.id = 3, .name = "c", .weight = 0.6}}};
-  CHECK(weighted.shards_of(1).size() == 10);
-  CHECK(weighted.shards_of(2).size() == 30);
-  CHECK(weighted.shards_of(3).size() == 60);
-}
-
-TEST_CASE("Shares of shards are those of Sainte-Lague", "[partition]") {
+TEST_CASE("Nodes have shards by weight, as Sainte-Lague's method gives seats", "[partition]") {
+  using Counts = std::vector<std::size_t>;
+  const auto shares = [](std::size_t shards, double a, double b, double c) {
+    const ShardMap map{shards, {{1, "a", a}, {2, "b", b}, {3, "c", c}}};
+    return Counts{map.shards_of(1).size(), map.shards_of(2).size(), map.shards_of(3).size()};
+  };
+  CHECK(shares(16, 1, 1, 1) == Counts{6, 5, 5});  // equal nodes differ by at most one
+  CHECK(shares(100, 0.1, 0.3, 0.6) == Counts{10, 30, 60});
   // A textbook example of the method: votes 53, 24 and 23 thousand, seven seats.
-  const ShardMap map{7,
-                     {{.id = 1, .name = "a", .weight = 53000},
-                      {.id = 2, .name = "b", .weight = 24000},
-                      {.id = 3, .name = "c", .weight = 23000}}};
-  CHECK(map.shards_of(1).size() == 3);
-  CHECK(map.shards_of(2).size() == 2);
-  CHECK(map.shards_of(3).size() == 2);
+  CHECK(shares(7, 53000, 24000, 23000) == Counts{3, 2, 2});
 }
 
 TEST_CASE("A shard moved by hand stays until nodes change", "[partition]") {

@@ -369,19 +369,13 @@ TEST_CASE("All that can be changed is changed at once", "[queueing]") {
 }
 
 TEST_CASE("Read replicas refuse impossible options", "[queueing]") {
-  const auto refuse = [](auto change) {
-    ReadReplicasOptions options;
-    change(options);
-    ReadReplicas{options, Generator{1}};
-  };
-  using Options = ReadReplicasOptions;
-  CHECK_THROWS_AS(refuse([](Options& o) { o.read_share = 1.5; }), std::out_of_range);
-  CHECK_THROWS_AS(refuse([](Options& o) { o.traffic = {-1}; }), std::out_of_range);
-  CHECK_THROWS_AS(refuse([](Options& o) { o.service_rate = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(refuse([](Options& o) { o.keys = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(refuse([](Options& o) { o.sessions = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(refuse([](Options& o) { o.replication_delay = -1; }), std::invalid_argument);
-  CHECK_THROWS_AS(refuse([](Options& o) { o.retries.attempts = 0; }), std::invalid_argument);
+  CHECK_THROWS_AS(ReadReplicas({.read_share = 1.5}, Generator{1}), std::out_of_range);
+  CHECK_THROWS_AS(ReadReplicas({.traffic = {-1}}, Generator{1}), std::out_of_range);
+  CHECK_THROWS_AS(ReadReplicas({.service_rate = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(ReadReplicas({.keys = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(ReadReplicas({.sessions = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(ReadReplicas({.replication_delay = -1}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(ReadReplicas({.retries = {.attempts = 0}}, Generator{1}), std::invalid_argument);
   ReadReplicas database(ReadReplicasOptions{}, Generator{1});
   CHECK_THROWS_AS(database.server(4), std::out_of_range);
   CHECK_THROWS_AS(database.set_speed(4, 1), std::out_of_range);

@@ -6,8 +6,6 @@
 #include <limits>
 #include <stdexcept>
 
-#include "random/distributions.hpp"
-
 using namespace distributed;
 using Catch::Matchers::WithinAbs;
 using Catch::Matchers::WithinRel;
@@ -31,7 +29,7 @@ double by_enumeration(int nodes, int count, double availability) {
 TEST_CASE("Availability agrees with adding up every set of live nodes", "[quorum]") {
   for (int nodes = 1; nodes <= 8; ++nodes) {
     for (int count = 0; count <= nodes + 1; ++count) {
-      for (const double p : {0.0, 0.01, 0.3, 0.5, 0.9, 0.999, 1.0}) {
+      for (const double p : {0.0, 0.01, 0.3, 0.5, 0.7, 0.9, 0.999, 1.0}) {
         CAPTURE(nodes, count, p);
         CHECK_THAT(at_least_up_probability(nodes, count, p),
                    WithinAbs(by_enumeration(nodes, count, p), 1e-14));
@@ -56,19 +54,6 @@ TEST_CASE("A majority of a large cluster is up almost surely or almost never", "
   CHECK(at_least_up_probability(100001, 50001, 0.9) == 1);
   CHECK(at_least_up_probability(100001, 50001, 0.1) < 1e-300);
   CHECK_THAT(at_least_up_probability(100001, 50001, 0.5), WithinAbs(0.5, 1e-10));
-}
-
-TEST_CASE("Drawing which nodes are up gives the availability", "[quorum]") {
-  Generator chance{22};
-  constexpr int trials = 50000;
-  int enough = 0;
-  for (int i = 0; i < trials; ++i) {
-    int up = 0;
-    for (int node = 0; node < 5; ++node) up += bernoulli(chance, 0.7);
-    enough += up >= 4;
-  }
-  const double p = write_availability({5, 4, 2}, 0.7);
-  CHECK_THAT(enough / double{trials}, WithinAbs(p, 5 * std::sqrt(p * (1 - p) / trials)));
 }
 
 TEST_CASE("Availability refuses invalid quorums and probabilities", "[quorum]") {

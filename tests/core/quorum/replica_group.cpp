@@ -20,6 +20,32 @@ std::vector<std::uint64_t> versions(const ReplicaGroup& group, int nodes) {
 
 using Versions = std::vector<std::uint64_t>;
 
+// At each step one of the first `nodes` fails or recovers, hints are handed off, or a client reads or
+// writes. Returns how many reads were stale.
+int play_at_random(ReplicaGroup& group, int nodes, int steps, Generator& chance) {
+  int stale = 0;
+  for (int step = 0; step < steps; ++step) {
+    const int node = static_cast<int>(uniform_below(chance, static_cast<std::uint32_t>(nodes)));
+    switch (uniform_below(chance, 5)) {
+      case 0:
+        group.fail(node);
+        break;
+      case 1:
+        group.recover(node);
+        break;
+      case 2:
+        group.hand_off();
+        break;
+      case 3:
+        stale += group.read(chance).stale;
+        break;
+      default:
+        group.write();
+    }
+  }
+  return stale;
+}
+
 }  // namespace
 
 TEST_CASE("A write goes to the home of its key while the home is up", "[quorum]") {
@@ -160,22 +186,7 @@ TEST_CASE("Whatever fails and recovers, strict quorums that must meet are never 
     const int n = 1 + static_cast<int>(uniform_below(chance, 5));
     const int w = 1 + static_cast<int>(uniform_below(chance, static_cast<std::uint32_t>(n)));
     ReplicaGroup group{{n, w, n - w + 1}, n + 2, QuorumKind::strict};
-    for (int step = 0; step < 100; ++step) {
-      const int node = static_cast<int>(uniform_below(chance, static_cast<std::uint32_t>(n)));
-      switch (uniform_below(chance, 4)) {
-        case 0:
-          group.fail(node);
-          break;
-        case 1:
-          group.recover(node);
-          break;
-        case 2:
-          group.write();
-          break;
-        default:
-          REQUIRE_FALSE(group.read(chance).stale);
-      }
-    }
+    REQUIRE(play_at_random(group, n, 125, chance) == 0);
   }
 }
 
@@ -184,25 +195,7 @@ TEST_CASE("Once all nodes are back and hints handed off, the home has every conf
   Generator chance{67};
   for (int run = 0; run < 300; ++run) {
     ReplicaGroup group{{3, 2, 1}, 6, QuorumKind::sloppy};
-    for (int step = 0; step < 60; ++step) {
-      const int node = static_cast<int>(uniform_below(chance, 6));
-      switch (uniform_below(chance, 5)) {
-        case 0:
-          group.fail(node);
-          break;
-        case 1:
-          group.recover(node);
-          break;
-        case 2:
-          group.hand_off();
-          break;
-        case 3:
-          group.read(chance);
-          break;
-        default:
-          group.write();
-      }
-    }
+    play_at_random(group, 6, 60, chance);
     for (int node = 0; node < 6; ++node) group.recover(node);
     group.hand_off();
     CHECK(group.hints().empty());

@@ -34,6 +34,7 @@ TEST_CASE("The rules of a quorum agree with trying every pair of node sets", "[q
       for (int r = 1; r <= n; ++r) {
         const Quorum quorum{n, w, r};
         CAPTURE(n, w, r);
+        CHECK(validate(quorum) == quorum);
         CHECK(quorum.least_overlap() == least_overlap_by_trial(quorum));
         CHECK(quorum.consistent() == (least_overlap_by_trial(quorum) > 0));
         CHECK(quorum.write_conflict_free() == (least_overlap_by_trial({n, w, w}) > 0));
@@ -61,14 +62,6 @@ TEST_CASE("A quorum of huge numbers does not overflow", "[quorum]") {
   constexpr int huge = std::numeric_limits<int>::max();
   CHECK(Quorum{huge, huge, huge}.consistent());
   CHECK(Quorum{huge, huge, huge}.least_overlap() == huge);
-}
-
-TEST_CASE("Validation accepts every sensible quorum and returns it", "[quorum]") {
-  for (int n = 1; n <= 5; ++n) {
-    for (int w = 1; w <= n; ++w) {
-      for (int r = 1; r <= n; ++r) CHECK(validate({n, w, r}) == Quorum{n, w, r});
-    }
-  }
 }
 
 TEST_CASE("Validation says which number is wrong and what is allowed", "[quorum]") {

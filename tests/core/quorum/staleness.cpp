@@ -5,8 +5,6 @@
 #include <cmath>
 #include <stdexcept>
 
-#include "random/distributions.hpp"
-
 using namespace distributed;
 using Catch::Matchers::WithinAbs;
 using Catch::Matchers::WithinRel;
@@ -57,20 +55,6 @@ TEST_CASE("The stale-read formula is symmetric and exact for large quorums", "[q
   }
   CHECK_THAT(stale_read_probability({1000000, 1, 1}), WithinRel(1 - 1e-6, 1e-12));
   CHECK(stale_read_probability({2000, 600, 600}) > 0);
-}
-
-TEST_CASE("Choosing nodes at random gives the stale-read formula", "[quorum]") {
-  Generator chance{21};
-  constexpr int trials = 50000;
-  int stale = 0;
-  for (int i = 0; i < trials; ++i) {
-    // The write took nodes 0 and 1 of 6.
-    bool met = false;
-    for (const std::uint32_t node : sample(chance, 6, 2)) met |= node < 2;
-    stale += !met;
-  }
-  const double p = stale_read_probability({6, 2, 2});
-  CHECK_THAT(stale / double{trials}, WithinAbs(p, 5 * std::sqrt(p * (1 - p) / trials)));
 }
 
 TEST_CASE("Staleness refuses invalid quorums", "[quorum]") {

@@ -239,21 +239,15 @@ TEST_CASE("A partitioned replica catches up when the network heals", "[replicati
 }
 
 TEST_CASE("Leaderless replication refuses invalid quorums", "[replication]") {
-  const auto make = [](auto change) {
-    LeaderlessOptions options;
-    change(options);
-    return Leaderless(options, Generator{1});
-  };
-  using O = LeaderlessOptions;
-  CHECK_THROWS_AS(make([](O& o) { o.nodes = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.write_quorum = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.write_quorum = 6; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.read_quorum = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.read_quorum = 6; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.write_targets = 2; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.read_targets = 6; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.anti_entropy_interval = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.loss = -1; }), std::invalid_argument);
+  CHECK_THROWS_AS(Leaderless({.nodes = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Leaderless({.write_quorum = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Leaderless({.write_quorum = 6}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Leaderless({.read_quorum = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Leaderless({.read_quorum = 6}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Leaderless({.write_targets = 2}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Leaderless({.read_targets = 6}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Leaderless({.anti_entropy_interval = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(Leaderless({.loss = -1}, Generator{1}), std::invalid_argument);
   Leaderless cluster(LeaderlessOptions{}, Generator{1});
   CHECK_THROWS_AS(cluster.crash(5), std::out_of_range);
   CHECK_THROWS_AS(cluster.restart(5), std::out_of_range);

@@ -57,6 +57,8 @@ TEST_CASE("A write to the leader is confirmed and copied, one to a replica is re
     CHECK(story.writes()[1].refused);
     CHECK_FALSE(story.writes()[1].confirmed);
     for (NodeId node = 0; node < 3; ++node) CHECK(story.value(node) == 500);
+    CHECK(story.caught_up());
+    CHECK_FALSE(story.settled());  // there was no split to settle
   }
 }
 
@@ -338,19 +340,13 @@ TEST_CASE("The same seed gives the same run on every machine, under each rule", 
 }
 
 TEST_CASE("A cluster with a log refuses invalid options", "[replication]") {
-  const auto make = [](auto change) {
-    LogClusterOptions options;
-    change(options);
-    return LogCluster(options, Generator{1});
-  };
-  using O = LogClusterOptions;
-  CHECK_THROWS_AS(make([](O& o) { o.nodes = 1; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.nodes = 65; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.heartbeat_timeout = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.stagger = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.answer_timeout = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.fencing_delay = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.repeat_after = 0; }), std::invalid_argument);
+  CHECK_THROWS_AS(LogCluster({.nodes = 1}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(LogCluster({.nodes = 65}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(LogCluster({.heartbeat_timeout = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(LogCluster({.stagger = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(LogCluster({.answer_timeout = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(LogCluster({.fencing_delay = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(LogCluster({.repeat_after = 0}, Generator{1}), std::invalid_argument);
   LogCluster story = cluster(Promotion::timeout_only);
   CHECK_THROWS_AS(story.write(3, 1), std::out_of_range);
   CHECK_THROWS_AS(story.partition({{3}}), std::out_of_range);

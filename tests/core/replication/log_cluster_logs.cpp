@@ -105,16 +105,6 @@ TEST_CASE("Whichever acknowledgements are lost, the split is resolved in the end
   }
 }
 
-TEST_CASE("Nothing is settled if nothing was decided during the split", "[replication]") {
-  for (const Promotion promotion : {Promotion::timeout_only, Promotion::majority}) {
-    LogCluster story = cluster(promotion);
-    story.write(0, 500);
-    story.advance_to(seconds(5));
-    CHECK(story.caught_up());
-    CHECK_FALSE(story.settled());
-  }
-}
-
 TEST_CASE("A run is settled once the first node, too, has the leader's log", "[replication]") {
   LogCluster story = cluster(Promotion::majority);
   story.partition({{0}, {1, 2}});

@@ -240,18 +240,12 @@ TEST_CASE("All nodes come to agree, whatever is lost, late, cut or down", "[repl
 }
 
 TEST_CASE("Multi-leader replication refuses invalid clusters and leaders", "[replication]") {
-  const auto make = [](auto change) {
-    MultiLeaderOptions options;
-    change(options);
-    return MultiLeader(options, Generator{1});
-  };
-  using O = MultiLeaderOptions;
-  CHECK_THROWS_AS(make([](O& o) { o.leaders = {}; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.leaders = {5}; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.leaders = {2, 0}; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.leaders = {1, 1}; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.retry_interval = 0; }), std::invalid_argument);
-  CHECK_THROWS_AS(make([](O& o) { o.loss = 1.5; }), std::invalid_argument);
+  CHECK_THROWS_AS(MultiLeader({.leaders = {}}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(MultiLeader({.leaders = {5}}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(MultiLeader({.leaders = {2, 0}}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(MultiLeader({.leaders = {1, 1}}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(MultiLeader({.retry_interval = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(MultiLeader({.loss = 1.5}, Generator{1}), std::invalid_argument);
   MultiLeader pair = cluster(ConflictPolicy::application);
   CHECK_THROWS_AS(pair.write(1, 1), std::invalid_argument);
   CHECK_THROWS_AS(pair.resolve(1, 1), std::invalid_argument);

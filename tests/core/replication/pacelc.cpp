@@ -9,13 +9,22 @@ using distributed::simulation::milliseconds;
 // D. Abadi, "Consistency Tradeoffs in Modern Distributed Database System Design", Computer 45(2), 2012.
 TEST_CASE("By measurement, the systems are in the classes that Abadi gives them", "[replication]") {
   const std::string published[] = {"PA/EL", "PC/EC", "PA/EC", "PC/EL"};
-  for (const double round_trip : {81, 87, 145, 230, 310}) {
+  // The class depends on the rules, not on what the traffic at some distance happened to miss.
+  for (const double way : {15.1, 16.0, 17.0, 18.0, 19.0, 21.5, 24.0, 33.0, 40.5, 43.5, 72.5, 75.0,
+                           115.0, 155.0, 400.0, 2000.0}) {
     for (std::size_t i = 0; i < modelled_systems.size(); ++i) {
-      INFO(modelled_systems[i].names << " at " << round_trip << " ms");
-      CHECK(SiteStudy::of(modelled_systems[i].rules, milliseconds(round_trip / 2)).pacelc() ==
-            published[i]);
+      INFO(modelled_systems[i].names << " at " << way << " ms");
+      CHECK(SiteStudy::of(modelled_systems[i].rules, milliseconds(way)).pacelc() == published[i]);
     }
   }
+  // Within a site, a round trip and one more message take 15 ms: sites that are closer are as good as
+  // one.
+  for (const double way : {5.0, 7.0, 9.0, 12.0, 15.0}) {
+    CHECK(SiteStudy::of(modelled_systems[3].rules, milliseconds(way)).pacelc() ==
+          std::string("PC/EC"));
+  }
+  const SiteStudy slow = SiteStudy::of(modelled_systems[1].rules, milliseconds(2000));
+  CHECK(slow.latency_ms < 20000);  // all were answered
 }
 
 TEST_CASE("Latency is traded for consistency, and the other way round", "[replication]") {
@@ -53,23 +62,4 @@ TEST_CASE("A read across a cut from the write ends in an error, a wait or an old
       CHECK(fate == (rules.otherwise == Otherwise::error ? Fate::error : Fate::waits));
     }
   }
-}
-
-TEST_CASE("The class of a system depends on its rules, not on what its traffic happened to miss",
-          "[replication]") {
-  const std::string far[] = {"PA/EL", "PC/EC", "PA/EC", "PC/EL"};
-  // Within a site, a round trip and one more message take 15 ms: sites that are closer are as good as
-  // one.
-  for (const double way : {15.1, 16.0, 17.0, 18.0, 19.0, 21.5, 24.0, 33.0, 75.0, 400.0, 2000.0}) {
-    for (std::size_t i = 0; i < modelled_systems.size(); ++i) {
-      INFO(modelled_systems[i].names << " at " << way << " ms");
-      CHECK(SiteStudy::of(modelled_systems[i].rules, milliseconds(way)).pacelc() == far[i]);
-    }
-  }
-  for (const double way : {5.0, 7.0, 9.0, 12.0, 15.0}) {
-    CHECK(SiteStudy::of(modelled_systems[3].rules, milliseconds(way)).pacelc() ==
-          std::string("PC/EC"));
-  }
-  const SiteStudy slow = SiteStudy::of(modelled_systems[1].rules, milliseconds(2000));
-  CHECK(slow.latency_ms < 20000);  // all were answered
 }

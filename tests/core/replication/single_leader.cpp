@@ -234,14 +234,12 @@ TEST_CASE("Without a live replica there is no failover", "[replication]") {
 }
 
 TEST_CASE("Single-leader replication refuses invalid clusters", "[replication]") {
-  SingleLeaderOptions alone;
-  alone.nodes = 1;
-  CHECK_THROWS_AS(SingleLeader(alone, Generator{1}), std::invalid_argument);
-  SingleLeaderOptions hasty;
-  hasty.retry_interval = 0;
-  CHECK_THROWS_AS(SingleLeader(hasty, Generator{1}), std::invalid_argument);
-  hasty.retry_interval = 1;
-  CHECK_NOTHROW(SingleLeader(hasty, Generator{1}));
+  CHECK_THROWS_AS(SingleLeader({.nodes = 1}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(SingleLeader({.acks = 5}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(SingleLeader({.acks = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(SingleLeader({.acks = 4, .ack_timeout = 0}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(SingleLeader({.retry_interval = 0}, Generator{1}), std::invalid_argument);
+  CHECK_NOTHROW(SingleLeader({.retry_interval = 1}, Generator{1}));
   SingleLeader leader = cluster(ReplicationMode::asynchronous);
   CHECK_THROWS_AS(leader.crash(5), std::out_of_range);
   CHECK_THROWS_AS(leader.restart(5), std::out_of_range);
@@ -606,17 +604,6 @@ TEST_CASE("Reads are the same if any message arrives twice, and with time steps 
   }
   CHECK(SingleLeaderOutcome(coarse) == SingleLeaderOutcome(fine));
   CHECK(answers(coarse) == answers(fine));
-}
-
-TEST_CASE("A single leader refuses acknowledgements that cannot come", "[replication]") {
-  SingleLeaderOptions options;
-  options.acks = 5;
-  CHECK_THROWS_AS(SingleLeader(options, Generator{1}), std::invalid_argument);
-  options.acks = 0;
-  CHECK_THROWS_AS(SingleLeader(options, Generator{1}), std::invalid_argument);
-  options.acks = 4;
-  options.ack_timeout = 0;
-  CHECK_THROWS_AS(SingleLeader(options, Generator{1}), std::invalid_argument);
 }
 
 TEST_CASE("New rules hold from now on, and answer waiting writes that already satisfy them",

@@ -91,14 +91,6 @@ TEST_CASE("As many rows move as the law says, if there is one", "[sharding]") {
   }
 }
 
-TEST_CASE("A directory moves as few rows as possible", "[sharding]") {
-  const Users users{1, 60, 1};
-  Placement placement{users, {Strategy::directory}, 4};
-  const Placement before = placement;
-  placement.add_shard(users);
-  CHECK(moved(before, placement, users) == 12);
-}
-
 TEST_CASE("By hash, a row is where the partitioner puts it", "[sharding]") {
   const Users users{1, 500, 1};
   std::vector<Node> nodes;
