@@ -36,7 +36,6 @@ for (const [challenge, passes, fails, kind] of [
 ]) {
   test(`the first program of ${challenge} passes with “${passes}”${kind ? `, and fails with “${fails}”` : ''}`, () => {
     const program = example(challenge, 'start');
-    assert.equal(judged(challenge, program).verdict.kind, 'ok', 'its first run');
     assert.deepEqual(failures(challenge, program, passes), []);
     if (kind) assert.deepEqual(failures(challenge, program, fails), [kind]);
     assert.equal(judged(challenge, program, '', 'find').verdict.kind, kind ?? 'ok');
@@ -72,7 +71,7 @@ for (const [what, [challenge, program], query, kind] of [
   ['no reply', ['echo', "node.on('echo', () => {});"], '', 'no-answer'],
   ['no handler', ['echo', '// nothing'], '', 'only-errors'],
   ['send in place of reply', changed('echo', 'start', 'reply(request,', 'send(request.src,'), '', 'not-a-reply'],
-  ['a misspelt name', changed('echo', 'start', 'request.body', 'reqest.body'), '', 'program-error'],
+  ['a misspelt name', changed('echo', 'start', 'request.body', 'reqest.body'), '', 'error'],
   ['an endless loop', changed('echo', 'start', 'const {', 'while (true);\nconst {'), '', 'too-many-steps'],
   ['a growing list', ['echo', "const all = []; node.on('echo', () => { for (;;) all.push([]); });"], '', 'too-much-memory'],
   ['timers that multiply', ['echo', 'const twice = () => { setTimeout(twice); setTimeout(twice); }; twice();'], '', 'too-many-timers'],

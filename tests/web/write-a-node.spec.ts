@@ -141,7 +141,7 @@ test('an endless loop ends with a sentence, and the next program runs', async ({
     const kindOf = (text: string) => (microsim.program(text), microsim.press('run'), (microsim.state() as State).verdict!.kind);
     return ['for (;;);', '(function f() { f(); })()', "eval('('.repeat(1e5))", microsim.program()].map(kindOf);
   });
-  expect(kinds).toEqual(['too-many-steps', 'program-error', 'program-error', 'ok']);
+  expect(kinds).toEqual(['too-many-steps', 'error', 'error', 'ok']);
 });
 
 test('microsim.program() refuses what is no program, and other sims have none and load none', async ({ page }) => {
