@@ -25,10 +25,10 @@ std::string_view CoordinationService::moment() const {
 }
 
 bool CoordinationService::is_writing() const {
-  return std::any_of(protocol_.in_flight().begin(), protocol_.in_flight().end(),
-                     [](const auto& pulse) {
-                       return pulse.kind == distributed::coordination::LockMessage::Kind::write;
-                     });
+  const auto pulses = protocol_.in_flight();
+  return std::any_of(pulses.begin(), pulses.end(), [](const auto& pulse) {
+    return pulse.kind == distributed::coordination::LockMessage::Kind::write;
+  });
 }
 
 // A session may take 40 s to end, and a write is under way for 0.3 s.

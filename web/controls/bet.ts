@@ -3,6 +3,8 @@
 import { element, isNews, part, say } from '../common/element';
 import type { Bet } from '../module/engine';
 
+const LOWEST_SCENE = 236; // pixels
+
 export class BetStrip {
   private readonly words = element('p', { role: 'status' });
   private readonly row = element('div');
@@ -14,7 +16,10 @@ export class BetStrip {
     part('.scene').append(this.element);
   }
 
-  show(bet?: Bet): void {
+  show(given?: Bet): void {
+    // A question that need not be answered does not cover a low scene.
+    const mayWait = given && !given.holds && given.guess === undefined;
+    const bet = mayWait && part('.scene').clientHeight < LOWEST_SCENE && !document.querySelector('.in-words') ? undefined : given;
     if (!isNews(this.element, JSON.stringify(bet ?? ''))) return;
     const hadFocus = this.element.contains(document.activeElement);
     this.element.hidden = !bet;

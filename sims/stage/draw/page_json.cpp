@@ -116,7 +116,7 @@ void write_timeline(Json& json, const Session& session, float width) {
   json.member("time", now);
   const double rate = record.clock_at(in_milliseconds(session.now())).rate *
                       session.speed_factor() * session.model().haste();
-  if (!record.clock().empty() && rate != 1) {
+  if (!record.clock().empty() && rate != 1 && rate > 0) {
     const bool slow = rate < 1;
     json.member("pace", (slow ? stage_texts::slow_motion : stage_texts::time_lapse).view());
     json.member("paceMeans",

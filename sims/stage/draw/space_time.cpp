@@ -236,7 +236,7 @@ std::vector<Tick> ticks_of(const Record& record, const TimeScale& window) {
     const float step = std::max(least, tick_step(static_cast<float>(span * rate), wanted));
     const int decimals = step < 0.1f ? 2 : step < 1 ? 1 : 0;
     const double shown = record.shown_time(from) / unit;
-    for (double tick = std::ceil(shown / step - 1e-6);; ++tick) {
+    for (double tick = std::ceil(shown / step - 1e-6); rate > 0; ++tick) {
       const double at = from + (tick * step - shown) / rate;
       if (!(at <= until + 0.5)) break;
       const float x = window.x(at);
