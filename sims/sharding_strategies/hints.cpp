@@ -76,7 +76,7 @@ std::string ShardingStrategies::news_of_new_rows() const {
     const std::vector<std::uint8_t>& owners = table(side).owners();
     const std::uint8_t shard = owners.back();
     const bool on_one =
-        std::count(owners.end() - rows, owners.end(), shard) == std::ptrdiff_t{1} * rows;
+        std::count(owners.end() - rows, owners.end(), shard) == static_cast<std::ptrdiff_t>(rows);
     if (!on_one || verdict(side).hot != shard) continue;
     const Text By = texts::By[static_cast<std::size_t>(scheme(side).strategy)];
     return fill(texts::runs_hot, {{"By", By}, {"rows", rows}, {"shard", shard}});
