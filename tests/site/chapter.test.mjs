@@ -43,6 +43,7 @@ const CLAIMS = {
     nodes.map(({ words }) => words).join() === ',committed,aborted,aborted',
   'Customers are turned away': ({ broken }) => broken.includes('answeredShare'),
   'the same machine keeps all promises': ({ kept, machines }) => kept && machines.length === 1,
+  'Node 2 gives n2-1 twice': ({ verdict }) => /^Node 2 gave n2-1 .* after its restart/.test(verdict.words),
   'With a hundred times as many machines': ({ history, messages, toldNothingNew }) =>
     history.indexOf(1199) === 10 && messages === 10_682 && toldNothingNew === 9484,
 };

@@ -127,7 +127,8 @@ test('a link carries the program, says so, waits for Run, and keeps the readerâ€
 });
 
 test('a search shows its progress, and can be stopped', async ({ page }) => {
-  await open(page, '?challenge=broadcast&nodes=25&operations=100&program=solution');
+  await open(page, '?program=solution');
+  await page.evaluate(() => microsim.program(`${microsim.program()}for (let i = 0; i < 3e5; i++);`));
   await button(page, FIND).click();
   await expect.poll(() => page.getByRole('progressbar').evaluate((bar: HTMLProgressElement) => bar.value)).toBeGreaterThan(1);
   await button(page, 'Stop').click();

@@ -17,7 +17,7 @@ const looks = EditorView.theme({
   // The rest of a line that is too long begins further right.
   '.cm-line': { padding: '0 0.25rem 0 calc(0.25rem + 6ch)', textIndent: '-6ch' },
   '.cm-gutters': { border: '0', background: 'none', color: 'var(--text-soft)' },
-  '.cm-lineNumbers .cm-gutterElement': { minWidth: '2rem', padding: '0 0.375rem' },
+  '.cm-lineNumbers .cm-gutterElement': { minWidth: '1.75rem', padding: '0 0.25rem' },
   '&.cm-focused .cm-matchingBracket': { background: 'var(--code-match)' },
   '.wrong': { background: 'var(--code-wrong)', textDecoration: 'underline wavy var(--code-wrong-edge) 1px', textUnderlineOffset: '0.25em' },
   ...Object.fromEntries(Object.keys(KINDS).map((kind) => [`.code-${kind}`, { color: `var(--code-${kind})` }])),
@@ -36,6 +36,15 @@ const wrongLine = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
+/** If Chromium itself types over a selection, it tries to keep the colours in style attributes, which the policy refuses. */
+const typeOverSelection = EditorView.domEventHandlers({
+  beforeinput({ inputType, data, isComposing }, view) {
+    if (inputType !== 'insertText' || data === null || isComposing || view.state.selection.main.empty) return false;
+    view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+    return true;
+  },
+});
+
 export type Change = 'typed' | 'replaced' | 'undone';
 
 export class Editor {
@@ -47,7 +56,7 @@ export class Editor {
     this.extensions = [
       keymap.of([...['Mod-Enter', 'Ctrl-Enter'].map((key) => ({ key, run: () => (run(), true) })), ...defaultKeymap, ...historyKeymap]),
       [history(), javascriptLanguage, syntaxHighlighting(highlighter), indentOnInput(), bracketMatching()],
-      [lineNumbers(), EditorView.lineWrapping, looks, wrongLine],
+      [lineNumbers(), EditorView.lineWrapping, looks, wrongLine, typeOverSelection],
       // With a place in the order of Tab, checkers see that the keyboard can scroll it.
       EditorView.contentAttributes.of({ 'aria-label': label, 'aria-description': editorKeys, tabindex: '0' }),
       // On a phone the sentence and the buttons cover the top of the window.

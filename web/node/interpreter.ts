@@ -2,6 +2,7 @@
 // Each node has its own globals. Each run begins from the same bytes of memory, so even its limits are met at the same
 // place on every machine.
 
+import { withLinesNoted } from './lines';
 import { Thrown, type Context, type Handle, type QuickJs } from './quickjs';
 import { badDisk, tooDeep } from './texts.json';
 
@@ -13,6 +14,9 @@ const STEPS = { call: 20_000_000, run: 90_000_000, reserve: 5_000_000 };
 /** Making a node takes as long as thirty messages, so the saved memory has some that are ready. */
 const READY_NODES = 5;
 
+/** A program without any of these lets all errors through; see leave() in inside.ts. */
+const MAY_CATCH = /catch|allSettled|\.any\b|\.then\b.*,/;
+
 /** With the functions of inside.ts. */
 type Node = { context: Context } & Record<'enter' | 'leave' | 'fail' | 'getDisk' | 'setDisk' | 'lastLine', Handle>;
 
@@ -22,7 +26,7 @@ export class Interpreter {
   private readonly nodes = new Map<string, Node>();
   private spare: Node[] = [];
   private names = '';
-  private program = '';
+  private program = { text: '', code: '', mayCatch: false };
   private stepsLeft = 0;
 
   constructor(private readonly js: QuickJs) {
@@ -52,12 +56,12 @@ export class Interpreter {
     return js.lacks ? `fail\t${js.lacks}\t${/^fail\t\w+\t(\d+)/m.exec(effects)?.[1] ?? 0}\t\n` : effects;
   };
 
-  private begin(names: string[], program: string): string {
+  private begin(names: string[], text: string): string {
     this.restore();
     this.nodes.clear();
     this.spare = [...this.ready];
     this.names = names.join();
-    this.program = program;
+    if (text !== this.program.text) this.program = { text, code: withLinesNoted(text), mayCatch: MAY_CATCH.test(text) };
     this.stepsLeft = STEPS.run;
     return '';
   }
@@ -67,10 +71,10 @@ export class Interpreter {
     const starts = kind === 'start';
     const { context, enter, leave, fail } = starts ? this.start(name) : this.nodes.get(name)!;
     try {
-      const line = js.string(context, starts ? `${call}\t${this.names}\t${/catch|allSettled|\.any\b|\.then\b.*,/.test(program)}` : call);
+      const line = js.string(context, starts ? `${call}\t${this.names}\t${program.mayCatch}` : call);
       js.free(context, js.call(context, enter, line));
       js.free(context, line);
-      if (starts) js.evaluate(context, program, 'program');
+      if (starts) js.evaluate(context, program.code, 'program');
       js.settle(context);
     } catch (thrown) {
       if (!(thrown instanceof Thrown)) throw thrown;

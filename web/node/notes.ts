@@ -83,10 +83,10 @@ export class Notes {
     return [
       ...said('task'),
       ...said('goals'),
-      element('h3', {}, texts.messagesHeading),
+      element('h2', {}, texts.messagesHeading),
       list('exchanges', CHALLENGES[this.challenge]!.messages.map(([request, answer]) => [code(request), [code(answer)]])),
       ...said('errors'),
-      element('h3', {}, texts.interfaceHeading),
+      element('h2', {}, texts.interfaceHeading),
       list('interface', Object.entries(INTERFACE).map(([key, use]) => [code(use), marked(textOf(key)!)])),
     ];
   }
@@ -106,8 +106,8 @@ export class Notes {
     const hints = element('ol', {}, ...Array.from({ length: count }, (_, i) => element('li', {}, ...marked(hintAt(i + 1)!))));
     const next = hintAt(count + 1) ? [button(texts.nextHint, 'plain', reveal(() => this.hintsRead.set(challenge, count + 1), 'li:last-child'))] : [];
     const solution = this.solutionsRead.has(challenge)
-      ? [element('h3', {}, texts.solution), element('pre', {}, code(example(challenge, 'solution'))), button(texts.useSolution, 'plain', this.actions.putSolution)]
-      : [paragraph(texts.solutionQuestion), button(texts.showSolution, 'plain', reveal(() => this.solutionsRead.add(challenge), 'h3'))];
+      ? [element('h2', {}, texts.solution), element('pre', {}, code(example(challenge, 'solution'))), button(texts.useSolution, 'plain', this.actions.putSolution)]
+      : [paragraph(texts.solutionQuestion), button(texts.showSolution, 'plain', reveal(() => this.solutionsRead.add(challenge), 'h2'))];
     return [hints, ...next, element('div', { className: 'solution' }, ...solution)];
   }
 

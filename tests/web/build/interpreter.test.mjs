@@ -100,6 +100,11 @@ test('an error names its line', () => {
   assert.match(begin('let a;\nlet b = ;').join(), /^fail,error,2,SyntaxError/);
   assert.match(begin('\n\nnothing();').join(), /^fail,error,3,ReferenceError/);
   for (const [code, failure] of [
+    ['\nconst { a } = reqest.body;', /^fail,error,4,ReferenceError/],
+    ['let a;\nif (a.b) a = 1;', /^fail,error,4,TypeError/],
+    ['let a\nfor (const b of a);', /^fail,error,4,TypeError/],
+    ['switch (1) {\ncase 1:\nreturn request.a.b;\n}', /^fail,error,5,TypeError/],
+    ['const a = 1;\na = 2;', /^fail,error,4,TypeError/],
     ['await 0;\nnull.x;', /^fail,error,4,TypeError/],
     ["\n\nthrow new Error('two\\nlines');", /^fail,error,5,Error: two lines$/],
     ["node.send('n2');", /^fail,error,3,.*with a type/],

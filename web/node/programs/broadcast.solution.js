@@ -1,15 +1,15 @@
-// A star: the first node is the hub, two hops from all.
+// A star: all messages go through the hub.
 const [hub, ...spokes] = node.ids;
 const neighbours = node.id === hub ? spokes : [hub];
 
-// On disk: all messages, and for each neighbour
-// those that it has not confirmed yet.
+// On disk: all messages, and those that
+// each neighbour has not confirmed yet.
 const seen = (node.disk.seen ??= new Set());
 const owed = (node.disk.owed ??= {});
 const busy = new Set();
 
-// Sends until the neighbour has confirmed all. What comes
-// in meanwhile goes into the next message.
+// Sends until all is confirmed. What comes
+// meanwhile goes into the next message.
 async function tell(to) {
   if (busy.has(to)) return;
   busy.add(to);

@@ -1,5 +1,5 @@
-// One sum for each node. Only that node adds to it, so of
-// two copies the larger one is the newer one.
+// One sum for each node, which only that
+// node raises: the larger copy is newer.
 const sums = (node.disk.sums ??= { [node.id]: 0 });
 const others = node.ids.filter((id) => id !== node.id);
 
@@ -8,7 +8,7 @@ node.on('add', (request) => {
   node.reply(request, { type: 'add_ok' });
 });
 
-// A message that is lost, late or doubled does no harm.
+// Lost, late or doubled: it does no harm.
 setInterval(() => {
   for (const other of others) {
     node.send(other, { type: 'sums', sums });

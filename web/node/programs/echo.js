@@ -1,5 +1,5 @@
 // Every node runs this program.
-// A client sends { type: 'echo', echo: 'some text' }.
+// Task says what the clients send.
 node.on('echo', (request) => {
   const { echo } = request.body;
   node.reply(request, { type: 'echo_ok', echo });

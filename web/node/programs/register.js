@@ -18,7 +18,7 @@ node.on('write', (request) => {
   node.reply(request, { type: 'write_ok' });
 });
 
-// An error with a code becomes the answer.
+// An error with a code is the answer.
 node.on('read', (request) => {
   const value = values[request.body.key];
   if (value === undefined) throw { code: 20 };

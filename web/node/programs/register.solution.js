@@ -1,5 +1,5 @@
-// The first node has the only copy, on its disk.
-// While it is out of reach, the others cannot answer.
+// The first node has the only copy.
+// Without it the others cannot answer.
 const [leader] = node.ids;
 const values = (node.disk.values ??= {});
 
@@ -16,7 +16,7 @@ function apply({ type, key, value, from, to }) {
   return { type: 'cas_ok' };
 }
 
-// After a time-out the client gets error 0: "not known".
+// After a time-out the client gets error 0.
 // Asking again could do a write twice.
 async function serve(request) {
   const { body } = request;
