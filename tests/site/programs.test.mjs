@@ -117,6 +117,10 @@ test('any two pieces make a program without mistakes, and a piece changes nothin
   }
 });
 
+test('the first three hints of Broadcast lead to a program that no search breaks', () => {
+  assert.ok(judged('broadcast', withPiece(example('broadcast', 'start'), 'broadcast', 'retry'), '', 'find').solved);
+});
+
 for (const [challenge, ...pieces] of [
   ['unique-ids', 'name'],
   ['broadcast', 'repeat', 'disk'],

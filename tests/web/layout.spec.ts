@@ -68,6 +68,7 @@ const followHints = (page: Page) =>
         for (let seconds = 0.01; seconds < 100 && microsim.hint().words === words; seconds *= 1.5) microsim.advance(seconds);
       } else if (control.kind === 'button') {
         microsim.press(control.id);
+        if (id === 'find') microsim.advance(0); // finishes the search, whose sentence changes with each run
       } else {
         const others = control.options ?? (control.kind === 'toggle' ? [true, false] : [control.max!, control.min!]);
         microsim.set(control.id, value ?? others.find((other) => other !== control.value)!);
@@ -112,8 +113,9 @@ for (const id of SIMS) {
     page.on('pageerror', (error) => complaints.push(error.message));
     await openSim(page, '', `/sims/${id}/main.html`);
     const isSpecified = (await page.locator('.specified').count()) > 0;
+    const ofEditor = id === 'write-a-node' ? 5 : 0; // Task, Hint, Pieces, Output, Download
     const things = await pressable(page);
-    expect.soft(things.length, things.join(', ')).toBeLessThanOrEqual(isSpecified ? 12 : 9);
+    expect.soft(things.length, things.join(', ')).toBeLessThanOrEqual(isSpecified ? 12 : 9 + ofEditor);
     expect.soft((await page.locator('.first').boundingBox())!.height, 'at 700 px').toBeLessThanOrEqual(520);
     const { data } = await pixels(page);
     expect(new Set(new Uint32Array(data.buffer, data.byteOffset, data.length / 4)).size, 'colours').toBeGreaterThan(100);

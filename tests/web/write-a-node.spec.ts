@@ -208,7 +208,7 @@ test.describe('on a phone', () => {
     expect(await verdict(page)).toMatchObject({ kind: 'lost-message' });
     await button(page, 'Pieces').tap();
     await button(page, 'Send again until it is confirmed').tap();
-    await page.locator('.cm-line').last().scrollIntoViewIfNeeded();
+    await button(page, 'Settings').scrollIntoViewIfNeeded();
     await expect(page.locator('#canvas')).not.toBeInViewport();
     for (const each of [page.locator('#sentence'), button(page, 'Run'), button(page, FIND)]) await expect(each).toBeInViewport({ ratio: 1 });
     await button(page, 'Run').tap();

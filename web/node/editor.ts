@@ -10,7 +10,7 @@ import { highlighter, KINDS } from './highlight';
 import { editor as label, editorKeys } from './texts.json';
 
 const looks = EditorView.theme({
-  '&': { height: '100%', maxHeight: 'inherit', minHeight: 'inherit' },
+  '&': { height: '100%' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { flex: '1', overflow: 'auto', font: 'inherit' },
   '.cm-content': { padding: '0.5rem 0', caretColor: 'var(--text)' },

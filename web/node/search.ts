@@ -8,7 +8,8 @@ import texts from './texts.json';
 const SLICE_MS = 25;
 
 export class Search {
-  private readonly progress = element('progress', { ariaLabel: texts.searching });
+  /** The scene draws it too. */
+  private readonly progress = element('progress', { className: 'unseen', ariaLabel: texts.searching });
   private readonly bar: HTMLElement;
   private goesOn = false;
 
@@ -19,7 +20,7 @@ export class Search {
   ) {
     const stop = button(texts.stop, 'plain', () => (engine.stopSearch(), changed()));
     this.bar = element('div', { className: 'search', hidden: true }, this.progress, stop);
-    part('.workbench').append(this.bar);
+    part('.scene').append(this.bar);
   }
 
   show(search: { tried: number; of: number } | null): void {
