@@ -136,7 +136,7 @@ for (const sim of sims) {
   const ownStyle = edits ? '\n    <link rel="stylesheet" href="../shared/workbench.css">' : '';
   const neighbours = neighboursOf(sims, id);
   const next = neighbours.next ?? stopsOf(sims)[0];
-  const onward = { nextAddress: `../${next.id}/main.html`, nextQuestion: next.question };
+  const onward = { nextAddress: `../${next.id}/main.html`, nextTitle: next.title, nextQuestion: next.question };
   const main = withNames(fill('sim.html', { ...values, ...onward, firstWords, ownStyle, page: page(true) }), names);
   put(`${folder}/main.html`, main);
   put(

@@ -10,6 +10,8 @@ export interface NextStep {
   /** "Next", "What helps" */
   kind: string;
   words: string;
+  /** Shorter words, while the sim has a next step of its own. */
+  name: string;
   href: string;
 }
 
@@ -17,7 +19,7 @@ export interface NextStep {
 export function nextSim(looks: string): NextStep | undefined {
   const link = document.querySelector<HTMLTemplateElement>('#next-sim')?.content.querySelector('a');
   if (!link || embedded) return undefined;
-  return { kind: 'Next', words: link.textContent!, href: link.getAttribute('href') + looks.replace(/^&/, '?') };
+  return { kind: 'Next', words: link.textContent!, name: link.title, href: link.getAttribute('href') + looks.replace(/^&/, '?') };
 }
 
 export class Ending {
@@ -44,14 +46,16 @@ export class Ending {
     });
   }
 
-  show(shown: boolean, step?: NextStep): void {
-    if (!isNews(this.element, JSON.stringify([shown, step]))) return;
+  /** `isLast`: the sentence names no step, so this one takes the place of the main button. */
+  show(shown: boolean, isLast: boolean, step?: NextStep): void {
+    if (!isNews(this.element, JSON.stringify(shown && [isLast, step]))) return;
     this.element.hidden = !shown;
+    this.element.classList.toggle('last', isLast && !!step);
     this.element.querySelector('input')?.remove();
     say(this.copy, COPY);
     this.next.hidden = !step;
     if (!step) return;
     this.next.href = step.href;
-    this.next.replaceChildren(element('span', {}, element('b', {}, `${step.kind}: `), step.words));
+    this.next.replaceChildren(element('span', {}, element('b', {}, `${step.kind}: `), isLast ? step.words : step.name));
   }
 }

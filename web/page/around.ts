@@ -86,7 +86,7 @@ export class Around {
     if (!this.story?.follow(page.told)) this.story = undefined;
     this.bet.show(this.leads() && !this.story ? page.bet : undefined);
     const ends = this.leads() && (page.told || (page.ending && !this.story));
-    this.ending.show(ends, this.story?.remedy ?? nextSim(this.parameters.looks));
+    this.ending.show(ends, page.told || !page.control, this.story?.remedy ?? nextSim(this.parameters.looks));
     part('#sentence').hidden = false;
     this.reader.changed(commanded);
   }

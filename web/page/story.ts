@@ -40,6 +40,6 @@ export function tellStory(said: string, sim: MicroSim, looks: string): Story | u
       if (story.isConnected && commands() !== told) story.remove();
       return story.isConnected;
     },
-    remedy: then && { kind: 'What helps', words: then.textContent!, href: then.getAttribute('href') + looks },
+    remedy: then && { kind: 'What helps', words: then.textContent!, name: then.textContent!, href: then.getAttribute('href') + looks },
   };
 }
