@@ -1,6 +1,7 @@
 #pragma once
 // The five challenges, and what a person can set for a run of one.
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 
@@ -40,7 +41,9 @@ struct Setup {
             .restart = restart,
             .seed = seed,
             // Maelstrom gives ten seconds. A few nodes need less, and nobody likes to wait.
-            .recovery = distributed::simulation::seconds(nodes > 5 ? 10 : 5)};
+            .recovery = distributed::simulation::seconds(nodes > 5 ? 10 : 5),
+            // A few nodes that send so much are in a flood: it is stopped sooner.
+            .limits = {.messages = std::max(20'000u, 2400 * nodes)}};
   }
 };
 
@@ -58,7 +61,7 @@ struct Demands {
 
 // Broadcast has the goals of fly.io/dist-sys/3d.
 inline constexpr Demands demands[] = {
-    {texts::task_echo, &Setup::restart, false, true, true, 3, 3, 300, 300},
+    {texts::task_echo, &Setup::restart, false, true, true, 3, 1, 100, 100},
     {texts::task_unique_ids, &Setup::restart, false, true, true, 3, 1, 100, 100},
     {texts::task_broadcast, &Setup::cut, true, true, false, 25, 30, 400, 600},
     {texts::task_counter, &Setup::cut, false, true, false, 3, 5, 100, 100},

@@ -77,11 +77,16 @@ void WriteANode::pass(Milliseconds time) {
   note_events();
 }
 
-// The clients' three seconds take five; the wait for the nodes to catch up takes two at most.
+// The clients' three seconds take up to five; the wait for the nodes to catch up takes two at most.
 double WriteANode::haste() const {
   if (!playback_) return 1;
   const Run& run = playback_->run;
-  if (played_ < run.settings.duration) return 0.6;
+  if (played_ < run.settings.duration) {
+    const auto& events = playback_->events;
+    const bool quiet =
+        next_event_ < events.size() && events[next_event_].at > played_ + milliseconds(500);
+    return quiet ? 1.5 : 0.6;
+  }
   return std::clamp(distributed::simulation::to_seconds(run.ended_at - run.settings.duration) / 2,
                     0.6, 10.0);
 }

@@ -50,7 +50,7 @@ Layout row_layout(const Box& area, NodeId count) {
     layout.nodes.push_back({column.centre().x, y});
     layout.screens.push_back(column.middle(220, screen_gap / 2));
   }
-  layout.service = {std::min(area.right() - 22, row.right() + 10), area.y + 6};
+  layout.service = {std::min(area.right() - 22, row.right() + 10), area.y + 18};
   layout.card =
       Box{area.x, top - 10, area.width, std::min(140.f, area.bottom() - top + 10)}.middle(560, 8);
   return layout;

@@ -36,7 +36,10 @@ export async function sims() {
       set: (control, value) => act(engine.set(control, value)),
       advance: (seconds) => act(engine.advance(seconds)),
       /** Lets seconds of the wall clock pass: if the sim waits for a person, nothing happens. */
-      wait: (seconds) => engine.passTime(seconds),
+      wait: (seconds) => {
+        while (engine.findMore()); // a page searches between its frames
+        engine.passTime(seconds);
+      },
       get now() {
         return engine.now();
       },
