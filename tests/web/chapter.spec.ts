@@ -50,7 +50,9 @@ for (const width of [390, 1200]) {
       const sim = view.frameLocator('iframe');
       await expect(sim.locator('#canvas[width]')).toBeVisible();
       const height = async () => {
-        const [top, foot] = [(await view.boundingBox())!, (await sim.locator('.foot').boundingBox())!];
+        // On a phone the editor of Write a Node stands within the foot, which then has no box of its own.
+        const foot = (await sim.locator('.foot').boundingBox()) ?? (await sim.locator('[data-id=find]').boundingBox())!;
+        const top = (await view.boundingBox())!;
         return foot.y + foot.height - top.y;
       };
       await expect.poll(height, await view.locator('legend').innerText()).toBeLessThanOrEqual(650);

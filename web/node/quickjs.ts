@@ -8,7 +8,7 @@ export type Context = number;
 export type Handle = number;
 
 const MEMORY_BYTES = 32 << 20;
-/** Some 750 calls deep. The browser's own stack must outlast it, or the limit would depend on the browser. */
+/** Some 680 calls deep. The browser's own stack must outlast it, or the limit would depend on the browser. */
 const STACK_BYTES = 120_000;
 const PAGE_BYTES = 1 << 16;
 

@@ -1,5 +1,6 @@
-// Sends the body back, with another type.
+// Output shows what each request is made of.
 node.on('echo', (request) => {
   console.log(request.src, 'sent', request.body);
-  node.reply(request, { ...request.body, type: 'echo_ok' });
+  const { echo } = request.body;
+  node.reply(request, { type: 'echo_ok', echo });
 });
