@@ -4,6 +4,8 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { openLink } from '../../web/build/engine.mjs';
+import { bundle } from '../../web/build/bundle.mjs';
+import { constants } from '../../web/build/interpreter.mjs';
 import { eventually } from './wait.mjs';
 
 const SIM = 'quorum-calculator';
@@ -34,13 +36,16 @@ const { link } = pictured(SIM);
 
 /** Calls `look` with the whole module, after each of the runs: loading a page for each would take minutes. */
 async function afterEach(page, runs, look) {
-  await page.open(SIM, '', 'offline');
+  await page.open('write-a-node', '', 'offline'); // it also has the interpreter
   return page.evaluate(
     `async (runs) => {
       ${openLink}
       ${hashOf}
-      const { textContent } = document.getElementById('microsims.wasm');
-      const engine = await createMicroSims({ wasmBinary: Uint8Array.from(atob(textContent.trim()), (c) => c.charCodeAt(0)) });
+      const module = {};
+      (() => { ${await bundle('web/node/install.ts', { minify: true, format: 'cjs', define: await constants() })} })();
+      const bytesOf = (id) => Uint8Array.from(atob(document.getElementById(id).textContent.trim()), (c) => c.charCodeAt(0));
+      const engine = await createMicroSims({ wasmBinary: bytesOf('microsims.wasm') });
+      await module.exports.install(engine, bytesOf('quickjs.wasm'));
       return runs.map(({ sim, link }) => {
         openLink(engine, sim, link);
         return (${look})(engine);
@@ -70,6 +75,17 @@ export const CHECKS = {
     const runs = SIMS.map(pictured);
     const hashes = await afterEach(page, runs, (engine) => hashOf(engine.picture(700, 1, false, false)));
     for (const [i, { sim, link, hash }] of runs.entries()) assert.equal(hashes[i], hash, sim + link);
+  },
+
+  async 'a program can be typed, and meets its limits at the same place'(page) {
+    await page.open('write-a-node');
+    await page.mouse(await page.evaluate(() => (({ right, bottom }) => [right - 40, bottom - 20])(document.querySelector('.editor').getBoundingClientRect())));
+    await page.key('x');
+    await eventually('the key arrives', () => page.evaluate(() => microsim.program().endsWith('\nx')));
+    const programs = ['let depth = 0; try { (function f() { depth++; f(); })(); } catch {} throw depth;', 'for (;;);', 'for (const all = []; ; ) all.push({});'];
+    const [deep, ...others] = await page.evaluate((all) => all.map((text) => (microsim.program(text), microsim.press('run'), microsim.state().verdict)), programs);
+    assert.match(deep.words, /“679”/);
+    assert.deepEqual(others.map(({ kind }) => kind), ['too-many-steps', 'too-much-memory']);
   },
 
   async 'a click in the scene stops a node'(page) {
