@@ -13,7 +13,7 @@ const links = [...text.matchAll(/<a target="([\w-]+)" href="sims\/([\w-]+)\/main
 /** Checks the state after each link, found by the link's words. */
 const CLAIMS = {
   'watch it happen': ({ writes: [write], reads: [read] }) => write.answeredAt === 10 && read.stale && read.answeredAt === 20,
-  'Read again': ({ reads }) => reads.map(({ stale }) => stale).join() === 'true,false',
+  'Reload again': ({ reads }) => reads.map(({ stale }) => stale).join() === 'true,false',
   'Let half of all requests be writes': ({ speedup }) => speedup > 1 && speedup < 2,
   'The leader said “done” after 10 ms and died at 12 ms': ({ lost, writes: [write] }) => lost.length === 1 && write.answeredAt === 10,
   'Until one replica has it': ({ lost, leader, writes: [write] }) =>
@@ -25,8 +25,8 @@ const CLAIMS = {
   'The older one stays': ({ laterWritesLost, winner }) => laterWritesLost === 1 && winner === 'e1',
   'both writes are kept': ({ nodes }) => nodes.every(({ values }) => values.length === 2),
   'A neighbour has kept the write for it': ({ differing, nodes }) => differing === 0 && nodes[1].up,
-  'comes back with old rows': ({ nodes }) => nodes[1].up && nodes[1].behind === 3,
-  'Only the three old rows travel': ({ differing, lastCompare }) => differing === 0 && lastCompare.rows === 3,
+  'comes back with old photos': ({ nodes }) => nodes[1].up && nodes[1].behind === 3,
+  'Only the three old photos travel': ({ differing, lastCompare }) => differing === 0 && lastCompare.rows === 3,
   'A new machine takes over two of the ten keys': ({ migrated, nodes }) => migrated === 2 && nodes.at(-1).keys === 2,
   'After ten seconds they make Node 2 their leader': ({ leaders, conflict }) =>
     leaders.join() === 'node-1,node-2' && conflict.a === 500 && conflict.b === 750,

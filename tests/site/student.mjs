@@ -10,6 +10,7 @@ import { load, sims } from './play.mjs';
 const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);
 const PATIENCE = 240; // seconds
 const LOOK = 0.25;
+const LONGEST_READING = 8;
 /** Seconds that a student thinks before each action: everybody has a different pace. */
 const THOUGHT = [0.5, 0, 1.5, 4, 11];
 
@@ -28,12 +29,13 @@ function look(sim, { said, once, mean, share, ...condition }) {
 /** Lets the sim go on, even if it waits for a person. False if nothing moves any more. */
 function watch(sim, seconds) {
   const { now } = sim;
-  sim.wait(seconds);
-  if (sim.now > now) return true;
-  if (!sim.controls().find(({ id }) => id === 'pause')?.value) return false;
-  sim.set('pause', false);
-  sim.wait(seconds);
-  return sim.now > now;
+  // The run also stands still while a sentence is read.
+  for (let waited = 0; waited < LONGEST_READING; waited += seconds) {
+    sim.wait(seconds);
+    if (sim.now > now) return true;
+    if (waited === 0 && sim.controls().find(({ id }) => id === 'pause')?.value) sim.set('pause', false);
+  }
+  return false;
 }
 
 /** A student can only press visible controls: those of Experiments need it to be open. */
@@ -56,7 +58,8 @@ function follow(id, begin, play, seed, isFirstSeed) {
       if (isFirstSeed) assertInSight(sim, what);
       sim[verb](what, value);
     } else if (verb === 'advance') {
-      for (let passed = 0; passed < what && watch(sim, Math.min(LOOK, what - passed)); ) passed += LOOK;
+      // Seconds of the run, which the wall clock drives at a changing pace.
+      for (const end = sim.now + what; sim.now < end - 1e-6 && watch(sim, Math.max(0.02, Math.min(LOOK, (end - sim.now) / 4))); );
     } else if (verb === 'begin') {
       sim = from(what);
       isFirst = true;
