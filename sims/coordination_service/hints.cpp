@@ -35,7 +35,9 @@ bool CoordinationService::is_writing() const {
 double CoordinationService::haste() const {
   if (is_writing()) return 0.25;
   const auto holder = protocol_.holder();
-  return holder && protocol_.worker(*holder).paused ? std::min(timeout_ / 3.0, 10.0) : 1;
+  // Whoever chose a longer time-out wants the time to wake the worker.
+  const bool waits = holder && protocol_.worker(*holder).paused && timeout_ <= initial_timeout;
+  return waits ? 4.0 / 3 : 1;
 }
 
 // What became of the write of a worker that slept, as long as the invoice shows it.

@@ -23,7 +23,8 @@ const moduleOf = (part) => {
 
 // The page asks a server; this returns its files.
 let asked = [];
-globalThis.document = { querySelector: () => ({ content: '../shared/microsims.0.wasm' }) };
+// CodeMirror, whose parser the interpreter uses, reads the styles of any document that it finds.
+globalThis.document = { documentElement: { style: {} }, querySelector: () => ({ content: '../shared/microsims.0.wasm' }) };
 globalThis.XMLHttpRequest = class {
   open(_method, address) {
     this.part = /^\.\.\/shared\/(.*)\.0\.wasm$/.exec(address)[1];

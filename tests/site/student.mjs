@@ -33,7 +33,7 @@ function watch(sim, seconds) {
   for (let waited = 0; waited < LONGEST_READING; waited += seconds) {
     sim.wait(seconds);
     if (sim.now > now) return true;
-    if (waited === 0 && sim.controls().find(({ id }) => id === 'pause')?.value) sim.set('pause', false);
+    if (sim.controls().find(({ id }) => id === 'pause')?.value) sim.set('pause', false);
   }
   return false;
 }
