@@ -145,7 +145,8 @@ Judgement stopped(const Run& run) {
               texts::advice_memory};
     case Verdict::too_many_messages:
       return {"too-many-messages",
-              fill(texts::flood, {{"count", run.messages.size()}, {"time", time}, {"type", value}}),
+              fill(texts::flood,
+                   {{"count", run.settings.limits.messages}, {"time", time}, {"type", value}}),
               texts::advice_flood};
     case Verdict::too_many_timers:
       return {"too-many-timers", fill(texts::timers, {{"time", time}}), texts::advice_timers};
