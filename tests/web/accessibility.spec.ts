@@ -4,7 +4,7 @@
 
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { button, controls, openHelp, openLinks, openSim, picture, settle, SIMS, state, tabTo, untilReady } from './sim';
+import { advance, button, controls, openHelp, openLinks, openSim, picture, settle, SIMS, state, tabTo, untilReady, widget } from './sim';
 
 const violations = async (page: Page) =>
   (await new AxeBuilder({ page }).setLegacyMode().analyze()).violations.map(({ id, nodes }) => ({
@@ -41,6 +41,20 @@ test('axe finds nothing in the guide, Settings, Messages and the two dialogs', a
 });
 
 for (const colorScheme of ['light', 'dark'] as const) {
+  test(`axe finds nothing in an open bet, its answer and an ending, ${colorScheme}`, async ({ page }) => {
+    await page.emulateMedia({ colorScheme });
+    await openSim(page, '', '/sims/sharding-strategies/main.html');
+    await widget(page, await page.evaluate(() => microsim.hint().control!)).click();
+    const bet = page.getByRole('group', { name: 'Your guess' });
+    await expect(bet.getByRole('button', { name: 'Skip' })).toBeVisible();
+    expect(await violations(page)).toEqual([]);
+    await bet.getByRole('button').first().click();
+    await advance(page, 60);
+    await expect(bet).toContainText('It was');
+    await expect(page.getByRole('link', { name: /^Next: / })).toBeVisible();
+    expect(await violations(page)).toEqual([]);
+  });
+
   test(`axe finds nothing around the sims and in one without its picture, ${colorScheme}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     for (const path of ['/', '/chapter.html', '/concepts/quorum.html', '/sims/shared/licences.html']) {
@@ -97,11 +111,12 @@ async function listen(page: Page): Promise<() => Promise<string[]>> {
 }
 
 test('a story is announced as it happens, and the words are true at any moment', async ({ page }) => {
-  await openSim(page, '?speed=5', SPLIT);
+  await openSim(page, '?speed=0.25', SPLIT); // what follows within half a second is announced together
   const heard = await listen(page);
   await page.getByRole('button', { name: 'Partition Network' }).click();
   await expect(page.locator('#words')).toContainText('The network is split');
   await expect.poll(heard).toEqual(['Node 2 hears no leader, and waits 10\u00a0s.']);
+  await advance(page, 60);
   await expect.poll(heard).toHaveLength(2);
   expect((await heard())[1]).toContain('Node 2 was elected.');
   // The state's figures are a table, by name and value.
@@ -115,7 +130,7 @@ const OUTCOMES: Record<string, (state: any) => string> = {
   'consistency-levels': ({ history }) => `Client A wrote ${history[0].value}`,
   'clocks-and-order': () => 'Node 2 has “Mayor resigns”',
   'coordination-service': ({ writes }) => `The last write came from Worker A, with token ${writes[0].token}`,
-  'consistent-hash-ring': ({ migrated }) => `Only ${migrated} keys moved`,
+  'consistent-hash-ring': ({ migrated }) => `${migrated} of 10 keys moved`,
   'gossip-protocol-spread': ({ total }) => `All ${total} live nodes know`,
   'grow-a-database': () => 'All promises are kept',
   'leader-election': ({ leader }) => `${leader.replace('node-', 'Node ')} leads in term`,
@@ -176,7 +191,7 @@ test('a dragged slider is announced once, and so are the findings of a study', a
   await page.getByRole('button', { name: 'Compare All Rules' }).click();
   await expect.poll(found).toEqual([
     'Confirmed writes lost: Timeout 1, Raft 0, Bully 1, Fencing 0. ' +
-      'In this comparison the last write wins. Raft lets only a majority elect a leader: choose Raft.',
+      'Raft and Fencing lose no confirmed write. Choose Raft: only a majority may elect a leader.',
   ]);
 });
 

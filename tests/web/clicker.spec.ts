@@ -1,7 +1,8 @@
 // PageUp, PageDown and Escape: after a click they belong to the host page, after Tab to the sim.
 
-import { expect, type Page } from '@playwright/test';
-import { openHelp, QUORUM, settle, state } from './sim';
+import { expect, type Frame, type Page } from '@playwright/test';
+import { PNG } from 'pngjs';
+import { LIGHT, openHelp, QUORUM, settle, state } from './sim';
 import { SCRIPT, simWith, test } from './site';
 
 const SIM = '<micro-sim name="quorum-calculator"></micro-sim>';
@@ -38,6 +39,18 @@ test('a page that does not use the keys scrolls, also without embed.js', async (
   }
 });
 
+/** The orange place furthest to the right above the nodes: a write on its way. */
+async function furthestWrite(frame: Frame): Promise<{ x: number; y: number }> {
+  await settle(frame);
+  const { width, height, data } = PNG.sync.read(await frame.locator('#canvas').screenshot());
+  for (let x = width - 1; x >= 0; --x) {
+    for (let y = 0; y < height / 3; ++y) {
+      if (data.readUIntBE(4 * (y * width + x), 3) === LIGHT.orange) return { x, y };
+    }
+  }
+  throw new Error('no write is on its way');
+}
+
 test('Escape first closes the help, or the menu of a message', async ({ page, site }) => {
   await site.open(SCRIPT + LISTENING + SIM.replace('name', 'do="simulate-write@0" at="0.3" name'));
   const frame = await simWith(page);
@@ -46,16 +59,7 @@ test('Escape first closes the help, or the menu of a message', async ({ page, si
   await page.keyboard.press('Escape');
   await expect(frame.getByRole('dialog')).toBeHidden();
 
-  // Up from the middle node, to the write that is on its way there.
-  const node = (await frame.getByRole('checkbox', { name: 'Node 3 is down' }).boundingBox())!;
-  let y = node.y;
-  await expect(async () => {
-    y -= 10;
-    await page.mouse.move(node.x + node.width / 2, y);
-    await settle(frame);
-    expect(await frame.locator('#canvas').getAttribute('class')).toBe('hand');
-  }).toPass({ intervals: [0] });
-  await page.mouse.click(node.x + node.width / 2, y);
+  await frame.locator('#canvas').click({ position: await furthestWrite(frame) });
   const menu = frame.getByRole('group', { name: 'Message', exact: true });
   await expect(menu).toBeVisible();
   await page.keyboard.press('Escape');

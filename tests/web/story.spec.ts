@@ -1,7 +1,7 @@
 // What a person meets on the way through a sim: a bet, an ending, one next step, and a question before a loss.
 
 import { expect, test, type Page } from '@playwright/test';
-import { button, openHost, openSim, SITE, untilReady, widget } from './sim';
+import { button, controls, openHost, openSim, reveal, SITE, untilReady, widget } from './sim';
 
 const SHARDING = '/sims/sharding-strategies/main.html';
 
@@ -55,7 +55,7 @@ test('in a frame an ending leads to no other sim', async ({ page }) => {
 
 test('an incident tells its outcome when it has ended, and leads to what helps and on to another sim', async ({ page }) => {
   await page.goto('/');
-  await page.getByRole('link', { name: /Saved, and gone/ }).click();
+  await page.getByRole('link', { name: /^Saved, and gone/ }).click();
   await page.waitForURL(/play=1/);
   await untilReady(page);
   const outcome = page.locator('#story span');
@@ -64,4 +64,31 @@ test('an incident tells its outcome when it has ended, and leads to what helps a
   await page.getByRole('link', { name: /^What helps: / }).click({ timeout: 25_000 });
   await expect(page.getByRole('link', { name: /^Next: / })).toBeVisible({ timeout: 25_000 });
   await expect(outcome).toBeVisible();
+});
+
+test('Next Challenge asks before it replaces a shop that was built, and Cancel keeps the shop', async ({ page }) => {
+  await openSim(page, '?paused=1', '/sims/grow-a-database/main.html');
+  const shop = () => page.evaluate(() => microsim.state());
+  const challenge = async () => (await controls(page)).find(({ id }) => id === 'challenge')!.value;
+  const question = page.getByRole('alertdialog');
+  await button(page, 'Twice the Customers').click();
+  await rest(page);
+  const built = await shop();
+  await reveal(page, 'next-challenge');
+  const next = widget(page, 'next-challenge').getByRole('button');
+  await next.click();
+  await expect(question).toContainText('shop');
+  await expect(button(page, 'Cancel')).toBeFocused();
+  await button(page, 'Cancel').click();
+  await expect(question).toHaveCount(0);
+  await expect(next).toBeFocused();
+  expect(await shop()).toEqual(built);
+
+  await next.click();
+  await question.getByRole('button', { name: 'Next Challenge' }).click();
+  expect(await challenge()).toBe('startup');
+  expect(await shop()).not.toEqual(built);
+  // Nothing has been built in this one, so nothing is asked.
+  await next.click();
+  expect(await challenge()).toBe('shop');
 });
