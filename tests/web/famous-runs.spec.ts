@@ -46,7 +46,7 @@ for (const id of SIMS) {
     expect(runs.length).toBeGreaterThanOrEqual(3);
     await openHelp(page);
     for (const { name, sentence, link } of runs) {
-      const item = page.getByRole('dialog').getByRole('listitem').filter({ hasText: name });
+      const item = page.getByRole('dialog').getByRole('listitem').filter({ has: page.getByRole('link', { name, exact: true }) });
       await expect(item).toContainText(sentence);
       const href = await item.getByRole('link', { name }).getAttribute('href');
       expect(href!.split(/[?&]/)).toEqual(expect.arrayContaining([...link.split(/[?&]/), 'link-version=2', 'play=1']));

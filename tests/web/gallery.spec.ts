@@ -60,11 +60,15 @@ test('a phone shows the whole gallery in four screens, and no scene smaller than
   for (const width of [390, 760, 1200]) {
     await page.setViewportSize({ width, height: 800 });
     for (const scene of await page.locator('img:visible').all()) expect((await scene.boundingBox())!.width).toBeGreaterThanOrEqual(340);
+    for (const frame of await page.locator('.incident picture').all()) {
+      const [room, scene] = [(await frame.boundingBox())!, (await frame.locator('img').boundingBox())!];
+      expect(scene.height, 'a scene covers the words below it').toBeLessThanOrEqual(room.height);
+    }
   }
 });
 
 test('each incident plays its famous run', async ({ page }) => {
-  const RUNS = { github: 'GitHub, 21 October 2018', cloudflare: 'Cloudflare, 2 November 2020', comment: 'Not there', rows: 'Hash mod N' };
+  const RUNS = { github: 'GitHub, 21 October 2018', cloudflare: 'Cloudflare, 2 November 2020', comment: 'Saved, gone, and back', rows: 'Hash mod N' };
   for (const [id, name] of Object.entries(RUNS)) {
     await page.goto('/');
     await page.locator(`#${id}`).click();

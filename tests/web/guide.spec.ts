@@ -78,7 +78,7 @@ test('a guide asks, waits until it is done, and shows the guess beside what happ
   // The person does this step in the sim itself.
   await page.getByRole('button', { name: 'Simulate Write' }).press('Enter');
   await page.evaluate(() => microsim.advance(5));
-  await expect(guide.getByRole('status')).toContainText('Three replicas have acknowledged version 2');
+  await expect(guide.getByRole('status')).toContainText('Three replicas have acknowledged $5, version 2');
   await next.click();
   await expect(guide.getByText('Step 2 of 5')).toBeFocused();
 
