@@ -21,7 +21,8 @@ namespace {
 
 using FaultKind = workload::Fault;
 
-constexpr float narrowest_screen = 84, screen_gap = 8, status_height = 22;
+constexpr float narrowest_screen = 84, tallest_screen = 230, screen_gap = 8, status_height = 22,
+                note_line = 18;
 constexpr NodeId most_in_row = 5, most_linked = 7;
 // In a flood only some messages are drawn.
 constexpr std::size_t most_drawn = 60;
@@ -42,11 +43,12 @@ Layout row_layout(const Box& area, NodeId count) {
   const float pitch = row.width / columns;
   Layout layout;
   layout.in_row = true;
-  layout.radius = area.height < 250 ? 18 : 22;
+  layout.radius = area.height < 250 ? 18 : area.height < 330 ? 22 : 30;
   layout.arch = std::clamp(0.17f * area.height, 30.f, 60.f);
   const float y = area.y + layout.arch + layout.radius - 8, top = y + layout.radius + 22;
   for (NodeId node = 0; node < count; ++node) {
-    const Box column{row.x + pitch * static_cast<float>(node), top, pitch, area.bottom() - top};
+    const Box column{row.x + pitch * static_cast<float>(node), top, pitch,
+                     std::min(tallest_screen, area.bottom() - top)};
     layout.nodes.push_back({column.centre().x, y});
     layout.screens.push_back(column.middle(220, screen_gap / 2));
   }
@@ -107,6 +109,14 @@ const workload::Fault* past_fault(const WriteANode& model, FaultKind::Kind kind,
   return last;
 }
 
+// After a failure, only the restarts that the verdict names matter.
+bool shows_restart(const WriteANode& model, NodeId node) {
+  const Run& run = *model.run_shown();
+  if (!model.judged() || run.verdict.passed()) return past_fault(model, FaultKind::restart, node);
+  return std::any_of(run.verdict.restarts.begin(), run.verdict.restarts.end(),
+                     [&](std::size_t place) { return run.faults[place].nodes.front() == node; });
+}
+
 DrawnNode drawn_node(const Theme& theme, const Layout& layout, const WriteANode& model,
                      NodeId node) {
   DrawnNode drawn{
@@ -120,7 +130,7 @@ DrawnNode drawn_node(const Theme& theme, const Layout& layout, const WriteANode&
   const Verdict& verdict = run->verdict;
   const bool blamed = model.judged() && !verdict.passed() && verdict.node == node;
   const bool cut_off = model.fault_now(FaultKind::cut, node),
-             restarted = past_fault(model, FaultKind::restart, node);
+             restarted = shows_restart(model, node);
   drawn.down = model.fault_now(FaultKind::restart, node);
   if (model.judged() && verdict.passed()) drawn.hue = theme.green;
   if (model.solved()) return drawn;
@@ -197,11 +207,26 @@ void draw_run_status(const Canvas& canvas, const Box& line, const WriteANode& mo
   }
 }
 
+// What stands below the screens or the goals, once the run is judged.
+std::string note_of(const WriteANode& model) {
+  if (!model.solved()) return model.run_shown() ? why_read_then(*model.run_shown()) : std::string{};
+  return model.setup().challenge == Challenge::broadcast ? texts::goals_of_broadcast
+                                                         : texts::goals_of_answers;
+}
+
 class WriteANodeView : public ViewOf<WriteANode> {
   void draw(Canvas& canvas, const Box& area, const WriteANode& model) override {
     const Theme& theme = canvas.theme();
     const NodeId count = model.setup().nodes;
-    const Box room{area.x, area.y + status_height, area.width, area.height - status_height - 8};
+    Box room{area.x, area.y + status_height, area.width, area.height - status_height - 8};
+    // The note has its room from the beginning of the run, so that nothing moves when it comes.
+    const std::string note = note_of(model);
+    const float note_width = std::min(area.width - 20, 620.f);
+    const float note_height =
+        note_line * static_cast<float>(canvas.broken(note, note_width, TextSize::small).size());
+    const bool has_note =
+        !note.empty() && room.height - note_height >= (model.solved() ? 200 : 170);
+    if (has_note) room.height -= note_height + 4;
     const bool in_row = count <= most_in_row &&
                         area.width >= (narrowest_screen + screen_gap) * static_cast<float>(count);
     const Layout layout = in_row ? row_layout(room, count) : ring_layout(room, count);
@@ -242,6 +267,11 @@ class WriteANodeView : public ViewOf<WriteANode> {
       draw_nodes(canvas, cluster, model);
     }
     if (model.search()) return draw_search(canvas, layout.card, *model.search());
+    if (has_note && (model.solved() || model.judged())) {
+      const Box& above = model.solved() ? layout.card : layout.screens.front();
+      canvas.paragraph({area.centre().x, above.bottom() + 6}, note_width, note,
+                       {TextSize::small, theme.text_soft, Align::centre});
+    }
     if (model.solved()) return draw_goals(canvas, layout.card, model);
     for (NodeId i = 0; i < layout.screens.size(); ++i) {
       draw_clients(canvas, layout.screens[i], model, in_row ? std::optional{i} : std::nullopt);

@@ -22,16 +22,29 @@ const Operation& named(const Run& run, std::size_t which) {
 
 // Why the verdict's node may not know what another one knows. A message that was lost on its way to that
 // node tells more than one that was lost elsewhere.
-Text advice_on_missing(const Run& run, Text without_faults) {
+std::string advice_on_missing(const Run& run, Time since, Text without_faults) {
   using distributed::simulation::Loss;
   if (!run.verdict.restarts.empty()) return texts::advice_restart;
   Loss loss = Loss::none;
+  int missed = 0, in_cut = 0;
   for (const workload::Message& message : run.messages) {
-    const bool tells_more = loss == Loss::none || message.to == run.verdict.node;
-    if (message.lost() && tells_more) loss = message.loss;
+    if (!message.lost()) continue;
+    const bool to_it = message.to == run.verdict.node;
+    if (loss == Loss::none || to_it) loss = message.loss;
+    if (!to_it || message.sent_at < since || message.lost_at > run.verdict.at) continue;
+    ++missed;
+    in_cut += message.loss == Loss::cut;
   }
   if (loss == Loss::none) return without_faults;
-  return loss == Loss::cut ? texts::advice_cut : texts::advice_lost;
+  if (missed == 0) return loss == Loss::cut ? texts::advice_cut : texts::advice_lost;
+  const NodeId node = run.verdict.node + 1;
+  if (in_cut < missed) return fill(texts::advice_missed, {{"node", node}, {"count", missed}});
+  Time until = 0;
+  for (const workload::Fault& fault : run.faults) {
+    if (fault.kind == workload::Fault::cut) until = fault.until;
+  }
+  return fill(texts::advice_missed_in_cut,
+              {{"until", time_of(until)}, {"node", node}, {"count", missed}});
 }
 
 Judgement duplicate_id(const Run& run) {
@@ -122,9 +135,9 @@ Judgement wrong_sum(const Run& run) {
                                             {"least", verdict.least},
                                             {"most", verdict.most}});
   const bool too_much = workload::whole_number(verdict.value).value_or(0) > verdict.most;
-  return {
-      "wrong-sum", words,
-      too_much ? texts::advice_counted_twice : advice_on_missing(run, texts::advice_same_moment)};
+  return {"wrong-sum", words,
+          too_much ? std::string{texts::advice_counted_twice}
+                   : advice_on_missing(run, 0, texts::advice_same_moment)};
 }
 
 // The program has broken a rule of the interface, or a limit.
@@ -188,6 +201,22 @@ std::string clipped(std::string_view value, std::size_t most) {
   return phrase({value.substr(0, most), "…"});
 }
 
+std::string why_read_then(const Run& run) {
+  if (run.verdict.kind != Verdict::lost_message && run.verdict.kind != Verdict::wrong_sum)
+    return {};
+  Time calm_since = 0;
+  for (const workload::Fault& fault : run.faults) calm_since = std::max(calm_since, fault.until);
+  for (const Operation& operation : run.operations) {
+    if (operation.final && operation.kind == Operation::read) {
+      // Only idle nodes are read before their time to recover is over.
+      if (operation.called_at < calm_since + run.settings.recovery) return texts::read_early;
+      return fill(texts::read_late, {{"seconds", whole_ms(run.settings.recovery) / 1000}});
+    }
+    calm_since = std::max(calm_since, operation.ended_at);
+  }
+  return {};
+}
+
 std::string row_of(const Operation& operation, bool ended) {
   std::string request{workload::name_of(operation.kind)};
   if (!operation.from.empty()) append(request, {" ", operation.from, "→", operation.argument});
@@ -247,7 +276,7 @@ Judgement judgement_of(const Run& run) {
                                          {"time", time_of(named(run, 0).ended_at)},
                                          {"other", named(run, 1).node + 1},
                                          {"later", time}}),
-              advice_on_missing(run, texts::advice_pass_on)};
+              advice_on_missing(run, named(run, 0).called_at, texts::advice_pass_on)};
     case Verdict::invented_message:
       return {"invented-message",
               fill(texts::invented, {{"node", node}, {"value", value}, {"time", time}}),

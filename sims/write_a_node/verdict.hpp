@@ -15,6 +15,9 @@ struct Judgement {
 
 Judgement judgement_of(const Run& run);
 
+/// Why the last reads came when they did, if the verdict is that a node had not caught up; else empty.
+std::string why_read_then(const Run& run);
+
 /// An operation as its client's screen lists it: "n2-17", "write 3", "read [1,2]".
 std::string row_of(const Operation& operation, bool ended = true);
 

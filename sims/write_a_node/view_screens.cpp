@@ -121,7 +121,14 @@ void draw_row(Canvas& canvas, Box box, const WriteANode& model, const Row& row, 
                 {TextSize::small, theme.plain.ink, Align::centre});
   }
   // A little more than fits is drawn smaller.
-  const std::string words = fitted(canvas, words_of(model, row), 1.15f * (box.width - 6));
+  const float room = 1.15f * (box.width - 6);
+  const std::string whole = words_of(model, row);
+  std::string words = fitted(canvas, whole, room);
+  if (words != whole && ended && !row.wrong && operation.kind == Operation::read &&
+      operation.result.starts_with('[')) {
+    const auto count = 1 + std::count(operation.result.begin(), operation.result.end(), ',');
+    words = fitted(canvas, fill(texts::row_many, {{"count", count}}), room);
+  }
   if (!row.wrong && !(ended && operation.answer)) {
     return canvas.soft_text(box.centre(), words, Align::centre, box.width - 4);
   }
@@ -203,7 +210,11 @@ void draw_goals(const Canvas& canvas, const Box& box, const WriteANode& model) {
     };
     const std::size_t set = i / 3, line = i % 3 + 1;
     if (line == 1)
-      canvas.soft_text(at(set + 1, 0), set ? texts::goal_or : texts::goal, Align::right);
+      canvas.soft_text(at(set + 1, 0),
+                       set                ? texts::goal_or
+                       : goals.size() > 3 ? texts::goal_first
+                                          : texts::goal,
+                       Align::right);
     if (set == 0) {
       canvas.text({table.x, at(0, line).y}, goal.label,
                   {.size = TextSize::small, .room = labels + (goal.in_ms ? 0 : column - 60)});

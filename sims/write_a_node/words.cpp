@@ -126,14 +126,20 @@ std::string WriteANode::describe() const {
   return words;
 }
 
+// Only the last challenge is an ending: the page then offers another sim.
 Hint WriteANode::ending() const {
-  Hint hint{.news = fill(solved()->meets_goals() ? texts::solved : texts::solved_without_goals,
-                         {{"runs", solved()->runs}}),
-            .words = texts::last_challenge,
-            .ending = true};
+  const bool met = solved()->meets_goals();
   const std::size_t next = static_cast<std::size_t>(setup_.challenge) + 1;
-  if (next == std::size(challenges)) return hint;
-  hint.words = fill(texts::next_challenge, {{"challenge", challenges[next].label}});
+  Hint hint{
+      .news = fill(met ? texts::solved : texts::solved_without_goals, {{"runs", solved()->runs}}),
+      .words = met                             ? texts::last_challenge
+               : solved()->goals.front().met() ? texts::advice_faster
+                                               : texts::advice_fewer,
+      .ending = next == std::size(challenges)};
+  if (hint.ending) return hint;
+  const std::string onward = fill(met ? texts::next_challenge : texts::or_next_challenge,
+                                  {{"challenge", challenges[next].label}});
+  hint.words = met ? onward : phrase({hint.words, " ", onward});
   hint.control = "challenge";
   hint.value = std::string{challenges[next].id};
   return hint;

@@ -712,8 +712,12 @@ std::string broken(const write_a_node_sim::WriteANode& sim) {
   const auto* run = sim.run_shown();
   if (!run) return sim.solved() ? "it is solved without a run" : "";
   if (sim.unread()) return "a program from a link has run by itself";
-  const bool praised = sim.hint().ending || says(sim.hint().news, key::passed);
-  if (praised != (sim.judged() && run->verdict.passed())) return "the run is misjudged";
+  // What a search has solved stays solved when its run is rewound.
+  const bool praised = sim.solved() || says(sim.hint().news, key::passed);
+  const bool deserved = (sim.solved() || sim.judged()) && run->verdict.passed();
+  if (praised != deserved) return "the run is misjudged";
+  const bool last = sim.setup().challenge == write_a_node_sim::Challenge::lin_kv;
+  if (sim.hint().ending != (sim.solved() && last)) return "the ending is not the last challenge's";
   if (!sim.moving() && !sim.judged()) return "the run ends without its verdict";
   for (const Message& message : sim.record().messages()) {
     if (message.number <= sim.record().forgotten()) continue;

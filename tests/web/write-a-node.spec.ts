@@ -47,7 +47,9 @@ test('the first program passes a run, a search breaks it, and the hint’s chang
   for (let i = 0; i < 2; i++) await button(page, 'Next Hint').click();
   await expect(page.locator('#notes li').last()).toBeFocused();
   await expect(page.locator('#notes')).toContainText('node.disk.last ??= 0');
-  await editor(page).fill((await program(page)).replaceAll(/(let )?last/g, 'node.disk.last').replace(' = 0', ' ??= 0'));
+  // Not fill(): it selects and types before the editor hears of the selection, which no person can.
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText((await program(page)).replaceAll(/(let )?last/g, 'node.disk.last').replace(' = 0', ' ??= 0'));
   await expect(page.locator('#sentence')).toContainText(broken.words);
   await page.keyboard.press('Control+Enter');
   expect(await verdict(page)).toMatchObject({ ok: true, seed: broken.seed });

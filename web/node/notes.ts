@@ -82,12 +82,14 @@ export class Notes {
       element('dl', { className }, ...pairs.flatMap(([term, means]) => [element('dt', {}, term), element('dd', {}, ...means)]));
     return [
       ...said('task'),
-      ...said('goals'),
+      paragraph(texts.tools),
       element('h2', {}, texts.messagesHeading),
       list('exchanges', CHALLENGES[this.challenge]!.messages.map(([request, answer]) => [code(request), [code(answer)]])),
       ...said('errors'),
+      ...(['broadcast', 'counter'].includes(this.challenge) ? [paragraph(texts.lastReads)] : []),
       element('h2', {}, texts.interfaceHeading),
       list('interface', Object.entries(INTERFACE).map(([key, use]) => [code(use), marked(textOf(key)!)])),
+      ...said('goals'),
     ];
   }
 

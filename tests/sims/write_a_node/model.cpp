@@ -84,7 +84,7 @@ TEST_CASE("Each starting program but Echo's is broken by a search", "[write-a-no
   }
 }
 
-TEST_CASE("A search that finds nothing is the ending, with goals and the next challenge",
+TEST_CASE("A search that finds nothing leads to the next challenge, and the last is the ending",
           "[write-a-node]") {
   for (std::size_t i = 0; i < std::size(challenges); ++i) {
     INFO(challenges[i].id);
@@ -92,7 +92,7 @@ TEST_CASE("A search that finds nothing is the ending, with goals and the next ch
     search(*session);
     REQUIRE(model_of(*session).solved());
     CHECK(model_of(*session).solved()->runs > 200);
-    CHECK(session->hint().ending);
+    CHECK(session->hint().ending == (i + 1 == std::size(challenges)));
     if (i + 1 == std::size(challenges)) break;
     CHECK(session->hint().value == Value{challenges[i + 1].id});
     play::follow(*session, session->hint());

@@ -87,6 +87,31 @@ TEST_CASE("What the starting programs get to hear fits an announcement", "[write
   }
 }
 
+TEST_CASE("A node that lacks a number is told what it missed, and why it was read then",
+          "[write-a-node]") {
+  using distributed::simulation::Loss;
+  Run run;
+  run.faults = {{workload::Fault::cut, 432'000, 2'408'000, {2}}};
+  run.operations = {answered(Operation::broadcast, 1, 2, 932),
+                    answered(Operation::read, 2, 3, 2709)};
+  run.operations[1].final = true;
+  run.verdict = {.kind = Verdict::lost_message, .at = 2'709'000, .node = 2, .operations = {0, 1}};
+  // The first is older than the broadcast, and the last went to another node.
+  for (const auto& [ms, to] : {std::pair{500, 2u}, {932, 2u}, {1932, 2u}, {1932, 0u}}) {
+    workload::Message& message = run.messages.emplace_back();
+    message.to = to;
+    message.sent_at = message.lost_at = 1000 * ms;
+    message.loss = Loss::cut;
+  }
+  CHECK(judgement_of(run).advice.starts_with(
+      "The cut lasted until 2408\u00a0ms, and Node 3 missed 2 messages."));
+  CHECK(why_read_then(run) == std::string{texts::read_early});
+  run.operations[1].called_at = 7'508'000;
+  CHECK(why_read_then(run).starts_with("The nodes had 5 seconds"));
+  run.verdict.kind = Verdict::ok;
+  CHECK(why_read_then(run).empty());
+}
+
 TEST_CASE("A long value is cut between characters", "[write-a-node]") {
   CHECK(clipped("äöü", 6) == "äöü");
   CHECK(clipped("äöü", 3) == "ä…");
