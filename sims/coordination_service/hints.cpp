@@ -87,16 +87,19 @@ Hint CoordinationService::hint() const {
   if (refused_ > 0 && !found.empty() && !full()) return {.news = found, .ending = true};
   if (moving()) return {.news = is_writing() ? texts::total_on_its_way : texts::on_its_way};
   if (full()) return {.news = texts::run_is_full, .words = texts::press_reset, .control = "reset"};
-  return {.news = check_ ? texts::store_checks : texts::only_with_lock,
-          .words = fill(texts::press_take, {{"worker", name(chosen())}}),
-          .control = "take-lock",
-          .promise = "granted"};
+  return {
+      .news = check_ ? texts::store_checks : fill(texts::only_with_lock, {{"servers", servers_}}),
+      .words = fill(texts::press_take, {{"worker", name(chosen())}}),
+      .control = "take-lock",
+      .promise = "granted"};
 }
 
 Hint CoordinationService::hint_while_asleep(NodeId sleeper) const {
   const auto holder = protocol_.holder();
   const auto& asleep = protocol_.worker(sleeper);
-  const std::string sleeps = fill(asleep.believes() ? texts::sleeps_believing : texts::only_sleeps,
+  const std::string sleeps = fill(!asleep.believes()  ? texts::only_sleeps
+                                  : holder == sleeper ? texts::sleeps_believing
+                                                      : texts::lock_expired,
                                   {{"worker", name(sleeper)}});
   Hint wake{.news = sleeps,
             .words = fill(texts::wake_plain, {{"worker", name(sleeper)}}),
@@ -106,7 +109,6 @@ Hint CoordinationService::hint_while_asleep(NodeId sleeper) const {
   if (protocol_.largest_token() > asleep.token) {
     wake.news = fill(texts::newer_is_there,
                      {{"total", total(protocol_.largest_token())}, {"worker", name(sleeper)}});
-    wake.words = texts::click_to_wake;
     wake.promise = check_ ? "refused" : "overwritten";
     return wake;
   }
@@ -126,10 +128,11 @@ Hint CoordinationService::hint_while_asleep(NodeId sleeper) const {
   }
   if (next == workers) return wake;
   if (next == chosen()) {
-    return {.news = sleeps,
-            .words = fill(texts::other_takes, {{"worker", name(next)}}),
-            .control = "take-lock",
-            .promise = "granted"};
+    return {
+        .news = sleeps,
+        .words = fill(holder ? texts::other_takes : texts::press_take, {{"worker", name(next)}}),
+        .control = "take-lock",
+        .promise = "granted"};
   }
   return {.news = sleeps,
           .words = fill(texts::choose_other, {{"worker", name(next)}}),

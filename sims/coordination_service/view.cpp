@@ -168,7 +168,8 @@ void draw_invoice(const Canvas& canvas, const LockLayout& layout,
                       : write.overwrites ? texts::note_old
                                          : "";
     const float x = total.right() + 8;
-    const bool with_token = checked && (!write.accepted || !model.is_lost(i));
+    // A write that went over a newer one came before the store checked tokens.
+    const bool with_token = checked && !write.overwrites && (!write.accepted || !model.is_lost(i));
     canvas.text({x, low || note.empty() ? y : y - 8},
                 with_token
                     ? fill(texts::by_with_token,

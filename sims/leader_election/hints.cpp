@@ -80,8 +80,12 @@ double LeaderElection::haste() const {
 
 Hint LeaderElection::hint() const {
   if (full()) return {.news = texts::run_is_full, .words = texts::press_reset, .control = "reset"};
+  const std::string_view before = episode_.is_new ? texts::new_cluster.view() : "";
+  const auto told = [before](const std::string& news) {
+    return phrase({before, before.empty() ? "" : " ", news});
+  };
   if (const auto leader = cut_off_leader()) {
-    return {.news = said_of(texts::cut_off_leads, *leader),
+    return {.news = told(said_of(texts::cut_off_leads, *leader)),
             .words = texts::write_to_cut_off,
             .control = "write"};
   }
@@ -97,10 +101,16 @@ Hint LeaderElection::hint() const {
     hint.news = !leader ? texts::not_decided
                         : said_of(is_raft() ? texts::saves_orders : texts::highest_leads, *leader);
   }
+  hint.news = told(hint.news);
   return hint;
 }
 
 std::string LeaderElection::what_goes_on() const {
+  if (episode_.is_new) {
+    return !protocol_.all_up()    ? texts::new_without_leader
+           : protocol_.is_whole() ? texts::new_cluster
+                                  : texts::new_and_cut;
+  }
   const auto leader = working_leader();
   if (!leader) return what_goes_on_without_leader();
   if (!is_raft()) {
@@ -132,14 +142,13 @@ std::string LeaderElection::what_goes_on_without_leader() const {
   if (!is_raft()) return texts::bully_asks;
   const NodeId first = *front_runner();
   if (protocol_.is_behind(first)) return said_of(texts::knows_less, first);
+  bool has_rival = false;
   for (NodeId node = 0; node < protocol_.size(); ++node) {
     const bool in_same_term = protocol_.allegiance(node) == protocol_.allegiance(first);
-    if (node != first && votes(node) > 0 && reaches_majority(node) && in_same_term) {
-      return texts::several_ask;
-    }
+    has_rival |= node != first && votes(node) > 0 && reaches_majority(node) && in_same_term;
   }
   return fill(
-      texts::collects,
+      has_rival ? texts::several_ask : texts::collects,
       {{"node", called(first)}, {"votes", votes(first)}, {"needed", protocol_.size() / 2 + 1}});
 }
 

@@ -27,7 +27,8 @@ LeaderElection::LeaderElection(distributed::Generator chance)
 void LeaderElection::begin(Situation situation) {
   replace(Electorate{settings_, chance_.split(), situation});
   disturbed_ = false;
-  episode_ = {};
+  // The settings of an address replace nothing that a person has seen.
+  episode_ = {.is_new = situation != Situation::leader_leads || now() > Milliseconds{0}};
   stale_seen_ |= situation == Situation::stale_candidate;
   if (situation == Situation::two_sides) (is_raft() ? raft_cut_ : bully_cut_) = true;
   act([] {});

@@ -139,6 +139,7 @@ class LeaderElection : public ModelOfProtocol<LeaderElection, Electorate> {
   struct Episode {
     std::uint32_t gave_up = 0, unseated = 0;
     bool elected = false;
+    bool is_new = false;               // it replaced a cluster, and nothing has happened in it yet
     std::optional<NodeId> outvoted{};  // stood although it lacked an order
     std::optional<NodeId> asked{};     // whether it would win, while a leader was at work
   } episode_;

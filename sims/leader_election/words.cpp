@@ -73,6 +73,7 @@ std::vector<MessageKind> LeaderElection::message_kinds() const {
 
 void LeaderElection::tell(const ElectionEvent& event) {
   const Told& how = told[event.kind];
+  episode_.is_new = false;
   if (event.kind == ElectionEvent::given_up) episode_.gave_up = event.write;
   if (event.kind == ElectionEvent::elected) episode_.elected = true;
   if (event.kind == ElectionEvent::asked && working_leader()) episode_.asked = event.node;

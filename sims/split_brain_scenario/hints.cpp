@@ -7,6 +7,18 @@ namespace microsims {
 
 namespace texts = split_brain_scenario_texts;
 
+namespace {
+
+Hint towards_raft(std::string news, bool ending) {
+  return {.news = std::move(news),
+          .words = texts::choose_raft,
+          .control = "promotion",
+          .value = id_of(texts::promotions, Promotion::majority),
+          .ending = ending};
+}
+
+}  // namespace
+
 // Nobody watches a timer count to ten. The cut is seen to grow, and the clients' answers to travel.
 double SplitBrainScenario::haste() const {
   if (!cluster().split()) return 1;
@@ -39,12 +51,8 @@ Hint SplitBrainScenario::hint() const {
 }
 
 Hint SplitBrainScenario::hint_before_cut() const {
-  if (compared_ && setup_.promotion != Promotion::majority) {
-    return {.news = safe_rules(),
-            .words = texts::choose_raft,
-            .control = "promotion",
-            .value = id_of(texts::promotions, Promotion::majority)};
-  }
+  if (compared_ && setup_.promotion != Promotion::majority)
+    return towards_raft(safe_rules(), false);
   const std::string here = names_of(setup_.side(true));
   const bool played = last_write_won_ || compared_;
   return {.news = played ? "" : fill(texts::one_account, {{"balance", money(balance_at_first)}}),
@@ -55,19 +63,27 @@ Hint SplitBrainScenario::hint_before_cut() const {
 
 Hint SplitBrainScenario::hint_while_cut() const {
   const std::vector<NodeId> across = setup_.side(false), leaders = cluster().leaders();
+  const bool by_votes = setup_.promotion == Promotion::majority;
   if (!decided()) {
     if (timer() >= heartbeat_timeout) return {.news = texts::silent_too_long};
-    return {.news = fill(texts::no_longer_hears, {{"first", node_name(across.front())}})};
+    return {.news = fill(by_votes ? texts::will_ask : texts::no_longer_hears,
+                         {{"first", node_name(across.front())}})};
   }
   if (cluster().writes().empty()) {
     if (leaders.empty()) return {.news = texts::none_leads};
     const auto elected = cluster().elected();
-    return {.news = fill(!elected             ? texts::old_one_leads
-                         : leaders.size() > 1 ? texts::two_lead
-                                              : texts::one_leads,
+    return {.news = fill(!elected                               ? texts::old_one_leads
+                         : leaders.size() > 1                   ? texts::two_lead
+                         : by_votes && !setup_.beside[*elected] ? texts::old_one_stood_down
+                                                                : texts::one_leads,
                          {{"leader", node_name(elected.value_or(across.front()))}})};
   }
-  if (!answered()) return {.news = texts::clients_write};
+  // A client is told when the answer reaches its screen, not when a node sends it.
+  bool waits = !answered();
+  for (const Message& message : record_.messages()) {
+    waits |= message.to < lane_of_node(0) && message.travels();
+  }
+  if (waits) return {.news = texts::clients_write};
   std::string told;
   const std::vector<NodeId> off = nodes_in(LogCluster::Role::down);
   for (const ClientWrite& write : writes()) {
@@ -76,10 +92,8 @@ Hint SplitBrainScenario::hint_while_cut() const {
     append(
         told,
         {told.empty() ? "" : " ",
-         write.fate == Fate::refused
-             ? fill(setup_.promotion == Promotion::majority ? texts::without_majority
-                                                            : texts::has_refused,
-                    {{"node", node_name(write.at)}, {"write", write.name}})
+         write.fate == Fate::refused ? fill(by_votes ? texts::without_majority : texts::has_refused,
+                                            {{"node", node_name(write.at)}, {"write", write.name}})
          : is_off ? fill(texts::was_off,
                          {{"nodes", names_of(off)}, {"count", off.size()}, {"write", write.name}})
                   : fill(texts::not_answered, {{"write", write.name}})});
@@ -136,12 +150,10 @@ std::string SplitBrainScenario::finding() const {
 Hint SplitBrainScenario::hint_after_story() const {
   if (compared_) return hint_before_cut();
   const Outcome outcome = this->outcome();
-  if (outcome.leaders <= 1 && outcome.lost == 0) return {.news = finding(), .ending = true};
-  return {.news = finding(),
-          .words = texts::press_compare,
-          .control = "compare-rules",
-          .promise = "compared",
-          .ending = true};
+  const bool went_well = outcome.leaders <= 1 && outcome.lost == 0;
+  if (went_well || setup_.promotion == Promotion::majority)
+    return {.news = finding(), .ending = true};
+  return towards_raft(finding(), true);
 }
 
 }  // namespace microsims

@@ -72,7 +72,7 @@ Hint TwoPhaseCommit::next_step() const {
 Hint TwoPhaseCommit::hint() const {
   const CommitNode& self = node(coordinator);
   if (!moment().empty()) {
-    return {.news = texts::decided,
+    return {.news = fill(texts::decided, {{"payer", owner(1)}}),
             .words = texts::stop_coordinator,
             .control = control_of(coordinator),
             .value = false,

@@ -56,7 +56,7 @@ void draw_sum(const Canvas& canvas, const Box& box, const TwoPhaseCommit& model)
   const std::string words = !missing && !on_its_way ? texts::adds_up
                                                     : fill(missing > 0   ? texts::money_missing
                                                            : missing < 0 ? texts::money_too_much
-                                                                         : texts::money_locked,
+                                                                         : texts::money_pending,
                                                            {{"amount", amount}});
   canvas.framed(box, theme.card, missing ? hue.text : theme.card_edge, 8, missing ? 2.5f : 1.f);
   const bool tall = box.height > 100;

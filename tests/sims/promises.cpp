@@ -442,6 +442,14 @@ std::string untrue(const SplitBrainScenario& sim) {
       (confirmed != 2 || leaders.size() < 2 || !cluster.split())) {
     return "not both clients were told so by two leaders";
   }
+  for (const Message& message : sim.record().messages()) {
+    if (says(news, key::both_confirmed) && message.to < lane_of_node(0) && message.travels()) {
+      return "a client still waits for its answer";
+    }
+  }
+  if (says(news, key::old_one_stood_down) && (leaders.size() != 1 || leaders.front() == 0)) {
+    return "Node 1 has not stood down";
+  }
   if (says(news, key::one_is_gone) && gone != 1) return "lost writes are miscounted";
   if (says(news, key::added_by_hand) && cluster.value(leaders.front()) != 650) {
     return "not both writes are in the balance";
@@ -526,7 +534,8 @@ std::string untrue(const LeaderElection& sim) {
   if ((says(hint, key::stuck) || says(hint, key::too_few_voters)) && sim.is_raft() && electable) {
     return "somebody can win";
   }
-  if (says(hint, key::rings_fill) && !leaders.empty()) return "somebody leads";
+  if ((says(hint, key::rings_fill) || says(hint, key::new_without_leader)) && !leaders.empty())
+    return "somebody leads";
   if (says(hint, key::bully_has_several) && leaders.size() < 2) return "Bully has one leader";
   if (says(hint, key::won) && nodes.elections().back().winner != nodes.leader()) {
     return "another one has won";

@@ -144,7 +144,7 @@ test('by keyboard alone', async ({ page }) => {
   for (const { balance } of (await state(page)).nodes.slice(0, 2)) expect(balance).toBe(500);
 });
 
-test('after the conflict is resolved, all rules can be compared and another one chosen', async ({ page }) => {
+test('after the conflict is resolved, another rule can be chosen', async ({ page }) => {
   await open(page, '?paused=1');
   await page.evaluate(() => {
     microsim.press('partition');
@@ -154,8 +154,6 @@ test('after the conflict is resolved, all rules can be compared and another one 
     microsim.press('resolve-lww');
     microsim.advance(5);
   });
-  await page.locator('.slot').getByRole('button', { name: 'Compare All Rules' }).click();
-  await expect.poll(async () => (await state(page)).rules.length).toBe(4);
   await page.getByRole('combobox', { name: 'Who may take the lead' }).first().selectOption('majority');
   await expect.poll(async () => (await state(page)).phase).toBe('healthy');
 });

@@ -72,6 +72,23 @@ TEST_CASE("Who Holds the Lock: a worker that slept overwrites, unless the store 
   }
 }
 
+TEST_CASE("Who Holds the Lock: it is said that a lock expires, and nobody waits for a free one",
+          "[coordination-service]") {
+  namespace key = coordination_service_texts;
+  const play::ShowKeys keys{*find_sim("coordination-service")};
+  CoordinationService sim{1};
+  press(sim, "take-lock");
+  sim.advance(1);
+  press(sim, "pause-worker");
+  set(sim, "worker", "b");
+  CHECK(play::says(sim.hint().news, key::sleeps_believing));
+  CHECK(play::says(sim.hint().words, key::other_takes));
+  sim.advance(20);
+  REQUIRE_FALSE(sim.service().holder());
+  CHECK(play::says(sim.hint().news, key::lock_expired));
+  CHECK(play::says(sim.hint().words, key::press_take));
+}
+
 TEST_CASE("Who Holds the Lock: more than half of the servers must be up",
           "[coordination-service]") {
   for (const int servers : {3, 5, 7}) {

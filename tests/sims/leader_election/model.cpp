@@ -97,13 +97,33 @@ TEST_CASE("The hints lead from a crash over a stale candidate and a cut to the o
   play::follow_hints(model, {{"crash-leader", "Node 2 leads, and saves", long_enough},
                              {"stale-candidate", "won more than half of the votes", long_enough},
                              {"two-sides", "lacked a saved order, and lost the vote", 0.1},
-                             {"write", "does not know that it reaches too few nodes", long_enough},
+                             {"write", "but reaches too few nodes", long_enough},
                              {"heal", "what becomes of the red order?", long_enough},
                              {"algorithm", "Order 3 is gone", 0},
                              {"two-sides", "under Bully the highest number", long_enough},
                              {"heal", "2 leaders take orders", long_enough}});
   CHECK(model.hint().control.empty());
   CHECK_THAT(model.prompt(), ContainsSubstring("Bully had two"));
+}
+
+TEST_CASE("Whatever replaces the cluster says so, until something happens in the new one",
+          "[leader-election]") {
+  for (const char* algorithm : {"raft", "bully"}) {
+    for (const char* id :
+         {"split-vote", "stale-candidate", "flapping-node", "two-sides", "three-sides"}) {
+      INFO(algorithm << " " << id);
+      LeaderElection model{1};
+      set(model, "algorithm", algorithm);
+      CHECK_THAT(model.hint().news, !ContainsSubstring("new cluster"));
+      if (!model.controls().find(id)->is_enabled()) continue;
+      press(model, id);
+      CHECK_THAT(model.hint().news, ContainsSubstring("A new cluster begins"));
+      model.advance(long_enough);
+      CHECK_THAT(model.hint().news, !ContainsSubstring("new cluster"));
+      set(model, "nodes", "3");
+      CHECK_THAT(model.hint().news, ContainsSubstring("A new cluster begins"));
+    }
+  }
 }
 
 TEST_CASE("Rings fill in haste, and ballots fly slowly and are counted as they land",

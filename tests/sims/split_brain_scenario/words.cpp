@@ -12,14 +12,12 @@ using play::press;
 TEST_CASE("The hints lead from two leaders to the rule that prevents them",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  play::follow_hints(sim,
-                     {{"partition", "it cuts off Node 1", 20},
-                      {"heal", "Both clients were told “confirmed”", 5},
-                      {"resolve-lww", "the account can have only one", 5},
-                      {"compare-rules", "Client A was told “confirmed”, and its write is gone", 0},
-                      {"promotion", "Raft and Fencing lose no confirmed write.", 0},
-                      {"partition", "how many will lead this time?", 20},
-                      {"heal", "Node 1 has no majority and refused Write A", 10}});
+  play::follow_hints(sim, {{"partition", "it cuts off Node 1", 20},
+                           {"heal", "Both clients were told “confirmed”", 5},
+                           {"resolve-lww", "the account can have only one", 5},
+                           {"promotion", "Client A was told “confirmed”, and its write is gone", 0},
+                           {"partition", "how many will lead this time?", 20},
+                           {"heal", "Node 1 has no majority and refused Write A", 10}});
   CHECK(sim.hint().control.empty());
   CHECK_THAT(sim.prompt(), ContainsSubstring("Only the side with most nodes"));
 }
