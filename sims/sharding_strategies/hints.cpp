@@ -45,6 +45,7 @@ std::string ShardingStrategies::news() const {
   const std::uint64_t least = change.expected.least;
   switch (change.kind) {
     case Kind::none:
+      if (scheme_.strategy == Strategy::directory) return texts::has_directory;
       return fill(
           texts::same_rows,
           {{"rows", rows}, {"shards", shards()}, {"by", texts::by[strategy]}, {"beside", beside}});

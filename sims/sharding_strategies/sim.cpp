@@ -67,7 +67,11 @@ void draw_shard(Canvas& canvas, const Box& box, const ShardingStrategies& model,
   canvas.framed(box, theme.card, plain ? theme.card_edge : hue.text, 6, plain ? 1 : 2);
   const float y = box.bottom() - 12;
   const std::string keys = keys_of(canvas, model, side, shard, box.width - 27);
-  const std::string words = keys.empty() ? phrase({rows}) : keys;
+  // Ranges stand in the same corner, so a count says what it is; in all shards or in none.
+  const auto counted = [](std::size_t count) { return fill(texts::shard_rows, {{"rows", count}}); };
+  const bool worded =
+      canvas.text_width(counted(model.table().users().size()), TextSize::small) <= box.width - 27;
+  const std::string words = !keys.empty() ? keys : worded ? counted(rows) : phrase({rows});
   const bool fits = canvas.text_width(words, TextSize::small) <= box.width - 27;
   draw_node(canvas, {fits ? box.x + 13 : box.centre().x, y}, 8.5f, {hue, phrase({shard})});
   if (fits) canvas.soft_text({box.right() - 4, y}, words, Align::right);
@@ -115,9 +119,17 @@ void draw_head(const Canvas& canvas, const Box& box, const ShardingStrategies& m
     canvas.tooltip(phrase({name, ": ", model.rule(side), ".", model.comparison_told(side), "\n",
                            asks ? model.asked_words(side) : model.verdict(side).words}));
   }
-  if (!high) return;
-  const bool divides = table.scheme().strategy == distributed::Strategy::hash &&
-                       table.scheme().hash_by == distributed::HashBy::mod_n;
+  const bool hashes = table.scheme().strategy == distributed::Strategy::hash;
+  if (!high) {
+    // The rule has the figure's place until there is one.
+    const Text key = texts::columns[static_cast<int>(table.scheme().key)].label;
+    const std::string rule = hashes ? fill(texts::plain_hash, {{"key", key}}) : model.rule(side);
+    if (figure.empty() && canvas.text_width(rule, TextSize::small) <= room) {
+      canvas.soft_text({box.right(), y}, rule, Align::right);
+    }
+    return;
+  }
+  const bool divides = hashes && table.scheme().hash_by == distributed::HashBy::mod_n;
   const std::string rule =
       divides ? fill(texts::plain_mod_n, {{"shards", model.shards()}}) : model.rule(side);
   if (canvas.text_width(rule + remark, TextSize::small) + 10 <= box.width) {
