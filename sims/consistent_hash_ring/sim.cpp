@@ -197,6 +197,10 @@ class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
     // The counter stands where it leaves the larger ring: beside it, or below it.
     const bool wide = area.width >= three_abreast;
     const float words = wide ? 300 : 146, gap = wide ? 44 : 8, counter_height = 24;
+    // Above the ring is room for the halo of a node that is to be clicked.
+    constexpr float halo = 5;
+    area.y += halo;
+    area.height -= halo;
     const float if_beside = std::min(area.height - 4, area.width - words - gap - 12);
     const float if_below = std::min(area.height - counter_height - 4, area.width - 8);
     const bool beside = wide || if_beside > if_below;

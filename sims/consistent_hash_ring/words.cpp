@@ -70,6 +70,10 @@ void ConsistentHashRing::state(Json& json) const {
 }
 
 std::string ConsistentHashRing::counter() const {
+  // Nothing migrates on a ring that is laid out anew, but "0" would deny what the colours show.
+  if (change_.laid_out_anew > 0) {
+    return fill(texts::counter_anew, {{"count", change_.laid_out_anew}, {"all", keys_.size()}});
+  }
   return fill(texts::counter, {{"moved", arrived()}, {"all", keys_.size()}});
 }
 
@@ -262,10 +266,7 @@ std::optional<Bet> ConsistentHashRing::bet() const {
   const bool open = change_.kind == Kind::none && nodes().size() < most_now_;
   const bool first = change_.kind == Kind::joined && migrated_in_all_ == change_.moved;
   if (keys_.size() > keys_to_name || !(open || first)) return std::nullopt;
-  Bet bet{.id = "moved",
-          .question = fill(texts::bet_moved, {{"all", keys_.size()}}),
-          .choices = {0, 2, 4, 6, 8},
-          .open = open};
+  Bet bet{.id = "moved", .question = texts::bet_moved, .choices = {0, 2, 4, 6, 8}, .open = open};
   if (keys_.size() > 8) bet.choices.push_back(static_cast<double>(keys_.size()));
   if (first && !moving()) bet.answer = change_.moved;
   return bet;

@@ -275,7 +275,8 @@ TEST_CASE("With other virtual nodes keys are laid out anew, which is no migratio
   CHECK(sim.change().laid_out_anew > 0);
   CHECK_FALSE(sim.moving());
   CHECK_THAT(state(sim), ContainsSubstring("\"migratedInAll\":2,"));
-  CHECK(sim.counter() == "Keys migrated: 0 / Total keys: 10");
+  CHECK(sim.counter() ==
+        std::to_string(sim.change().laid_out_anew) + " of 10 keys have a new owner");
   for (const Key& key : sim.keys()) CHECK_FALSE(sim.is_moving(key));
   CHECK_THAT(sim.describe(), ContainsSubstring("another owner"));
 }

@@ -119,7 +119,7 @@ TEST_CASE("The hints lead from a node that joins to why virtual nodes are there"
         std::vector<std::string>{"add-node", "remove-node-4", "vnodes", "remove-node-3"});
   CHECK(news[1] == "All keys of D went to one neighbour, A, which now carries both loads.");
   CHECK(news[2] ==
-        "Of 10,000 keys the fullest node has 1.2 times the average; with one part each 1.6.");
+        "Virtual nodes even out 10,000 keys: the fullest node gets 1.2 times its share, not 1.6.");
   CHECK_THAT(news[3], ContainsSubstring("4 nodes have taken them over"));
 }
 
