@@ -12,6 +12,14 @@ namespace texts = replication_topology_comparison_texts;
 
 using distributed::replication::ReplicationMode;
 
+namespace {
+
+std::string why_kept(const Rules& rules) {
+  return fill(texts::leaderless_kept, {{"w", rules.w}});
+}
+
+}  // namespace
+
 std::string bid_text(std::int64_t value) {
   return fill(texts::bid, {{"dollars", value}});
 }
@@ -93,9 +101,13 @@ Hint ReplicationTopologyComparison::hint() const {
     const auto& bids = protocol_.multi().writes();
     const bool two = protocol_.moving(Topology::multi_leader) && bids.size() > 1 &&
                      bids.back().sent_at == bids[bids.size() - 2].sent_at;
-    const bool mends = fate(Topology::single_leader).is == BidFate::lost &&
-                       protocol_.single().live() == World::nodes;
-    return {.news = two ? texts::two_bids_go : mends ? texts::nodes_catch_up : texts::write_goes};
+    if (two) return {.news = texts::two_bids_go};
+    const Time last = std::max(sent_at(Topology::multi_leader), sent_at(Topology::leaderless));
+    const bool lost = fate(Topology::single_leader).is == BidFate::lost &&
+                      sent_at(Topology::single_leader) >= last;
+    if (!lost) return {.news = texts::write_goes};
+    return {.news = protocol_.single().live() == World::nodes ? texts::nodes_catch_up
+                                                              : texts::new_leader_lacks};
   }
   for (const NodeId node : World::all) {
     if (protocol_.up(node)) continue;
@@ -113,7 +125,11 @@ Hint ReplicationTopologyComparison::after_crash() const {
   if (fate(Topology::single_leader).is == BidFate::lost) {
     const bool told = protocol_.single().writes().back().confirmed;
     const bool three = same_bid() && fate(Topology::multi_leader).is == BidFate::stuck &&
-                       fate(Topology::leaderless).copies > 1;
+                       fate(Topology::leaderless).copies > 1 && rules_.w > 1;
+    if (three && topology_ != Topology::single_leader) {
+      return {.news = topology_ == Topology::multi_leader ? texts::multi_waits : why_kept(rules_),
+              .ending = true};
+    }
     if (three || topology_ == Topology::single_leader) {
       return {.news = three  ? texts::three_fates
                       : told ? texts::saved_and_lost
@@ -157,7 +173,10 @@ Hint ReplicationTopologyComparison::next_step() const {
   if (!conflict && fate(Topology::single_leader).is == BidFate::lost &&
       rules_.mode == ReplicationMode::asynchronous) {
     const bool back = same_bid() && fate(Topology::multi_leader).is == BidFate::kept;
-    return {.news = back ? texts::only_single_lost : texts::lost_for_good,
+    const bool kept = topology_ == Topology::leaderless && same_bid() &&
+                      fate(topology_).copies > 1 && rules_.w > 1;
+    return {.news = kept ? why_kept(rules_)
+                         : std::string{back ? texts::only_single_lost : texts::lost_for_good},
             .words = texts::wait_for_replica,
             .control = "replication",
             .value = "semi-synchronous",

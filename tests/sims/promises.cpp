@@ -159,9 +159,22 @@ std::string broken(const ReplicationTopologyComparison& sim) {
     }
     return count;
   };
-  const bool three = says(news, key::three_fates);
+  const auto& bids = sim.clusters().single().writes();
+  const auto is_newer = [&](Topology topology) {
+    const auto& others = sim.clusters().of(topology).writes();
+    return !others.empty() && others.back().sent_at > bids.back().sent_at;
+  };
+  if (says(news, key::write_goes) && !bids.empty() && bids.back().lost &&
+      !is_newer(Topology::multi_leader) && !is_newer(Topology::leaderless)) {
+    return "a bid that is lost is said to travel";
+  }
+  if (says(news, key::leaderless_kept) && holders(Topology::leaderless) < 2) {
+    return "Leaderless has not kept the bid";
+  }
+  const bool three = says(news, key::three_fates) || says(news, key::multi_waits);
   const bool lost = three || says(news, key::saved_and_lost) || says(news, key::lost_unpromised) ||
-                    says(news, key::only_single_lost) || says(news, key::lost_for_good);
+                    says(news, key::only_single_lost) || says(news, key::lost_for_good) ||
+                    says(news, key::new_leader_lacks);
   if (lost && holders(Topology::single_leader) > 0) return "a node has the bid that is lost";
   if (three && (holders(Topology::multi_leader) > 0 || holders(Topology::leaderless) < 2)) {
     return "the fates are others";

@@ -520,6 +520,9 @@ TEST_CASE("Somebody who follows the hints sees three fates of one crash, and wha
     CHECK(sim.fate(multi_leader).is == BidFate::stuck);
     CHECK(sim.fate(leaderless).copies == 4);
     CHECK(sim.hint().news.starts_with("One crash, three fates"));
+    play::set(sim, "topology", "leaderless");
+    CHECK(sim.hint().news.starts_with("Leaderless kept the bid. W=3"));
+    play::set(sim, "topology", "single-leader");
     follow("node-1");
     CHECK(sim.fate(single_leader).is == BidFate::lost);
     CHECK(sim.fate(multi_leader).copies == 5);
