@@ -14,6 +14,7 @@ using Shown = ReplicationLag::Shown;
 
 // In places of a shelf: your comments are wide enough for their word, those of others have an initial.
 constexpr float own_places = 2.1f;
+constexpr float initial_width = 15;  // of a tile, in pixels
 
 std::string initial_of(std::uint32_t write) {
   return std::string(1, static_cast<char>('A' + (write - 1) % 26));
@@ -151,11 +152,15 @@ void draw_shelf(const Canvas& canvas, const Box& box, const ReplicationLag& mode
     const bool lost = cluster.writes()[write - 1].lost, fresh = i >= cluster.applied(node);
     const Hue& hue = lost ? theme.red : fresh ? theme.orange : own ? theme.blue : theme.plain;
     if (thin) {
-      canvas.rounded(place, lost || fresh || own ? hue.fill : hue.edge, 0);
+      // Those that gave up their room read as an ellipsis.
+      const ImU32 colour = lost || fresh || own ? hue.fill : hue.edge;
+      i < old ? canvas.disc(place.centre(), 1.5f, colour) : canvas.rounded(place, colour, 0);
       continue;
     }
     std::string words = own ? std::string{words_of(set, write)} : initial_of(write);
-    if (canvas.text_width(words, TextSize::small) > place.width - 4) words.clear();
+    // All initials or none: a narrow I would fit where its neighbours do not.
+    const float needs = own ? canvas.text_width(words, TextSize::small) + 4 : initial_width;
+    if (needs > place.width) words.clear();
     draw_datum(canvas, place, words, hue, lost && !words.empty());
   }
 }

@@ -26,7 +26,7 @@ struct SitePlaces {
     radius = narrow ? 14 : std::min(22.f, 0.32f * row);
     const float rest = inner.right() - phone.right();
     const float first = phone.right() + (narrow ? 0.1f : 0.14f) * rest + radius;
-    shelf_width = (narrow ? 0.42f : 0.35f) * rest;
+    shelf_width = (narrow ? 0.49f : 0.35f) * rest;
     const float span = inner.right() - shelf_width - radius - 10 - first;
     const auto& settings = model.set().settings();
     for (NodeId node = 0; node < ReplicationLag::nodes; ++node) {
@@ -83,7 +83,11 @@ void draw_heading(const Canvas& canvas, ImVec2 at, float room, const Replication
   const Theme& theme = canvas.theme();
   const ReplicaSet& set = model.set();
   const bool leads = node == set.leader();
-  const std::string name = model.name(node);
+  std::string name = model.name(node);
+  if (leads && node != 0) {
+    name = fill(texts::now_leads, {{"node", name}});
+    if (canvas.text_width(name, TextSize::small) > room) name = texts::new_leader;
+  }
   canvas.text(at, name, {TextSize::small});
   std::string words;
   ImU32 colour = theme.text_soft;
