@@ -122,18 +122,21 @@ struct Newsroom {
     const Desk& desk = room.desks[node];
     const Time ahead = model.offset(node), shown = model.copies().now() + ahead;
     if (desk.dial.x > 0) draw_dial(desk.dial, shown, ahead);
-    std::string reading = !counts                          ? time_of_day(shown)
-                          : model.stamp() == Stamp::vector ? "[0 0 0]"
-                                                           : "0";
-    for (std::size_t i = events.events().size(); counts && i-- > 0;) {
+    const bool counter = model.stamp() == Stamp::lamport;
+    std::string reading = counter ? "0" : time_of_day(shown);
+    for (std::size_t i = events.events().size(); counter && i-- > 0;) {
       if (model.event(i).node != node) continue;
       reading = model.stamp_text(i);
       break;
     }
     const auto [x, y] = desk.reading;
-    canvas.text({x, y - 8}, reading, {TextSize::small, theme.text, desk.align});
+    canvas.text({x, y - 8}, reading,
+                {TextSize::small, counts && !counter ? theme.text_soft : theme.text, desk.align});
     canvas.text(
-        {x, y + 8}, counts ? texts::counts : model.clock_words(node),
+        {x, y + 8},
+        counter  ? texts::counts
+        : counts ? texts::clock_unused
+                 : model.clock_words(node),
         {TextSize::small, ahead > 0 && !counts ? theme.red.text : theme.text_soft, desk.align});
   }
 
@@ -186,6 +189,15 @@ struct Newsroom {
     return stamp;
   }
 
+  // A vector is told by what it means.
+  std::string stamp_words(std::size_t save) const {
+    if (model.stamp() != Stamp::vector) return fill(texts::stamped, {{"stamp", stamp_of(save)}});
+    int seen = 0;
+    for (const std::size_t other : saves)
+      seen += other < save && events.happened_before(other, save);
+    return seen == 0 ? texts::saw_none : fill(texts::saw_some, {{"count", seen}});
+  }
+
   // The last ones, in the order in which they truly happened, each with its stamp.
   void draw_saves() const {
     constexpr float gap = 22;
@@ -221,9 +233,11 @@ struct Newsroom {
                             {{"editor", model.editor(model.event(save).node)},
                              {"gap", ms_text(to_milliseconds(since))}}),
                        Align::centre);
-      canvas.text({card.centre().x, card.bottom() + 10},
-                  fill(texts::stamped, {{"stamp", stamp_of(save)}}),
+      canvas.text({card.centre().x, card.bottom() + 10}, stamp_words(save),
                   {TextSize::small, is_gone(save) ? theme.red.text : theme.text, Align::centre});
+      if (model.stamp() == Stamp::vector && canvas.pointed_at(card)) {
+        canvas.tooltip(fill(texts::vector_tip, {{"stamp", stamp_of(save)}}));
+      }
       if (i + 1 == saves.size()) break;
       const float y = card.centre().y;
       draw_arrow(canvas, Way{{card.right() + 4, y}, {card.right() + gap - 4, y}}, theme.line);

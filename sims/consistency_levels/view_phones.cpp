@@ -12,7 +12,7 @@ namespace {
 namespace t = consistency_levels_texts;
 
 constexpr NodeId node_count = ConsistencyLevels::nodes, phone_count = ConsistencyLevels::clients;
-constexpr float folded = 26, promises_height = 26;
+constexpr float promises_height = 26;
 
 struct Room {
   Box phones[phone_count];
@@ -24,6 +24,7 @@ struct Room {
 Room room_in(const Canvas& canvas, const Box& field, bool third) {
   Room room{};
   room.stacked = field.width < narrow_page;
+  const float folded = room.stacked ? 40 : 26;
   const float open = canvas.glide("third", third ? 1.f : 0.f);
   if (room.stacked) {
     const float height = std::clamp(field.height * 0.44f, 76.f, 140.f), gap = 6;
@@ -142,7 +143,13 @@ void draw_phone(Canvas& canvas, const Box& box, NodeId client, const Consistency
     draw_feed(canvas, box, client, model);
   } else if (canvas.offers("client") && !canvas.on_paper()) {
     canvas.framed(box, theme.region, theme.card_edge, 9);
-    canvas.soft_text(box.centre(), box.width > 100 ? t::third_phone : Text{"+"}, Align::centre);
+    const auto [x, y] = box.centre();
+    if (box.width > 100) {
+      canvas.soft_text({x, y}, t::third_phone, Align::centre);
+    } else {
+      canvas.soft_text({x, y - 9}, "+", Align::centre);
+      canvas.soft_text({x, y + 9}, t::people[client], Align::centre);
+    }
   }
   if (!canvas.offers("client")) return;
   if (canvas.clicked(phrase({"phone ", id}), box)) canvas.set("client", id);
@@ -172,7 +179,9 @@ void draw_posts(const Canvas& canvas, const Room& room, const ConsistencyLevels&
 }
 
 // Three of the levels, as a user would say them. Pointing at one names it, or tells what broke it.
-void draw_promises(const Canvas& canvas, const Box& box, const Judged& live) {
+// One that the chosen level does not promise gets no tick: it has only not been broken yet.
+void draw_promises(const Canvas& canvas, const Box& box, const ConsistencyLevels& model) {
+  const Judged& live = model.live();
   const Theme& theme = canvas.theme();
   constexpr std::size_t levels[] = {rung("read-your-writes"), rung("monotonic-reads"),
                                     rung("linearizable")};
@@ -182,12 +191,20 @@ void draw_promises(const Canvas& canvas, const Box& box, const Judged& live) {
   for (const Text name : names) x -= (sign + canvas.text_width(name, TextSize::small) + gap) / 2;
   for (std::size_t i = 0; i < std::size(levels); ++i) {
     const bool holds = live.is(levels[i]);
-    const ImU32 colour = holds ? theme.green.text : theme.red.text;
-    holds ? draw_tick(canvas, {x + 6, y}, 5, colour) : draw_cross(canvas, {x + 6, y}, 4, colour);
+    const bool unsure = holds && !model.promises(levels[i]);
+    const ImU32 colour = unsure ? theme.text_soft : holds ? theme.green.text : theme.red.text;
+    if (unsure) {
+      canvas.soft_text({x + 8, y}, "?", Align::centre);
+    } else {
+      holds ? draw_tick(canvas, {x + 6, y}, 5, colour) : draw_cross(canvas, {x + 6, y}, 4, colour);
+    }
     canvas.text({x + sign, y}, names[i], {TextSize::small, colour});
     const float width = sign + canvas.text_width(names[i], TextSize::small);
     if (canvas.pointed_at({x, box.y, width, box.height})) {
-      canvas.tooltip(phrase({rungs[levels[i]].name, holds ? "" : "\n" + live.why_not(levels[i])}));
+      const std::string why = unsure  ? fill(t::not_promised, {{"level", model.level().label}})
+                              : holds ? ""
+                                      : live.why_not(levels[i]);
+      canvas.tooltip(phrase({rungs[levels[i]].name, why.empty() ? "" : "\n", why}));
     }
     x += width + gap;
   }
@@ -238,7 +255,10 @@ void draw_phones(Canvas& canvas, const Box& area, const ConsistencyLevels& model
                                                     room.nodes[node], room.radius + 5);
     return from < to ? way : way.back();
   };
-  picture.shown = [&model](const Message& message) { return model.is_of_now(message); };
+  // The clock stops when all is settled, and the last acknowledgements would hang on their ways.
+  picture.shown = [&model](const Message& message) {
+    return model.is_of_now(message) && !model.store().settled();
+  };
 
   for (const auto& [a, b] : {std::pair{3, 4}, {4, 5}, {3, 5}}) {
     const bool cut = model.cut() && b == 5;
@@ -255,7 +275,18 @@ void draw_phones(Canvas& canvas, const Box& area, const ConsistencyLevels& model
   draw_posts(canvas, room, model);
   if (model.live().has_read()) {
     draw_promises(canvas, {field.x, area.bottom() - promises_height, field.width, promises_height},
-                  model.live());
+                  model);
+  }
+  // Copies that a node holds back wait at the beginning of their ways.
+  for (const StoreCall& call : calls) {
+    if (call.kind != Operation::write || !model.store().is_held_back(call.write)) continue;
+    for (NodeId to = 0; to < node_count; ++to) {
+      if (to == call.node) continue;
+      const Bow way = way_of(picture, static_cast<int>(phone_count + call.node),
+                             static_cast<int>(phone_count + to));
+      const ImVec2 at = way.at(0.1f);
+      canvas.framed({at.x - 5, at.y - 5, 10, 10}, theme.orange, 1);
+    }
   }
   draw_messages(canvas, picture, model);
 }

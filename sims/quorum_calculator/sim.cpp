@@ -33,15 +33,17 @@ struct FactLine {
   std::string rest{};       // behind it, softly
 };
 
-// The colours that the nodes have by now.
+// The colours that the nodes have by now. Messages are discs too, so a set is explained only when
+// its request is over.
 void draw_sets_key(const Canvas& canvas, const Box& box, const QuorumCalculator& model) {
   const Theme& theme = canvas.theme();
   const auto &write = model.store().last_write(), &read = model.store().last_read();
   std::vector<LegendEntry> entries;
-  if (write)
+  if (write && write->over)
     entries.push_back({Sign::disc, theme.orange, texts::key_write, texts::key_write_short});
-  if (read) entries.push_back({Sign::disc, theme.blue, texts::key_read, texts::key_read_short});
-  if (write && read &&
+  if (read && read->over)
+    entries.push_back({Sign::disc, theme.blue, texts::key_read, texts::key_read_short});
+  if (write && read && read->over &&
       std::find_first_of(write->answered.begin(), write->answered.end(), read->answered.begin(),
                          read->answered.end()) != write->answered.end()) {
     entries.push_back({Sign::disc, theme.green,

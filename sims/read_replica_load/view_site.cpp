@@ -33,9 +33,10 @@ void draw_worth(const Canvas& canvas, const Box& box, const ReadReplicaLoad& mod
   const int replicas = model.nodes() - 1;
   const double together = model.borne(replicas);
   const bool enough = together >= model.options().traffic.mean_rate;
-  const bool hindered = model.has_slow_one() || model.troubled_by(Trouble::storm);
+  const bool in_theory = model.has_slow_one() || model.troubled_by(Trouble::storm) ||
+                         (model.nothing_measured() && !model.test().under_load());
   const std::string title =
-      fill(hindered ? texts::could_do : texts::can_do,
+      fill(in_theory ? texts::could_do : texts::can_do,
            {{"count", model.nodes()}, {"times", number_text(model.speedup(replicas), 1)}});
   canvas.text({box.x, box.y + 9}, title, {.size = TextSize::strong});
   const std::string rate = fill(box.width < 500 ? texts::together_short : texts::together,
@@ -63,8 +64,10 @@ void draw_worth(const Canvas& canvas, const Box& box, const ReadReplicaLoad& mod
     canvas.fill(part, theme.green.fill);
     canvas.fill({part.right() - 1, y, 1, height}, theme.region);
     const std::string gain = number_text(model.borne(n) - (n > 0 ? model.borne(n - 1) : 0), 0);
-    const std::string words = n > 0 ? fill(texts::gain, {{"gain", gain}}) : gain;
-    if (height >= 15 && canvas.text_width(words, TextSize::small) + 4 < part.width) {
+    const std::string words =
+        n > 0 ? fill(texts::gain, {{"gain", gain}}) : fill(texts::first_machine, {{"rate", gain}});
+    if (height >= 15 && box.width >= 500 &&
+        canvas.text_width(words, TextSize::small) + 4 < part.width) {
       canvas.text(part.centre(), words, {TextSize::small, theme.green.ink, Align::centre});
     }
     if (!canvas.pointed_at(part)) continue;
@@ -247,8 +250,9 @@ void draw_site(const Canvas& canvas, const Box& area, const ReadReplicaLoad& mod
     draw_server(canvas, rack, pile_rows, model, node);
   }
   draw_legend(canvas, {inner.x, area.bottom() - 25, inner.width, 22},
-              {{Sign::square, theme.orange, texts::key_writes},
-               {Sign::square, theme.blue, texts::key_reads}});
+              {{Sign::square, theme.orange, texts::key_writes, texts::key_writes_short},
+               {Sign::square, theme.blue, texts::key_reads, texts::key_reads_short},
+               {Sign::square, theme.green, texts::key_capacity}});
   for (std::uint32_t i = 0; i < streams.size() && model.test().under_load(); ++i) {
     draw_pulse(canvas, streams[i].way, share_on_way(model, i), *streams[i].hue);
   }

@@ -261,6 +261,10 @@ Hint ReadReplicaLoad::hint() const {
                 : flows                               ? texts::refused
                                                       : texts::refused_at_end;
     const bool hopeless = writes >= service_rate;
+    if (hopeless && options_.replicas == most_replicas) {
+      return {.news = fill(texts::writes_too_many, {{"writes", number_text(writes, 0)}}),
+              .ending = true};
+    }
     Hint hint =
         relief(hopeless ? fill(texts::writes_fill, {{"writes", number_text(writes, 0)}}) : news,
                retries_  ? 0.2

@@ -299,6 +299,9 @@ std::string broken(const ReadReplicaLoad& sim) {
       return "seven machines are said to do work that they do not do";
     }
   }
+  if (says(hint.news, key::writes_too_many) && sim.options().traffic.mean_rate < sim.borne(6)) {
+    return "writes are called too many though all is answered";
+  }
   const bool writes_alone = sim.options().traffic.mean_rate * (1 - sim.options().read_share) >
                             ReadReplicaLoad::service_rate;
   return writes_alone && hint.promise == "recovered" && hint.control != "rate"
@@ -333,6 +336,7 @@ std::string broken(const QuorumCalculator& sim) {
     return "the till can miss the price";
   }
   if (says(hint.news, key::written_all) && !store.missed().empty()) return "a node lacks the price";
+  if (says(hint.news, key::written_some) && store.late() == 0) return "no copy is held up";
   if (says(hint.news, key::opening) && store.latest() > 1) return "the price has changed";
   const int up = n - sim.down();
   if ((hint.control == "simulate-write" && up < sim.quorum().w) ||
@@ -373,6 +377,9 @@ std::string broken(const ConsistencyLevels& sim) {
   }
   if (says(told, consistency_levels_texts::missed) && sim.promises(rung("read-your-writes"))) {
     return "an own post is missed in a session";
+  }
+  if (says(told, consistency_levels_texts::seen_after) && sim.promises(rung("linearizable"))) {
+    return "no friend could have missed the post";
   }
   if (says(told, consistency_levels_texts::missed_other) && live.is(rung("linearizable"))) {
     return "no post was missed";
@@ -647,6 +654,10 @@ std::string broken(const ClocksAndOrder& sim) {
       return std::count(kept.begin(), kept.end(), write) > 0;
     };
     if (kept.size() > 1 && !vector) return "a node keeps two writes";
+    if (says(head, key::all_kept) &&
+        sim.copies().events().happened_before(kept.front(), kept.back())) {
+      return "an editor had seen the other save";
+    }
     if ((says(head, key::last_stays) || says(head, key::stays_this_time)) &&
         !has(sim.copies().events().writes().back())) {
       return "the last write did not stay";

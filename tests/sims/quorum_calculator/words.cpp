@@ -122,7 +122,7 @@ TEST_CASE("A stale read that needs a new write first says so", "[quorum-calculat
   CHECK(model.hint().news == "First the office sends $5, then the till asks.");
   model.advance(10);
   play::press(model, "simulate-write");
-  CHECK(model.hint().news == "The office sends $6 and waits for 2 nodes.");
+  CHECK(model.hint().news == "The office sends $6 and waits for W\u00a0=\u00a02 nodes.");
 }
 
 TEST_CASE("All that messages went to has a lane, also after N was lowered", "[quorum-calculator]") {

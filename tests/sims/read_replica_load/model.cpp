@@ -179,12 +179,11 @@ TEST_CASE("What is proposed against full lines is what empties them", "[read-rep
     return sim.hint().text();
   };
   // Writes alone are more than a node can do: neither six replicas nor another reader help.
-  for (const char* replicas : {"3", "6"}) {
-    for (const char* readers : {"leader", "replicas"}) {
-      const std::string words = proposed("8000", "40", replicas, readers);
-      CHECK_THAT(words, ContainsSubstring("no replica helps"));
-      CHECK_THAT(words, ContainsSubstring("Set Requests per second to"));
-    }
+  for (const char* readers : {"leader", "replicas"}) {
+    const std::string words = proposed("8000", "40", "3", readers);
+    CHECK_THAT(words, ContainsSubstring("more replicas are no cure"));
+    CHECK_THAT(words, ContainsSubstring("Set Requests per second to"));
+    CHECK(proposed("8000", "40", "6", readers).ends_with("never the writes."));
   }
   CHECK_THAT(proposed("12000", "90", "3", "replicas"), ContainsSubstring("Set Replicas to 5"));
   CHECK_THAT(proposed("8000", "90", "3", "leader"), ContainsSubstring("Let reads go to Replicas"));
@@ -386,6 +385,7 @@ TEST_CASE("Seven machines are guessed before they are seen, and writes then fill
   sim.advance(7);
   CHECK(sim.hint().ending);
   CHECK(sim.turns_away(false));
+  CHECK(sim.hint().control.empty());  // so the slider that did it stays in sight
 }
 
 TEST_CASE("Without replicas it is said that the leader reads", "[read-replica-load][hints]") {
