@@ -1,7 +1,7 @@
 // What a person meets on the way through a sim: a bet, an ending, one next step, and a question before a loss.
 
 import { expect, test, type Page } from '@playwright/test';
-import { button, controls, openHost, openSim, reveal, SITE, untilReady, widget } from './sim';
+import { button, controls, openHost, openSim, pressAndAdvance, reveal, SITE, untilReady, widget } from './sim';
 
 const SHARDING = '/sims/sharding-strategies/main.html';
 
@@ -91,4 +91,14 @@ test('Next Challenge asks before it replaces a shop that was built, and Cancel k
   // Nothing has been built in this one, so nothing is asked.
   await next.click();
   expect(await challenge()).toBe('shop');
+});
+
+test('where a chart pushes Experiments out of sight, the sentence brings a button that opens them', async ({ page }) => {
+  await openSim(page, '', '/sims/gossip-protocol-spread/main.html');
+  await pressAndAdvance(page, 'start', 60);
+  await page.evaluate(() => microsim.set('fanout', 4));
+  await pressAndAdvance(page, 'start', 60);
+  await page.locator('.slot').getByRole('button', { name: 'Experiments' }).press('Enter');
+  await expect(page.locator('#question-rounds')).toBeVisible();
+  await expect(page.locator('.slot').getByRole('slider', { name: 'Nodes' })).toBeFocused();
 });

@@ -30,7 +30,8 @@ export class Board {
     popups: Popups,
   ) {
     this.first = new Row(part('.controls'), actions);
-    this.slot = new Row(part('.slot'), actions, true);
+    const press = (id: string) => (id === 'question' ? this.panels.openExperiments(true) : actions.press(id));
+    this.slot = new Row(part('.slot'), { ...actions, press }, true);
     this.spots = new Row(element('div', { className: 'spots', role: 'group', ariaLabel: 'In the picture' }), actions, true);
     this.timeline = new Timeline(engine, actions, popups);
     this.panels = new Panels(engine, screen, actions);
@@ -92,6 +93,11 @@ export class Board {
       !OPENERS.includes(id) && place !== 'timeline' && place !== 'picture' && !(place === 'parameter' && rect);
     const candidates = others.filter(needsIt);
     this.slot.element.hidden = !candidates.length;
+    // Below a chart the button of Experiments is out of sight, so the slot has a second one.
+    if (next.control === 'question' && document.querySelector('.page > .tabs')) {
+      const [explore, question] = ['explore', 'question'].map((id) => others.find((each) => each.id === id));
+      if (explore && question) candidates.push({ ...question, kind: 'button', label: explore.label });
+    }
     if (!this.isHeld && candidates.some(({ id }) => id === next.control)) this.slotted = next.control;
     const hadFocus = this.slot.element.contains(document.activeElement);
     this.slot.show(candidates.filter(({ id }) => id === this.slotted), next);

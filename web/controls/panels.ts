@@ -135,7 +135,7 @@ export class Panels {
   }
 
   /** A person gets the list of questions, or the one that the sentence is about. A guide's step may need all. */
-  private openExperiments(open: boolean): void {
+  openExperiments(open: boolean): void {
     const { control, value } = this.next;
     const question = control === 'question' ? value! : control === 'explore' && control !== this.page.control ? 'all' : 'none';
     if (open) this.actions.set('question', question);
