@@ -1,6 +1,8 @@
 // Finds out which functions of the module each sim needs, and which of them for its first picture: plays every sim
 // with a module in which each function records that it ran.
 
+import { aboutSim } from './about.mjs';
+import { openLink } from './engine.mjs';
 import { parsed } from './wat.mjs';
 import { windowsOf } from './window.mjs';
 
@@ -71,6 +73,11 @@ export async function usesOf(script, wasm) {
       play(engine, turn, width);
     }
     playPrograms(engine, turn, () => open(id));
+    // They reach rare cases, and most visitors begin with one of them.
+    for (const { link } of aboutSim(id).runs) {
+      openLink(engine, id, link);
+      for (const question of ['page', 'state', 'describe']) engine[question]();
+    }
     engine.visit(id, 1);
     engine.comeBack();
     uses.set(id, { first, all: ran() });

@@ -167,10 +167,9 @@ std::optional<ImVec2> draw_pulse(const Canvas& canvas, const Bow& bow, float sha
                                  const Hue& hue) {
   if (share <= 0 || share >= 1) return std::nullopt;
   // Along the tangent, from which the way hardly departs within the length of a tail.
-  const float behind = std::max(0.f, share - 0.15f);
-  const ImVec2 head = bow.at(share), tail = bow.at(behind);
-  const float x = (head.x - tail.x) / (2 * (share - behind)),
-              y = (head.y - tail.y) / (2 * (share - behind));
+  constexpr float length = 0.15f;
+  const ImVec2 head = bow.at(share), tail = bow.at(std::max(0.f, share - length));
+  const float x = (head.x - tail.x) / (2 * length), y = (head.y - tail.y) / (2 * length);
   return draw_pulse(canvas, Way{{head.x - x, head.y - y}, {head.x + x, head.y + y}}, 0.5f, hue);
 }
 
