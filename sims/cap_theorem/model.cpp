@@ -227,7 +227,6 @@ const SiteRequest* CapTheorem::awaited() const {
   return nullptr;
 }
 
-// Each site knows of a withdrawal that the other lacks.
 bool CapTheorem::diverged() const {
   const std::uint32_t a = protocol_.value(0), b = protocol_.value(1);
   return account_.missing(a, b) > 0 && account_.missing(b, a) > 0;

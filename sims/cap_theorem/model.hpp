@@ -53,6 +53,8 @@ class CapTheorem : public ModelOfProtocol<CapTheorem, TwoSites> {
   Text left() const;
   /// Whether a read was answered since: before that, answers can neither agree nor contradict.
   bool has_read() const;
+  /// Each site knows of a withdrawal that the other lacks.
+  bool diverged() const;
 
   /// What happened last, as far as the clients are concerned.
   const News& news() const { return told_; }
@@ -113,7 +115,6 @@ class CapTheorem : public ModelOfProtocol<CapTheorem, TwoSites> {
   /// The same of writes; else one that the cut keeps from the other side.
   const SiteRequest* last_write() const;
   const SiteRequest* awaited() const;
-  bool diverged() const;
   bool wrote(std::uint32_t client) const;
   bool under_way(const SiteRequest& write) const;
   std::string_view fate_of_read(std::uint32_t client) const;

@@ -212,8 +212,8 @@ const Sim cap_theorem = sim_of<CapTheorem, BankView>({.id = "cap-theorem",
                                                       .title = cap_theorem_texts::title,
                                                       .texts = cap_theorem_texts::all_texts,
                                                       .step = 0.5,
-                                                      .first = "write-a,read-b,cut",
-                                                      .specified = "write-a,read-b,cut,choice",
+                                                      .first = "write-a,read-b,cut,heal",
+                                                      .specified = "write-a,read-b,cut,heal,choice",
                                                       .questions = questions});
 
 }  // namespace microsims

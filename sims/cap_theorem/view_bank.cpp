@@ -167,8 +167,8 @@ void draw_machine(const Canvas& canvas, const Box& box, const CapTheorem& model,
              theme.green);
 }
 
-// Orange is the newest balance while some nodes lack it.
-void draw_balances(const Canvas& canvas, const Bank& bank, const CapTheorem& model) {
+// Orange is a balance with a withdrawal that some nodes lack. Returns whether all nodes agree.
+bool draw_balances(const Canvas& canvas, const Bank& bank, const CapTheorem& model) {
   const Theme& theme = canvas.theme();
   const auto& cluster = model.sites().cluster();
   std::uint32_t oldest = cluster.version(0), newest = oldest;
@@ -182,11 +182,16 @@ void draw_balances(const Canvas& canvas, const Bank& bank, const CapTheorem& mod
     const float width = std::max(balance_width, canvas.text_width(balance, TextSize::small) + 4);
     const float aside = bank.low && !bank.narrow ? (node < TwoSites::larger ? 40 : -40) : 0;
     const float top = aside == 0 ? y + bank.radius + 4 : y - balance_height / 2;
+    const bool is_news =
+        cluster.version(node) == newest ||
+        (model.diverged() && static_cast<std::uint32_t>(cluster.value(node)) ==
+                                 model.sites().value(node < TwoSites::larger ? 0 : 1));
     draw_datum(canvas, {x + aside - width / 2, top, width, balance_height}, balance,
-               oldest == newest                  ? theme.green
-               : cluster.version(node) == newest ? theme.orange
-                                                 : theme.plain);
+               oldest == newest ? theme.green
+               : is_news        ? theme.orange
+                                : theme.plain);
   }
+  return oldest == newest;
 }
 
 // Within a site a message goes straight; between the sites it goes along the cable, behind those of lower nodes.
@@ -216,17 +221,21 @@ Bow way_in(const Bank& bank, Cut cut, int from, int to) {
   return is_machine(from) ? way : way.back();
 }
 
-// Consistency and availability in plain words, once they were put to the test.
-void draw_verdicts(const Canvas& canvas, const Box& box, const CapTheorem& model) {
+// Consistency and availability in plain words, once they were put to the test; until then the key.
+void draw_verdicts(const Canvas& canvas, const Box& box, const CapTheorem& model, bool agree) {
   const Theme& theme = canvas.theme();
   std::vector<LegendEntry> entries;
   const auto add = [&](bool kept, Text good, Text bad) {
     entries.push_back(
         {kept ? Sign::tick : Sign::cross, kept ? theme.green : theme.red, kept ? good : bad});
   };
-  if (!model.has_read() && model.available()) return;
-  add(model.consistent(), t::none_old, t::some_old);
-  add(model.available(), t::all_served, t::not_served);
+  if (model.has_read() || !model.available()) {
+    add(model.consistent(), t::none_old, t::some_old);
+    add(model.available(), t::all_served, t::not_served);
+  } else {
+    entries.push_back(
+        {Sign::square, agree ? theme.green : theme.orange, agree ? t::key_everywhere : t::key_new});
+  }
   draw_legend(canvas, box, entries);
 }
 
@@ -259,8 +268,8 @@ void BankView::draw(Canvas& canvas, const Box& area, const CapTheorem& model) {
   }
   for (int side = 0; side < 2; ++side) draw_machine(canvas, bank.machine[side], model, side);
   draw_nodes(canvas, picture, model);
-  draw_balances(canvas, bank, model);
-  if (!bank.low) draw_verdicts(canvas, bank.verdicts, model);
+  const bool agree = draw_balances(canvas, bank, model);
+  if (!bank.low) draw_verdicts(canvas, bank.verdicts, model, agree);
   draw_messages(canvas, picture, model);
 }
 

@@ -37,7 +37,7 @@ test('the specification can be played through', async ({ page }) => {
   await expect.poll(async () => (await state(page)).requests).toEqual([]);
 });
 
-test('the mouse chooses AP: the sites differ in colour and value, and C is given up', async ({ page }) => {
+test('the mouse chooses AP: the sites differ in value, and C is given up', async ({ page }) => {
   await open(page, '?paused=1');
   await chooseBy(page, 'mouse', 'choice', 'ap');
   await expect.poll(async () => (await state(page)).choice).toBe('ap');
@@ -50,11 +50,11 @@ test('the mouse chooses AP: the sites differ in colour and value, and C is given
   const { sides, givenUp, pacelc } = await state(page);
   expect([sides.map(({ value }) => value), givenUp, pacelc]).toEqual([[1, 2], 'C', 'PA/EL']);
   const count = await paint(page);
-  // The newest balance is orange, and only site B, in the right half, has it.
+  // Each site has a withdrawal that the other lacks, so both balances are orange.
   const { width, height } = (await page.locator('#canvas').boundingBox())!;
   const half = Math.floor(width / 2);
   const siteA: Part = [0, 0, half, Math.floor(height)], siteB: Part = [half, 0, half, Math.floor(height)];
-  expect(count(LIGHT.orange, siteA)).toBe(0);
+  expect(count(LIGHT.orange, siteA)).toBeGreaterThan(500);
   expect(count(LIGHT.orange, siteB)).toBeGreaterThan(500);
   await pressAndAdvance(page, 'heal', 20);
   expect((await state(page)).sides.map(({ value }) => value)).toEqual([2, 2]);

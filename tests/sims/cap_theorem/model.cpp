@@ -6,6 +6,7 @@
 
 #include "../keys.hpp"
 #include "../play.hpp"
+#include "../stage/draw/watched.hpp"
 #include "cap_theorem/texts.hpp"
 #include "stage/model/session.hpp"
 #include "stage/model/text.hpp"
@@ -249,6 +250,25 @@ TEST_CASE("The first two minutes: no answer, an old value, and what the choice c
   CHECK(session.at_moment());
   CHECK(follow("read-b") == "An old balance");
   CHECK(session.hint().ending);
+}
+
+TEST_CASE("A balance stays orange until the other site has heard of it", "[cap]") {
+  Session session{*find_sim("cap-theorem"), 1};
+  play::set(session, "choice", "ap");
+  press(session, "cut");
+  const auto orange_at_a_after = [&](const char* control) {
+    press(session, control);
+    REQUIRE_FALSE(session.advance(long_enough));
+    Watched watched{session};
+    const auto& vertices = watched.ink.triangles().VtxBuffer;
+    return std::count_if(vertices.begin(), vertices.end(), [&](const ImDrawVert& vertex) {
+      return vertex.col == watched.look.theme().orange.fill && vertex.pos.x < 350;
+    });
+  };
+  const auto before = orange_at_a_after("write-a");
+  CHECK(before > 0);
+  CHECK(orange_at_a_after("write-b") == before);
+  CHECK(orange_at_a_after("heal") == 0);
 }
 
 TEST_CASE("What is said is about the network and the choice of now", "[cap]") {
