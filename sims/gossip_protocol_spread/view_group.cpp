@@ -44,7 +44,8 @@ void GroupPicture::place_nodes(const Box& field, const Gossip& model) {
   int columns = 1;
   const auto spread_out = [&] {
     best = 0;
-    for (int down = 2; down <= count; ++down) {
+    // The twelve keep their two rows: the height of the scene changes when a run ends.
+    for (int down = 2; down <= (count == 12 ? 2 : count); ++down) {
       const int across = (count + down - 1) / down;
       const float x = box_.width / static_cast<float>(across);
       const float y = box_.height / static_cast<float>(down);
@@ -65,7 +66,7 @@ void GroupPicture::place_nodes(const Box& field, const Gossip& model) {
     radius_ = std::clamp(0.3f * best, 1.5f, 8.f);
   }
   const float loose_x = std::clamp(pitch_ / 2 - radius_ - 6, 0.f, pitch_ * 0.22f);
-  const float loose_y = std::clamp((pitch_y - below) / 2 - radius_ - 2, 0.f, pitch_y * 0.22f);
+  const float loose_y = std::clamp((pitch_y - below) / 2 - radius_ - 6, 0.f, pitch_y * 0.22f);
   std::vector<ImVec2> places;
   for (int i = 0; i < count; ++i) {
     const auto& node = model.nodes()[static_cast<std::size_t>(i)];

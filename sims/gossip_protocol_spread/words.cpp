@@ -169,6 +169,8 @@ std::string GossipProtocolSpread::outcome() const {
                                   {"earlier", rounds_until(live, earlier_->history)}});
   }
   if (!small()) return fill(texts::multiplied, {{"live", live}, {"rounds", needed}});
+  if (!spread_.contacts().empty() && static_cast<std::uint32_t>(needed) < spread_.round())
+    return fill(texts::went_on, {{"live", live}, {"rounds", needed}, {"last", spread_.round()}});
   return fill(texts::all_know,
               {{"live", live}, {"rounds", needed}, {"vain", in_vain}, {"messages", messages}});
 }

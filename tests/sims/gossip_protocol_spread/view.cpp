@@ -92,3 +92,15 @@ TEST_CASE("The curves of the chart begin with the first node that knows",
   set(session, "fanout", "4");
   CHECK(bitmap() == before);
 }
+
+TEST_CASE("On a phone the twelve keep their columns at any height", "[gossip-protocol-spread]") {
+  Session session{sim(), 1};
+  for (const float height : {240.f, 300.f, 340.f, 400.f}) {
+    Watched watched{session};
+    watched.look.size = {366, height};
+    watched.frame();
+    INFO(height);
+    CHECK(watched.look_at(5).box.centre().x > 300);
+    CHECK(watched.look_at(6).box.centre().x < 66);
+  }
+}

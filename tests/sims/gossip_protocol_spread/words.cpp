@@ -27,7 +27,9 @@ TEST_CASE("The counter's words are in the description", "[gossip-protocol-spread
 TEST_CASE("The hint says what to do, and gives nothing away before it can be seen",
           "[gossip-protocol-spread]") {
   Gossip sim{1};
-  CHECK(sim.prompt() == "Node 4 has failed, and no other node knows it yet. Press Start Gossip.");
+  CHECK(sim.prompt() ==
+        "Node 4 has failed. The first node that calls it will notice, and spread the news. Press "
+        "Start Gossip.");
   start_by_hand(sim);
   CHECK_THAT(sim.prompt(), ContainsSubstring("calls Node 4 and waits for an answer."));
   sim.advance(2);
@@ -53,11 +55,11 @@ TEST_CASE("After a run the hints lead to another fanout, then to many nodes",
     if (hint.control == "start") news.push_back(sim.hint().news);
   }
   REQUIRE(news.size() == 3);
-  CHECK_THAT(news[0], ContainsSubstring("messages told nothing new."));
-  CHECK_THAT(news[0], ContainsSubstring("All 11 have known since round 5,"));
+  CHECK_THAT(news[0], ContainsSubstring("went on in round 6."));
+  CHECK_THAT(news[0], ContainsSubstring("All 11 knew by round 5."));
   CHECK(news[1].starts_with("This time "));
   CHECK_THAT(news[1], ContainsSubstring("by round 5 with fanout 2."));
-  CHECK(news[2].starts_with("All 1199 nodes have known since "));
+  CHECK(news[2].starts_with("All 1199 nodes knew by "));
   // Two runs that differ in more are not compared.
   set(sim, "nodes", "12");
   press(sim, "start");
@@ -66,7 +68,7 @@ TEST_CASE("After a run the hints lead to another fanout, then to many nodes",
   set(sim, "fanout", "2");
   press(sim, "start");
   sim.advance(60);
-  CHECK(sim.hint().news.starts_with("All 11 have known since "));
+  CHECK(sim.hint().news.starts_with("All 11 knew by "));
 }
 
 TEST_CASE("Neither the bet nor time to read holds up a round", "[gossip-protocol-spread]") {
