@@ -151,6 +151,9 @@ Hint GrowADatabase::going_on() const {
   }
   if (!controls_.find("grow")->is_enabled()) {
     return {.news = fill(texts::the_end, {{"times", demand_.requests / Demand{}.requests}}),
+            .words = texts::press_next_challenge,
+            .control = "next-challenge",
+            .promise = "challenge",
             .ending = true};
   }
   Hint hint{.news = texts::all_served,
@@ -159,13 +162,15 @@ Hint GrowADatabase::going_on() const {
             .promise = "grown"};
   // Whether the last change ended an overload.
   const auto& [demand, before] = steps_[std::max<std::size_t>(steps_.size(), 2) - 2];
-  const bool relieved = distributed::growth::load_of(before, demand, costs_).busy() > 1;
+  const double was_busy = distributed::growth::load_of(before, demand, costs_).busy();
+  const bool relieved = was_busy > 1;
   if (event_) {
     hint.news = both(texts::happened[static_cast<int>(*event_)], texts::all_served);
     hint.words = texts::repaired_first;
-  } else if (relieved && setup_.index && !before.index) {
-    hint.news = texts::index_helped;
-    hint.ending = true;
+  } else if (was_busy > 0.5 && setup_.index && !before.index) {
+    // Searches make customers wait before the machine is full.
+    // The guided path ends here. Whoever grows on gets further hints.
+    return {.news = texts::index_helped, .words = texts::may_grow_on, .ending = true};
   } else if (relieved && setup_.cores > before.cores) {
     hint.news = texts::money_helped;
   } else if (!has_grown_ && setup_ == Setup{}) {

@@ -1,10 +1,9 @@
-// Around the shop: what it has, the key of its works, and a gauge for each promise.
+// Around the shop: what it has, and a gauge for each promise.
 
 #include <algorithm>
 
 #include "grow_a_database/text_lists.hpp"
 #include "grow_a_database/view.hpp"
-#include "stage/draw/legend.hpp"
 #include "stage/draw/shapes.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
@@ -15,9 +14,9 @@ namespace texts = grow_a_database_texts;
 
 namespace {
 
-using distributed::growth::Setup, distributed::growth::works;
+using distributed::growth::Setup;
 
-constexpr float line_of_words = 16, key_line = 20;
+constexpr float line_of_words = 16;
 
 // Name, value and promise. Where there is no room for the promise, pointing tells it.
 void draw_gauge(const Canvas& canvas, const Box& box, const GrowADatabase& model,
@@ -81,24 +80,6 @@ std::string equipment_of(const Setup& setup) {
   return fill(texts::shop_has, {{"list", list}});
 }
 
-// The works that can be seen in the machines; where one line has no room for all, the largest.
-void draw_works(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
-  const auto& load = model.load();
-  std::vector<LegendEntry> entries;
-  for (double least = 0.01;; least *= 2) {
-    entries.clear();
-    for (std::size_t work = 0; work < works; ++work) {
-      if (load.shares[work] <= least * load.busy()) continue;
-      entries.push_back({Sign::square, hue_of_work(canvas.theme(), work), texts::work_names[work],
-                         texts::short_names[work]});
-    }
-    if (entries.empty()) return;
-    const auto placed = lay_out_legend(canvas, box, entries);
-    if (placed.front().at.y == placed.back().at.y) break;
-  }
-  draw_legend(canvas, box, entries);
-}
-
 constexpr Question questions[] = {
     {"solutions", texts::ask_solutions, "challenge,keep", answer_by<tell_solutions>},
     {"events", texts::ask_events, "event,happen,repair,by-itself"},
@@ -120,13 +101,7 @@ class GrowADatabaseView : public ViewOf<GrowADatabase> {
     canvas.paragraph({inner.right(), inner.y + 3}, inner.width, has,
                      {TextSize::small, 0, Align::right});
     const float top = inner.y + 7 + line_of_words * lines;
-    Box shop{inner.x, top, inner.width, gauges.y - 4 - top};
-    if (shop.height > 160) {
-      shop.height -= key_line;
-      const float left = wide ? 0.3f * shop.width : 0;
-      draw_works(canvas, {shop.x + left, shop.bottom() + 2, shop.width - left, key_line}, model);
-    }
-    draw_shop(canvas, shop, model);
+    draw_shop(canvas, {inner.x, top, inner.width, gauges.y - 4 - top}, model);
   }
 };
 

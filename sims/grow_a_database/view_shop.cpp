@@ -72,10 +72,10 @@ ImVec2 draw_customers(const Canvas& canvas, const Box& box, int rows, const Grow
     const ImVec2 at = place(i);
     const bool leaves = i >= count - refused;
     const Box phone{at.x - width / 2, at.y - height / 2, width, height};
-    const Hue& hue = leaves ? theme.red : line.slow ? theme.orange : theme.blue;
-    canvas.rounded(phone, hue.fill, 3);
+    // Those who wait have no colour: colours are the kinds of work in a machine.
+    canvas.rounded(phone, leaves ? theme.red.fill : theme.text_soft, 3);
     if (leaves) {
-      draw_cross(canvas, at, 0.22f * width, hue.ink);
+      draw_cross(canvas, at, 0.22f * width, theme.red.ink);
       continue;
     }
     // Its owner: head and shoulders.
@@ -187,6 +187,19 @@ std::vector<ImVec2> draw_machines(const Canvas& canvas, Box box, const GrowAData
   return places;
 }
 
+// The key to the works in the machines, beside them. Each work keeps its line.
+void draw_works(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
+  const auto& load = model.load();
+  const float pitch = std::min(18.f, box.height / works);
+  for (std::size_t work = 0; work < works; ++work) {
+    if (load.shares[work] <= 0.01 * load.busy()) continue;
+    // In the order of the layers, which begin at the bottom.
+    const float y = box.centre().y + pitch * (2 - static_cast<float>(work));
+    canvas.rounded({box.x, y - 5, 10, 10}, hue_of_work(canvas.theme(), work).fill, 2);
+    canvas.soft_text({box.x + 14, y}, texts::short_names[work]);
+  }
+}
+
 }  // namespace
 
 const Hue& hue_of_work(const Theme& theme, std::size_t work) {
@@ -202,7 +215,7 @@ void draw_shop(const Canvas& canvas, const Box& box, const GrowADatabase& model)
     const float width = std::clamp(0.16f * box.width, 110.f, 140.f);
     const float height = std::min(box.height, 190.f), tall = std::min(box.height, 150.f);
     you = {box.x, box.centre().y - height / 2, width, height};
-    machines = {box.x + 0.65f * box.width, box.y, 0.35f * box.width, box.height};
+    machines = {box.x + 0.58f * box.width, box.y, 0.42f * box.width, box.height};
     queue = {you.right() + 16, box.centre().y - tall / 2, machines.x - you.right() - 20, tall};
   } else {
     const float tall = std::clamp(0.36f * box.height, 58.f, 84.f);
@@ -211,7 +224,17 @@ void draw_shop(const Canvas& canvas, const Box& box, const GrowADatabase& model)
     machines = {you.right() + 8, box.y, box.width - you.width - 8, you.height};
   }
   const Setup& setup = model.database().setup();
-  if (setup.machines() == 1 && !setup.cache) {
+  const bool alone = setup.machines() == 1 && !setup.cache;
+  constexpr float key_width = 92;
+  if (machines.height >= 80 && (alone || machines.width >= 220)) {
+    // It stands clear of the way from the line to the machines.
+    machines.width -= key_width;
+    draw_works(canvas,
+               {wide ? machines.right() + 2 : machines.x, machines.y, key_width, machines.height},
+               model);
+    if (!wide) machines.x += key_width;
+  }
+  if (alone) {
     canvas.ink().AddLine({queue.right() - 10, queue.y + (wide ? 22.f : 12.f)}, machines.centre(),
                          floor_of(canvas.theme()), 16);
   }

@@ -67,6 +67,7 @@ TEST_CASE("Grow a Database: money shortens the line for one doubling, an index f
   CHECK(sim.line().length < 0.1);
   CHECK(sim.present().gauges.cost_per_hour == cost);
   CHECK(play::says(sim.hint().news, texts::index_helped));
+  CHECK((sim.hint().ending && sim.hint().control.empty()));
 }
 
 TEST_CASE("Grow a Database: a challenge warns only if it replaces what was built",
@@ -237,4 +238,5 @@ TEST_CASE("Grow a Database: it says what is of no use, what is repaired, and wha
   }
   sim.advance(6);
   CHECK(play::says(sim.news().words, texts::cheaper_but_machine));
+  CHECK(sim.hint().control == "next-challenge");
 }
