@@ -119,7 +119,9 @@ void ReplicaRepair::declare_picture() {
 ReplicaRepair::RowState ReplicaRepair::row_state(NodeId node, RowId row) const {
   const auto& copy = protocol_.copy(node, row);
   const std::uint64_t forgotten = protocol_.forgotten(row);
-  if (copy.version > 0 && copy.version <= forgotten) return RowState::revived;
+  // A node that is down may still have a tombstone that the others have dropped.
+  if (copy.version > 0 && copy.version <= forgotten)
+    return copy.deleted ? RowState::deleted : RowState::revived;
   for (NodeId other = 0; other < homes; ++other) {
     const std::uint64_t version = protocol_.copy(other, row).version;
     if (version > std::max(copy.version, forgotten)) return RowState::old;

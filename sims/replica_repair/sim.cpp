@@ -73,7 +73,7 @@ const Sim replica_repair =
                                        .title = replica_repair_texts::title,
                                        .texts = replica_repair_texts::all_texts,
                                        .step = 0.5,
-                                       .first = "write,read,compare,reset",
+                                       .first = "write,delete,read,compare,days-later,reset",
                                        .questions = questions});
 
 }  // namespace microsims

@@ -146,7 +146,7 @@ struct Albums {
   const Theme& theme = canvas.theme();
   const ReplicatedRows& replicas = model.replicas();
   bool wrong_in[ReplicaRepair::homes] = {};
-  bool any_note = false, any_search = false;
+  bool any_old = false, any_note = false, any_search = false;
 
   void frame(const Box& box, ImU32 colour, float thickness) const {
     canvas.ink().AddRect(box.low(), box.high(), colour, 2, 0, thickness);
@@ -203,6 +203,7 @@ struct Albums {
     for (RowId row = 0; row < ReplicaRepair::rows; ++row) {
       const Box place = shelf.place_of(home, row, row).shrunk(1);
       wrong_in[home] |= is_wrong(row);
+      any_old |= model.row_state(home, row) == RowState::old;
       if (is_wrong(row)) {
         frame(place, theme.red.text, 3);
       } else if (row == model.shown_row()) {
@@ -278,7 +279,8 @@ struct Albums {
            .radius = home ? shelf.radius : neighbour_radius,
            .hue = keeps ? theme.orange : theme.plain,
            .label = phrase({node + 1}),
-           .caption = home && (!up || wrong_in[node]) ? model.node_words(node) : "",
+           // The space keeps the words off the ring that a hint draws around the node.
+           .caption = home && (!up || wrong_in[node]) ? model.node_words(node) + " " : "",
            .caption_side = Side::left,
            .caption_colour = theme.red.text,
            .down = !up,
@@ -305,8 +307,11 @@ struct Albums {
 
   void draw_key() const {
     std::vector<LegendEntry> signs;
-    if (wrong_in[0] || wrong_in[1] || wrong_in[2])
+    if (any_old) {
       signs.push_back({Sign::outline, theme.red, texts::key_wrong, texts::key_wrong_short});
+    } else if (wrong_in[0] || wrong_in[1] || wrong_in[2]) {
+      signs.push_back({Sign::outline, theme.red, texts::key_revived});
+    }
     if (any_note)
       signs.push_back({Sign::cross, theme.plain, texts::key_deleted, texts::key_deleted_short});
     if (any_search)

@@ -168,7 +168,14 @@ Hint ReplicaRepair::hint_while_down(NodeId node) const {
   };
   if (homes_up() == 0) return start(texts::all_homes_down);
   if (!reviver_ && misses_deletion(node)) {
-    return {say(texts::still_has), texts::press_days_later, "days-later"};
+    std::string news = say(texts::still_has);
+    for (const auto& kept : protocol_.hints()) {
+      if (kept.owner != node || kept.row != row_ || !kept.copy.deleted ||
+          !protocol_.up(kept.keeper))
+        continue;
+      news = fill(texts::keeps_deletion, {{"node", name(node)}, {"keeper", name(kept.keeper)}});
+    }
+    return {std::move(news), texts::press_days_later, "days-later"};
   }
   for (const auto& kept : protocol_.hints()) {
     if (kept.owner != node || !protocol_.up(kept.keeper)) continue;
@@ -193,7 +200,7 @@ Hint ReplicaRepair::hint_while_down(NodeId node) const {
   if (has_photo && (!reviver_ || protocol_.is_back(row_))) {
     return {say(texts::node_down), texts::press_delete, "delete", {}, "written"};
   }
-  if (handed_back_) return {say(texts::node_down), texts::press_later, "later"};
+  if (handed_back_) return {say(texts::node_down), texts::press_days_later, "days-later"};
   return {say(texts::node_down), texts::press_write, "write", {}, "written"};
 }
 
@@ -242,7 +249,7 @@ Hint ReplicaRepair::hint() const {
     const auto pulses = protocol_.in_flight();
     if (pulses.empty()) return {.news = texts::read_travels};
     const RowMessage::Kind kind = pulses.back().kind;
-    if (kind == RowMessage::Kind::write && protocol_.differing() > 0)
+    if (kind == RowMessage::Kind::write && behind(0) + behind(1) + behind(2) > 0)
       return {.news = texts::more_travels};
     return {.news = told[static_cast<std::size_t>(kind)].travels};
   }

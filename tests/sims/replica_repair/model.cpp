@@ -104,15 +104,23 @@ TEST_CASE("How Copies Heal: four steps bring a deleted photo back, and each repa
   const play::ShowKeys keys{sim};
   Session session{sim, 1};
   const auto lead_to = [&](std::initializer_list<const char*> controls, Text news) {
-    for (const char* control : controls) play::follow_next_hint(session, control);
+    for (const char* control : controls) {
+      INFO(control);  // only=first offers every step
+      CHECK((control == std::string_view{"node-2-down"} ||
+             std::string_view{sim.first}.find(control) != std::string_view::npos));
+      play::follow_next_hint(session, control);
+    }
     CHECK(play::says(session.hint().news, news));
     CHECK(session.hint().ending);
   };
   const char* node = "node-2-down";
-  lead_to({node, "delete", "days-later", node}, key::is_back);
+  for (const char* control : {node, "delete"}) play::follow_next_hint(session, control);
+  REQUIRE_FALSE(session.advance(30));
+  CHECK(play::says(session.hint().news, key::keeps_deletion));
+  lead_to({"days-later", node}, key::is_back);
   lead_to({"compare"}, key::has_spread);
   lead_to({node, "delete", node}, key::hint_helped);
-  lead_to({node, "later", "write", "write", node, "read"}, key::others_still_old);
+  lead_to({node, "days-later", "write", "write", node, "read"}, key::others_still_old);
   lead_to({"compare"}, key::comparison_helped);
   CHECK(session.hint().control.empty());
 }
