@@ -35,6 +35,7 @@ test('a neighbour delivers the write that it kept; after a longer time only a co
   await clickNode(true);
   expect((await state(page)).nodes[1]!.behind).toBe(1);
   await press('Compare Albums');
+  await advance(page, 30);
   expect(await state(page)).toMatchObject({ differing: 0, lastCompare: { rows: 1 } });
 });
 
@@ -55,6 +56,7 @@ test('a deleted row comes back by the keyboard alone', async ({ page }) => {
   await press('11 Days Later');
   await node();
   await press('Compare Albums');
+  await advance(page, 30);
   expect((await state(page)).revived).toBe(1);
   expect(await described(page)).toContain('every album has the deleted photo');
 });

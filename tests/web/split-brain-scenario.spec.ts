@@ -51,7 +51,7 @@ test.describe('in the picture', () => {
 
   test('a red dashed line grows between Node 1 and the others and cuts their connections', async ({ page }) => {
     const [left] = await partOf(page, 'beside-2');
-    const between: Part = [left - 170, 50, 160, 170];
+    const between: Part = [left - 78, 50, 70, 170];
     let count = await paint(page);
     expect(count(LIGHT.red, between)).toBe(0);
     expect(count(LIGHT.line, between)).toBeGreaterThan(100);
