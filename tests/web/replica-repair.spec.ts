@@ -35,7 +35,6 @@ test('a neighbour delivers the write that it kept; after a longer time only a co
   await clickNode(true);
   expect((await state(page)).nodes[1]!.behind).toBe(1);
   await press('Compare Albums');
-  await advance(page, 30);
   expect(await state(page)).toMatchObject({ differing: 0, lastCompare: { rows: 1 } });
 });
 
