@@ -2,7 +2,6 @@
 // with a module in which each function records that it ran.
 
 import { aboutSim } from './about.mjs';
-import { openLink } from './engine.mjs';
 import { parsed } from './wat.mjs';
 import { windowsOf } from './window.mjs';
 
@@ -75,7 +74,9 @@ export async function usesOf(script, wasm) {
     playPrograms(engine, turn, () => open(id));
     // They reach rare cases, and most visitors begin with one of them.
     for (const { link } of aboutSim(id).runs) {
-      openLink(engine, id, link);
+      const { do: commands, at, seed = 1, ...settings } = Object.fromEntries(new URLSearchParams(link));
+      open(id, { seed: Number(seed), settings: Object.entries(settings), stored: true });
+      engine.play(commands, at);
       for (const question of ['page', 'state', 'describe']) engine[question]();
     }
     engine.visit(id, 1);
