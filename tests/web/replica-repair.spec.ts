@@ -18,6 +18,7 @@ test('a neighbour delivers the write that it kept; after a longer time only a co
     await advance(page, 10);
   };
   const clickNode = async (up: boolean) => {
+    await settle(page); // an ending takes its room from the scene, which moves the node
     await pressBy(page, 'mouse', 'node-2-down');
     await expect.poll(async () => (await state(page)).nodes[1]!.up).toBe(up);
     await advance(page, 5);
