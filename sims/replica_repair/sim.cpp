@@ -74,6 +74,7 @@ const Sim replica_repair =
                                        .texts = replica_repair_texts::all_texts,
                                        .step = 0.5,
                                        .first = "write,delete,read,compare,days-later,reset",
+                                       .specified = "write,delete,read,compare,reset",
                                        .questions = questions});
 
 }  // namespace microsims

@@ -4,7 +4,7 @@
 
 import { withLinesNoted } from './lines';
 import { Thrown, type Context, type Handle, type QuickJs } from './quickjs';
-import { badDisk, tooDeep } from './texts.json';
+import { badDisk, needsAsync, tooDeep } from './texts.json';
 
 /** The text of inside.ts. */
 declare const INSIDE: string;
@@ -80,7 +80,17 @@ export class Interpreter {
       if (!(thrown instanceof Thrown)) throw thrown;
       js.call(context, fail, thrown.value);
     }
-    return js.textOf(context, js.call(context, leave));
+    const effects = js.textOf(context, js.call(context, leave));
+    return starts ? this.withAwaitExplained(effects) : effects;
+  }
+
+  /** Outside an async function `await` is a name, and QuickJS only misses a semicolon or a bracket after it. */
+  private withAwaitExplained(effects: string): string {
+    return effects.replace(/^(fail\terror\t(\d+)\t)SyntaxError: expecting.*/m, (said, head: string, line: string) => {
+      const lines = this.program.text.split('\n').slice(0, Number(line));
+      const inFunction = lines.filter((each) => /=>\s*\{|\bfunction\b/.test(each)).at(-1) ?? '';
+      return /\bawait\b/.test(lines.at(-1) ?? '') && !/\basync\b/.test(inFunction) ? head + needsAsync : said;
+    });
   }
 
   /** The memory may be in any state now, but it nearly always still gives a number. */

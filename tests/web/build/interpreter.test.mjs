@@ -98,6 +98,8 @@ test('a reply to a request from before a restart is dropped', () => {
 
 test('an error names its line', () => {
   assert.match(begin('let a;\nlet b = ;').join(), /^fail,error,2,SyntaxError/);
+  assert.match(begin('node.on("a", () => {\n  await node.rpc("n2", {});\n});').join(), /^fail,error,2,.*async/);
+  assert.doesNotMatch(begin('node.on("a", async () => {\n  await a b;\n});').join(), /async/);
   assert.match(begin('\n\nnothing();').join(), /^fail,error,3,ReferenceError/);
   for (const [code, failure] of [
     ['\nconst { a } = reqest.body;', /^fail,error,4,ReferenceError/],

@@ -1,5 +1,6 @@
 const others = node.ids.filter((id) => id !== node.id);
 
+// node.rpc waits for the reply, and throws if none comes. Then we send again.
 async function tell(other, message) {
   try {
     await node.rpc(other, { type: 'gossip', message });
@@ -17,5 +18,5 @@ node.on('broadcast', (request) => {
 
 node.on('gossip', (request) => {
   seen.add(request.body.message);
-  node.reply(request, { type: 'gossip_ok' });
+  node.reply(request, { type: 'gossip_ok' }); // so the sender can stop
 });
