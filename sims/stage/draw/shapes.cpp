@@ -237,40 +237,4 @@ void draw_status(const Canvas& canvas, const Box& box, std::string_view words, c
       {TextSize::strong, plain ? canvas.theme().text : hue.ink, Align::centre, box.width - 16});
 }
 
-Box draw_news(const Canvas& canvas, const Box& area, const News& news) {
-  const Theme& theme = canvas.theme();
-  const bool two_lines = area.width < narrow_page, plain = news.tone == Tone::plain;
-  const float height = two_lines ? 40 : 28, room = area.width - 16;
-  const Hue& hue = news.tone == Tone::good ? theme.green : theme.red;
-  const Box strip{area.x, area.y, area.width, height};
-  if (!plain) canvas.fill(strip, hue.fill);
-  TextStyle head{TextSize::strong, plain ? theme.text : hue.ink, Align::centre, room};
-  TextStyle words{TextSize::small, plain ? theme.text_soft : hue.ink, Align::centre, room};
-  ImVec2 head_at = strip.centre(), words_at = head_at;
-  const bool both = !news.head.empty() && !news.words.empty();
-  const Box rest{area.x, strip.bottom(), area.width, area.height - height};
-  if (two_lines && 0.92f * canvas.text_width(news.words, words.size) > room) {
-    // Both as one small paragraph: a line that is shrunk to fit could not be read.
-    const std::string all = phrase({news.head, both ? " – " : "", news.words});
-    if (canvas.broken(all, room, words.size).size() <= 2) {
-      words.colour = head.colour;
-      canvas.paragraph({words_at.x, strip.y + 3}, room, all, words);
-      return rest;
-    }
-  }
-  if (both && two_lines) {
-    head_at.y -= 8;
-    words_at.y += 10;
-  } else if (both) {
-    constexpr float gap = 12;
-    const float head_width = canvas.text_width(news.head, head.size);
-    words.room = std::min(canvas.text_width(news.words, words.size), room - head_width - gap);
-    head_at.x -= (words.room + gap) / 2;
-    words_at.x += (head_width + gap) / 2;
-  }
-  canvas.text(head_at, news.head, head);
-  canvas.text(words_at, news.words, words);
-  return rest;
-}
-
 }  // namespace microsims

@@ -15,7 +15,6 @@
 #include <string_view>
 
 #include "stage/draw/canvas.hpp"
-#include "stage/model/news.hpp"
 
 namespace microsims {
 
@@ -104,9 +103,5 @@ void draw_card(const Canvas& canvas, const Box& box);
 
 /// A card that says in a few words how things stand, in a hue; the theme's plain one says nothing.
 void draw_status(const Canvas& canvas, const Box& box, std::string_view words, const Hue& hue);
-
-/// News along the upper edge of a scene, green if they are good and red if they are bad: one line, or
-/// two on a narrow page. Returns the rest of the area.
-Box draw_news(const Canvas& canvas, const Box& area, const News& news);
 
 }  // namespace microsims
