@@ -191,7 +191,7 @@ test('a dragged slider is announced once, and so are the findings of a study', a
   await page.getByRole('button', { name: 'Compare All Rules' }).click();
   await expect.poll(found).toEqual([
     'Confirmed writes lost: Timeout 1, Raft 0, Bully 1, Fencing 0. ' +
-      'In the table, Raft and Fencing lose no confirmed write. Choose Raft: a leader then needs most nodes on its side.',
+      'In the table, Raft and Fencing lose no confirmed write. Choose Raft from the list below: a leader then needs most nodes on its side.',
   ]);
 });
 
