@@ -95,9 +95,14 @@ void draw_panes(Session& session, Ink& ink, Look look, See see) {
 template <typename See>
 void press_each(Session& session, See see) {
   see();
+  // By id: a run that starts over has a new model, with new controls.
+  std::vector<std::string> buttons;
   for (const Control& control : session.model().controls().all()) {
-    if (control.kind != ControlKind::button || session.press(control.id)) continue;
-    INFO("after " << control.id);
+    if (control.kind == ControlKind::button) buttons.push_back(control.id);
+  }
+  for (const std::string& id : buttons) {
+    if (session.press(id)) continue;
+    INFO("after " << id);
     (void)session.advance(3);
     see();
   }
