@@ -121,14 +121,13 @@ TEST_CASE("Whatever is done is announced, briefly, and so is what follows", "[al
       if (!control.is_enabled()) continue;
       INFO(sim->id << ", " << control.id);
       const std::string before = told(*session, control);
+      // Of a model; the timeline's controls speak for themselves.
+      const bool own = session->model().controls().find(control.id) == nullptr;
       play::Listener listener{*session};
       use(*session, control);
       // A run that starts over has a new model, with new controls.
-      const Control& used = *session->controls()[i];
-      const std::string after = told(*session, used);
+      const std::string after = told(*session, *session->controls()[i]);
       listener.wait(15);
-      // Of a model; the timeline's controls speak for themselves.
-      const bool own = session->model().controls().find(used.id) == nullptr;
       if (!own && before != after) CHECK_FALSE(listener.heard.empty());
       CHECK(listener.heard.size() <= 5);
       for (const std::string& words : listener.heard) CHECK(words.size() <= Announcer::longest);
