@@ -36,7 +36,6 @@ class ClocksAndOrder : public ModelOfProtocol<ClocksAndOrder, StampedCopies> {
   NodeId chosen() const { return static_cast<NodeId>(node_); }
   int skew() const { return skew_; }
   distributed::StampStudies studies() const;
-  Milliseconds seen_at(std::size_t event) const { return seen_at_[event]; }  ///< in the run
   /// Who works on a node.
   static Text editor(NodeId node);
   /// What a write saved.
@@ -91,7 +90,7 @@ class ClocksAndOrder : public ModelOfProtocol<ClocksAndOrder, StampedCopies> {
   static constexpr int initial_skew = 40;  // fixed: see Sim::defaults
   int skew_ = initial_skew;                // milliseconds
   bool tell_ = true;
-  std::vector<Milliseconds> seen_at_;
+  std::size_t events_noted_ = 0;
   std::vector<Writes> shown_ = std::vector<Writes>(nodes);  // by node
 };
 

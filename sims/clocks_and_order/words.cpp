@@ -75,9 +75,8 @@ std::string ClocksAndOrder::clock_words(NodeId node) const {
 }
 
 void ClocksAndOrder::note(Milliseconds at) {
-  while (seen_at_.size() < protocol_.events().events().size()) {
-    const std::size_t now = seen_at_.size();
-    seen_at_.push_back(at);
+  while (events_noted_ < protocol_.events().events().size()) {
+    const std::size_t now = events_noted_++;
     if (event(now).kind != StampedEvents::Event::write) continue;
     record_.mark(
         at, MarkKind::write, "written",

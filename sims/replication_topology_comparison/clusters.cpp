@@ -42,10 +42,9 @@ void stop(Database& database, NodeId node) {
 }
 
 // Values side by side come from different leaders, so there are two; the lesser stands first.
-template <typename Member>
-std::string both(const std::vector<Sibling>& siblings, Member Sibling::*member, Text between) {
-  const auto [less, more] = std::minmax(siblings[0].*member, siblings[1].*member);
-  return phrase({less, between, more});
+std::string both(const std::vector<Sibling>& siblings) {
+  const auto [less, more] = std::minmax(siblings[0].value, siblings[1].value);
+  return phrase({less, " | ", more});
 }
 
 }  // namespace
@@ -71,14 +70,8 @@ const Database& Clusters::of(Topology topology) const {
   return *all[static_cast<std::size_t>(topology)];
 }
 
-std::string Clusters::version_text(Topology topology, NodeId node) const {
-  return holds_several(topology, node)
-             ? phrase({"v", both(multi_.siblings(node), &Sibling::write, "|")})
-             : phrase({"v", of(topology).version(node)});
-}
-
 std::string Clusters::value(Topology topology, NodeId node) const {
-  return holds_several(topology, node) ? both(multi_.siblings(node), &Sibling::value, " | ")
+  return holds_several(topology, node) ? both(multi_.siblings(node))
                                        : phrase({of(topology).value(node)});
 }
 

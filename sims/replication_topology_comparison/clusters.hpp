@@ -111,8 +111,6 @@ class Clusters {
   bool holds_several(Topology topology, NodeId node) const {
     return topology == Topology::multi_leader && multi_.siblings(node).size() > 1;
   }
-  /// "v2", or "v1|2" while the application must choose.
-  std::string version_text(Topology topology, NodeId node) const;
   /// What a reader of the node is told: "100", or "100 | 200" while the application must choose.
   std::string value(Topology topology, NodeId node) const;
 

@@ -106,8 +106,7 @@ TEST_CASE("How Copies Heal: four steps bring a deleted photo back, and each repa
   const auto lead_to = [&](std::initializer_list<const char*> controls, Text news) {
     for (const char* control : controls) {
       INFO(control);  // only=first offers every step
-      CHECK((control == std::string_view{"node-2-down"} ||
-             std::string_view{sim.first}.find(control) != std::string_view::npos));
+      CHECK((control == std::string_view{"node-2-down"} || is_listed(control, sim.first)));
       play::follow_next_hint(session, control);
     }
     CHECK(play::says(session.hint().news, news));
