@@ -9,26 +9,18 @@ import { join, parse } from 'node:path';
 import { aboutSim } from './about.mjs';
 import { isNamed, marked, named, withNames } from './builds.mjs';
 import { bundle, HOSTS_BROWSERS } from './bundle.mjs';
-import { chapter } from './chapter.mjs';
-import { conceptPages } from './concepts.mjs';
 import { conformance } from './conformance.mjs';
 import { FIRST, LATER, laterOf } from './divide.mjs';
 import { openEngine, writtenOut } from './engine.mjs';
 import { json, put, root, text } from './files.mjs';
 import { firstScreen } from './first-screen.mjs';
-import { gallery } from './gallery.mjs';
-import { incidentPictures } from './incidents.mjs';
-import { lessonHtml, lessonPage, pictureOf } from './lesson.mjs';
 import { licences } from './licences.mjs';
-import { metadata } from './metadata.mjs';
+import { writeSite } from './pages.mjs';
 import { neighboursOf, stopsOf } from './path.mjs';
-import { heightOnPaper, pictures } from './pictures.mjs';
+import { heightOnPaper } from './pictures.mjs';
 import { addPreviews } from './previews.mjs';
-import { scoreOf } from './score.mjs';
 import { publicAddress } from './site.mjs';
 import { brotli, BUDGETS, editorSizes, sizes } from './sizes.mjs';
-import { strip } from './strips.mjs';
-import { sheetHtml, studentsHtml } from './students.mjs';
 import { fill } from './template.mjs';
 import { termsOf } from './words.mjs';
 import { workbenchFiles, WRITE_A_NODE } from './workbench.mjs';
@@ -152,38 +144,9 @@ for (const sim of sims) {
       script: insideScript(edits ? wholeWithEditor : wholePage),
     }),
   );
-  const data = `${JSON.stringify(metadata(sim, about), null, 2)}\n`;
-  put(`${folder}/metadata.json`, data);
-  const { light, dark } = pictures(drawing, id, about.moment);
-  put(`${folder}/${id}.png`, light);
-  put(`${folder}/${id}-dark.png`, dark);
-  const told = { ...about, runs: (about.runs ?? []).map((run) => ({ ...run, strip: strip(drawing, id, run.link) })) };
-  const drawn = new Map(told.runs.flatMap(({ strip }, i) => strip.map(({ png }, j) => [pictureOf(i, j), png])));
-  for (const [name, png] of drawn) put(`${folder}/${name}`, png);
-  for (const name of drawn.size ? readdirSync(join(root, folder, 'runs')) : []) {
-    if (!drawn.has(`runs/${name}`)) rmSync(join(root, folder, 'runs', name)); // from an earlier build
-  }
-  const { score } = scoreOf(id, {
-    main,
-    metadata: data,
-    index: lessonPage(sim, told, 0),
-    picture: light,
-  });
-  const placed = { ...sim, ...neighbours };
-  put(`${folder}/index.md`, lessonPage(placed, told, score));
-  put(`${folder}/index.html`, withNames(lessonHtml(placed, told), names));
-  put(`${folder}/students.html`, withNames(studentsHtml(placed, told), names));
-  put(`${folder}/sheet.html`, withNames(sheetHtml(placed, told), names));
 }
 
-put('dist/.nojekyll', ''); // GitHub Pages then serves the files as they are
-for (const name of ['gallery', 'chapter']) {
-  put(`dist/${name}.css`, await bundle(`shell-html/${name}.css`, { minify }));
-  put(`dist/${name}.js`, await bundle(`web/site/${name}.ts`, { minify }));
-}
-for (const [path, content] of [...incidentPictures(drawing, sims), ...conceptPages(drawing, sims)]) put(`dist/${path}`, content);
-put('dist/index.html', gallery(sims));
-put('dist/chapter.html', withNames(chapter(sims), names));
+await writeSite(sims, { drawing, names, minify, module: { script: engine, wasm } });
 await addPreviews(join(root, 'dist'), stopsOf(sims), { site, buildFolder });
 
 // Only a minified build is measured: compressing the other one would take a minute.
