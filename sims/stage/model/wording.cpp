@@ -62,6 +62,11 @@ std::optional<Refusal> Wording::set(std::string_view key, std::string_view sente
   return std::nullopt;
 }
 
+void Wording::replace(const char* english, std::string_view sentence) {
+  english_.push_back({"", english});
+  sentences_.emplace_back(sentence);
+}
+
 std::string_view Wording::find(const char* english) const {
   for (std::size_t i = 0; i < english_.size(); ++i) {
     if (english_[i].english == english) return sentences_[i];

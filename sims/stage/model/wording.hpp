@@ -22,12 +22,17 @@ namespace microsims {
 class Wording {
  public:
   explicit Wording(const Sim& sim);
+  /// Knows no keys of sentences, and so needs little of the module: for a page's first picture.
+  Wording() = default;
 
   const std::vector<KeyedSentence>& english() const { return english_; }
 
   /// Refuses an unknown key, a placeholder that the English sentence lacks, unmatched braces and a
   /// malformed plural rule. An empty sentence stands for the English one.
   std::optional<Refusal> set(std::string_view key, std::string_view sentence);
+
+  /// Replaces the sentence at that address, and checks nothing.
+  void replace(const char* english, std::string_view sentence);
 
   /// The replacement of a sentence, found by its address; empty if there is none.
   std::string_view find(const char* english) const;
