@@ -35,6 +35,7 @@ const installer = once(() => imported('install'));
 /**
  * Lets the module run programs.
  * @param {import('../module/engine').Engine} engine
+ * @param {import('../node/words').Say} [words] in place of English
  * @returns {Promise<void>}
  */
-export const installInterpreter = async (engine) => (await installer()).install(engine, interpreterWasm());
+export const installInterpreter = async (engine, words) => (await installer()).install(engine, interpreterWasm(), words);

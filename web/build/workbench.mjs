@@ -26,10 +26,11 @@ export async function workbenchFiles(minify) {
 /** The place of the editor, in which the program can be read before any script has run. */
 export function workbenchHtml(program) {
   const { editor } = json('web/node/texts.json');
+  const code = escapeHtml(program).replace(/\/\/ .*/g, '<span class="early-english">$&</span>');
   const parts = [
     '<div class="note-tabs"></div>',
-    `<div class="tools"><h2>${escapeHtml(editor)}</h2></div>`,
-    `<div class="editor"><pre>${escapeHtml(program)}</pre></div>`,
+    `<div class="tools"><h2 class="early-english">${escapeHtml(editor)}</h2></div>`,
+    `<div class="editor"><pre translate="no">${code}</pre></div>`,
   ];
   return `\n        <div class="workbench">${parts.join('')}</div>`;
 }

@@ -7,7 +7,7 @@ import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/
 import { EditorState, StateEffect, StateField, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers, type DecorationSet } from '@codemirror/view';
 import { highlighter, KINDS } from './highlight';
-import { editor as label, editorKeys } from './texts.json';
+import { say } from './words';
 
 const looks = EditorView.theme({
   '&': { height: '100%' },
@@ -20,6 +20,7 @@ const looks = EditorView.theme({
   '.cm-lineNumbers .cm-gutterElement': { minWidth: '1.75rem', padding: '0 0.25rem' },
   '&.cm-focused .cm-matchingBracket': { background: 'var(--code-match)' },
   '.wrong': { background: 'var(--code-wrong)', textDecoration: 'underline wavy var(--code-wrong-edge) 1px', textUnderlineOffset: '0.25em' },
+  '.new': { background: 'var(--code-new)', boxShadow: 'inset 3px 0 var(--code-string)' },
   ...Object.fromEntries(Object.keys(KINDS).map((kind) => [`.code-${kind}`, { color: `var(--code-${kind})` }])),
 });
 
@@ -32,6 +33,18 @@ const wrongLine = StateField.define<DecorationSet>({
     const place = effects.find((effect) => effect.is(markLine))?.value as number | null | undefined;
     if (place === undefined && !docChanged) return marks;
     return Decoration.set(typeof place === 'number' ? Decoration.line({ class: 'wrong' }).range(place) : []);
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+/** What a piece has brought, until the next change. */
+const newLines = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(marks, change) {
+    if (!change.isUserEvent('replace.piece')) return change.docChanged ? Decoration.none : marks;
+    const old = new Set(change.startState.doc.iterLines());
+    const lines = Array.from({ length: change.newDoc.lines }, (_, i) => change.newDoc.line(i + 1));
+    return Decoration.set(lines.filter(({ text }) => text && !old.has(text)).map(({ from }) => Decoration.line({ class: 'new' }).range(from)));
   },
   provide: (field) => EditorView.decorations.from(field),
 });
@@ -56,9 +69,11 @@ export class Editor {
     this.extensions = [
       keymap.of([...['Mod-Enter', 'Ctrl-Enter'].map((key) => ({ key, run: () => (run(), true) })), ...defaultKeymap, ...historyKeymap]),
       [history(), javascriptLanguage, syntaxHighlighting(highlighter), indentOnInput(), bracketMatching()],
-      [lineNumbers(), EditorView.lineWrapping, looks, wrongLine, typeOverSelection],
+      [lineNumbers(), EditorView.lineWrapping, looks, wrongLine, newLines, typeOverSelection],
       // With a place in the order of Tab, checkers see that the keyboard can scroll it.
-      EditorView.contentAttributes.of({ 'aria-label': label, 'aria-description': editorKeys, tabindex: '0' }),
+      EditorView.contentAttributes.of({ 'aria-label': say('editor'), 'aria-description': say('editorKeys'), tabindex: '0' }),
+      // The only phrase of the parts of CodeMirror that we use.
+      EditorState.phrases.of({ 'Selection deleted': say('selectionDeleted') }),
       // On a phone the sentence and the buttons cover the top of the window.
       EditorView.scrollMargins.of(({ dom }) => ({ top: Math.max(0, coveredHeight() - Math.max(0, dom.getBoundingClientRect().top)) })),
       EditorView.updateListener.of(({ docChanged, transactions }) => {
@@ -88,9 +103,9 @@ export class Editor {
   }
 
   /** One step of Undo takes it back. */
-  replace(text: string): void {
+  replace(text: string, byPiece = false): void {
     const change = changeTo(this.view.state, text);
-    this.view.dispatch(change);
+    this.view.dispatch(byPiece ? { ...change, userEvent: 'replace.piece' } : change);
     this.bringIntoSight(change.changes.from);
   }
 

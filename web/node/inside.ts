@@ -1,8 +1,9 @@
 // Runs inside the interpreter, once for each node: makes `node`, timers, chance and `console` for the program.
 // It calls nothing outside. Calls come in as lines and effects go out as lines (core/workload/program.hpp).
+// All words are English here: see errors.ts.
 
-import { fill } from './fill';
-import { badBody, badDest, badHandler, badRequest, badTimer, hiddenError, noHandler, rpcError, rpcTimeOut, uncaught } from './texts.json';
+import { fill } from '../common/fill.mjs';
+import { badBody, badDest, badHandler, badRequest, badTimer, noHandler, rpcError, rpcTimeOut } from './texts.json';
 
 /** What interpreter.ts calls, in the order of its `Node`. */
 declare const functions: Work[];
@@ -92,10 +93,10 @@ const node = {
         waiting.delete(id);
         clearTimer(timer);
         if (answer.type !== 'error') return resolve(answer);
-        const { code, text = fill(rpcError, { dest, code: code! }) } = answer;
+        const { code, text = fill(rpcError, { dest, code: String(code) }) } = answer;
         reject(Object.assign(new Error(text), { code }));
       };
-      const timer = setTimer(false, () => settle({ type: 'error', code: TIME_OUT, text: fill(rpcTimeOut, { dest, ms }) }), ms);
+      const timer = setTimer(false, () => settle({ type: 'error', code: TIME_OUT, text: fill(rpcTimeOut, { dest, ms: String(ms) }) }), ms);
       waiting.set(id, settle);
     });
   },
@@ -145,7 +146,7 @@ function caught(error: unknown, request?: Request): void {
 }
 
 function refuse(request: Request | undefined, code: number, text: string): void {
-  if (text) log(fill(uncaught, { code, text }));
+  if (text) tell('uncaught', code, text);
   if (request?.body.msg_id !== undefined) node.reply(request, { type: 'error', code, text });
 }
 
@@ -164,6 +165,11 @@ function shown(value: unknown): string {
 
 function log(...values: unknown[]): void {
   effects += `log\t${oneLine(values.map(shown).join(' '))}\n`;
+}
+
+/** Prints a sentence of texts.json, with a code or a line. */
+function tell(key: 'uncaught' | 'hiddenError', number: number, error: string): void {
+  effects += `tell\t${key}\t${number}\t${oneLine(error)}\n`;
 }
 
 /** A counter through the finaliser of MurmurHash3. */
@@ -195,7 +201,7 @@ function enter(call: string): void {
  */
 function leave(): string {
   if (mistake && !mayCatch) fail(mistake);
-  if (mistake && !failure) log(fill(hiddenError, { line: lineOf(mistake), error: shown(mistake) }));
+  if (mistake && !failure) tell('hiddenError', lineOf(mistake), shown(mistake));
   const all = effects + failure;
   effects = '';
   return all;

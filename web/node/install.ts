@@ -4,8 +4,10 @@ import type { Engine } from '../module/engine';
 import { Interpreter } from './interpreter';
 import { example } from './programs';
 import { QuickJs } from './quickjs';
+import { say, useWords, type Say } from './words';
 
-export async function install(engine: Engine, wasm: BufferSource): Promise<void> {
+export async function install(engine: Engine, wasm: BufferSource, words: Say = say): Promise<void> {
+  useWords(words);
   const interpreter = new Interpreter(await QuickJs.open(wasm));
   Object.assign(engine, { interpreter: interpreter.handle, example });
 }

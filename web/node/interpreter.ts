@@ -2,9 +2,10 @@
 // Each node has its own globals. Each run begins from the same bytes of memory, so even its limits are met at the same
 // place on every machine.
 
+import { inReadersWords } from './errors';
 import { withLinesNoted } from './lines';
 import { Thrown, type Context, type Handle, type QuickJs } from './quickjs';
-import { badDisk, needsAsync, tooDeep } from './texts.json';
+import { sayInOneLine } from './words';
 
 /** The text of inside.ts. */
 declare const INSIDE: string;
@@ -49,7 +50,7 @@ export class Interpreter {
     } catch (trap) {
       if (js.steps.value < 0) js.lacks ||= 'steps';
       // What is left is the browser's stack: some functions of QuickJS call themselves without looking at theirs.
-      effects = `fail\terror\t${this.lineAfterTrap(name)}\t${trap instanceof Thrown ? badDisk : tooDeep}\n`;
+      effects = `fail\terror\t${this.lineAfterTrap(name)}\t${sayInOneLine(trap instanceof Thrown ? 'badDisk' : 'tooDeep')}\n`;
     }
     this.stepsLeft -= allowed - js.steps.value;
     if (this.stepsLeft < 0) js.lacks ||= 'steps';
@@ -80,7 +81,7 @@ export class Interpreter {
       if (!(thrown instanceof Thrown)) throw thrown;
       js.call(context, fail, thrown.value);
     }
-    const effects = js.textOf(context, js.call(context, leave));
+    const effects = inReadersWords(js.textOf(context, js.call(context, leave)));
     return starts ? this.withAwaitExplained(effects) : effects;
   }
 
@@ -89,7 +90,7 @@ export class Interpreter {
     return effects.replace(/^(fail\terror\t(\d+)\t)SyntaxError: expecting.*/m, (said, head: string, line: string) => {
       const lines = this.program.text.split('\n').slice(0, Number(line));
       const inFunction = lines.filter((each) => /=>\s*\{|\bfunction\b/.test(each)).at(-1) ?? '';
-      return /\bawait\b/.test(lines.at(-1) ?? '') && !/\basync\b/.test(inFunction) ? head + needsAsync : said;
+      return /\bawait\b/.test(lines.at(-1) ?? '') && !/\basync\b/.test(inFunction) ? head + sayInOneLine('needsAsync') : said;
     });
   }
 

@@ -2,10 +2,9 @@
 
 import { CHALLENGES, INTERFACE } from './challenges';
 import { element } from '../common/element';
-import { fill } from './fill';
 import { code } from './highlight';
 import { example } from './programs';
-import texts from './texts.json';
+import { isKey, say, type Key } from './words';
 
 export interface Printed {
   atMs: number;
@@ -21,7 +20,7 @@ interface Actions {
 const NAMES = ['task', 'hint', 'pieces', 'output'] as const;
 type Name = (typeof NAMES)[number];
 
-const textOf = (key: string): string | undefined => (texts as Record<string, string>)[key];
+const textOf = (key: string): string | undefined => (isKey(key) ? say(key) : undefined);
 
 /** What stands between backticks is code. */
 const marked = (sentence: string) => sentence.split('`').map((piece, i) => (i % 2 ? code(piece) : piece));
@@ -32,7 +31,7 @@ export const button = (textContent: string, className: string, onclick: () => vo
 
 export class Notes {
   private readonly panel = element('section', { id: 'notes', hidden: true, tabIndex: 0 });
-  private readonly tabs = new Map(NAMES.map((name) => [name, button(texts[name], 'disclosure', () => this.open(name === this.opened ? undefined : name))]));
+  private readonly tabs = new Map(NAMES.map((name) => [name, button(say(name), 'disclosure', () => this.open(name === this.opened ? undefined : name))]));
   private opened: Name | undefined;
   private challenge = '';
   private printed: Printed[] = [];
@@ -44,7 +43,7 @@ export class Notes {
     bar: HTMLElement,
     private readonly actions: Actions,
   ) {
-    Object.assign(bar, { role: 'group', ariaLabel: texts.notes });
+    Object.assign(bar, { role: 'group', ariaLabel: say('notes') });
     bar.append(...this.tabs.values());
     bar.after(this.panel);
     for (const tab of this.tabs.values()) tab.setAttribute('aria-controls', 'notes');
@@ -67,7 +66,7 @@ export class Notes {
   private open(name: Name | undefined): void {
     this.opened = name;
     for (const [each, tab] of this.tabs) tab.ariaExpanded = String(each === name);
-    Object.assign(this.panel, { hidden: !name, ariaLabel: name ? texts[name] : null });
+    Object.assign(this.panel, { hidden: !name, ariaLabel: name ? say(name) : null });
     this.write();
     this.panel.scrollTop = 0;
   }
@@ -82,13 +81,14 @@ export class Notes {
       element('dl', { className }, ...pairs.flatMap(([term, means]) => [element('dt', {}, term), element('dd', {}, ...means)]));
     return [
       ...said('task'),
-      paragraph(texts.tools),
-      element('h2', {}, texts.messagesHeading),
+      paragraph(say('tools')),
+      element('h2', {}, say('messagesHeading')),
       list('exchanges', CHALLENGES[this.challenge]!.messages.map(([request, answer]) => [code(request), [code(answer)]])),
+      paragraph(say('answerRules')),
       ...said('errors'),
-      ...(['broadcast', 'counter'].includes(this.challenge) ? [paragraph(texts.lastReads)] : []),
-      element('h2', {}, texts.interfaceHeading),
-      list('interface', Object.entries(INTERFACE).map(([key, use]) => [code(use), marked(textOf(key)!)])),
+      ...(['broadcast', 'counter'].includes(this.challenge) ? [paragraph(say('lastReads'))] : []),
+      element('h2', {}, say('interfaceHeading')),
+      list('interface', Object.entries(INTERFACE).map(([key, use]) => [code(use), marked(say(key as Key))])),
       ...said('goals'),
     ];
   }
@@ -106,23 +106,23 @@ export class Notes {
       news.focus();
     };
     const hints = element('ol', {}, ...Array.from({ length: count }, (_, i) => element('li', {}, ...marked(hintAt(i + 1)!))));
-    const next = hintAt(count + 1) ? [button(texts.nextHint, 'plain', reveal(() => this.hintsRead.set(challenge, count + 1), 'li:last-child'))] : [];
+    const next = hintAt(count + 1) ? [button(say('nextHint'), 'plain', reveal(() => this.hintsRead.set(challenge, count + 1), 'li:last-child'))] : [];
     const solution = this.solutionsRead.has(challenge)
-      ? [element('h2', {}, texts.solution), element('pre', {}, code(example(challenge, 'solution'))), button(texts.useSolution, 'plain', this.actions.putSolution)]
-      : [paragraph(texts.solutionQuestion), button(texts.showSolution, 'plain', reveal(() => this.solutionsRead.add(challenge), 'h2'))];
+      ? [element('h2', {}, say('solution')), element('pre', {}, code(example(challenge, 'solution'))), button(say('useSolution'), 'plain', this.actions.putSolution)]
+      : [paragraph(say('solutionQuestion')), button(say('showSolution'), 'plain', reveal(() => this.solutionsRead.add(challenge), 'h2'))];
     return [hints, ...next, element('div', { className: 'solution' }, ...solution)];
   }
 
   private pieces(): HTMLElement[] {
     const { challenge } = this;
     const offers = CHALLENGES[challenge]!.pieces.map(({ id }) => button(textOf(`${challenge}.piece.${id}`)!, 'plain', () => this.actions.putPiece(id)));
-    return [paragraph(texts.piecesIntro), element('div', { className: 'pieces' }, ...offers)];
+    return [paragraph(say('piecesIntro')), element('div', { className: 'pieces' }, ...offers)];
   }
 
   private output(): HTMLElement[] {
-    if (!this.printed.length) return [paragraph(texts.noOutput)];
+    if (!this.printed.length) return [paragraph(say('noOutput'))];
     const lines = this.printed.map(({ atMs, node, text }) =>
-      element('li', {}, element('small', {}, fill(texts.printedAt, { node, ms: atMs })), ' ', element('samp', { translate: false }, text)),
+      element('li', {}, element('small', {}, say('printedAt', { node, ms: atMs })), ' ', element('samp', { translate: false }, text)),
     );
     return [element('ul', { className: 'printed' }, ...lines)];
   }

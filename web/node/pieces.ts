@@ -2,6 +2,7 @@
 
 import { javascriptLanguage } from '@codemirror/lang-javascript';
 import { CHALLENGES } from './challenges';
+import { withComments } from './programs';
 
 /** The files of pieces/, by their names without ".js". */
 declare const PIECES: Record<string, string>;
@@ -12,7 +13,6 @@ interface Statement {
   declares: boolean;
   /** Where the comments above it begin. */
   above: number;
-  from: number;
   to: number;
 }
 
@@ -29,7 +29,7 @@ function statementsOf(program: string): Statement[] {
     const declared = /^(?:const|let|var|(?:async\s+)?function)\s+\[?(\w+)/.exec(code)?.[1];
     const type = /^node\.on\(\s*['"`](.*?)['"`]/.exec(code)?.[1];
     const name = declared ?? (type ? `on ${type}` : /^[\w.]*/.exec(code)![0]);
-    found.push({ name, declares: !!declared, above: above ?? from, from, to });
+    found.push({ name, declares: !!declared, above: above ?? from, to });
     above = undefined;
   }
   return found;
@@ -43,9 +43,9 @@ export function withPiece(program: string, challenge: string, id: string): strin
   let changed = needs && statementsOf(PIECES[`${challenge}.${needs}`]!).some(lacks) ? withPiece(program, challenge, needs) : program;
   const splice = (from: number, to: number, code: string) => (changed = changed.slice(0, from) + code + changed.slice(to));
 
-  const piece = PIECES[`${challenge}.${id}`]!;
-  for (const { name, declares, from, to } of statementsOf(piece)) {
-    const code = piece.slice(from, to);
+  const piece = withComments(PIECES[`${challenge}.${id}`]!);
+  for (const { name, declares, above, to } of statementsOf(piece)) {
+    const code = piece.slice(above, to);
     const same = find(changed, name);
     const firstUse = statementsOf(changed).find((statement) => !statement.declares);
     if (same) splice(same.above, same.to, code);

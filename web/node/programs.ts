@@ -1,11 +1,20 @@
 // The files of programs/, which the build puts into the script.
 
+import { sayInOneLine, type Key } from './words';
+
 /** By their names without ".js". */
 declare const PROGRAMS: Record<string, string>;
 
-export const example = (challenge: string, which: 'start' | 'solution'): string =>
-  PROGRAMS[which === 'start' ? challenge : `${challenge}.${which}`] ?? '';
+export const EXAMPLES = ['start', 'solution'] as const;
+export type Example = (typeof EXAMPLES)[number];
+
+/** A comment in a file is a key of texts.json. It stays one line, so that all languages number the lines alike. */
+export const withComments = (file: string): string => file.replace(/\{(comment\.[\w.-]+)\}/g, (_, key: Key) => sayInOneLine(key));
+
+/** The sim knows an unchanged example by this text, and a link then has its name and not its words. */
+export const example = (challenge: string, which: Example): string =>
+  withComments(PROGRAMS[which === 'start' ? challenge : `${challenge}.${which}`] ?? '');
 
 /** The same program as a node for the real Maelstrom. */
 export const forMaelstrom = (program: string): string =>
-  `#!/usr/bin/env node\nfunction program() {\n${program.trimEnd()}\n}\n\n${PROGRAMS.maelstrom}`;
+  `#!/usr/bin/env node\nfunction program() {\n${program.trimEnd()}\n}\n\n${withComments(PROGRAMS.maelstrom!)}`;

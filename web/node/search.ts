@@ -3,13 +3,13 @@
 import { element, part } from '../common/element';
 import type { Engine } from '../module/engine';
 import { button } from './notes';
-import texts from './texts.json';
+import { say } from './words';
 
 const SLICE_MS = 25;
 
 export class Search {
   /** The scene draws it too. */
-  private readonly progress = element('progress', { className: 'unseen', ariaLabel: texts.searching });
+  private readonly progress = element('progress', { className: 'unseen', ariaLabel: say('searching') });
   private readonly bar: HTMLElement;
   private goesOn = false;
 
@@ -18,7 +18,7 @@ export class Search {
     private readonly engine: Engine,
     private readonly changed: () => void,
   ) {
-    const stop = button(texts.stop, 'plain', () => (engine.stopSearch(), changed()));
+    const stop = button(say('stop'), 'plain', () => (engine.stopSearch(), changed()));
     this.bar = element('div', { className: 'search', hidden: true }, this.progress, stop);
     part('.scene').append(this.bar);
   }

@@ -5,8 +5,8 @@
 
 import { draftOf, keepDraft, type Draft } from './drafts';
 import { Editor, type Change } from './editor';
-import { element, part, say } from '../common/element';
-import { fill } from './fill';
+import { CHALLENGES } from './challenges';
+import { element, part, say as write } from '../common/element';
 import { install } from './install';
 import { pack, unpack } from './link';
 import type { Engine } from '../module/engine';
@@ -15,7 +15,9 @@ import type { Contract, ProgramEditor } from '../page/contract';
 import { withPiece } from './pieces';
 import { example, forMaelstrom } from './programs';
 import { Search } from './search';
-import texts from './texts.json';
+import english from './texts.json';
+import { loadWords, wordsOf } from '../common/words';
+import { say } from './words';
 
 /** The name of the interpreter's file. */
 declare const QUICKJS: string;
@@ -24,6 +26,7 @@ interface State {
   challenge: string;
   program: 'start' | 'solution' | 'own' | 'link';
   search: { tried: number; of: number } | null;
+  solved: object | null;
   verdict: { line?: number } | null;
   log: Printed[];
 }
@@ -31,13 +34,18 @@ interface State {
 /** An address with one of these means a certain program, whatever the person has written before. */
 const NAMES_A_PROGRAM = /(^|&)(program|do|at|guide|fuzz)(=|&|$)/;
 
+const challengeAfter = (challenge: string) => Object.keys(CHALLENGES).find((_, i, all) => all[i - 1] === challenge);
+
 const ownTextOf = ({ text, typed, replaced }: Draft) => (typed ? text : replaced);
 
 export async function loadWorkbench(engine: Engine): Promise<Workbench> {
+  const [words, loaded] = [wordsOf('', english), loadWords('editor')];
   try {
-    await install(engine, await interpreterBytes());
+    const [wasm] = await Promise.all([interpreterBytes(), loaded]);
+    await install(engine, wasm, words);
   } catch (cause) {
-    throw Object.assign(new Error(texts.noInterpreter, { cause }), { stale: true });
+    await loaded;
+    throw Object.assign(new Error(words('noInterpreter'), { cause }), { stale: true });
   }
   return new Workbench(engine);
 }
@@ -53,20 +61,21 @@ export class Workbench implements ProgramEditor {
   readonly parameters = {
     program: (packed: string): string => {
       const text = unpack(packed);
-      return text === undefined ? texts.linkIsDamaged : this.engine.beginWith('program', text);
+      return text === undefined ? say('linkIsDamaged') : this.engine.beginWith('program', text);
     },
   };
   private editor!: Editor;
   private notes!: Notes;
   private search!: Search;
+  private onward!: HTMLButtonElement;
   private acted = () => {};
   private challenge = '';
   /** What the editor has. */
   private draft: Draft = { text: '', typed: false };
   private markedLine = 0;
   private readonly status = element('p', { className: 'status', role: 'status' });
-  private readonly undo = button(texts.undo, 'tool', () => this.editor.undo());
-  private readonly startOver = button(texts.startOver, 'tool', () => this.put(example(this.challenge, 'start'), texts.startedOver));
+  private readonly undo = button(say('undo'), 'tool', () => this.editor.undo());
+  private readonly startOver = button(say('startOver'), 'tool', () => this.put(example(this.challenge, 'start'), say('startedOver')));
 
   constructor(private readonly engine: Engine) {}
 
@@ -76,12 +85,17 @@ export class Workbench implements ProgramEditor {
     const run = () => this.attempt(() => sim.press('run'));
     this.editor = new Editor(part('.editor'), run, (how) => this.edited(how));
     this.search = new Search(this.engine, acted);
-    this.notes = new Notes(part('.note-tabs'), {
-      putPiece: (id) => this.put(withPiece(this.editor.text, this.challenge, id), texts.pieceIsIn),
-      putSolution: () => this.put(example(this.challenge, 'solution'), texts.solutionIsIn),
+    this.onward = button(say('nextChallenge'), 'plain onward', () => {
+      this.attempt(() => sim.set('challenge', challengeAfter(this.challenge)!));
+      document.querySelector<HTMLElement>('[data-id=run] button')?.focus({ preventScroll: true }); // this button goes
     });
-    const download = Object.assign(button(texts.download, 'tool', () => this.download()), { title: texts.downloadMeans });
-    part('.tools').append(this.undo, this.startOver, download);
+    part('.scene').append(Object.assign(this.onward, { hidden: true }));
+    this.notes = new Notes(part('.note-tabs'), {
+      putPiece: (id) => this.put(withPiece(this.editor.text, this.challenge, id), say('pieceIsIn'), true),
+      putSolution: () => this.put(example(this.challenge, 'solution'), say('solutionIsIn')),
+    });
+    const download = Object.assign(button(say('download'), 'tool', () => this.download()), { title: say('downloadMeans') });
+    part('.tools').replaceChildren(element('h2', {}, say('editor')), this.undo, this.startOver, download);
     part('.editor').after(this.status);
     sim.editor = this;
 
@@ -93,10 +107,11 @@ export class Workbench implements ProgramEditor {
 
   /** Call it when the sim may have changed. */
   show(): void {
-    const { challenge, verdict, search, log } = this.state();
+    const { challenge, verdict, search, solved, log } = this.state();
     if (challenge !== this.challenge) this.turnTo(challenge);
     this.notes.show(challenge, log);
     this.search.show(search);
+    this.onward.hidden = !solved || !challengeAfter(challenge) || !document.querySelector('[data-id=challenge]:not([hidden])');
     const line = (this.editor.text === this.engine.program() && verdict?.line) || 0;
     if (line !== this.markedLine) this.editor.mark(line);
     this.markedLine = line;
@@ -105,7 +120,7 @@ export class Workbench implements ProgramEditor {
   program(text?: string): string {
     this.follow();
     if (text === undefined) return this.editor.text;
-    if (typeof text !== 'string') throw new TypeError(fill(texts.notAText, { given: text === null ? 'null' : typeof text }));
+    if (typeof text !== 'string') throw new TypeError(`A program is a string, not ${text === null ? 'null' : typeof text}.`);
     const lines = text.replace(/\r\n?/g, '\n'); // as the editor keeps them
     this.give(lines);
     this.editor.replace(this.engine.program());
@@ -118,7 +133,7 @@ export class Workbench implements ProgramEditor {
     if (this.editor.text !== this.engine.program().replace(/\r\n?/g, '\n')) this.give(this.editor.text);
     if (!forRun) return;
     this.notes.uncoverScene();
-    say(this.status, '');
+    write(this.status, '');
   }
 
   packed(query: string): string {
@@ -138,9 +153,9 @@ export class Workbench implements ProgramEditor {
   private give(text: string): void {
     const refusal = this.engine.setProgram(text || '\n'); // to the sim an empty text means the first program
     if (!refusal) return;
-    const sentence = fill(texts.refused, JSON.parse(refusal) as { reason: string });
-    say(this.status, sentence);
-    throw new RangeError(sentence);
+    const { reason } = JSON.parse(refusal) as { reason: string };
+    write(this.status, reason);
+    throw new RangeError(reason);
   }
 
   /** Shows the person's draft, unless the sim's own program must be shown. Undo reaches the draft then. */
@@ -152,7 +167,7 @@ export class Workbench implements ProgramEditor {
     this.draft = draft?.text === wanted ? draft : { text: wanted, typed: false, replaced: draft && ownTextOf(draft) };
     this.editor.open([draft?.replaced ?? draft?.text ?? wanted, draft?.text ?? wanted, wanted]);
     this.markedLine = 0;
-    say(this.status, draft && wanted !== draft.text ? texts.linkHidesDraft : '');
+    write(this.status, draft && wanted !== draft.text ? say('linkHidesDraft') : '');
     this.showTools();
   }
 
@@ -162,7 +177,7 @@ export class Workbench implements ProgramEditor {
     this.draft = how === 'replaced' ? { text, typed: false, replaced: ownTextOf(draft) } : { ...draft, text, typed: draft.typed || how === 'typed' };
     keepDraft(this.challenge, this.draft);
     this.markedLine = 0;
-    say(this.status, '');
+    write(this.status, '');
     this.showTools();
     // What the sim says of a link's program is no longer true.
     if (this.state().program === 'link') this.attempt(() => this.handOver());
@@ -174,17 +189,17 @@ export class Workbench implements ProgramEditor {
     this.startOver.ariaDisabled = String(this.editor.text === example(this.challenge, 'start'));
   }
 
-  private put(text: string, sentence: string): void {
+  private put(text: string, sentence: string, byPiece = false): void {
     if (text === this.editor.text) return;
-    this.editor.replace(text);
-    say(this.status, sentence);
+    this.editor.replace(text, byPiece);
+    write(this.status, sentence);
   }
 
   private attempt(command: () => void): void {
     try {
       command();
     } catch (refused) {
-      say(this.status, (refused as Error).message);
+      write(this.status, (refused as Error).message);
     }
     this.acted();
   }

@@ -1,6 +1,6 @@
 const others = node.ids.filter((id) => id !== node.id);
 
-// node.rpc waits for the reply, and throws if none comes. Then we send again.
+// {comment.broadcast.rpc}
 async function tell(other, message) {
   try {
     await node.rpc(other, { type: 'gossip', message });
@@ -18,5 +18,6 @@ node.on('broadcast', (request) => {
 
 node.on('gossip', (request) => {
   seen.add(request.body.message);
-  node.reply(request, { type: 'gossip_ok' }); // so the sender can stop
+  // {comment.broadcast.reply}
+  node.reply(request, { type: 'gossip_ok' });
 });

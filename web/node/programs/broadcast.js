@@ -1,4 +1,4 @@
-// Every node runs this program.
+// {comment.every-node}
 const seen = new Set();
 const others = node.ids.filter((id) => id !== node.id);
 

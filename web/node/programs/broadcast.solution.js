@@ -1,15 +1,13 @@
-// A star: all messages go through the hub.
+// {comment.broadcast.star}
 const [hub, ...spokes] = node.ids;
 const neighbours = node.id === hub ? spokes : [hub];
 
-// On disk: all messages, and those that
-// each neighbour has not confirmed yet.
+// {comment.broadcast.disk}
 const seen = (node.disk.seen ??= new Set());
 const owed = (node.disk.owed ??= {});
 const busy = new Set();
 
-// Sends until all is confirmed. What comes
-// meanwhile goes into the next message.
+// {comment.broadcast.tell}
 async function tell(to) {
   if (busy.has(to)) return;
   busy.add(to);
@@ -19,7 +17,7 @@ async function tell(to) {
       await node.rpc(to, { type: 'gossip', messages });
       for (const each of messages) owed[to].delete(each);
     } catch {
-      // No answer: try again.
+      // {comment.broadcast.again}
     }
   }
   busy.delete(to);
@@ -36,7 +34,8 @@ function learn(messages, from) {
   }
 }
 
-learn([]); // goes on after a restart
+// {comment.broadcast.restart}
+learn([]);
 
 node.on('broadcast', (request) => {
   learn([request.body.message]);

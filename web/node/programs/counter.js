@@ -1,4 +1,4 @@
-// Every node runs this program.
+// {comment.every-node}
 let total = 0;
 const others = node.ids.filter((id) => id !== node.id);
 

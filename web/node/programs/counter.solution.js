@@ -1,5 +1,4 @@
-// One sum for each node, which only that
-// node raises: the larger copy is newer.
+// {comment.counter.sums}
 const sums = (node.disk.sums ??= { [node.id]: 0 });
 const others = node.ids.filter((id) => id !== node.id);
 
@@ -8,7 +7,7 @@ node.on('add', (request) => {
   node.reply(request, { type: 'add_ok' });
 });
 
-// Lost, late or doubled: it does no harm.
+// {comment.counter.repeat}
 setInterval(() => {
   for (const other of others) {
     node.send(other, { type: 'sums', sums });

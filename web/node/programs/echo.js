@@ -1,5 +1,5 @@
-// Every node runs this program.
-// Task says what the clients send.
+// {comment.every-node}
+// {comment.echo.task}
 node.on('echo', (request) => {
   const { echo } = request.body;
   node.reply(request, { type: 'echo_ok', echo });

@@ -1,4 +1,4 @@
-// Output shows what each request is made of.
+// {comment.echo.output}
 node.on('echo', (request) => {
   console.log(request.src, 'sent', request.body);
   const { echo } = request.body;

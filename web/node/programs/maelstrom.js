@@ -1,9 +1,10 @@
-// These lines make the program a node for Maelstrom: one message a line, on standard input and output.
-// node.disk is kept in memory only, unless NODE_DISK names a folder for it.
+// {comment.maelstrom.lines}
+// {comment.maelstrom.disk}
 Promise.all(['fs', 'readline', 'v8'].map((name) => import(`node:${name}`))).then(([fs, readline, v8]) => {
   const handlers = new Map([['topology', (request) => node.reply(request, { type: 'topology_ok' })]]);
   const waiting = new Map();
-  let lastMessage = Date.now() * 1000; // unlike those before a restart
+  // {comment.maelstrom.ids}
+  let lastMessage = Date.now() * 1000;
   let file;
 
   function save() {
@@ -16,7 +17,8 @@ Promise.all(['fs', 'readline', 'v8'].map((name) => import(`node:${name}`))).then
     disk: {},
     on: (type, handler) => handlers.set(type, handler),
     send(dest, body) {
-      save(); // before anybody hears of a change
+      // {comment.maelstrom.save}
+      save();
       process.stdout.write(`${JSON.stringify({ src: node.id, dest, body })}\n`);
     },
     reply({ src, body: { type, msg_id } }, body) {

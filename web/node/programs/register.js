@@ -1,4 +1,4 @@
-// Every node runs this program.
+// {comment.every-node}
 const values = {};
 const others = node.ids.filter((id) => id !== node.id);
 
@@ -18,7 +18,7 @@ node.on('write', (request) => {
   node.reply(request, { type: 'write_ok' });
 });
 
-// An error with a code is the answer.
+// {comment.register.error}
 node.on('read', (request) => {
   const value = values[request.body.key];
   if (value === undefined) throw { code: 20 };

@@ -1,5 +1,5 @@
-// The first node has the only copy.
-// Without it the others cannot answer.
+// {comment.register.leader}
+// {comment.register.down}
 const [leader] = node.ids;
 const values = (node.disk.values ??= {});
 
@@ -16,8 +16,8 @@ function apply({ type, key, value, from, to }) {
   return { type: 'cas_ok' };
 }
 
-// After a time-out the client gets error 0.
-// Asking again could do a write twice.
+// {comment.register.time-out}
+// {comment.register.twice}
 async function serve(request) {
   const { body } = request;
   if (node.id === leader) node.reply(request, apply(body));

@@ -1,4 +1,4 @@
-// Every node runs this program.
+// {comment.every-node}
 let last = 0;
 
 node.on('generate', (request) => {

@@ -1,5 +1,5 @@
-// The name sets the nodes apart.
-// The count on disk outlasts a restart.
+// {comment.unique-ids.name}
+// {comment.unique-ids.disk}
 node.disk.last ??= 0;
 
 node.on('generate', (request) => {
