@@ -26,7 +26,7 @@ test('a guide in German runs in a sim of another site, and reports its score', a
     await guide.getByRole('button', { name: 'Zeig es mir' }).click();
     await frame.evaluate(() => microsim.advance(20));
     await guide.getByRole('button', { name: 'Weiter' }).click();
-    await guide.getByRole('spinbutton').fill(guess);
+    await guide.getByRole('textbox').fill(guess);
     await guide.getByRole('button', { name: 'Zeig es mir' }).click();
     await expect(guide.getByRole('definition')).toHaveText([guess, '4']);
     const end = { step: 2, steps: 2, right, predictions: 1 };
@@ -81,5 +81,5 @@ test('an error names the step and what is allowed', async ({ page }) => {
   expect(reading('<!doctype html>')).toThrow(/a\.json .* not JSON/);
   expect(reading('null')).toThrow(/the file is null/);
   expect(reading('[null]')).toThrow(/step 1 is null/);
-  for (const key of Object.keys(WORDS)) expect(MANUAL).toContain(`"${key}"`);
+  for (const key of WORDS) expect(MANUAL).toContain(`"${key}"`);
 });

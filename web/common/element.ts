@@ -24,9 +24,13 @@ export function isNews(place: Element, content: string): boolean {
 }
 
 /** Sets a text if it has changed: a screen reader may be reading it, and a translation must stay. */
-export function say(place: Element, words: string): void {
+export function setText(place: Element, words: string): void {
   if (isNews(place, words)) place.textContent = words;
 }
+
+/** The pieces of a sentence that has an element as one of its values. `sentence` gets what stands for that value. */
+export const withElement = (inner: Node, sentence: (value: string) => string): (Node | string)[] =>
+  sentence('\0').split(/(\0)/).map((piece) => (piece === '\0' ? inner : piece));
 
 /** The element of the page's own HTML that a selector names. */
 export const part = <Found extends HTMLElement>(selector: string): Found => document.querySelector<Found>(selector)!;

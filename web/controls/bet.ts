@@ -1,14 +1,15 @@
 // A number to guess, along the lower edge of the scene. Afterwards the answer is drawn over the guess.
 
-import { element, isNews, part, say } from '../common/element';
+import { element, isNews, part, setText } from '../common/element';
 import type { Bet } from '../module/engine';
+import { say } from './say';
 
 const LOWEST_SCENE = 236; // pixels
 
 export class BetStrip {
   private readonly words = element('p', { role: 'status' });
   private readonly row = element('div');
-  private readonly element = element('div', { className: 'bet', role: 'group', ariaLabel: 'Your guess', tabIndex: -1, hidden: true }, this.words, this.row);
+  private readonly element = element('div', { className: 'bet', role: 'group', ariaLabel: say('your_guess'), tabIndex: -1, hidden: true }, this.words, this.row);
   private cameFrom: HTMLElement | undefined; // had the focus before the question took it
 
   /** `guess` gets no number if the question is skipped. */
@@ -26,7 +27,7 @@ export class BetStrip {
     this.element.classList.toggle('holds', !!bet?.holds);
     this.element.classList.toggle('asks', !!bet && bet.guess === undefined);
     // While the clock waits for the guess, the question is the page's sentence.
-    say(this.words, bet?.words ?? (bet && !bet.holds ? bet.question : ''));
+    setText(this.words, bet?.words ?? (bet && !bet.holds ? bet.question : ''));
     if (bet?.guess !== undefined) this.showLine(bet, bet.guess);
     else this.row.replaceChildren(...(bet ? this.buttons(bet) : []));
     if (bet?.holds && document.hasFocus()) {
@@ -39,7 +40,7 @@ export class BetStrip {
 
   private buttons({ choices, labels, holds }: Bet): HTMLElement[] {
     const button = (label: string, value?: number) => element('button', { type: 'button', onclick: () => this.guess(value) }, label);
-    return [...choices.map((value, i) => button(labels[i]!, value)), ...(holds ? [button('Skip')] : [])];
+    return [...choices.map((value, i) => button(labels[i]!, value)), ...(holds ? [button(say('skip'))] : [])];
   }
 
   private showLine({ choices, answer = 0 }: Bet, guess: number): void {

@@ -11,6 +11,10 @@ import type { Popups } from './popups';
 import { detailsOf, lookOnFocus } from '../reader/details';
 import { Timeline } from './timeline';
 import { Row, type Actions } from './widgets';
+import { say } from './say';
+
+/** The least width of a slot that holds a button and a second control, in pixels. */
+const ROOM_FOR_TWO = 270;
 
 export class Board {
   readonly timeline: Timeline;
@@ -20,7 +24,8 @@ export class Board {
   /** Invisible widgets over the parts of the scene, for the keyboard and screen readers. */
   private readonly spots: Row;
   private readonly below: Figure;
-  private slotted = '';
+  /** The last two controls that needed the slot, the newer one first. */
+  private slotted: string[] = [];
   private isHeld = false; // a pointer is down in the slot
 
   constructor(
@@ -32,14 +37,14 @@ export class Board {
     this.first = new Row(part('.controls'), actions);
     const press = (id: string) => (id === 'question' ? this.panels.openExperiments(true) : actions.press(id));
     this.slot = new Row(part('.slot'), { ...actions, press }, true);
-    this.spots = new Row(element('div', { className: 'spots', role: 'group', ariaLabel: 'In the picture' }), actions, true);
+    this.spots = new Row(element('div', { className: 'spots', role: 'group', ariaLabel: say('in_picture') }), actions, true);
     this.timeline = new Timeline(engine, actions, popups);
     this.panels = new Panels(engine, screen, actions);
-    this.below = new Figure(Pane.below, 'Chart', engine, screen);
+    this.below = new Figure(Pane.below, say('chart'), engine, screen);
     part('.below').append(this.below.element);
     part('.scene').append(this.spots.element);
     if (!screen.missing) {
-      part('.scene').append(detailsOf(Pane.scene, 'Details of the picture', engine, screen));
+      part('.scene').append(detailsOf(Pane.scene, say('picture_details'), engine, screen));
       lookOnFocus(this.spots.element, engine);
     }
     // A sentence says “click it”, so a part of the scene takes Enter as a button does.
@@ -87,21 +92,27 @@ export class Board {
     if (reset) reset.disabled = !touched;
   }
 
-  /** A control stays in the slot until another one needs it, so that a person can go on using it. */
+  /**
+   * A control stays in the slot until another one needs its room, so that a person can go on using it. A list or a
+   * slider often prepares the button that comes next, so it stays beside that.
+   */
   private showSlot(others: Control[], next: Named): void {
     const needsIt = ({ id, place, rect }: Control) =>
       !OPENERS.includes(id) && place !== 'timeline' && place !== 'picture' && !(place === 'parameter' && rect);
     const candidates = others.filter(needsIt);
     this.slot.element.hidden = !candidates.length;
     // Below a chart the button of Experiments is out of sight, so the slot has a second one.
-    if (next.control === 'question' && document.querySelector('.page > .tabs')) {
+    if ([next.control, ...this.slotted].includes('question') && document.querySelector('.page > .tabs')) {
       const [explore, question] = ['explore', 'question'].map((id) => others.find((each) => each.id === id));
       if (explore && question) candidates.push({ ...question, kind: 'button', label: explore.label });
     }
-    if (!this.isHeld && candidates.some(({ id }) => id === next.control)) this.slotted = next.control;
+    const find = (id?: string) => candidates.find((each) => each.id === id);
+    if (!this.isHeld && find(next.control) && next.control !== this.slotted[0]) this.slotted = [next.control, ...this.slotted.slice(0, 1)];
+    const [newer, older] = this.slotted.map(find);
+    const stays = newer?.kind === 'button' && /choice|slider/.test(older?.kind ?? '') && this.slot.element.clientWidth >= ROOM_FOR_TWO;
     const hadFocus = this.slot.element.contains(document.activeElement);
-    this.slot.show(candidates.filter(({ id }) => id === this.slotted), next);
-    if (hadFocus && !this.slot.element.contains(document.activeElement)) this.slot.widgets.get(this.slotted)?.focus();
+    this.slot.show(stays ? [older!, newer] : newer ? [newer] : [], next);
+    if (hadFocus && !this.slot.element.contains(document.activeElement)) this.slot.widgets.get(this.slotted[0]!)?.focus();
   }
 
   private showSpots(others: Control[], next: Named): void {

@@ -1,9 +1,10 @@
 // A pane outside the scene: its sentences, its table and its chart.
 
-import { element, isNews, say } from '../common/element';
+import { element, isNews, setText } from '../common/element';
 import type { Engine, PaneState } from '../module/engine';
 import type { Screen } from '../page/screen';
 import { detailsOf } from '../reader/details';
+import { say } from './say';
 
 export class Figure {
   private readonly lines = element('div', { className: 'lines' });
@@ -24,12 +25,12 @@ export class Figure {
   show({ height, lines = [], table = [] }: PaneState): void {
     // Fewer lines must not pull the chart away from under the pointer.
     if (isNews(this.lines, lines.join('\n'))) this.lines.style.minHeight = height && lines.length ? `${this.lines.offsetHeight}px` : '';
-    fillIn(this.lines, lines, () => element('p'), say);
+    fillIn(this.lines, lines, () => element('p'), setText);
     this.table.hidden = !table.length;
     if (isNews(this.table, table.map((row) => row.length).join())) this.table.replaceChildren();
     fillIn(this.table, table, () => element('tr'), (row, cells, y) =>
       fillIn(row, cells, (x) => cellAt(x, y, !cells[x]![0]), (cell, [words, tone]) => {
-        say(cell, words);
+        setText(cell, words);
         if (cell.className !== tone) cell.className = tone;
       }),
     );
@@ -38,7 +39,7 @@ export class Figure {
     this.picture.style.height = `calc(${height}px * var(--scale))`;
     if (this.picture.firstChild) return;
     const canvas = element('canvas', { role: 'img', ariaLabel: this.name });
-    this.picture.append(canvas, detailsOf(this.pane, `Details: ${this.name}`, this.engine, this.screen));
+    this.picture.append(canvas, detailsOf(this.pane, say('details', { chart: this.name }), this.engine, this.screen));
     this.screen.add(this.pane, canvas);
   }
 }

@@ -5,8 +5,8 @@ import type { Control } from '../microsim';
 /** Makes an element: as text in the build, as a node in the page. Attributes that are false are left out. */
 export type Maker<Made> = (tag: string, attributes: Record<string, string | number | boolean>, ...children: (Made | string)[]) => Made;
 
-/** Options stand side by side while they fit a phone's width. */
-const isShort = (labels: string[]): boolean => labels.join('').length + 4 * labels.length <= 48;
+/** Options stand side by side while they fit a phone's width. An East Asian character is as wide as two letters. */
+const isShort = (labels: string[]): boolean => labels.join('').replace(/[\u2e80-\uffef]/g, '..').length + 4 * labels.length <= 48;
 
 /** `group` tells the options of this choice from others. `compact`: a choice is a list, however short. */
 export function markupOf<Made>(h: Maker<Made>, control: Control, group: string, compact = false): Made {

@@ -1,6 +1,6 @@
 // Settings, Messages and Experiments: three buttons, each of which opens its panel below. At most one is open.
 
-import { element, part, say } from '../common/element';
+import { element, part, setText } from '../common/element';
 import { Figure } from './figure';
 import { embedded, PATIENCE_MS } from '../page/host-page';
 import type { Control } from '../microsim';
@@ -8,6 +8,7 @@ import { Pane, type Engine, type Named, type Page, type QuestionState } from '..
 import type { Screen } from '../page/screen';
 import { UnderWay } from './underway';
 import { Row, type Actions } from './widgets';
+import { say } from './say';
 
 /** These controls open parts of the page, and have buttons of their own. */
 export const OPENERS = ['explore', 'question', 'diagram'];
@@ -35,7 +36,7 @@ class Disclosure {
   /** Without a label there is nothing to open. */
   show(label: string | undefined, open: boolean, isNext = false): void {
     this.button.hidden = !label;
-    say(this.button, label ?? '');
+    setText(this.button, label ?? '');
     if (this.button.ariaExpanded !== `${open}`) this.button.ariaExpanded = `${open}`;
     this.button.classList.toggle('next', isNext);
     this.content.hidden = !open;
@@ -68,7 +69,7 @@ export class Panels {
   ) {
     this.settingsRow = new Row(element('div', { className: 'row' }), actions);
     this.settings = new Disclosure('settings', (open) => this.openSettings(open), this.settingsRow.element);
-    this.spaceTime = new Figure(Pane.messages, 'Messages in space and time', engine, screen);
+    this.spaceTime = new Figure(Pane.messages, say('space_time'), engine, screen);
     this.messages = new Disclosure('messages', (open) => actions.set('diagram', open), this.spaceTime.element);
     this.underWay = new UnderWay(actions, (id) => engine.highlight(id), () => this.messages.button);
     this.messages.content.append(this.underWay.element);
@@ -97,7 +98,7 @@ export class Panels {
     const [watches, explores] = [diagram?.value === true, explore?.value === true];
     const settings = others.filter(({ id, place }) => place === 'panel' && id !== 'explore');
     this.setsUp &&= !watches && !explores && settings.length > 0;
-    this.settings.show(settings.length ? 'Settings' : undefined, this.setsUp);
+    this.settings.show(settings.length ? say('settings') : undefined, this.setsUp);
     this.settingsRow.show(this.setsUp ? settings : [], next);
 
     this.messages.show(watches || diagram?.place === 'timeline' ? diagram!.label : undefined, watches, next.control === 'diagram');

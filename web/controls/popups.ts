@@ -1,10 +1,11 @@
 // What lies over the page for a while: a tooltip, the menu of a message, and a question before a loss.
 
-import { element, part, say } from '../common/element';
+import { element, part, setText } from '../common/element';
 import type { Engine, Pointed } from '../module/engine';
 import type { Screen } from '../page/screen';
 import { menuOf } from './underway';
 import type { Actions } from './widgets';
+import { say } from './say';
 
 const REASON_MS = 3000;
 const GAP = 6;
@@ -12,7 +13,7 @@ const GAP = 6;
 export class Popups {
   private readonly page = part('.page');
   private readonly tip = element('p', { className: 'tip', role: 'tooltip', hidden: true });
-  private readonly menu = element('div', { className: 'menu', role: 'group', ariaLabel: 'Message', hidden: true });
+  private readonly menu = element('div', { className: 'menu', role: 'group', ariaLabel: say('message'), hidden: true });
   private timer = 0;
 
   constructor(
@@ -32,7 +33,7 @@ export class Popups {
   /** Shows words beside a place of the window; none: hides them. */
   tell(words: string, beside?: DOMRect): void {
     clearTimeout(this.timer);
-    say(this.tip, words);
+    setText(this.tip, words);
     this.tip.hidden = !words;
     if (words && beside) this.place(this.tip, beside);
   }
@@ -47,7 +48,7 @@ export class Popups {
   ask(question: string, label: string, yes: () => void): void {
     const button = (words: string, value: string) => element('button', { className: 'wide', value, autofocus: !value }, words);
     const dialog = element('dialog', { className: 'warning', role: 'alertdialog', ariaLabel: question });
-    dialog.append(element('p', {}, question), button(label, 'yes'), ' ', button('Cancel', ''));
+    dialog.append(element('p', {}, question), button(label, 'yes'), ' ', button(say('cancel'), ''));
     dialog.addEventListener('click', (event) => {
       if (!(event.target instanceof HTMLButtonElement)) return;
       dialog.close();

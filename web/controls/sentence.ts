@@ -1,11 +1,16 @@
 // The one sentence: what there is to see, and what to do next. Its room is the same for every sentence.
 
-import { element, isNews, part, say } from '../common/element';
+import { element, isNews, part, setText } from '../common/element';
 import type { Page } from '../module/engine';
 import type { Popups } from './popups';
+import { say } from './say';
+import { termsOfSim } from '../page/terms';
 
 /** Of the usual size; a long sentence takes the first at which it fits. */
 const SIZES = [1, 0.92, 0.84, 0.76];
+
+/** Not within a word. Scripts without capitals, such as Chinese, may have no spaces between words. */
+const EDGE = '(?!(?<=\\p{LC})\\p{LC})';
 
 export class Sentence {
   private readonly element = part('#sentence');
@@ -16,7 +21,7 @@ export class Sentence {
   }
 
   show({ news, words, terms, waits }: Page): void {
-    say(part('.waits'), waits);
+    setText(part('.waits'), waits);
     if (!isNews(this.element, JSON.stringify([news, words]))) return;
     this.element.replaceChildren(element('span', {}, ...withTerms(news, terms)), ' ', element('strong', {}, ...withTerms(words, terms)));
     this.fit();
@@ -35,10 +40,13 @@ export class Sentence {
 function withTerms(text: string, terms: Page['terms']): (string | HTMLElement)[] {
   const names = Object.keys(terms).sort((a, b) => b.length - a.length);
   if (!names.length) return [text];
-  return text.split(new RegExp(`\\b(${names.map((name) => name.replace(/\W/g, '\\$&')).join('|')})\\b`)).map((piece, i) => {
+  const any = names.map((name) => name.replace(/[$(-+.?[-^{-}]/g, '\\$&')).join('|');
+  return text.split(new RegExp(`${EDGE}(${any})${EDGE}`, 'u')).map((piece, i) => {
     if (i % 2 === 0) return piece;
     const term = element('span', { className: 'term' }, piece);
-    term.dataset.means = `${piece}: ${terms[piece]}`;
+    const means = terms[piece]!;
+    const { english = '' } = termsOfSim().find((each) => each.means === means) ?? {};
+    term.dataset.means = say(english ? 'term_english' : 'term', { term: piece, english, means });
     return term;
   });
 }

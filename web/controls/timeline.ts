@@ -1,22 +1,15 @@
 // The timeline: it plays the run, goes from event to event, and is dragged to any instant. Commands are marks above
 // its bar, events are marks on it. It is invisible until there is a past.
 
-import { element, isNews, part, say } from '../common/element';
+import { element, isNews, part, setText } from '../common/element';
 import type { Control } from '../microsim';
 import type { Engine, Named, TimelineState } from '../module/engine';
 import type { Popups } from './popups';
 import type { Actions } from './widgets';
+import { say } from './say';
 
 const CALM_MS = 500;
 const NEAR = 9; // pixels from the pointer to a mark that explains itself
-
-/** The keys of the bar, for the help. */
-export const TIMELINE_KEYS: [keys: string[], effect: string][] = [
-  [['Space'], 'plays, or stops the clock'],
-  [['←', '→'], 'one event back or on'],
-  [['Page Up', 'Page Down'], 'one second on or back'],
-  [['Home', 'End'], 'to the beginning or the end of the run'],
-];
 
 const BUTTONS = ['time-back', 'pause', 'time-on', 'other-run'];
 
@@ -41,7 +34,7 @@ export class Timeline {
     const [back, pause, on, other] = buttons.values();
     const track = element('div', { className: 'track' }, this.marks, bar);
     const clock = element('p', { className: 'clock' }, this.time, this.pace);
-    Object.assign(this.element, { role: 'group', ariaLabel: 'Timeline' }).append(back!, pause!, on!, track, clock, other!);
+    Object.assign(this.element, { role: 'group', ariaLabel: say('timeline') }).append(back!, pause!, on!, track, clock, other!);
     for (const [id, button] of buttons) button.addEventListener('click', () => this.use(id));
     bar.addEventListener('input', () => this.go(bar.valueAsNumber));
     bar.addEventListener('keydown', (event) => {
@@ -52,7 +45,7 @@ export class Timeline {
     popups.explain(track, ({ clientX }) => {
       const x = clientX - this.marks.getBoundingClientRect().left;
       const near = this.state.marks.filter((mark) => Math.abs(mark.x - x) < NEAR);
-      return near.map(({ words }) => words).join('\n');
+      return near.flatMap(({ shape, words }) => [say(`mark_${shape}`), words]).join('\n');
     });
     popups.explain(clock, () => this.state.paceMeans ?? '');
     new ResizeObserver(() => {
@@ -75,7 +68,7 @@ export class Timeline {
     if (this.element.hidden) return;
     for (const [id, button] of this.buttons) {
       const { label, enabled } = this.find(id)!;
-      const name = id === 'pause' && stands ? 'Play' : label;
+      const name = id === 'pause' && stands ? say('play') : label;
       if (isNews(button, name)) button.title = button.ariaLabel = name;
       if (button.ariaDisabled !== `${!enabled}`) button.ariaDisabled = `${!enabled}`;
       button.classList.toggle('next', next.control === id);
@@ -108,8 +101,8 @@ export class Timeline {
   private showMarks(): void {
     if (!this.length) return;
     const state = (this.state = JSON.parse(this.engine.timeline(this.length)) as TimelineState);
-    say(this.time, state.time);
-    say(this.pace, state.pace ?? '');
+    setText(this.time, state.time);
+    setText(this.pace, state.pace ?? '');
     const { children } = this.marks;
     while (children.length > state.marks.length) children[0]!.remove();
     state.marks.forEach(({ x, shape, command, ahead }, i) => {

@@ -1,17 +1,14 @@
 // The messages that are under way while the clock stands still, as a list: each can be dropped, delayed or
 // duplicated. The row that has the focus or the mouse lights up its message in the pictures.
 
-import { element, say } from '../common/element';
+import { element, setText } from '../common/element';
 import type { Message } from '../module/engine';
 import type { Actions } from './widgets';
+import { say } from './say';
 
 const MOST = 100;
 
-const COMMANDS = [
-  ['drop', 'Drop'],
-  ['delay', 'Delay'],
-  ['duplicate', 'Duplicate'],
-] as const;
+const COMMANDS = ['drop', 'delay', 'duplicate'] as const;
 
 export class UnderWay {
   private readonly list = element('ul');
@@ -25,7 +22,7 @@ export class UnderWay {
     private readonly highlight: (id: string) => void,
     private readonly elsewhere: () => HTMLElement | undefined,
   ) {
-    this.element.setAttribute('aria-label', 'Messages under way');
+    this.element.setAttribute('aria-label', say('under_way'));
     for (const type of ['focusin', 'mouseover']) {
       this.list.addEventListener(type, ({ target }) => this.highlight((target as Element).closest('li')?.dataset.message ?? ''));
     }
@@ -48,7 +45,7 @@ export class UnderWay {
       wanted.forEach((row, i) => {
         if (this.list.children[i] !== row) this.list.insertBefore(row, this.list.children[i] ?? null);
       });
-      say(this.more, count > messages.length ? `and ${count - messages.length} more` : '');
+      setText(this.more, count > messages.length ? say('more', { count: count - messages.length }) : '');
       this.element.hidden = count === 0;
     });
   }
@@ -66,8 +63,8 @@ export class UnderWay {
 }
 
 function rowOf(tag: 'li' | 'div', id: string, actions: Actions): HTMLElement {
-  const buttons = COMMANDS.map(([command, label]) => {
-    const button = element('button', { type: 'button', className: command, ariaLabel: `${label} ${id}` }, label);
+  const buttons = COMMANDS.map((command) => {
+    const button = element('button', { type: 'button', className: command, ariaLabel: say(`${command}_it`, { message: id }) }, say(command));
     button.addEventListener('click', () => button.ariaDisabled === 'true' || actions.set(command, id));
     return button;
   });
@@ -78,13 +75,13 @@ function rowOf(tag: 'li' | 'div', id: string, actions: Actions): HTMLElement {
 
 function fill(row: Element, message: Message): Element {
   const [words, why] = [row.querySelector('span')!, row.querySelector('small')!];
-  for (const [command] of COMMANDS) {
+  for (const command of COMMANDS) {
     const button = row.querySelector(`.${command}`)!;
     button.ariaDisabled = String(message[command] !== '');
     button.setAttribute('aria-describedby', message[command] ? `${words.id} ${why.id}` : words.id);
   }
-  say(words, message.words);
-  say(why, [...new Set(COMMANDS.map(([command]) => message[command]))].join(' ').trim());
+  setText(words, message.words);
+  setText(why, [...new Set(COMMANDS.map((command) => message[command]))].join(' ').trim());
   return row;
 }
 

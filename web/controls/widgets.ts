@@ -1,10 +1,12 @@
 // A control as native HTML: it shows the control's state, and sends what a person does with it to the sim.
 
-import { say } from '../common/element';
+import { setText } from '../common/element';
 import { markupOf, type Maker } from './markup';
 import type { Control, Value } from '../microsim';
 import type { Named } from '../module/engine';
 import { valueIn } from '../page/early';
+import { say } from './say';
+import { locale } from '../common/words';
 
 /** The commands that widgets send to the sim. */
 export interface Actions {
@@ -28,6 +30,9 @@ let made = 0;
 /** New HTML for a control; see markupOf(). */
 export const elementOf = (control: Control, compact = false): HTMLElement => markupOf(node, control, `options-${++made}`, compact);
 
+const stepTo = (value?: Value): string =>
+  typeof value === 'boolean' ? say(value ? 'step_on' : 'step_off') : value === undefined ? say('step') : say('step_to', { value });
+
 export class Widget {
   /** The button, the input, the list or the group of options. */
   readonly input: HTMLElement;
@@ -43,7 +48,7 @@ export class Widget {
       const { id, enabled, why, label } = this.control;
       const value = valueIn(target as HTMLElement);
       this.shown = '';
-      if (!enabled) actions.refuse(why ?? `${label} is not available now.`, this.input);
+      if (!enabled) actions.refuse(why ?? say('unavailable', { control: label }), this.input);
       else if (value === undefined) actions.press(id);
       else actions.set(id, value);
       this.showValue(); // a refused value jumps back
@@ -61,12 +66,13 @@ export class Widget {
     const { label, enabled, why = '', options = [], optionLabels = options } = control;
     // Not `disabled`: a button that disables itself would lose the focus.
     this.input.ariaDisabled = String(!enabled);
-    say(this.element.querySelector('.label')!, label);
+    setText(this.element.querySelector('.label')!, label);
+    const names = this.input.querySelectorAll('option, input + span');
+    optionLabels.forEach((words, i) => names[i] && setText(names[i], words));
     this.showValue();
     this.element.classList.toggle('next', isNext && enabled);
     for (const radio of this.radios()) radio.classList.toggle('wanted', radio.value === wanted);
-    const asked = typeof wanted === 'boolean' ? (wanted ? 'on' : 'off') : optionLabels[options.indexOf(String(wanted))] ?? wanted;
-    const step = !isNext ? '' : asked === undefined ? 'Next step.' : `Next step: ${asked}.`;
+    const step = isNext && stepTo(optionLabels[options.indexOf(String(wanted))] ?? wanted);
     this.input.title = [why, step].filter(Boolean).join(' ');
   }
 
@@ -84,7 +90,7 @@ export class Widget {
     if (kind === 'toggle') input.checked = value === true;
     if (kind === 'slider') {
       Object.assign(input, { min, max, step, value, ariaValueText: valueText ?? null });
-      say(this.element.querySelector('b')!, valueText ?? `${value}`);
+      setText(this.element.querySelector('b')!, valueText ?? Number(value).toLocaleString(locale(), { useGrouping: false }));
     }
     if (input.matches('select')) input.value = `${value}`;
     for (const radio of this.radios()) radio.checked = radio.value === value;

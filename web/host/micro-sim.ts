@@ -6,12 +6,13 @@
 // Attributes and the running sim are compared whenever one of them changes, so it does not matter which was
 // there first.
 
-import { ADVICE, whyAbsent } from './absence';
+import { advice, whyAbsent } from './absence';
 import { element } from '../common/element';
 import { lacksEndTag } from './end-tag';
 import { addressOf, dress, elements, heard, settingsIn, settingsOf, show, tell } from './frames';
 import { AROUND, WIDE } from './paper';
 import type { FrameMessage, MicroSimElement, OwnGuide } from '../microsim';
+import { say } from './say';
 
 /** The heights of the sims with nothing opened below, by their names. */
 declare const HEIGHTS: Record<string, number>;
@@ -28,8 +29,6 @@ const STYLES = `:host{display:block;width:-moz-available;width:-webkit-fill-avai
 :host([hidden]),[hidden]{display:none!important}
 p{overflow-wrap:anywhere}
 iframe{display:block;width:100%;max-height:100%;border:0;${WIDE}}`;
-
-const UNCLOSED = 'This sim seems to lack its end tag, because the text below is inside it. Write <micro-sim …></micro-sim>: HTML ignores the slash in <micro-sim … />.';
 
 /** How long a frame may be in sight without loading. Not every browser reports a frame that it has refused. */
 const LONGEST_LOAD_MS = 12_000;
@@ -97,7 +96,7 @@ export class Sim extends (globalThis.HTMLElement ?? Object) implements MicroSimE
     this.#load();
     void lacksEndTag(this).then((lacks) => {
       if (!lacks) return;
-      this.#unclosed.textContent = UNCLOSED;
+      this.#unclosed.textContent = say('unclosed', { right: '<micro-sim …></micro-sim>', wrong: '<micro-sim … />' });
       this.#unclosed.hidden = this.#content.hidden = false;
     });
   }
@@ -196,12 +195,12 @@ export class Sim extends (globalThis.HTMLElement ?? Object) implements MicroSimE
 
   #load(): void {
     const { name, ...settings } = Object.fromEntries(this.#wanted());
-    if (!name) return this.#complain('This sim lacks its name.');
+    if (!name) return this.#complain(say('no_name'));
     let address: URL;
     try {
       address = new URL(`${name}/main.html`, homeOf(this));
     } catch {
-      return this.#complain(ADVICE); // this page has no address itself
+      return this.#complain(advice()); // this page has no address itself
     }
     const frame = this.#frame;
     frame.title = this.title || name.replace(/-/g, ' ');

@@ -3,6 +3,7 @@
 import { element } from '../common/element';
 import type { PaperRequest } from '../page/paper';
 import { addressOf, frameOf, heard, pictureOf, settingsOf, sims } from './frames';
+import { say } from './say';
 
 /**
  * A box that takes its width from its content, such as a flex item, a float or a table cell, would give a frame
@@ -30,7 +31,7 @@ iframe:has(+.sim-on-paper){display:none!important}
 }`;
 
 /** Parameters that are not controls: looks, and the commands of a run. */
-const NO_SETTINGS = /^(link-version|do|at|play|fuzz|seed|theme|paused|only|timeline|guide|scale|renderer)$/;
+const NO_SETTINGS = /^(link-version|do|at|play|fuzz|seed|theme|paused|only|timeline|guide|scale|renderer|lang)$/;
 
 const figures: HTMLElement[] = [];
 
@@ -54,7 +55,7 @@ function anyPicture(frame: HTMLIFrameElement): HTMLElement[] {
   const settings = given.map((pair) => pair.join('=')).join(', ');
   return [
     element('img', { src: pictureOf(frame), alt: frame.title }),
-    element('figcaption', {}, `One of its runs${settings && `, not with the settings of this page (${settings})`}: the sim had not loaded yet.`),
+    element('figcaption', {}, say(settings ? 'still_other' : 'still', { settings })),
   ];
 }
 

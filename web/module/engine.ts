@@ -176,12 +176,14 @@ export interface Page extends Named {
   controls: Control[];
 }
 
+export type MarkShape = 'dot' | 'square' | 'ring' | 'bolt' | 'plus' | 'crown' | 'diamond' | 'cross' | 'tick';
+
 export interface TimelineState {
   time: string;
   /** "slow motion", and what that means here. */
   pace?: string;
   paceMeans?: string;
-  marks: { x: number; shape: string; command: boolean; ahead: boolean; words: string }[];
+  marks: { x: number; shape: MarkShape; command: boolean; ahead: boolean; words: string }[];
 }
 
 /** A message under way. For each command it has the reason why that is impossible now, or an empty text. */

@@ -4,6 +4,9 @@ import type { Engine } from './engine';
 import { meta } from './meta';
 import { addressOf, compiledPart, fetchPart, FIRST } from './module';
 import { Parts } from './parts';
+import english from './texts.json';
+import { fill } from '../common/fill.mjs';
+import { wordsOf } from '../common/words';
 
 /** The build of this script; the module and its own script contain theirs. */
 declare const BUILD: string;
@@ -30,19 +33,25 @@ export interface Surface {
   pointed(): void;
 }
 
-/** Why there is no sim, and what may help. */
+/** Why there is no sim, and what may help. Scripts get the English `message`. */
 export class LoadingError extends Error {
   /** `stale`: a cache may have kept a file of an older build. */
   constructor(
-    message: string,
+    private readonly key: keyof typeof english,
     readonly stale = false,
+    private readonly values: Record<string, string> = {},
   ) {
-    super(message);
+    super(fill(english[key], values));
+  }
+
+  /** The message in the reader's language, if its words have come by now. */
+  get words(): string {
+    return wordsOf('module', english)(this.key, this.values);
   }
 }
 
-const COPY = 'Copy the whole folder “shared”.';
-const AGAIN = 'Loading the page again may help.';
+/** In the history's state while the page is loaded once more. */
+const AGAIN = 'microsim-again';
 
 const EMPTY = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0); // an empty module
 
@@ -67,10 +76,10 @@ export interface Loaded {
  */
 export async function loadEngine(sim: string, onChanged: () => void, surface: () => Surface): Promise<Loaded> {
   if (typeof WebAssembly !== 'object') {
-    throw new LoadingError('This browser has no WebAssembly, or it is switched off. Please try another browser.');
+    throw new LoadingError('no_wasm');
   }
   if (typeof createMicroSims !== 'function') {
-    throw new LoadingError(`The script of the module is missing. ${COPY}`, true);
+    throw new LoadingError('no_engine', true);
   }
   const [first, own] = await Promise.all([compiled(FIRST), compiled(sim)]);
   if (createMicroSims.build !== BUILD) throw ofOtherBuild();
@@ -80,7 +89,7 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
   engine = await new Promise<Engine>((resolve, reject) => {
     const failed = (cause: unknown) => {
       console.error(cause);
-      reject(new LoadingError(`The module did not start. ${AGAIN}`));
+      reject(new LoadingError('no_start'));
     };
     createMicroSims({
       onChanged,
@@ -112,7 +121,7 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
 /** The whole module as base64, which only the offline page contains. */
 const moduleInside = () => document.getElementById('microsims.wasm')?.textContent;
 
-const ofOtherBuild = () => new LoadingError(`The files of this page are from different builds. ${COPY}`, true);
+const ofOtherBuild = () => new LoadingError('other_build', true);
 
 /** Compiles a part of the module. All pages except the offline one fetch it. */
 async function compiled(part: string): Promise<WebAssembly.Module> {
@@ -136,7 +145,7 @@ async function compiled(part: string): Promise<WebAssembly.Module> {
 /** Tries again, or finds out why it fails. */
 async function compiledAnew(file: string): Promise<WebAssembly.Module> {
   const response = await fetch(file);
-  if (!response.ok) throw new LoadingError(`The file ${file} is not there. ${COPY}`, true);
+  if (!response.ok) throw new LoadingError('no_file', true, { file });
   return WebAssembly.compileStreaming(response).catch(async () =>
     // Some servers send it with another type.
     WebAssembly.compile(await (await fetch(file)).arrayBuffer()),
@@ -145,17 +154,15 @@ async function compiledAnew(file: string): Promise<WebAssembly.Module> {
 
 function reasonFor(error: unknown, file: string): LoadingError {
   if (forbidden) {
-    return new LoadingError(
-      `The policy of this site forbids the module (${forbidden}). It must allow script-src 'self' 'wasm-unsafe-eval' and connect-src 'self'.`,
-    );
+    return new LoadingError('policy', false, { directive: forbidden, scripts: "script-src 'self' 'wasm-unsafe-eval'", connections: "connect-src 'self'" });
   }
   if (error instanceof WebAssembly.CompileError) {
-    return new LoadingError(`The file ${file} is incomplete, or is another file.`, true);
+    return new LoadingError('bad_file', true, { file });
   }
   if (origin === 'null') {
-    return new LoadingError('From a disk, or in a sandboxed frame, this page cannot load its module. The file offline.html beside it has the whole sim.');
+    return new LoadingError('no_origin');
   }
-  return new LoadingError(`The module could not be fetched. Is the network available? ${AGAIN}`);
+  return new LoadingError('no_network');
 }
 
 /** Loads the page once more, bypassing all caches; false if that was already tried. */

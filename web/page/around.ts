@@ -9,10 +9,11 @@ import { takeEarlyCommands } from './early';
 import { Ending, nextSim } from '../controls/ending';
 import type { Engine, Named, Page } from '../module/engine';
 import { Help } from './help';
-import { meta } from '../module/meta';
+import { aboutSim } from './lesson';
 import type { Parameters } from './parameters';
 import { Popups } from '../controls/popups';
 import { Reader } from '../reader/reader';
+import { say } from '../controls/say';
 import type { Screen } from './screen';
 import { Sentence } from '../controls/sentence';
 import type { Story } from './story';
@@ -48,7 +49,7 @@ export class Around {
     const use = (id: string, command: () => void) => {
       const warning = this.page?.warnings[id];
       const control = this.page?.controls.find((each) => each.id === id);
-      if (warning) popups.ask(warning, control?.kind === 'button' ? control.label : 'Go On', () => attempt(command));
+      if (warning) popups.ask(warning, control?.kind === 'button' ? control.label : say('go_on'), () => attempt(command));
       else attempt(command);
     };
     const actions: Actions = {
@@ -60,7 +61,7 @@ export class Around {
         popups.tellBriefly(why, beside.getBoundingClientRect());
       },
     };
-    const about = meta('description');
+    const about = aboutSim();
     const popups = new Popups(engine, screen, actions);
     this.sentence = new Sentence(popups);
     this.board = new Board(engine, screen, actions, popups);

@@ -22,26 +22,14 @@ export interface Prediction {
   outcome: Reading;
 }
 
-/** What the guide says around its steps. */
-export const WORDS = {
-  title: 'Guide',
-  close: 'Close the guide',
-  step: 'Step {step} of {steps}',
-  doIt: 'Do it for me',
-  doneAlready: 'This step is done already. If nothing happens, press Reset and try again.',
-  next: 'Next step',
-  finish: 'Finish',
-  end: 'The end',
-  question: 'Question',
-  guess: 'Your guess',
-  happened: 'What happened',
-  farewell: 'Now the sim is yours. Its help, the “?” above, has famous runs to try next.',
-};
+/** What the guide says around its steps (guide.texts.json). An author's file may replace each. */
+export const WORDS = ['title', 'close', 'step', 'doIt', 'doneAlready', 'next', 'finish', 'end', 'question', 'guess', 'happened', 'farewell'] as const;
+export type Word = (typeof WORDS)[number];
 
 export interface GuideFile {
   steps: Step[];
   lang?: string;
-  words?: Partial<typeof WORDS>;
+  words?: Partial<Record<Word, string>>;
 }
 
 type Sim = Pick<MicroSim, 'controls' | 'state'>;
@@ -55,7 +43,7 @@ export function readGuide({ file, text, error }: Pick<OwnGuide, 'file' | 'text' 
     if (text === undefined) throw new Error(`it could not be fetched (${error})`);
     const parsed: unknown = JSON.parse(text);
     const guide = Array.isArray(parsed) ? { steps: parsed } : parsed;
-    const words = members({}, Object.fromEntries(Object.keys(WORDS).map((key) => [key, sentence])));
+    const words = members({}, Object.fromEntries(WORDS.map((key) => [key, sentence])));
     members({ steps: list(stepIn(sim), 1, 'step') }, { lang: sentence, words })(guide, 'the file');
     return guide as GuideFile;
   } catch (mistake) {

@@ -7,11 +7,18 @@ import { forgetPlace, keepPlace, keptPlace } from '../common/bookmark';
 import { holds, read } from './conditions';
 import { element } from '../common/element';
 import type { Engine, Named } from '../module/engine';
-import { readGuide, WORDS, type GuideFile, type Prediction, type Step } from './guide-file';
+import { fill } from '../common/fill.mjs';
+import { isNear, numberIn } from './guess';
+import { readGuide, type GuideFile, type Prediction, type Step, type Word } from './guide-file';
 import { tableOf } from '../reader/happened';
 import { tellHost } from './host-page';
 import type { Entry, MicroSim, OwnGuide } from '../microsim';
+import { lessonWords } from './lesson';
 import { leave } from './notice';
+import english from './guide.texts.json';
+import { locale, wordsOf } from '../common/words';
+
+const say = wordsOf('page', english);
 
 /** A guess beside what happened. */
 interface Answer {
@@ -36,20 +43,23 @@ const PAUSE_MS = 250;
 
 /** Adds the sim's guide to `place`, or the author's `own`. If that cannot be used, a notice in its place says why. */
 export async function openGuide(sim: MicroSim, engine: Engine, place: HTMLElement, own?: Promise<OwnGuide>): Promise<Guide | undefined> {
-  let content: GuideFile = { steps: JSON.parse(document.getElementById('guide-steps')!.textContent!) };
+  let content: GuideFile;
   let bookmark = sim.id;
   if (own) {
-    const words = element('p', { role: 'status' }, 'The guide is waiting for its steps from <micro-sim guide="…">.');
+    const words = element('p', { role: 'status' }, say('guide_waits', { tag: '<micro-sim guide="…">' }));
     const notice = place.appendChild(element('div', { className: 'notice' }, element('div', {}, words)));
     const offer = await own;
     try {
       content = readGuide(offer, sim);
     } catch (mistake) {
+      words.lang = 'en'; // it is for the author, as the manual is
       console.error((words.textContent = (mistake as Error).message));
       return undefined;
     }
     notice.remove();
     bookmark += ` ${offer.file}`;
+  } else {
+    content = { steps: reworded(JSON.parse(document.getElementById('guide-steps')!.textContent!), 'guide', await lessonWords()) as Step[] };
   }
   const guide = new Guide(sim, engine, content, bookmark);
   place.append(guide.element);
@@ -57,6 +67,16 @@ export async function openGuide(sim: MicroSim, engine: Engine, place: HTMLElemen
   addEventListener('resize', () => guide.keepRoom());
   return guide;
 }
+
+/** A part of about.json, at that path, with the words of a table. */
+function reworded(value: unknown, path: string, words: Record<string, string>): unknown {
+  if (typeof value !== 'object' || !value) return words[path] ?? value;
+  const inner = (member: unknown, key: string | number) => reworded(member, `${path}.${key}`, words);
+  return Array.isArray(value) ? value.map(inner) : Object.fromEntries(Object.entries(value).map(([key, member]) => [key, inner(member, key)]));
+}
+
+/** Says a word around the steps: the author's, or else the page's. */
+type Words = (word: Word, values?: Record<string, number>) => string;
 
 /** The guide of the page: at its first step, or at the step at which the page was loaded again. */
 export class Guide {
@@ -67,7 +87,7 @@ export class Guide {
   private readonly sheet = element('div');
   readonly element = element('section', { id: 'guide' }, this.sheet);
   private readonly steps: Step[];
-  private readonly words: typeof WORDS;
+  private readonly words: Words;
   private place: Place = { at: 0, done: false, before: [], answers: {} };
   private timer = 0;
   /** Called when the step, or what it still asks for, may have changed. */
@@ -76,16 +96,16 @@ export class Guide {
   constructor(
     private readonly sim: MicroSim,
     engine: Engine,
-    { steps, lang = 'en', words }: GuideFile,
+    { steps, lang, words }: GuideFile,
     private readonly bookmark: string,
   ) {
     this.steps = steps;
-    this.words = { ...WORDS, ...words };
-    this.element.lang = lang;
-    for (const part of [this.sheet, this.body, this.outcome]) part.dir = 'auto';
-    const title = element('h2', { id: 'guide-title' }, this.words.title);
+    this.words = (word, values) => (words?.[word] ? fill(words[word], values, locale()) : say(`guide_${word}`, values));
+    if (lang) this.element.lang = lang;
+    if (bookmark !== sim.id) for (const part of [this.sheet, this.body, this.outcome]) part.dir = 'auto'; // an author's guide
+    const title = element('h2', { id: 'guide-title' }, this.words('title'));
     const close = element('button', { type: 'button', className: 'round', textContent: '×' });
-    close.setAttribute('aria-label', this.words.close);
+    close.setAttribute('aria-label', this.words('close'));
     close.addEventListener('click', () => {
       leave(this.element);
       document.documentElement.classList.remove('guided');
@@ -135,8 +155,8 @@ export class Guide {
     this.body.hidden = false;
     this.outcome.replaceChildren();
     const step = this.steps[at];
-    const count = this.words.step.replace('{step}', `${at + 1}`).replace('{steps}', `${this.steps.length}`);
-    this.heading.textContent = step ? count : this.words.end;
+    const count = this.words('step', { step: at + 1, steps: this.steps.length });
+    this.heading.textContent = step ? count : this.words('end');
     if (!step) {
       this.sheet.className = 'end';
       this.body.tabIndex = 0; // it may scroll
@@ -149,7 +169,7 @@ export class Guide {
   }
 
   private partsOf(step: Step): HTMLElement[] {
-    const help = element('button', { type: 'button', className: 'wide' }, this.words.doIt);
+    const help = element('button', { type: 'button', className: 'wide' }, this.words('doIt'));
     help.addEventListener('click', () => this.play(step));
     return [
       element('p', {}, ...marked(step.text)),
@@ -164,7 +184,7 @@ export class Guide {
     const outcomes = this.steps.map(({ predict, then }) => {
       const [longest = '0'] = (predict?.answers ?? []).map(({ label }) => label).sort((a, b) => b.length - a.length);
       const answer = predict && { question: '', guess: longest, happened: longest, right: true };
-      return [element('div', { className: 'outcome' }, ...outcomeOf(then, answer, this.words)), element('button', { className: 'wide' }, this.words.next)];
+      return [element('div', { className: 'outcome' }, ...outcomeOf(then, answer, this.words)), element('button', { className: 'wide' }, this.words('next'))];
     });
     const samples = [...this.steps.map((step) => this.partsOf(step)), ...outcomes].map((parts) => element('div', {}, ...parts));
     this.element.append(...samples);
@@ -177,7 +197,7 @@ export class Guide {
     if (this.place.done) return;
     if (this.isPlayed(play)) {
       this.sim.resume();
-      this.outcome.textContent = this.words.doneAlready;
+      this.outcome.textContent = this.words('doneAlready');
       return;
     }
     try {
@@ -187,7 +207,7 @@ export class Guide {
         else this.sim.advance(command[1]);
       }
     } catch (refused) {
-      this.outcome.textContent = `${this.heading.textContent}: ${(refused as Error).message}`;
+      this.outcome.textContent = say('guide_refused', { step: this.heading.textContent!, reason: (refused as Error).message });
     }
   }
 
@@ -256,7 +276,7 @@ export class Guide {
     const { at, answers } = this.place;
     this.place.done = true;
     this.outcome.replaceChildren(...outcomeOf(this.steps[at]!.then, answers[at], this.words));
-    this.next.textContent = at + 1 < this.steps.length ? this.words.next : this.words.finish;
+    this.next.textContent = at + 1 < this.steps.length ? this.words('next') : this.words('finish');
     this.next.hidden = false;
     // The outcome takes the room of the step.
     if (this.body.contains(document.activeElement)) this.next.focus({ preventScroll: true });
@@ -266,20 +286,22 @@ export class Guide {
 
   private compare({ question, answers, outcome }: Prediction, state: object): Answer {
     const value = read(state, outcome);
-    const happened = answers?.find(({ is }) => is === value)?.label ?? String(Math.round(Number(value) * 100) / 100);
-    const guess = this.body.querySelector<HTMLInputElement>('[type=number], :checked')?.value || '–';
-    const right = guess === happened || (!answers && isNear(Number(guess), Number(happened)));
-    return { question, guess, happened, right };
+    const number = Math.round(Number(value) * 100) / 100;
+    const happened = answers?.find(({ is }) => is === value)?.label ?? number.toLocaleString(locale(), { useGrouping: false });
+    const given = this.body.querySelector<HTMLInputElement>('#guess, :checked')?.value.trim();
+    if (!given) return { question, guess: '–', happened, right: false };
+    const chosen = answers?.[Number(given)];
+    return { question, guess: chosen?.label ?? given, happened, right: chosen ? chosen.is === value : isNear(numberIn(given, locale()), number) };
   }
 
   private farewell(): HTMLElement[] {
     const rows = Object.values(this.place.answers).map(({ question, guess, happened }) =>
       element('tr', {}, ...[question, guess, happened].map((text) => element('td', {}, text))),
     );
-    const { question, guess, happened, farewell } = this.words;
+    const columns = [this.words('question'), this.words('guess'), this.words('happened')];
     return [
-      element('p', {}, farewell),
-      ...(rows.length ? [tableOf('', [question, guess, happened], element('tbody', {}, ...rows))] : []),
+      element('p', {}, this.words('farewell')),
+      ...(rows.length ? [tableOf('', columns, element('tbody', {}, ...rows))] : []),
     ];
   }
 
@@ -306,30 +328,28 @@ const isTraced = ([verb, id]: Step['play'][number]): boolean => verb !== 'advanc
 
 function ask({ question, answers }: Prediction): HTMLElement {
   if (!answers) {
-    const input = element('input', { type: 'number', min: '0', step: 'any', id: 'guess' });
+    // A field for numbers would follow the browser's language, not the page's.
+    const input = element('input', { type: 'text', inputMode: 'decimal', autocomplete: 'off', maxLength: 16, id: 'guess' });
     return element('p', { className: 'guess' }, element('label', { htmlFor: input.id }, question), input);
   }
-  const choices = answers.map(({ label }) => element('label', {}, element('input', { type: 'radio', name: 'guess', value: label }), label));
+  const choices = answers.map(({ label }, i) => element('label', {}, element('input', { type: 'radio', name: 'guess', value: `${i}` }), label));
   return element('fieldset', { className: 'guess' }, element('legend', {}, question), ...choices);
 }
 
-const outcomeOf = (then: string, answer: Answer | undefined, words: typeof WORDS): HTMLElement[] => [
+const outcomeOf = (then: string, answer: Answer | undefined, words: Words): HTMLElement[] => [
   ...(answer ? [sideBySide(answer, words)] : []),
   element('p', {}, ...marked(then)),
 ];
 
-const sideBySide = ({ guess, happened }: Answer, words: typeof WORDS): HTMLElement =>
+const sideBySide = ({ guess, happened }: Answer, words: Words): HTMLElement =>
   element(
     'dl',
     {},
-    element('dt', {}, words.guess),
+    element('dt', {}, words('guess')),
     element('dd', {}, guess),
-    element('dt', {}, words.happened),
+    element('dt', {}, words('happened')),
     element('dd', {}, happened),
   );
-
-/** A guessed number is right if it is within a tenth of the answer. */
-const isNear = (guess: number, happened: number): boolean => Math.abs(guess - happened) <= Math.abs(happened) / 10;
 
 /** Makes text between `**` strong. */
 const marked = (text: string): (string | HTMLElement)[] =>

@@ -4,10 +4,11 @@ import { element } from '../common/element';
 import type { Engine } from '../module/engine';
 import type { MicroSim } from '../microsim';
 import type { Parameters } from './parameters';
+import { say } from '../controls/say';
 
 export interface HelpContent {
   title: string;
-  about: string;
+  about: Promise<string>;
   sim: MicroSim;
   engine: Engine;
   parameters: Parameters;
@@ -15,11 +16,12 @@ export interface HelpContent {
 
 export class Help {
   readonly buttons = [
-    this.button('share', '⋯', 'Links and picture'),
-    this.button('help', '?', 'Help and keys'),
+    this.button('share', '⋯', say('share')),
+    this.button('help', '?', say('help')),
   ];
   readonly dialog = element('dialog', { id: 'help' });
-  private hasKey = true;
+  /** Whether the key “?” opens the help. The help shows this box. */
+  private readonly hasKey = element('input', { type: 'checkbox', checked: true });
 
   constructor(private readonly content: HelpContent) {
     this.dialog.setAttribute('aria-labelledby', 'help-title');
@@ -31,7 +33,7 @@ export class Help {
     const hasFocus = ({ target }: Event) => !!(target as Element).closest?.('.page');
     window.addEventListener('keydown', (event) => {
       const plain = !event.ctrlKey && !event.metaKey && !event.altKey;
-      if (event.key !== '?' || !plain || !this.hasKey || !hasFocus(event)) return;
+      if (event.key !== '?' || !plain || !this.hasKey.checked || !hasFocus(event)) return;
       event.preventDefault();
       this.open('help');
     });
@@ -43,17 +45,11 @@ export class Help {
     return button;
   }
 
-  private keySwitch(): HTMLElement {
-    const input = element('input', { type: 'checkbox', checked: this.hasKey });
-    input.addEventListener('change', () => (this.hasKey = input.checked));
-    return element('label', { className: 'quiet' }, input, ' The key ? opens this help');
-  }
-
   private async open(what: 'share' | 'help'): Promise<void> {
     const { manual, sharing } = await import('./manual');
-    if (this.dialog.open) return;
     const close = () => this.dialog.close();
-    this.dialog.replaceChildren(what === 'help' ? manual(this.content, this.keySwitch(), close) : sharing(this.content, close));
+    if (this.dialog.open) return;
+    this.dialog.replaceChildren(what === 'help' ? await manual(this.content, this.hasKey, close) : sharing(this.content, close));
     this.dialog.showModal();
   }
 }

@@ -1,18 +1,25 @@
-// The content of the two dialogs: the help, and links and picture.
+// The content of the two dialogs: the help, and language, links and picture.
 
-import { element } from '../common/element';
+import { element, withElement } from '../common/element';
 import { historyTable } from '../reader/happened';
 import type { HelpContent } from './help';
+import { famousRuns, type FamousRun } from './lesson';
+import type { MarkShape } from '../module/engine';
 import { linkWithCopy } from './links';
 import type { MicroSim } from '../microsim';
 import { savePicture } from './paper';
 import type { Parameters } from './parameters';
-import { comparison, famousRuns } from '../reader/runs';
+import { comparison } from '../reader/runs';
 import { isDark } from './surroundings';
-import { TIMELINE_KEYS } from '../controls/timeline';
+import { say as sayOfControls } from '../controls/say';
+import { termsOfSim } from './terms';
+import english from './manual.texts.json';
+import { chooseLanguage, language, languages, wordsOf } from '../common/words';
+
+const say = wordsOf('page', english);
 
 function dialogBody(title: string, leave: () => void, ...content: HTMLElement[]): HTMLElement {
-  const close = element('button', { type: 'button', className: 'round', textContent: '×', ariaLabel: 'Close' });
+  const close = element('button', { type: 'button', className: 'round', textContent: '×', ariaLabel: say('close') });
   close.addEventListener('click', leave);
   const header = element('header', {}, element('h2', { id: 'help-title' }, title), close);
   return element('div', { className: 'help-body' }, header, ...content);
@@ -22,38 +29,40 @@ function dialogBody(title: string, leave: () => void, ...content: HTMLElement[])
 export function sharing(content: HelpContent, leave: () => void): HTMLElement {
   const { sim, parameters } = content;
   return dialogBody(
-    'Links and picture',
+    say('sharing'),
     leave,
-    linkWithCopy('Link to these settings', () => sim.link('settings')),
-    linkWithCopy('Link to this moment', () => sim.link('moment')),
+    languageMenu(content),
+    ...translator(),
+    linkWithCopy(sim, 'settings'),
+    linkWithCopy(sim, 'moment'),
     element('p', {}, inWordsOrNot(sim, parameters)),
-    element('p', { className: 'quiet' }, `The random numbers come from seed ${parameters.seed}: the same link and the same steps give the same run.`),
-    ...part('Picture', pictureToSave(content)),
+    element('p', { className: 'quiet' }, say('seed', { seed: parameters.seed })),
+    ...part(say('picture'), pictureToSave(content)),
   );
 }
 
 /** The content behind “?”. */
-export function manual(content: HelpContent, keySwitch: HTMLElement, leave: () => void): HTMLElement {
-  const { title, about, sim, engine, parameters } = content;
+export async function manual(content: HelpContent, hasKey: HTMLElement, leave: () => void): Promise<HTMLElement> {
+  const { title, sim, engine, parameters } = content;
+  const [about, runs] = await Promise.all([content.about, famousRuns(parameters.looks)]);
   const controls = sim.controls();
-  const runs = famousRuns(parameters.looks);
   const facts = comparison(engine);
   const history = historyTable(engine);
   const hasTimeline = controls.some(({ id, place }) => id === 'time' && place === 'timeline');
-  // The sim's guide begins with its first settings, and needs all of its controls.
-  const guide = parameters.ownGuide || `guide=1${parameters.looks.replace(/&only=[^&]*/, '')}`;
   return dialogBody(
     title,
     leave,
     element('p', {}, about),
-    element('p', {}, element('a', { href: `?${guide}`, className: 'wide' }, 'Guide me through it')),
-    ...part('Famous runs', runs),
-    ...part('In the address', remarks(parameters)),
-    ...part('This run and the other run', facts),
-    ...part('What happened', history.rows.length > 1 ? scrollable(history) : undefined),
-    ...part('Keys', keys(KEYS), keySwitch),
-    ...part('Keys on the bar of the timeline', hasTimeline ? keys(TIMELINE_KEYS) : undefined),
-    ...part('Words', terms()),
+    element('p', {}, element('a', { href: guideLink(parameters), className: 'wide' }, say('guide_me'))),
+    ...translator(),
+    ...part(say('famous_runs'), listOf(runs.map(lineOf))),
+    ...part(say('in_address'), remarks(parameters)),
+    ...part(say('both_runs'), facts),
+    ...part(say('happened'), history.rows.length > 1 ? scrollable(history) : undefined),
+    ...part(say('marks'), hasTimeline ? legend() : undefined),
+    ...part(say('keys'), keys(pageKeys()), element('label', { className: 'quiet' }, hasKey, ' ', say('has_key'))),
+    ...part(say('timeline_keys'), hasTimeline ? keys(timelineKeys()) : undefined),
+    ...part(say('terms'), terms()),
     licences(sim.version, leave),
   );
 }
@@ -66,36 +75,44 @@ function part(heading: string, ...content: (HTMLElement | undefined)[]): HTMLEle
 
 /** Saves a picture for slides, as wide as the sim is now. */
 function pictureToSave({ sim, engine }: HelpContent): HTMLElement {
-  const save = element('button', { type: 'button', className: 'wide' }, 'Save picture');
+  const save = element('button', { type: 'button', className: 'wide' }, say('save'));
   const outcome = element('p', { className: 'quiet' });
   outcome.setAttribute('role', 'status');
-  save.addEventListener('click', () => savePicture(engine, sim.id, isDark(), outcome));
+  save.addEventListener('click', async () => outcome.replaceChildren(say('saved'), await savePicture(engine, sim.id, isDark())));
   return element('div', {}, save, outcome);
 }
 
 /** The parameters that were not used, and the names of known ones. */
 function remarks({ warnings, remark }: Parameters): HTMLElement | undefined {
-  const all = [...warnings.slice(0, 20), remark].filter(Boolean);
-  return all.length ? element('ul', {}, ...all.map((each) => element('li', {}, each))) : undefined;
+  return listOf([...warnings.slice(0, 20), remark].filter(Boolean).map((each) => [each]));
 }
 
 /** As high as the dialog allows; the keyboard can scroll it. */
 function scrollable(table: HTMLTableElement): HTMLElement {
   const box = element('div', { className: 'scrollable', tabIndex: 0 }, table);
   box.setAttribute('role', 'region');
-  box.setAttribute('aria-label', 'What happened');
+  box.setAttribute('aria-label', say('happened'));
   return box;
 }
 
-const KEYS: [keys: string[], effect: string][] = [
-  [['Tab', 'Shift Tab'], 'to the next or previous control, and then out of the sim'],
-  [['Space', 'Enter'], 'presses a button, ticks a box, opens a list'],
-  [['←', '→'], 'moves a slider by one step, or takes the next option; Home and End go to the ends of a slider'],
-  [['?'], 'opens this help while the sim has the focus'],
-  [['Esc'], 'closes it'],
+type Keys = [names: string[], effect: string][];
+
+const pageKeys = (): Keys => [
+  [[say('key_tab'), say('key_shift_tab')], say('does_tab')],
+  [[say('key_space'), say('key_enter')], say('does_enter')],
+  [['←', '→'], say('does_arrows')],
+  [['?'], say('does_help')],
+  [[say('key_escape')], say('does_escape')],
 ];
 
-function keys(list: [keys: string[], effect: string][]): HTMLElement {
+const timelineKeys = (): Keys => [
+  [[say('key_space')], say('does_play')],
+  [['←', '→'], say('does_event')],
+  [[say('key_page_up'), say('key_page_down')], say('does_second')],
+  [[say('key_home'), say('key_end')], say('does_ends')],
+];
+
+function keys(list: Keys): HTMLElement {
   const rows = list.flatMap(([names, effect]) => [
     element('dt', {}, ...names.map((name) => element('kbd', {}, name))),
     element('dd', {}, effect),
@@ -103,31 +120,70 @@ function keys(list: [keys: string[], effect: string][]): HTMLElement {
   return element('dl', {}, ...rows);
 }
 
-/** Explains the terms of this sim, with a list from the page. */
+const SHAPES: MarkShape[] = ['square', 'ring', 'bolt', 'plus', 'crown', 'diamond', 'cross', 'tick', 'dot'];
+
+/** What the marks on the timeline mean. */
+function legend(): HTMLElement {
+  const rows = SHAPES.map((shape) => element('li', {}, element('i', { className: shape }), sayOfControls(`mark_${shape}`)));
+  return element('div', {}, element('p', {}, say('marks_where')), element('ul', { className: 'legend' }, ...rows));
+}
+
+const listOf = (items: (Node | string)[][]): HTMLElement | undefined =>
+  items.length ? element('ul', {}, ...items.map((item) => element('li', {}, ...item))) : undefined;
+
+const lineOf = ({ name, sentence, href }: FamousRun) => withElement(element('a', { href }, name), (link) => say('famous_run', { name: link, sentence }));
+
 function terms(): HTMLElement | undefined {
-  const list = document.querySelector<HTMLTemplateElement>('#terms')?.content.firstElementChild;
-  return list?.firstChild ? (list.cloneNode(true) as HTMLElement) : undefined;
+  const rows = termsOfSim().flatMap(({ term, english, means }) => [
+    element('dt', {}, ...(english ? withElement(element('span', { lang: 'en' }, english), (word) => say('term_english', { term, english: word })) : [term])),
+    element('dd', {}, means),
+  ]);
+  return rows.length ? element('dl', {}, ...rows) : undefined;
+}
+
+/** Says who translated the page; nothing in English. */
+function translator(): HTMLElement[] {
+  const folder = element('code', {}, `languages/${language()}`);
+  return language() === 'en' ? [] : [element('p', { className: 'quiet' }, ...withElement(folder, (name) => say('by_model', { folder: name })))];
+}
+
+/** Choosing a language opens the present moment in it. An open guide begins again. */
+function languageMenu({ sim, parameters }: HelpContent): HTMLElement {
+  const options = languages().map(({ tag, name }) => element('option', { value: tag, lang: tag, translate: false }, name));
+  const list = element('select', {}, ...options);
+  list.value = language();
+  list.addEventListener('change', () => {
+    chooseLanguage(list.value, document.querySelector('#guide') ? new URL(guideLink(parameters), location.href).href : presentLink(sim));
+  });
+  return element('label', { className: 'control language' }, element('span', {}, say('language')), list);
+}
+
+/** The sim's guide begins with its first settings, and needs all of its controls. */
+const guideLink = ({ ownGuide, looks }: Parameters): string => `?${ownGuide || `guide=1${looks.replace(/&only=[^&]*/, '')}`}`;
+
+/** The link to the present moment, or else what comes closest to it. */
+function presentLink(sim: MicroSim): string {
+  for (const what of ['moment', 'settings'] as const) {
+    try {
+      return sim.link(what);
+    } catch {
+      // The run, or the program, is too long for an address.
+    }
+  }
+  return location.href;
 }
 
 /** A link to the present moment: without the picture if there is one, with it if there is none. */
 function inWordsOrNot(sim: MicroSim, { renderer }: Parameters): HTMLElement {
-  let link: string;
-  try {
-    link = sim.link('moment');
-  } catch {
-    link = sim.link('settings'); // the run is too long for an address
-  }
-  link = link.replace(/&renderer=\w+/, '');
-  return renderer === 'none'
-    ? element('a', { href: link }, 'The same with its picture')
-    : element('a', { href: `${link}&renderer=none` }, 'The same in words, without the picture');
+  const link = presentLink(sim).replace(/&renderer=\w+/, '');
+  return renderer === 'none' ? element('a', { href: link }, say('with_picture')) : element('a', { href: `${link}&renderer=none` }, say('without_picture'));
 }
 
 /** The version and a link to the licences, which the offline page has in itself. */
 function licences(version: string, close: () => void): HTMLElement {
   const href = document.querySelector('link[rel=license]')?.getAttribute('href') ?? '';
-  const link = element('a', { href }, 'Licences');
+  const link = element('a', { href }, say('licences'));
   if (href.startsWith('#')) link.addEventListener('click', close);
   else Object.assign(link, { target: '_blank', rel: 'noopener' });
-  return element('footer', {}, `Version ${version} · `, link);
+  return element('footer', {}, say('version', { version }), ' · ', link);
 }

@@ -55,10 +55,10 @@ export function drawOthers(engine: Engine, load: (sim: string) => void): void {
 }
 
 /**
- * Saves the sim, at its present width, as a PNG file of that name. Also shows the picture in `outcome`, because
- * a frame may not be allowed to save files.
+ * Saves the sim, at its present width, as a PNG file of that name. Returns the picture, because a frame may not
+ * be allowed to save files.
  */
-export async function savePicture(engine: Engine, name: string, dark: boolean, outcome: HTMLElement): Promise<void> {
+export async function savePicture(engine: Engine, name: string, dark: boolean): Promise<HTMLElement> {
   const { clientWidth } = part('.page');
   const { style } = document.documentElement;
   const picture = drawn(engine, Math.round(clientWidth / Number(style.getPropertyValue('--scale'))) || PAPER_WIDTH, dark);
@@ -66,5 +66,5 @@ export async function savePicture(engine: Engine, name: string, dark: boolean, o
   const href = URL.createObjectURL(file!);
   element('a', { href, download: `${name}.png` }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
-  outcome.replaceChildren('A PNG file at twice the resolution. If no file was saved, copy this picture:', picture);
+  return picture;
 }

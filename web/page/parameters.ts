@@ -1,6 +1,6 @@
 // What the address of the page says about the sim.
 //
-//   main.html?n=5&w=3&r=3&seed=42&theme=dark&paused=1&timeline=0&scale=1.5
+//   main.html?n=5&w=3&r=3&seed=42&theme=dark&paused=1&timeline=0&scale=1.5&lang=de
 //   main.html?only=add-node,reset                          the controls that a person sees; links reach all
 //   main.html?seed=1&do=simulate-write@0,w=2@1.5&at=4      a run, and the moment at which it stops
 //   main.html?seed=1&do=simulate-write@0&at=4&play=1       the same, played from its beginning to that moment
@@ -15,6 +15,8 @@ import type { Control } from '../microsim';
 import { LARGEST_SCALE, scaleIn } from './scale';
 import { RENDERERS, type Renderer } from './screen';
 import { THEMES, type Theme } from './surroundings';
+import { languageOf, languages } from '../common/language';
+import { say } from './say';
 
 const DEFAULT_SEED = 1;
 const LARGEST_SEED = 2 ** 32 - 1;
@@ -22,7 +24,9 @@ const LARGEST_SEED = 2 ** 32 - 1;
 // The timeline's controls: they move within the run, or are a part of it.
 const NO_SETTINGS = ['time', 'drop', 'delay', 'duplicate'];
 
-const OWN = ['seed', 'theme', 'paused', 'only', 'timeline', 'guide', 'scale', 'renderer', 'fuzz', 'do', 'at', 'play', 'link-version'];
+const OWN = ['seed', 'theme', 'paused', 'only', 'timeline', 'guide', 'scale', 'renderer', 'lang', 'fuzz', 'do', 'at', 'play', 'link-version'];
+
+type Mistake = `bad_${'seed' | 'theme' | 'switch' | 'guide' | 'scale' | 'renderer' | 'version' | 'at' | 'lang'}` | 'ignored';
 
 export class Parameters {
   readonly seed: number;
@@ -40,30 +44,41 @@ export class Parameters {
   /** 0 if the address has none. */
   readonly scale: number;
   readonly renderer: Renderer;
-  /** A sentence for each value that could not be used. */
-  readonly warnings: string[] = [];
-  /** A sentence that lists the unknown names; empty if all are known. */
-  remark = '';
+  /** The language that the address names; empty if it names none. */
+  private readonly lang: string;
+  /** The address is read before the words of its language have come, so these sentences are made later. */
+  private readonly complaints: (() => string)[] = [];
+  private names: { unknown: string; known: string } | undefined;
   private readonly given: URLSearchParams;
 
   /** The parameters of the address (see address.ts). */
   constructor(private readonly search: string) {
     this.given = new URLSearchParams(search);
-    this.seed = this.read('seed', DEFAULT_SEED, `a whole number from 0 to ${LARGEST_SEED}`, wholeSeed);
-    this.theme = this.read('theme', 'auto', 'auto, light or dark', (text) =>
+    this.seed = this.read('seed', DEFAULT_SEED, 'bad_seed', wholeSeed, { most: LARGEST_SEED });
+    this.theme = this.read('theme', 'auto', 'bad_theme', (text) =>
       THEMES.find((theme) => theme === text),
     );
-    this.paused = this.read('paused', false, '1 or 0', yesOrNo);
+    this.paused = this.read('paused', false, 'bad_switch', yesOrNo);
     this.only = this.given.get('only') ?? '';
-    this.timeline = this.read('timeline', true, '1 or 0', yesOrNo);
-    this.guide = this.read<boolean | 'own'>('guide', false, '1 or 0; only <micro-sim> takes a file', (text) =>
-      text === 'own' ? text : yesOrNo(text),
-    );
-    this.story = this.read('play', false, '1 or 0', yesOrNo);
-    this.scale = this.read('scale', 0, `a number from 1 to ${LARGEST_SCALE}`, scaleIn);
-    this.renderer = this.read('renderer', 'auto', 'auto, webgl, software or none', (text) =>
+    this.timeline = this.read('timeline', true, 'bad_switch', yesOrNo);
+    this.guide = this.read<boolean | 'own'>('guide', false, 'bad_guide', (text) => (text === 'own' ? text : yesOrNo(text)), { tag: '<micro-sim>' });
+    this.story = this.read('play', false, 'bad_switch', yesOrNo);
+    this.scale = this.read('scale', 0, 'bad_scale', scaleIn, { most: LARGEST_SCALE });
+    this.renderer = this.read('renderer', 'auto', 'bad_renderer', (text) =>
       RENDERERS.find((renderer) => renderer === text),
     );
+    const tags = ['auto', ...languages().map(({ tag }) => tag)].join(', ');
+    this.lang = this.read('lang', '', 'bad_lang', (text) => (text === 'auto' ? text : languageOf(text)), { tags });
+  }
+
+  /** A sentence for each value that could not be used. */
+  get warnings(): string[] {
+    return this.complaints.map((sentence) => sentence());
+  }
+
+  /** A sentence that lists the unknown names; empty if all are known. */
+  get remark(): string {
+    return this.names ? say('unknown', this.names) : '';
   }
 
   /**
@@ -72,10 +87,10 @@ export class Parameters {
    */
   beginWith(engine: Engine, more: Record<string, (text: string) => string> = {}): void {
     engine.chooseDefaults([...this.given.keys()].join());
-    this.read('link-version', true, '2; a newer version of the sims may have made this link', (text) => text === '2' || undefined);
+    this.read('link-version', true, 'bad_version', (text) => text === '2' || undefined);
     const refusal = engine.offerOnly(this.only);
     if (refusal) {
-      this.warn('only', this.only, (JSON.parse(refusal) as { reason: string }).reason);
+      this.warn('only', this.only, 'ignored', JSON.parse(refusal) as { reason: string });
       this.only = '';
     }
     if ([...this.given.keys()].every((name) => OWN.includes(name))) return;
@@ -85,25 +100,23 @@ export class Parameters {
       const text = this.given.get(id);
       if (text === null) continue;
       const refusal = engine.beginWith(id, text || (typeof value === 'boolean' ? 'true' : ''));
-      if (refusal) this.warn(id, text, refusal);
+      if (refusal) this.warn(id, text, 'ignored', { reason: refusal });
     }
     for (const [name, read] of Object.entries(more)) {
       const refusal = this.given.has(name) && read(this.given.get(name)!);
-      if (refusal) this.warn(name, this.given.get(name)!, refusal);
+      if (refusal) this.warn(name, this.given.get(name)!, 'ignored', { reason: refusal });
     }
     const known = [...settings.map(({ id }) => id), ...Object.keys(more), ...OWN];
     const unknown = [...new Set(this.given.keys())].filter((name) => !known.includes(name));
-    if (unknown.length) {
-      this.remark = `Unknown parameters: “${shortened(unknown.join(', '))}”. The known ones are ${known.join(', ')}.`;
-    }
+    if (unknown.length) this.names = { unknown: shortened(unknown.join(', ')), known: known.join(', ') };
   }
 
   /** Plays the run in the address, and stops at the moment that it names. */
   play(engine: Engine): void {
     const commands = commandsOf(this.search, this.given.get('do'));
     const at = this.given.get('at') ?? '';
-    if (!at && this.given.has('at')) this.warn('at', '', 'it can be a number of seconds');
-    if (commands || at) this.warnings.push(...(JSON.parse(engine.play(commands, at)) as string[]));
+    if (!at && this.given.has('at')) this.warn('at', '', 'bad_at');
+    if (commands || at) this.complaints.push(...(JSON.parse(engine.play(commands, at)) as string[]).map((warning) => () => warning));
     if (this.story) engine.tell();
   }
 
@@ -138,19 +151,19 @@ export class Parameters {
     const renderer = this.renderer === 'auto' ? '' : `&renderer=${this.renderer}`;
     const scale = this.scale ? `&scale=${this.scale}` : '';
     const only = this.only && `&only=${this.only}`;
-    return theme + only + (this.timeline ? '' : '&timeline=0') + scale + renderer;
+    return theme + only + (this.timeline ? '' : '&timeline=0') + scale + renderer + (this.lang && `&lang=${this.lang}`);
   }
 
-  private read<T>(name: string, standard: T, allowed: string, parse: (text: string) => T | undefined): T {
+  private read<T>(name: string, standard: T, mistake: Mistake, parse: (text: string) => T | undefined, values = {}): T {
     const text = this.given.get(name);
     if (text === null) return standard;
     const value = parse(text);
-    if (value === undefined) this.warn(name, text, `it can be ${allowed}`);
+    if (value === undefined) this.warn(name, text, mistake, values);
     return value ?? standard;
   }
 
-  private warn(name: string, text: string, why: string): void {
-    this.warnings.push(`“${shortened(`${name}=${text}`)}” is ignored: ${why}.`);
+  private warn(name: string, text: string, mistake: Mistake, values = {}): void {
+    this.complaints.push(() => say(mistake, { ...values, given: shortened(`${name}=${text}`) }));
   }
 }
 

@@ -3,6 +3,7 @@
 import { element } from '../common/element';
 import type { Engine } from '../module/engine';
 import type { Entry } from '../microsim';
+import { say } from './say';
 
 const MOST_ROWS = 200;
 const PAUSE_MS = 250;
@@ -19,7 +20,7 @@ export class Happened {
   readonly element = element(
     'section',
     { id: 'happened', hidden: true },
-    tableOf('What happened', ['Time', 'What', 'Who'], this.rows),
+    tableOf(say('happened'), columns(), this.rows),
   );
   private timer = 0;
   private version = '';
@@ -53,7 +54,7 @@ export class Happened {
 export function historyTable(engine: Engine): HTMLTableElement {
   const rows = element('tbody');
   fillRows(rows, historyOf(engine), newsOf(engine).past);
-  return tableOf('', ['Time', 'What', 'Who'], rows);
+  return tableOf('', columns(), rows);
 }
 
 /** A table with a heading for each column, and a caption unless it is empty. */
@@ -72,6 +73,7 @@ export function tableOf(caption: string, columns: string[], rows: HTMLTableSecti
   );
 }
 
+const columns = () => [say('time'), say('what'), say('who')];
 const newsOf = (engine: Engine) => JSON.parse(engine.news()) as News;
 const historyOf = (engine: Engine) => JSON.parse(engine.history()) as Entry[];
 
@@ -92,13 +94,13 @@ function fillRows(body: HTMLTableSectionElement, entries: Entry[], past: number)
     else row.removeAttribute('aria-current');
   });
   if (earlier) {
-    const cell = element('td', { colSpan: 3 }, `${earlier} earlier ones are not listed.`);
+    const cell = element('td', { colSpan: 3 }, say('earlier', { count: earlier }));
     body.prepend(element('tr', {}, cell));
   }
 }
 
 function rowOf({ at, shown, kind, words, who }: Entry, key: string): HTMLTableRowElement {
-  const cells = [shown ?? `${at} s`, words, kind === 'command' ? 'you' : who ?? ''];
+  const cells = [shown ?? say('seconds', { seconds: at }), words, kind === 'command' ? say('you') : who ?? ''];
   const row = element('tr', { className: kind }, ...cells.map((text) => element('td', {}, text)));
   row.dataset.key = key;
   return row;

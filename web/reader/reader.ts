@@ -1,6 +1,6 @@
 // The sim for people who do not see the picture: a summary, what happened, and announcements.
 
-import { element, part, say } from '../common/element';
+import { element, part, setText } from '../common/element';
 import type { Engine } from '../module/engine';
 import { Happened } from './happened';
 import { LiveRegion } from './live-region';
@@ -18,7 +18,7 @@ export class Reader {
 
   /** `isSaid` returns whether the person hears that text from another element. */
   constructor(
-    about: string,
+    about: Promise<string>,
     private readonly engine: Engine,
     isSaid: (text: string) => boolean,
   ) {
@@ -48,6 +48,6 @@ export class Reader {
     this.summary.update();
     const text = this.engine.explored();
     this.explored.hidden = text === '';
-    say(this.explored, text);
+    setText(this.explored, text);
   }
 }

@@ -1,18 +1,9 @@
-// Other runs: the famous runs of this sim, and the run that was left when a person went back in time and did
-// something else.
+// The other run: the one that was left when a person went back in time and did something else.
 
 import { element } from '../common/element';
 import type { Engine } from '../module/engine';
 import { tableOf } from './happened';
-
-/** The page's list of famous runs; each link keeps the looks of this page. */
-export function famousRuns(looks: string): HTMLElement | undefined {
-  const list = document.querySelector<HTMLTemplateElement>('#famous-runs')?.content.firstElementChild;
-  if (!list?.firstElementChild) return undefined;
-  const copy = list.cloneNode(true) as HTMLElement;
-  for (const link of copy.querySelectorAll('a')) link.setAttribute('href', link.getAttribute('href') + looks);
-  return copy;
-}
+import { say } from './say';
 
 /** A figure from the engine. */
 export interface FactText {
@@ -35,5 +26,5 @@ export function comparison(engine: Engine): HTMLElement | undefined {
     return element('tr', {}, name, ...texts.map((text) => element('td', {}, text)));
   });
   if (!rows.length) return undefined;
-  return tableOf('', ['Figure', 'This run, now', 'Other run, at its end'], element('tbody', {}, ...rows));
+  return tableOf('', [say('figure'), say('this_run'), say('other_run')], element('tbody', {}, ...rows));
 }

@@ -1,11 +1,12 @@
 // The picture in words, for a screen reader: what this sim is and what it shows, then the figures as a table. It is
 // invisible while there is a picture.
 
-import { element, say } from '../common/element';
+import { element, setText } from '../common/element';
 import type { Engine } from '../module/engine';
 import { tableOf } from './happened';
 import { nameHere } from '../module/meta';
 import type { FactText } from './runs';
+import { say } from './say';
 
 export class Summary {
   /** Describes the picture. It is always up to date, but is not announced. */
@@ -13,27 +14,29 @@ export class Summary {
   private readonly figures = element('tbody');
   readonly element: HTMLElement;
 
-  constructor(about: string, private readonly engine: Engine) {
+  constructor(about: Promise<string>, private readonly engine: Engine) {
+    const introduction = element('p');
+    void about.then((words) => setText(introduction, words));
     this.element = element(
       'section',
       { className: 'summary' },
-      element('p', {}, about),
+      introduction,
       this.words,
-      tableOf('Figures', ['Figure', 'Now', 'Predicted'], this.figures),
+      tableOf(say('figures'), [say('figure'), say('now'), say('predicted')], this.figures),
     );
     // A host page may have several sims.
-    this.element.setAttribute('aria-label', `Summary of ${nameHere()}`);
+    this.element.setAttribute('aria-label', say('summary', { sim: nameHere() }));
     this.update();
   }
 
   update(): void {
     const { engine } = this;
     const { now } = JSON.parse(engine.facts()) as { now: FactText[] };
-    say(this.words, engine.describe());
+    setText(this.words, engine.describe());
     while (this.figures.rows.length > now.length) this.figures.deleteRow(-1);
     now.forEach(({ label, text, law = '' }, i) => {
       const row = this.figures.rows[i] ?? this.figures.insertRow();
-      [label, text, law].forEach((words, j) => say(row.cells[j] ?? row.insertCell(), words));
+      [label, text, law].forEach((words, j) => setText(row.cells[j] ?? row.insertCell(), words));
     });
   }
 }

@@ -1,0 +1,6 @@
+// The words of the controls.
+
+import english from './texts.json';
+import { wordsOf } from '../common/words';
+
+export const say = wordsOf('controls', english);
