@@ -6,7 +6,7 @@
 import { draftOf, keepDraft, type Draft } from './drafts';
 import { Editor, type Change } from './editor';
 import { CHALLENGES } from './challenges';
-import { element, part, say as write } from '../common/element';
+import { element, part, setText } from '../common/element';
 import { install } from './install';
 import { pack, unpack } from './link';
 import type { Engine } from '../module/engine';
@@ -133,7 +133,7 @@ export class Workbench implements ProgramEditor {
     if (this.editor.text !== this.engine.program().replace(/\r\n?/g, '\n')) this.give(this.editor.text);
     if (!forRun) return;
     this.notes.uncoverScene();
-    write(this.status, '');
+    setText(this.status, '');
   }
 
   packed(query: string): string {
@@ -154,7 +154,7 @@ export class Workbench implements ProgramEditor {
     const refusal = this.engine.setProgram(text || '\n'); // to the sim an empty text means the first program
     if (!refusal) return;
     const { reason } = JSON.parse(refusal) as { reason: string };
-    write(this.status, reason);
+    setText(this.status, reason);
     throw new RangeError(reason);
   }
 
@@ -167,7 +167,7 @@ export class Workbench implements ProgramEditor {
     this.draft = draft?.text === wanted ? draft : { text: wanted, typed: false, replaced: draft && ownTextOf(draft) };
     this.editor.open([draft?.replaced ?? draft?.text ?? wanted, draft?.text ?? wanted, wanted]);
     this.markedLine = 0;
-    write(this.status, draft && wanted !== draft.text ? say('linkHidesDraft') : '');
+    setText(this.status, draft && wanted !== draft.text ? say('linkHidesDraft') : '');
     this.showTools();
   }
 
@@ -177,7 +177,7 @@ export class Workbench implements ProgramEditor {
     this.draft = how === 'replaced' ? { text, typed: false, replaced: ownTextOf(draft) } : { ...draft, text, typed: draft.typed || how === 'typed' };
     keepDraft(this.challenge, this.draft);
     this.markedLine = 0;
-    write(this.status, '');
+    setText(this.status, '');
     this.showTools();
     // What the sim says of a link's program is no longer true.
     if (this.state().program === 'link') this.attempt(() => this.handOver());
@@ -192,14 +192,14 @@ export class Workbench implements ProgramEditor {
   private put(text: string, sentence: string, byPiece = false): void {
     if (text === this.editor.text) return;
     this.editor.replace(text, byPiece);
-    write(this.status, sentence);
+    setText(this.status, sentence);
   }
 
   private attempt(command: () => void): void {
     try {
       command();
     } catch (refused) {
-      write(this.status, (refused as Error).message);
+      setText(this.status, (refused as Error).message);
     }
     this.acted();
   }

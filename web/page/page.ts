@@ -20,6 +20,7 @@ import { showNotice } from './notice';
 import { drawOthers, heightOnPaper, printAsPicture } from './paper';
 import { Parameters } from './parameters';
 import { remember } from '../common/played';
+import { say } from './say';
 import { Screen } from './screen';
 import { followTheme, followVisibility, followWishes, passTime, showTheme, whenIdle } from './surroundings';
 import type { Workbench } from '../node/workbench';
@@ -65,8 +66,9 @@ open().catch((error: LoadingError) => {
   isLoaded();
   root.classList.add('in-words');
   for (const promise of document.querySelectorAll('.say, .foot, .below, .tabs')) (promise as HTMLElement).style.display = 'none';
-  const offline = element('a', { href: `offline.html${location.search}${location.hash}` }, 'Open offline.html');
-  showNotice(origin === 'null' && meta('microsim-module') ? [error.message, offline] : [error.message]);
+  const offline = element('a', { href: `offline.html${location.search}${location.hash}` }, say('offline'));
+  const words = error.words ?? error.message;
+  showNotice(origin === 'null' && meta('microsim-module') ? [words, offline] : [words]);
   if (error.stale && loadAgain()) return;
   contract.failed(error);
   part('.page').append(element('p', { id: 'words' }, meta('description')));
@@ -125,7 +127,7 @@ async function open(): Promise<void> {
   if (!embedded) addEventListener('pointerup', () => remember(contract.id), { once: true });
 
   const [warning, ...more] = parameters.warnings;
-  if (warning) showNotice([more.length ? `${warning} The help names ${more.length} more.` : warning]);
+  if (warning) showNotice([more.length ? say('more_warnings', { warning, count: more.length }) : warning]);
   for (const each of parameters.warnings) console.warn(each);
   if (parameters.remark) console.info(parameters.remark);
 
@@ -163,8 +165,8 @@ async function open(): Promise<void> {
       around.show();
     });
   } else if (parameters.story) {
-    void import('./story').then(({ tellStory }) => {
-      around.story = tellStory(said, contract, parameters.looks);
+    void import('./story').then(async ({ tellStory }) => {
+      around.story = await tellStory(said, contract, parameters.looks);
       around.show();
     });
   }
@@ -177,7 +179,7 @@ async function open(): Promise<void> {
 }
 
 function lacksScript(): never {
-  throw new LoadingError('A script of this page is missing. Copy the whole folder “shared”.', true);
+  throw new LoadingError('no_script', true);
 }
 
 /** Removes the text that was shown while the sim was loading. */
@@ -196,7 +198,7 @@ function lookAfterWindow(engine: Engine): void {
 function showInWords(engine: Engine, why: string): void {
   passTime(engine);
   if (parameters.renderer === 'none') return;
-  showNotice([why, 'The sim works all the same, in words.']);
+  showNotice([say('no_canvas'), say('in_words')]);
   contract.failed(new Error(why));
 }
 
