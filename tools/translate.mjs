@@ -1,0 +1,95 @@
+// See tools/translate.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { put, root, text } from '../web/build/files.mjs';
+
+const MOST_LISTED = 10;
+
+// From Unicode's CLDR: a condition for each plural form but the last.
+const PLURALS = {
+  'id ja ko ms th vi zh': '',
+  'ca de en et fi it nl sv': 'i = 1 and v = 0',
+  'bg el es hu nb tr': 'n = 1',
+  'fr pt': 'i = 0,1',
+  'bn fa hi': 'i = 0 or n = 1',
+  'cs sk': 'i = 1 and v = 0 | i = 2..4 and v = 0 | v != 0',
+  'ru uk': 'v = 0 and i % 10 = 1 and i % 100 != 11 | v = 0 and i % 10 = 2..4 and i % 100 != 12..14 | v = 0',
+  pl: 'i = 1 and v = 0 | v = 0 and i % 10 = 2..4 and i % 100 != 12..14 | v = 0',
+  ar: 'n = 0 | n = 1 | n = 2 | n % 100 = 3..10 | n % 100 = 11..99',
+};
+
+const written = (data) => `${JSON.stringify(data, null, 2)}\n`;
+
+try {
+  // A mistake in languages.json shows while this loads.
+  const { englishOf, LANGUAGES, TABLES, translationOf } = await import('../web/build/tables.mjs');
+  const { compare, faultOf, labelsOf } = await import('../web/build/translations.mjs');
+
+  const keep = process.argv.includes('--keep');
+  const [given, ...named] = process.argv.slice(2).filter((argument) => argument !== '--keep');
+  const unknown = named.find((table) => !TABLES.includes(table));
+  if (unknown) throw new Error(`there is no table "${unknown}"; there are ${TABLES.join(', ')}`);
+  const tags = given === undefined ? Object.keys(LANGUAGES).filter((tag) => tag !== 'en') : [tagOf(given)];
+  for (const table of TABLES) put(`languages/en/${table}.json`, written(englishOf(table)));
+
+  for (const tag of tags) {
+    if (!(tag in LANGUAGES)) begin(tag, LANGUAGES);
+    const sum = { all: 0, wrong: 0, changed: 0, missing: 0 };
+    for (const table of named.length ? named : TABLES) {
+      const [english, old] = [englishOf(table), translationOf(table, tag)];
+      const own = Object.fromEntries(Object.keys(english).map((key) => [key, old[key] ?? (key[0] === '@' ? grammarOf(tag)[key] : '')]));
+      const stampFile = `languages/${tag}/stamps/${table}.txt`;
+      const stamps = keep || !existsSync(join(root, stampFile)) ? [] : text(stampFile).split(/\s+/);
+      const found = compare(english, own, stamps);
+      // A sentence for an older English may name values that are gone, and no page could show it.
+      const labels = table.startsWith('lessons/') ? labelsOf([table.slice(8), 'shared'].map((each) => [englishOf(each), translationOf(each, tag)])) : undefined;
+      const dropped = [...Object.keys(old).filter((key) => !(key in english)), ...found.changed.filter((key) => faultOf(own[key], english[key], labels))];
+      for (const key of dropped.filter((key) => old[key])) console.log(`${tag}/${table}.json: "${key}" no longer fits, and was removed: ${old[key]}`);
+      for (const key of dropped.filter((key) => key in own)) own[key] = '';
+      const { missing, changed, stamps: kept } = compare(english, own, found.stamps);
+      const wrong = Object.keys(english).filter((key) => key[0] !== '@' && faultOf(own[key], english[key], labels));
+      put(`languages/${tag}/${table}.json`, written(own));
+      if (kept.length) put(stampFile, `${kept.join(' ')}\n`);
+
+      for (const key of wrong) console.log(`${tag}/${table}.json: "${key}" ${faultOf(own[key], english[key], labels)}`);
+      for (const [keys, what] of [[changed, 'changed in English'], [missing, 'missing']]) {
+        if (given === undefined || !keys.length) continue;
+        const isListed = named.length || keys.length <= MOST_LISTED;
+        console.log(`${tag}/${table}.json: ${keys.length} ${what}${isListed ? '' : `; "tools/translate ${tag} ${table}" lists them`}`);
+        for (const key of isListed ? keys : []) console.log(`    "${key}": ${JSON.stringify(english[key])}`);
+      }
+      for (const [name, keys] of Object.entries({ all: Object.keys(english).filter((key) => key[0] !== '@'), wrong, changed, missing })) sum[name] += keys.length;
+    }
+    console.log(`${tag}: of ${sum.all} sentences ${sum.missing} are missing, ${sum.changed} changed in English, ${sum.wrong} wrong`);
+    if (sum.wrong) process.exitCode = 1;
+  }
+} catch (error) {
+  console.error(`translate: ${error.message}`);
+  process.exitCode = 2;
+}
+
+function tagOf(given) {
+  const [tag] = /^[a-z]{2,3}(-[a-z0-9]{2,4})*$/i.test(given) ? Intl.PluralRules.supportedLocalesOf(given) : [];
+  if (!tag) throw new Error(`"${given}" is not the tag of a known language; write it as in: tools/translate fr, or pt-BR`);
+  if (tag === 'en') throw new Error('English is the source: see "Reword a sim" in CONTRIBUTING.md');
+  return tag;
+}
+
+/** Adds a language to languages.json. */
+function begin(tag, languages) {
+  const name = new Intl.DisplayNames(tag, { type: 'language' }).of(tag);
+  const locale = new Intl.Locale(tag);
+  const turned = (locale.getTextInfo?.() ?? locale.textInfo).direction === 'rtl';
+  const fallback = locale.language in languages ? locale.language : 'en';
+  const entry = { name: name[0].toLocaleUpperCase(tag) + name.slice(1), fallback, ...(turned && { direction: 'rtl' }) };
+  put('languages/languages.json', written({ ...languages, [tag]: entry }));
+  console.log(`Begun: ${entry.name}. Fill the files in languages/${tag}/; languages/en/ has their English. Check "@plural" in shared.json.`);
+}
+
+/** The keys of shared.json that are not sentences. */
+function grammarOf(tag) {
+  const sign = (type) => new Intl.NumberFormat(tag).formatToParts(12345.5).find((part) => part.type === type).value;
+  const [, plural] = Object.entries(PLURALS).find(([tags]) => tags.split(' ').includes(tag.split('-')[0])) ?? [0, 'n = 1'];
+  return { '@plural': plural, '@decimal': sign('decimal'), '@thousands': sign('group') };
+}

@@ -1,0 +1,70 @@
+// Compares a translation with its English: what is wrong, what is missing, and what English has changed since.
+
+import { createHash } from 'node:crypto';
+
+/** @typedef {import('./tables.mjs').Table} Table */
+
+const PLACEHOLDER = /\{(\w+)(\|[^{}]*)?\}/g;
+
+const namesIn = (sentence, onlyShown) => new Set([...sentence.matchAll(PLACEHOLDER)].filter(([, , forms]) => !(onlyShown && forms)).map(([, name]) => name));
+const addressesIn = (sentence) => [...sentence.matchAll(/\]\(([^)]*)\)|href="([^"]*)"/g)].map(([, link, href]) => link ?? href).sort().join(' ');
+const boldIn = (sentence) => [...sentence.matchAll(/\*\*([^*]+)\*\*/g)].map(([, words]) => words);
+
+/**
+ * Why a sentence cannot stand for its English; '' if it can. `labels` has the translations of the sim's own words.
+ * @param {Map<string, string[]>} labels
+ */
+export function faultOf(sentence, english, labels = new Map()) {
+  if (typeof sentence !== 'string') return 'must be a text between quotation marks';
+  if (!sentence) return '';
+  const loose = (text) => text.replace(PLACEHOLDER, '').replace(/[^{}]/g, '');
+  if (loose(sentence) !== loose(english)) return 'has a brace that belongs to no value; write {name} or {name|one form|other form}';
+  const known = namesIn(english);
+  const unknown = [...namesIn(sentence)].find((name) => !known.has(name));
+  if (unknown) return `has no value {${unknown}}; it has ${[...known].map((name) => `{${name}}`).join(' ') || 'none'}`;
+  const lacking = [...namesIn(english, true)].find((name) => !namesIn(sentence, true).has(name));
+  if (lacking) return `does not show {${lacking}}`;
+  if (addressesIn(sentence) !== addressesIn(english)) return `must link to the same addresses: ${addressesIn(english) || 'none'}`;
+  for (const names of boldIn(english).map((label) => labels.get(label))) {
+    if (names && !names.some((name) => boldIn(sentence).includes(name))) return `must name the control as the sim does: **${names[0]}**`;
+  }
+  return '';
+}
+
+/**
+ * The translations of each English sentence of these tables.
+ * @param {[english: Table, own: Table][]} tables
+ */
+export function labelsOf(tables) {
+  const labels = new Map();
+  for (const [english, own] of tables) {
+    for (const [key, label] of Object.entries(english)) labels.set(label, [...(labels.get(label) ?? []), own[key] || label]);
+  }
+  return labels;
+}
+
+const hash = (text, length) => createHash('sha256').update(text).digest('base64url').slice(0, length);
+
+/**
+ * A stamp ties a translated sentence to the English that it had when it was first seen. So a sentence whose English
+ * differs from its stamp is out of date, until somebody edits it.
+ * @param {Table} english
+ * @param {Table} own
+ * @param {string[]} stamps
+ * @returns {{ missing: string[], changed: string[], stamps: string[] }} keys, and the stamps to keep
+ */
+export function compare(english, own, stamps) {
+  const seen = new Map(stamps.map((stamp) => [stamp.slice(0, 5), stamp]));
+  const result = { missing: [], changed: [], stamps: [] };
+  for (const key of Object.keys(english).filter((key) => key[0] !== '@')) {
+    if (!own[key]) {
+      result.missing.push(key);
+      continue;
+    }
+    const name = hash(key + own[key], 5);
+    const stamp = name + hash(english[key], 3);
+    if ((seen.get(name) ?? stamp) !== stamp) result.changed.push(key);
+    result.stamps.push(seen.get(name) ?? stamp);
+  }
+  return result;
+}
