@@ -11,7 +11,6 @@
 
 #include <string>
 
-#include "../text/fill.hpp"
 #include "operation.hpp"
 
 namespace distributed::history {
@@ -44,11 +43,5 @@ Reason reason(const History& history, const std::vector<std::size_t>& places);
 /// The same as a sentence without its full stop. Client 0 is called A; if there are several
 /// registers, the first is x.
 std::string witness(const History& history, const std::vector<std::size_t>& places);
-
-/// The same in other words: `fill` gets sentences of witness_sentences() and their values.
-using FillSentence = std::string (*)(const char* english, NamedValues values);
-std::string translated_witness(const History& history, const std::vector<std::size_t>& places,
-                               FillSentence fill);
-std::vector<KeyedSentence> witness_sentences();
 
 }  // namespace distributed::history

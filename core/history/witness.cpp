@@ -1,39 +1,39 @@
 #include <algorithm>
-#include <iterator>
 
 #include "history/contradiction.hpp"
+#include "text/fill.hpp"
 
 namespace distributed::history {
 namespace {
 
 constexpr KeyedSentence sentences[] = {
-    {"witness_client", "Client {letter}"},
-    {"witness_same_client", "it"},
-    {"witness_nobody_wrote", "{reader} read {value}, which nobody wrote"},
-    {"witness_too_early", "{reader} read {value} before {writer} wrote it"},
-    {"witness_missed_write", "{reader} read {value} after {client} had written {newer}"},
-    {"witness_missed_read", "{reader} read {value} after {client} had read {newer}"},
-    {"witness_older_write", "{reader} read {value} after {client} had written the newer {newer}"},
-    {"witness_older_read",
+    {"client", "Client {letter}"},
+    {"same_client", "it"},
+    {"nobody_wrote", "{reader} read {value}, which nobody wrote"},
+    {"too_early", "{reader} read {value} before {writer} wrote it"},
+    {"missed_write", "{reader} read {value} after {client} had written {newer}"},
+    {"missed_read", "{reader} read {value} after {client} had read {newer}"},
+    {"older_write", "{reader} read {value} after {client} had written the newer {newer}"},
+    {"older_read",
      "{reader} read {value} after {client} had read {newer}, which was written later"},
-    {"witness_back_write", "{reader} went back to {value} after {client} had written {newer}"},
-    {"witness_back_read", "{reader} went back to {value} after {client} had read {newer}"},
-    {"witness_unasked_write",
+    {"back_write", "{reader} went back to {value} after {client} had written {newer}"},
+    {"back_read", "{reader} went back to {value} after {client} had read {newer}"},
+    {"unasked_write",
      "{reader} read {value} after {client} had written {newer}, "
      "which {writer} wrote when it had read {value}"},
-    {"witness_unasked_read",
+    {"unasked_read",
      "{reader} read {value} after {client} had read {newer}, "
      "which {writer} wrote when it had read {value}"},
-    {"witness_wrote", "{client} wrote {value}"},
-    {"witness_read", "{client} read {value}"},
-    {"witness_then_wrote", "{before}, then wrote {value}"},
-    {"witness_then_read", "{before}, then read {value}"},
-    {"witness_no_order", "{all}: no order has all of this"}};
+    {"wrote", "{client} wrote {value}"},
+    {"read", "{client} read {value}"},
+    {"then_wrote", "{before}, then wrote {value}"},
+    {"then_read", "{before}, then read {value}"},
+    {"no_order", "{all}: no order has all of this"}};
 
 // An unknown key reads past the table, which does not compile.
 struct SentenceKey {
   consteval SentenceKey(const char* key) {
-    while (std::string_view{sentences[index].key}.substr(sizeof "witness") != key) ++index;
+    while (std::string_view{sentences[index].key} != key) ++index;
   }
   std::size_t index = 0;
 };
@@ -46,7 +46,6 @@ std::string_view letter(std::string_view letters, std::uint32_t number) {
 struct Witness {
   const History& history;
   const std::vector<std::size_t>& places;
-  FillSentence fill;
 
   std::string sentence() const {
     const Reason why = reason(history, places);
@@ -108,19 +107,8 @@ struct Witness {
 
 }  // namespace
 
-std::vector<KeyedSentence> witness_sentences() {
-  return {std::begin(sentences), std::end(sentences)};
-}
-
-std::string translated_witness(const History& history, const std::vector<std::size_t>& places,
-                               FillSentence fill) {
-  return Witness{history, places, fill}.sentence();
-}
-
 std::string witness(const History& history, const std::vector<std::size_t>& places) {
-  return translated_witness(history, places, [](const char* english, NamedValues values) {
-    return fill(english, values);
-  });
+  return Witness{history, places}.sentence();
 }
 
 }  // namespace distributed::history

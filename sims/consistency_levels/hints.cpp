@@ -141,7 +141,9 @@ Hint ConsistencyLevels::hint() const {
     case Next::write:
       return {.news = level_ == Service::eventual
                           ? fill(t::has_news, {{"name", name}})
-                          : fill(t::has_news_at, {{"name", name}, {"level", level().label}}),
+                          : std::string{strong                       ? t::strong_promises
+                                        : level_ == Service::session ? t::session_promises
+                                                                     : t::causal_promises},
               .words = fill(t::write_first, {{"node", number}}),
               .control = "write",
               .promise = "written"};

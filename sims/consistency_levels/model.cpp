@@ -22,7 +22,7 @@ constexpr Named services[] = {{"strong", t::strong},
                               {"session", t::session},
                               {"causal", t::causal},
                               {"eventual", t::eventual}};
-constexpr Named client_names[] = {{"a", "A"}, {"b", "B"}, {"c", "C"}};
+constexpr Named client_names[] = {{"a", t::ann}, {"b", t::ben}, {"c", t::cleo}};
 constexpr Named node_names_[] = {{"1", "1"}, {"2", "2"}, {"3", "3"}};
 constexpr int slow_motion = 25;
 constexpr auto request = milliseconds(5);  // from a client to its node

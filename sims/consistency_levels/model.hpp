@@ -30,6 +30,8 @@ using distributed::replication::TunableStore;
 
 /// Of a call that was answered: "10 ms".
 std::string time_taken(const StoreCall& call);
+/// "Post 1", "Reply 2", "no post"
+std::string name_of_post(std::uint32_t write, std::uint32_t key);
 
 /// A history whose instants are even steps, and what the judges say of it.
 struct Judged {
@@ -71,8 +73,14 @@ class ConsistencyLevels : public ModelOfProtocol<ConsistencyLevels, TunableStore
   /// A write that was confirmed before the read began and is newer than what it returned, the reader's own
   /// if there is one; or null.
   const StoreCall* missed_by(const StoreCall& read) const;
-  /// What a client was told last, or that it waits: "read 1".
-  std::string last_words(NodeId client) const;
+  /// What a phone shows, for the picture and for screen readers alike.
+  struct Phone {
+    const StoreCall *last = nullptr,
+                    *missed = nullptr;  // its last call, and the write that it missed
+    const StoreCall* known[2] = {};     // what it heard last of each register
+    std::string status{};               // "Posted, 10 ms"
+  };
+  Phone phone(NodeId client) const;
 
   /// Of what ran under the chosen level.
   const Judged& live() const { return live_; }

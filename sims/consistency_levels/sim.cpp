@@ -1,8 +1,8 @@
 // The phones and their nodes. Under Experiments: what an answer costs, the ladder of levels for what
 // happened and for a history that can be changed, and who may be told which score of a baseball game.
 //
-//   Client A  [w 1]      [r 1]      ✓ Linearizable
-//   Client B       [r 0]            ✓ Sequential ...
+//   Ann       [w 1]      [r 1]      ✓ Linearizable
+//   Ben            [r 0]            ✓ Sequential ...
 
 #include <algorithm>
 #include <cmath>
@@ -73,8 +73,8 @@ void draw_baseball(const Canvas& canvas, const Box& box, const ConsistencyLevels
     const std::string name = phrase({visitors, "–", home});
     canvas.text({left + cell / 2, top - pitch / 2}, narrow ? phrase({home}) : name, soft);
     if (narrow && home == 0) {
-      canvas.text({left + cell * each / 2, top - 1.5f * pitch},
-                  fill(t::visitors, {{"score", visitors}}), soft);
+      canvas.soft_text({left + cell * each / 2, top - 1.5f * pitch},
+                       fill(t::visitors, {{"score", visitors}}), Align::centre, cell * each - 2);
     }
     for (std::size_t reader = 0; reader < readers; ++reader) {
       const Box place{left, top + pitch * static_cast<float>(reader), cell, pitch};
@@ -140,7 +140,7 @@ HistoryRows draw_judged(const Canvas& canvas, const Box& box, const Judged& judg
 
 void draw_live(const Canvas& canvas, const Box& box, const ConsistencyLevels& model) {
   const Judged& live = model.live();
-  canvas.answer().lines = {ConsistencyLevels::verdict(live), live.witness,
+  canvas.answer().lines = {ConsistencyLevels::verdict(live), live.witness, t::numbers_are_posts,
                            fill(t::promised, {{"level", model.level().label}})};
   draw_judged(canvas, box, live, -1, &model);
 }
@@ -178,19 +178,13 @@ class ConsistencyLevelsView : public ViewOf<ConsistencyLevels> {
   }
 };
 
-std::vector<KeyedSentence> texts_with_witness() {
-  std::vector<KeyedSentence> all = t::all_texts();
-  for (const KeyedSentence& each : distributed::history::witness_sentences()) all.push_back(each);
-  return all;
-}
-
 }  // namespace
 
 extern const Sim consistency_levels;
 const Sim consistency_levels =
     sim_of<ConsistencyLevels, ConsistencyLevelsView>({.id = "consistency-levels",
                                                       .title = consistency_levels_texts::title,
-                                                      .texts = texts_with_witness,
+                                                      .texts = t::all_texts,
                                                       .step = 0.5,
                                                       .first = "write,node,read",
                                                       .questions = questions});

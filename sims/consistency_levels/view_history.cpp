@@ -17,16 +17,15 @@ namespace {
 
 constexpr float least_scale = 11, most_scale = 26;  // letters must fit into an operation of two
 
-std::string name_of_client(std::uint32_t client) {
-  return fill(t::client_name, {{"client", std::string(1, static_cast<char>('A' + client))}});
-}
-
 }  // namespace
 
 HistoryRows::HistoryRows(const Canvas& canvas, const Box& box,
                          const distributed::history::History& history, std::uint32_t client_count)
     : history_(history), clients_(client_count), box_(box) {
-  const float name_width = canvas.text_width(name_of_client(0), TextSize::small) + 10;
+  float name_width = 0;
+  for (const Text name : t::people) {
+    name_width = std::max(name_width, canvas.text_width(name, TextSize::small) + 10);
+  }
   plot_ = {box.x + name_width, box.y, box.width - name_width, box.height};
   for (const Operation& operation : history) {
     to_ = std::max(to_, operation.answered() ? operation.answer : operation.call + 2);
@@ -52,7 +51,7 @@ void HistoryRows::draw(const Canvas& canvas, const Marks& marks) const {
   const float pitch = box_.height / static_cast<float>(clients_);
   for (std::uint32_t client = 0; client < clients_; ++client) {
     const float y = box_.y + pitch * (static_cast<float>(client) + 0.5f);
-    canvas.text({box_.x, y}, name_of_client(client), {.size = TextSize::small});
+    canvas.text({box_.x, y}, t::people[client], {.size = TextSize::small});
     canvas.ink().AddLine({plot_.x, y}, {plot_.right(), y}, faded(theme.line, 0.5f));
   }
   for (std::size_t place = 0; place < history_.size(); ++place) {

@@ -1,8 +1,8 @@
 #pragma once
 // What clients did to a register and when: a row for each client, a bar from call to answer.
 //
-//   Client A   [ w 1 ]         [ r 2 ]
-//   Client B        [ r 0 ]  [ w 2 ······       no answer yet
+//   Ann        [ w 1 ]         [ r 2 ]
+//   Ben             [ r 0 ]  [ w 2 ······       no answer yet
 //
 //   const HistoryRows rows(canvas, box, history);
 //   rows.draw(canvas, {.marked = contradiction});

@@ -66,22 +66,11 @@ Bow way_to_node(const Room& room, NodeId client, NodeId node) {
   return way_between(from, 2, to, room.radius + 5);
 }
 
-std::string name_of_post(std::uint32_t write, std::uint32_t key) {
-  if (write == 0) return key == 0 ? t::no_post : t::no_reply;
-  return fill(key == 0 ? t::post : t::reply, {{"number", write}});
-}
-
 // What the phone has heard of last, what it does or has missed, and older posts as gray bars.
 void draw_feed(const Canvas& canvas, const Box& box, NodeId client,
                const ConsistencyLevels& model) {
   const Theme& theme = canvas.theme();
-  const StoreCall *last = nullptr, *known[2] = {};
-  for (const StoreCall& call : model.store().calls()) {
-    if (ConsistencyLevels::client_of(call) != client) continue;
-    last = &call;
-    if (call.answered() || call.kind == Operation::write) known[call.key] = &call;
-  }
-  const StoreCall* missed = last ? model.missed_by(*last) : nullptr;
+  const auto [last, missed, known, status] = model.phone(client);
   const bool chosen = client == model.client();
   const Box glass = draw_screen(canvas, box, t::people[client],
                                 missed   ? theme.red
@@ -99,10 +88,11 @@ void draw_feed(const Canvas& canvas, const Box& box, NodeId client,
       canvas.text({x, y - 11}, name_of_post(post, 0),
                   {TextSize::small, theme.orange.ink, Align::centre});
     canvas.text({x, roomy ? y + 8 : y}, t::posts[(post - 1) % std::size(t::posts)],
-                {TextSize::strong, theme.orange.ink, Align::centre});
+                {TextSize::strong, theme.orange.ink, Align::centre, card.width - 2});
   } else {
     canvas.framed(card, theme.card, missed ? theme.red.text : theme.card_edge, 2);
-    canvas.soft_text({x, y}, t::nothing_new, Align::centre);
+    canvas.soft_text({x, y}, known[0] ? t::nothing_new : t::not_loaded, Align::centre,
+                     card.width - 2);
   }
   float top = card.bottom() + 3;
   if (replied) {
@@ -111,19 +101,15 @@ void draw_feed(const Canvas& canvas, const Box& box, NodeId client,
     top += line;
   }
   if (last) {
-    const bool writes = last->kind == Operation::write;
-    const bool own = missed && missed->client == last->client;
-    const bool loud = missed && glass.bottom() - top >= 40 && glass.width >= 110;
-    const std::string words =
-        missed ? std::string{loud ? (own ? t::own_not_there : t::other_not_there) : t::not_there}
-        : !last->answered() ? std::string{writes ? t::posting : t::loading}
-                            : fill(writes ? t::posted : t::loaded, {{"time", time_taken(*last)}});
-    const TextStyle style{loud ? TextSize::strong : TextSize::small,
-                          missed ? theme.red.text : theme.text, Align::centre};
-    if (loud) {
-      canvas.paragraph({x, top + 1}, glass.width, words, style);
+    if (missed && glass.bottom() - top >= 40 && glass.width >= 110) {
+      const Text words = missed->client == last->client ? t::own_not_there : t::other_not_there;
+      const bool fits = canvas.broken(words, glass.width, TextSize::strong).size() <= 2;
+      canvas.paragraph({x, top + 1}, glass.width, words,
+                       {fits ? TextSize::strong : TextSize::small, theme.red.text, Align::centre});
     } else {
-      canvas.text({x, top + line / 2}, words, style);
+      canvas.text(
+          {x, top + line / 2}, status,
+          {TextSize::small, missed ? theme.red.text : theme.text, Align::centre, glass.width + 4});
     }
   }
   for (top += 48; top + 26 <= glass.bottom(); top += 36) {
@@ -154,9 +140,7 @@ void draw_phone(Canvas& canvas, const Box& box, NodeId client, const Consistency
   if (!canvas.offers("client")) return;
   if (canvas.clicked(phrase({"phone ", id}), box)) canvas.set("client", id);
   if (client != model.client() && canvas.pointed_at(box)) {
-    canvas.tooltip(
-        fill(t::take_client, {{"name", t::people[client]},
-                              {"client", std::string(1, static_cast<char>('A' + client))}}));
+    canvas.tooltip(fill(t::take_client, {{"name", t::people[client]}}));
   }
 }
 
@@ -178,17 +162,25 @@ void draw_posts(const Canvas& canvas, const Room& room, const ConsistencyLevels&
   }
 }
 
-// Three of the levels, as a user would say them. Pointing at one names it, or tells what broke it.
+// Three of the levels as a user would say them, kept or broken. Pointing at one tells what broke it.
 // One that the chosen level does not promise gets no tick: it has only not been broken yet.
 void draw_promises(const Canvas& canvas, const Box& box, const ConsistencyLevels& model) {
   const Judged& live = model.live();
   const Theme& theme = canvas.theme();
   constexpr std::size_t levels[] = {rung("read-your-writes"), rung("monotonic-reads"),
                                     rung("linearizable")};
-  const auto& names = box.width < narrow_page ? t::short_promises : t::promises;
-  const float gap = box.width < 340 ? 6 : 22, sign = 16, y = box.centre().y;
-  float x = box.centre().x + gap / 2;
-  for (const Text name : names) x -= (sign + canvas.text_width(name, TextSize::small) + gap) / 2;
+  const bool narrow = box.width < narrow_page;
+  const float gap = box.width < 340 ? 6 : 22, sign = 16, y = box.centre().y,
+              around = 3 * sign + 2 * gap;
+  Text names[std::size(levels)];
+  float words = 0;
+  for (std::size_t i = 0; i < std::size(levels); ++i) {
+    names[i] = live.is(levels[i]) ? (narrow ? t::short_promises : t::promises)[i]
+                                  : (narrow ? t::short_breaches : t::breaches)[i];
+    words += canvas.text_width(names[i], TextSize::small);
+  }
+  const float scale = std::min(1.f, (box.width - around) / words);
+  float x = box.centre().x - (around + scale * words) / 2;
   for (std::size_t i = 0; i < std::size(levels); ++i) {
     const bool holds = live.is(levels[i]);
     const bool unsure = holds && !model.promises(levels[i]);
@@ -198,12 +190,14 @@ void draw_promises(const Canvas& canvas, const Box& box, const ConsistencyLevels
     } else {
       holds ? draw_tick(canvas, {x + 6, y}, 5, colour) : draw_cross(canvas, {x + 6, y}, 4, colour);
     }
-    canvas.text({x + sign, y}, names[i], {TextSize::small, colour});
-    const float width = sign + canvas.text_width(names[i], TextSize::small);
+    const float width = sign + scale * canvas.text_width(names[i], TextSize::small);
+    canvas.text({x + sign, y}, names[i],
+                {TextSize::small, colour, Align::left, scale < 1 ? width - sign : 0});
     if (canvas.pointed_at({x, box.y, width, box.height})) {
-      const std::string why = unsure  ? fill(t::not_promised, {{"level", model.level().label}})
-                              : holds ? ""
-                                      : live.why_not(levels[i]);
+      const std::string why = unsure ? fill(t::not_promised, {{"level", model.level().label}})
+                              : holds
+                                  ? ""
+                                  : phrase({live.why_not(levels[i]), "\n", t::numbers_are_posts});
       canvas.tooltip(phrase({rungs[levels[i]].name, why.empty() ? "" : "\n", why}));
     }
     x += width + gap;

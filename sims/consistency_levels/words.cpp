@@ -17,9 +17,13 @@ namespace t = consistency_levels_texts;
 namespace {
 
 constexpr const char* client_ids[] = {"a", "b", "c"};
-constexpr const char* letters[] = {"A", "B", "C"};
 constexpr std::size_t chain = rung("pram") + 1;  // of levels that imply each other
-constexpr Unit whole_milliseconds{"ms", 1, 0};
+constexpr Unit whole_milliseconds{milliseconds_unit.name, 1, 0};
+
+// A blank follows; nothing of no words.
+std::string with_full_stop(const std::string& words) {
+  return words.empty() ? "" : fill(t::full_stop, {{"sentence", words}}) + " ";
+}
 
 }  // namespace
 
@@ -27,9 +31,14 @@ std::string time_taken(const StoreCall& call) {
   return ms_text(to_milliseconds(call.answered_at - call.sent_at));
 }
 
+std::string name_of_post(std::uint32_t write, std::uint32_t key) {
+  if (write == 0) return key == 0 ? t::no_post : t::no_reply;
+  return fill(key == 0 ? t::post : t::reply, {{"number", write}});
+}
+
 std::vector<Lane> ConsistencyLevels::lanes() const {
   std::vector<Lane> names;
-  for (const char* letter : letters) names.push_back({fill(t::client_name, {{"client", letter}})});
+  for (const Text name : t::people) names.push_back({name});
   return lanes_of(names, nodes);
 }
 
@@ -37,46 +46,40 @@ void ConsistencyLevels::note_answer(Milliseconds at, const StoreCall& call) {
   const NodeId client = call.client - nodes;
   const bool writes = call.kind == Operation::write;
   record_.mark(at, MarkKind::settled, writes ? "written" : "was-read",
-               fill(writes ? t::wrote_in : t::read_in, {{"client", letters[client]},
-                                                        {"value", call.write},
-                                                        {"node", call.node + 1},
-                                                        {"time", time_taken(call)}}),
+               fill(writes           ? t::event_posted
+                    : call.write > 0 ? t::event_loaded
+                                     : t::event_loaded_nothing,
+                    {{"name", t::people[client]},
+                     {"post", name_of_post(call.write, call.key)},
+                     {"node", call.node + 1},
+                     {"time", time_taken(call)}}),
                static_cast<int>(client));
 }
 
 void ConsistencyLevels::note_broken(Milliseconds at, unsigned held) {
   std::vector<std::string> names;
   for (std::size_t level = 0; level < rung_count; ++level) {
-    if ((held >> level & 1) != 0 && !live_.is(level)) names.emplace_back(rungs[level].id);
+    if ((held >> level & 1) != 0 && !live_.is(level)) names.push_back(rungs[level].name);
   }
   record_.mark(at, MarkKind::conflict, "level-broken",
-               fill(t::no_longer, {{"levels", list_of(names)}, {"witness", live_.witness}}));
+               fill(t::event_broken, {{"levels", list_of(names)}}));
 }
 
-std::string ConsistencyLevels::last_words(NodeId client) const {
-  for (std::size_t place = protocol_.calls().size(); place-- > 0;) {
-    const StoreCall& call = protocol_.calls()[place];
-    if (call.client != nodes + client) continue;
-    const bool writes = call.kind == Operation::write;
-    if (call.answered()) return fill(writes ? t::wrote : t::did_read, {{"value", call.write}});
-    return writes ? fill(t::writes, {{"value", call.write}}) : t::is_reading;
+ConsistencyLevels::Phone ConsistencyLevels::phone(NodeId client) const {
+  Phone phone;
+  for (const StoreCall& call : protocol_.calls()) {
+    if (client_of(call) != client) continue;
+    phone.last = &call;
+    if (call.answered() || call.kind == Operation::write) phone.known[call.key] = &call;
   }
-  return {};
-}
-
-std::string Judged::told(std::size_t level, const std::vector<std::size_t>& by) const {
-  std::string what = translated_witness(history, by, [](const char* english, NamedValues values) {
-    return microsims::fill(english, values);
-  });
-  if (level != rung("eventual") || quiet == Operation::none) return what;
-  if (by.size() == 2 && history[by[0]].kind == Operation::read) {
-    return fill(t::differ, {{"a", history[by[0]].value}, {"b", history[by[1]].value}});
-  }
-  return by.size() == 1 ? what : fill(t::at_rest, {{"what", what}});
-}
-
-std::string Judged::why_not(std::size_t level) const {
-  return told(level, what_breaks(level));
+  if (!phone.last) return phone;
+  const bool writes = phone.last->kind == Operation::write;
+  phone.missed = missed_by(*phone.last);
+  phone.status = phone.missed ? std::string{t::not_there}
+                 : !phone.last->answered()
+                     ? std::string{writes ? t::posting : t::loading}
+                     : fill(writes ? t::posted : t::loaded, {{"time", time_taken(*phone.last)}});
+  return phone;
 }
 
 std::string ConsistencyLevels::verdict(const Judged& judged) {
@@ -84,7 +87,7 @@ std::string ConsistencyLevels::verdict(const Judged& judged) {
   if (judged.holds == all_rungs) return t::linearizable;
   for (std::size_t level = 1; level < chain; ++level) {
     if (judged.is(level) && judged.is(rung("eventual"))) {
-      return fill(t::but_not, {{"level", rungs[level].name}, {"stronger", rungs[level - 1].id}});
+      return fill(t::but_not, {{"level", rungs[level].name}, {"stronger", rungs[level - 1].name}});
     }
   }
   std::vector<std::string> names;
@@ -97,8 +100,8 @@ std::string ConsistencyLevels::verdict(const Judged& judged) {
 std::string ConsistencyLevels::draft_words() const {
   if (!changed_ || !draft_.history.empty()) return draft_.witness;
   const auto name = [](int level) { return rungs[static_cast<std::size_t>(level - 1)].name; };
-  return fill(t::none,
-              {{"level", name(is_)}, {"other", is_ == is_not_ ? t::itself : name(is_not_)}});
+  return fill(is_ == is_not_ ? t::none_itself : t::none,
+              {{"level", name(is_)}, {"other", name(is_not_)}});
 }
 
 bool ConsistencyLevels::promises(std::size_t level) const {
@@ -107,9 +110,7 @@ bool ConsistencyLevels::promises(std::size_t level) const {
 
 // Of the client that read last: whether it saw its own last write before that.
 News ConsistencyLevels::news() const {
-  if (!live_.has_read()) {
-    return {Tone::plain, t::question, level_ == Service::causal ? t::causal_adds : t::copies};
-  }
+  if (!live_.has_read()) return {Tone::plain, t::question, t::copies};
   const StoreCall *own = nullptr, *read = nullptr;
   for (const StoreCall& call : protocol_.calls()) {
     if (call.kind == Operation::read && call.answered()) read = &call;
@@ -118,18 +119,14 @@ News ConsistencyLevels::news() const {
     const bool counts = call.client == read->client && call.key == read->key && &call < read;
     if (counts && call.kind == Operation::write) own = &call;
   }
-  const char* name = letters[read->client - nodes];
   if (own && protocol_.is_newer(own->write, read->write) && !live_.is(rung("read-your-writes"))) {
-    return {
-        Tone::bad, t::no,
-        fill(t::read_after, {{"client", name}, {"read", read->write}, {"written", own->write}})};
+    return {Tone::bad, t::no, live_.witness};
   }
   if (live_.broken > 0) return {Tone::bad, verdict(live_), live_.witness};
   if (own) {
     return {Tone::good, t::yes,
-            fill(t::read_it, {{"client", name},
-                              {"written", own->write},
-                              {"read", read->write},
+            fill(t::read_it, {{"name", t::people[client_of(*read)]},
+                              {"post", name_of_post(read->write, read->key)},
                               {"node", read->node + 1},
                               {"time", time_taken(*read)}})};
   }
@@ -187,33 +184,40 @@ void ConsistencyLevels::state(Json& json) const {
 
 std::string ConsistencyLevels::describe() const {
   const News news = this->news();
-  std::string text = phrase({news.head, live_.has_read() ? ". " : " "});
+  std::string text = live_.has_read() ? with_full_stop(news.head) : news.head + " ";
+  text += with_full_stop(news.words);
+  if (news.head != verdict(live_)) text += with_full_stop(verdict(live_));
+  if (news.words != live_.witness) text += with_full_stop(live_.witness);
+  const auto say = [&text](Text sentence, NamedValues values) {
+    append(text, {fill(sentence, values), " "});
+  };
+  if (!live_.witness.empty()) say(t::numbers_are_posts, {});
   for (NodeId client = 0; client < clients; ++client) {
-    const std::string last = last_words(client);
-    if (last.empty()) continue;
-    append(text, {fill(t::said, {{"client", letters[client]}, {"last", last}}),
-                  free(client) ? ". " : " "});
+    const Phone phone = this->phone(client);
+    if (!phone.last) continue;
+    const StoreCall* known = phone.known[phone.last->key];
+    say(t::told_phone, {{"name", t::people[client]},
+                        {"post", name_of_post(known ? known->write : 0, phone.last->key)},
+                        {"status", phone.status}});
   }
-  if (news.head != verdict(live_)) append(text, {verdict(live_), ". "});
-  if (!live_.witness.empty()) append(text, {live_.witness, ". "});
-  std::vector<std::string> values;
-  for (NodeId node = 0; node < nodes; ++node) values.push_back(phrase({protocol_.latest(node)}));
-  text += fill(t::nodes_have, {{"values", list_of(values)}});
-  if (cut_) text += t::is_cut;
-  text += fill(t::served, {{"level", level().label}});
+  for (NodeId node = 0; node < nodes; ++node) {
+    say(t::told_node,
+        {{"node", node + 1}, {"post", name_of_post(protocol_.latest(node, key()), key())}});
+  }
+  if (cut_) say(t::is_cut, {});
+  say(t::served, {{"level", level().label}});
   return text + facts_in_words(facts());
 }
 
 std::string ConsistencyLevels::explored() const {
-  std::string text = fill(t::to_change, {{"verdict", verdict(draft_)}});
-  if (!draft_words().empty()) append(text, {draft_words(), ". "});
-  text += t::scores;
+  std::vector<std::string> counts;
   for (std::size_t reader = 0; reader < 6; ++reader) {
     int possible = 0;
     for (const int count : scores(reader)) possible += count > 0;
-    append(text, {reader > 0 ? ", " : "", t::readers[reader], " ", possible});
+    counts.push_back(fill(t::told_score, {{"reader", t::readers[reader]}, {"count", possible}}));
   }
-  return text + ".";
+  return phrase({fill(t::to_change, {{"verdict", verdict(draft_)}}), " ",
+                 with_full_stop(draft_words()), fill(t::told_scores, {{"list", list_of(counts)}})});
 }
 
 }  // namespace microsims

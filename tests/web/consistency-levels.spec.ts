@@ -27,7 +27,7 @@ test('a read at another node misses the write, and the levels say so', async ({ 
   await expect(page.getByRole('combobox', { name: 'Client' })).toHaveValue('b');
   await page.getByRole('radio', { name: '3' }).check();
   await button(page, 'Read').click();
-  await expect.poll(async () => (await state(page)).witness).toBe('Client B read 0 after Client A had written 1');
+  await expect.poll(async () => (await state(page)).witness).toBe('Ben read 0 after Ann had written 1');
   const { history, levels, latency, answersAlone } = await state(page);
   expect(history[1]).toMatchObject({ client: 'b', kind: 'read', value: 0, node: 'node-3' });
   expect(levels).toMatchObject({ linearizable: false, sequential: true, causal: true, pram: true, eventual: true });
@@ -70,7 +70,7 @@ test.describe('in the question about histories', () => {
 
   test('an operation can be dragged in time, and a click lets it read another value', async ({ page }) => {
     const slider = (name: string) => page.locator('#question-history').getByRole('slider', { name });
-    await expect(page.locator('#question-history')).toContainText('Client B read 0 after Client A had written 1');
+    await expect(page.locator('#question-history')).toContainText('Ben read 0 after Ann had written 1');
     await pointAtRead(page, 4);
     await page.mouse.down();
     await expect(slider('Operation')).toHaveValue('2');
@@ -92,7 +92,7 @@ test.describe('in the question about histories', () => {
     await page.getByRole('slider', { name: 'Operation' }).fill('2');
     const before = await top();
     await page.getByRole('slider', { name: 'Begins at' }).fill('1');
-    await expect(page.locator('#question-history')).not.toContainText('Client B read 0 after');
+    await expect(page.locator('#question-history')).not.toContainText('Ben read 0 after');
     expect(await top()).toBe(before);
   });
 

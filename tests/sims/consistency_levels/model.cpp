@@ -4,6 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "../keys.hpp"
 #include "../play.hpp"
 #include "consistency_levels/texts.hpp"
 #include "random/distributions.hpp"
@@ -44,8 +45,8 @@ TEST_CASE("A read of another node before the write gets there is not linearizabl
           "[consistency-levels]") {
   const auto session = play::open(sim, "?seed=1&do=write@0,client=b@1,node=3@1,read@1&at=2");
   const ConsistencyLevels& levels = model(*session);
-  CHECK(ConsistencyLevels::verdict(levels.live()) == "Sequential, but not linearizable");
-  CHECK(levels.live().witness == "Client B read 0 after Client A had written 1");
+  CHECK(ConsistencyLevels::verdict(levels.live()) == "Sequential, but not Linearizable");
+  CHECK(levels.live().witness == "Ben read 0 after Ann had written 1");
   CHECK(levels.live().places == std::vector<std::size_t>{0, 1});
   CHECK_THAT(levels.describe(), ContainsSubstring(levels.live().witness));
   CHECK_THAT(state(levels),
@@ -145,7 +146,7 @@ TEST_CASE("A history can be changed in time and in what was read", "[consistency
   ConsistencyLevels levels{1};
   CHECK(levels.draft().is(rung("sequential")));  // an example
   CHECK(levels.draft().history.size() == 2);
-  CHECK(levels.draft().witness == "Client B read 0 after Client A had written 1");
+  CHECK(levels.draft().witness == "Ben read 0 after Ann had written 1");
   // The read begins before the write has ended: it need not see it.
   play::set(levels, "operation", "2");
   play::set(levels, "begins", "2");
@@ -278,7 +279,7 @@ TEST_CASE("A level is judged by what ran under it", "[consistency-levels]") {
 
 TEST_CASE("What is said of the draft is about what it is now", "[consistency-levels]") {
   ConsistencyLevels levels{1};
-  CHECK(levels.draft_words() == "Client B read 0 after Client A had written 1");
+  CHECK(levels.draft_words() == "Ben read 0 after Ann had written 1");
   play::set(levels, "operation", "2");
   play::set(levels, "reads", "1");
   CHECK(levels.draft_words().empty());
@@ -286,7 +287,7 @@ TEST_CASE("What is said of the draft is about what it is now", "[consistency-lev
   play::set(levels, "is", "2");
   play::set(levels, "is-not", "9");
   CHECK(levels.draft_words() ==
-        "All copies agreed by then, and still Client B read 0 after Client A had written 1");
+        "Ben read 0 after Ann had written 1. All copies had agreed by then");
   CHECK(ConsistencyLevels::verdict(levels.draft()) == "Broken: Eventual");
   play::set(levels, "is", "1");
   CHECK(levels.draft_words() == "There is none: Linearizable implies Eventual");
@@ -322,4 +323,48 @@ TEST_CASE("Whatever is done, the words for screen readers are what the ladder sa
     }
   }
   for (const int times : said) CHECK(times > 10);
+}
+
+TEST_CASE("Whatever is done, the sentence agrees with the phone and the nodes",
+          "[consistency-levels]") {
+  const Sim& whole = *find_sim("consistency-levels");
+  const play::ShowKeys keys{whole};
+  int after_a_read = 0;
+  for (std::uint32_t seed = 0; seed < 100; ++seed) {
+    Session session{whole, seed};
+    distributed::Generator chance{seed};
+    for (int i = 0; i < 30; ++i) {
+      i % 3 == 0 ? play::use_any(session, chance)
+                 : void(session.press(i % 3 == 1 ? "write" : "read"));
+      session.advance(0.3);
+      const ConsistencyLevels& levels = model(session);
+      const Hint hint = levels.hint();
+      const auto phone = levels.phone(levels.client());
+      INFO("seed " << seed << ": " << hint.news << " beside " << phone.status);
+      if (const std::size_t open = hint.news.find("“"); open != hint.news.npos) {
+        const std::size_t from = open + sizeof "“" - 1;
+        REQUIRE_THAT(phone.status,
+                     ContainsSubstring(hint.news.substr(from, hint.news.find("”") - from)));
+      }
+      if (!play::says(hint.news, sentence::not_there_yet)) continue;
+      const auto node = static_cast<NodeId>(std::get<std::string>(*hint.value)[0] - '1');
+      const auto& calls = levels.store().calls();
+      REQUIRE(std::any_of(calls.begin(), calls.end(), [&](const StoreCall& call) {
+        return call.kind == Operation::write && call.answered() &&
+               ConsistencyLevels::client_of(call) == levels.client() &&
+               levels.store().is_newer(call.write, levels.store().latest(node, levels.key()));
+      }));
+      after_a_read += play::says(phone.status, sentence::loaded);
+    }
+  }
+  CHECK(after_a_read > 10);
+}
+
+TEST_CASE("Operations that fit no single order are told person by person", "[consistency-levels]") {
+  ConsistencyLevels levels{1};
+  play::set(levels, "is", "3");
+  play::set(levels, "is-not", "2");
+  CHECK(levels.draft_words() ==
+        "No single order fits all of this: Ann (write 1, then read 2) and Ben (write 2, then read "
+        "1)");
 }
