@@ -51,9 +51,9 @@ std::optional<NodeId> ReplicaRepair::home_down() const {
   return std::nullopt;
 }
 
-// Seven steps further each time: it takes 16 writes until a row comes again, so that what is missed adds up.
 void ReplicaRepair::write(bool deleted) {
-  if (!deleted) row_ = (row_ + 7) % rows;
+  if (!deleted) row_ = next_row();
+  opened_ = false;
   written_ = true;
   compared_ = false;
   healer_ = Healer::none;
@@ -133,6 +133,20 @@ std::uint32_t ReplicaRepair::behind(NodeId node) const {
   std::uint32_t old = 0;
   for (RowId row = 0; row < rows; ++row) old += row_state(node, row) == RowState::old;
   return old;
+}
+
+bool ReplicaRepair::has_revived(NodeId node) const {
+  for (RowId row = 0; row < rows; ++row) {
+    if (row_state(node, row) == RowState::revived) return true;
+  }
+  return false;
+}
+
+bool ReplicaRepair::shows_it_back() const {
+  bool everywhere = true;
+  for (NodeId node = 0; node < homes; ++node)
+    everywhere &= row_state(node, row_) == RowState::revived;
+  return protocol_.is_back(row_) && (opened_ || everywhere);
 }
 
 std::size_t ReplicaRepair::hints_of(NodeId keeper) const {

@@ -34,6 +34,8 @@ class ReplicaRepair : public ModelOfProtocol<ReplicaRepair, ReplicatedRows> {
   RowState row_state(NodeId node, RowId row) const;
   /// How many rows of a node are old.
   std::uint32_t behind(NodeId node) const;
+  /// Whether it has a row whose deletion the others have forgotten.
+  bool has_revived(NodeId node) const;
   std::size_t hints_of(NodeId keeper) const;
   /// Deleted rows that are back.
   std::uint32_t revived() const;
@@ -45,6 +47,11 @@ class ReplicaRepair : public ModelOfProtocol<ReplicaRepair, ReplicatedRows> {
   static std::vector<std::string> mechanisms();
   /// The photo on the phone: the one that was changed last.
   RowId shown_row() const { return row_; }
+  /// The one that Edit Photo changes. Seven steps further each time: it takes 16 writes until a row comes
+  /// again, so that what is missed adds up.
+  RowId next_row() const { return (row_ + 7) % rows; }
+  /// Whether the phone has its deleted photo again: it was opened, or every album has it.
+  bool shows_it_back() const;
   /// How many the person has let pass.
   int hours() const { return hours_; }
 
@@ -79,12 +86,15 @@ class ReplicaRepair : public ModelOfProtocol<ReplicaRepair, ReplicatedRows> {
   std::size_t homes_up() const;
   std::optional<NodeId> home_down() const;
   bool misses_deletion(NodeId node) const;
+  Hint edit(std::string news, Text words) const;
   Hint hint_while_up() const;
   Hint hint_while_down(NodeId node) const;
 
   RowId row_;  // that was written last
   bool hints_ = true, read_repair_ = true;
   bool written_ = false, handed_back_ = false, compared_ = false;
+  bool opened_ =
+      false;  // since the last change a read has brought that row to the phone, though it was deleted
   Healer healer_ = Healer::none;   // the last one since a change or a failure
   std::optional<NodeId> reviver_;  // that brought a deleted row back last
   int hours_ = 0;

@@ -5,6 +5,6 @@
 
 namespace microsims::replica_repair_texts {
 
-constexpr Text row_states[] = {row_state_newest, row_state_old, row_state_deleted, row_state_back};
+constexpr Text row_tips[] = {tip_newest, tip_old, tip_deleted, tip_back};
 
 }  // namespace microsims::replica_repair_texts

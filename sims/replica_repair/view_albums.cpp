@@ -183,9 +183,8 @@ struct Albums {
       any_note |= replicas.copy(home, row).deleted;
       if (!canvas.pointed_at(place)) continue;
       const auto state = static_cast<int>(model.row_state(home, row));
-      canvas.tooltip(fill(texts::row_tip, {{"row", row + 1},
-                                           {"node", node_name(static_cast<int>(home))},
-                                           {"state", texts::row_states[state]}}));
+      canvas.tooltip(fill(texts::row_tips[state],
+                          {{"row", row + 1}, {"node", node_name(static_cast<int>(home))}}));
     }
     const auto is_wrong = [&](RowId row) {
       const RowState state = model.row_state(home, row);
@@ -212,20 +211,19 @@ struct Albums {
     }
   }
 
-  // The newest copy that a node which is up has; a deleted photo that is back comes before any other.
+  // The newest copy that a node which is up has; but a deleted photo stays so until the phone has it again.
   void draw_phone() const {
-    RowId row = model.shown_row();
-    for (RowId other = 0; other < ReplicaRepair::rows && !replicas.is_back(row); ++other) {
-      if (replicas.is_back(other)) row = other;
-    }
+    const RowId row = model.shown_row();
+    const bool back = model.shows_it_back();
     distributed::RowCopy copy;
     bool reached = false;
     for (NodeId home = 0; home < ReplicaRepair::homes; ++home) {
       if (!replicas.up(home)) continue;
       reached = true;
+      if (!back && model.row_state(home, row) == RowState::revived) continue;
       if (replicas.copy(home, row).version > copy.version) copy = replicas.copy(home, row);
     }
-    const bool back = replicas.is_back(row), gone = reached && (copy.deleted || copy.version == 0);
+    const bool gone = reached && (copy.deleted || copy.version == 0);
     Box glass = draw_screen(canvas, shelf.phone, texts::client, back ? theme.red : theme.blue);
     glass.height -= shelf.narrow ? 16 : 28;
     draw_copy(canvas, glass, row, copy);
@@ -234,7 +232,7 @@ struct Albums {
                 : gone ? texts::photo_deleted
                        : fill(texts::photo, {{"row", row + 1}}),
                 {shelf.narrow ? TextSize::small : TextSize::strong,
-                 back ? theme.red.text : theme.text, Align::centre});
+                 back ? theme.red.text : theme.text, Align::centre, glass.width + 4});
   }
 
   // A sheet of a calendar; on a wide page with a clock below it.
@@ -247,7 +245,7 @@ struct Albums {
     canvas.framed(head, theme.purple, 4);
     const TextSize size = shelf.narrow ? TextSize::small : TextSize::strong;
     canvas.text(head.centre(), fill(texts::day, {{"day", whole / 24 + 1}}),
-                {size, theme.purple.ink, Align::centre});
+                {size, theme.purple.ink, Align::centre, head.width - 4});
     canvas.text({head.centre().x, (head.bottom() + sheet.bottom()) / 2},
                 fill(texts::hour, {{"hour", whole % 24}}),
                 {TextSize::strong, theme.text, Align::centre});
@@ -274,19 +272,14 @@ struct Albums {
     for (NodeId node = 0; node < ReplicaRepair::nodes; ++node) {
       const bool up = replicas.up(node), home = node < ReplicaRepair::homes;
       const bool keeps = model.hints_of(node) > 0;
-      picture.nodes.push_back(
-          {.centre = shelf.node[node],
-           .radius = home ? shelf.radius : neighbour_radius,
-           .hue = keeps ? theme.orange : theme.plain,
-           .label = phrase({node + 1}),
-           // The space keeps the words off the ring that a hint draws around the node.
-           .caption = home && (!up || wrong_in[node]) ? model.node_words(node) + " " : "",
-           .caption_side = Side::left,
-           .caption_colour = theme.red.text,
-           .down = !up,
-           .tip = fill(up ? texts::stop_tip : texts::start_tip,
-                       {{"node", node_name(static_cast<int>(node))}}),
-           .control = ReplicaRepair::control_of(node)});
+      picture.nodes.push_back({.centre = shelf.node[node],
+                               .radius = home ? shelf.radius : neighbour_radius,
+                               .hue = keeps ? theme.orange : theme.plain,
+                               .label = phrase({node + 1}),
+                               .down = !up,
+                               .tip = fill(up ? texts::stop_tip : texts::start_tip,
+                                           {{"node", node_name(static_cast<int>(node))}}),
+                               .control = ReplicaRepair::control_of(node)});
       if (home)
         draw_link(canvas, picture, 0, static_cast<int>(node) + 1,
                   {.colour = faded(theme.line, up ? 0.6f : 0.2f)});
@@ -302,6 +295,18 @@ struct Albums {
       frame(kept, theme.orange.fill, 1.5f);
     }
     draw_nodes(canvas, picture, model);
+    for (NodeId home = 0; home < ReplicaRepair::homes; ++home) {
+      if (replicas.up(home) && !wrong_in[home]) continue;
+      // Clear of the ring that a hint draws around the node.
+      const auto [x, y] = shelf.node[home];
+      const float right = x - shelf.radius - 9;
+      canvas.text({right, y}, model.node_words(home),
+                  {TextSize::small, theme.red.text, Align::right,
+                   right - shelf.album[home].x +
+                       (shelf.narrow ? 4.f
+                        : home == 0  ? 22.f
+                                     : 60.f)});
+    }
     draw_messages(canvas, picture, model);
   }
 
@@ -317,7 +322,21 @@ struct Albums {
     if (any_search)
       signs.push_back(
           {Sign::outline, theme.orange, texts::key_different, texts::key_different_short});
-    if (!signs.empty()) draw_legend(canvas, shelf.key, signs);
+    const bool calm = signs.empty();
+    if (calm) signs.push_back({Sign::outline, theme.blue, texts::key_shown});
+    // Edit Photo goes on to another photo than the one on the phone: show which, unless there is more to see.
+    if ((calm || canvas.next_step("write")) && signs.size() == 1 && canvas.offers("write") &&
+        !canvas.on_paper()) {
+      signs.push_back({Sign::dashes, theme.plain, texts::key_next, texts::key_next_short});
+      for (NodeId home = 0; home < ReplicaRepair::homes; ++home) {
+        const Box box = shelf.place_of(home, model.next_row(), model.next_row());
+        const ImVec2 corners[] = {
+            box.low(), {box.right(), box.y}, box.high(), {box.x, box.bottom()}};
+        for (int i = 0; i < 4; ++i)
+          draw_dashes(canvas, {corners[i], corners[(i + 1) % 4]}, theme.plain.text, 2, 4);
+      }
+    }
+    draw_legend(canvas, shelf.key, signs);
   }
 };
 

@@ -65,7 +65,10 @@ std::vector<MessageKind> ReplicaRepair::message_kinds() const {
 void ReplicaRepair::follow_messages() {
   for (const auto& [what, at, pulse] : protocol_.take_trace()) {
     follow(what, at, pulse, static_cast<std::uint8_t>(pulse.kind));
-    if (what == Happening::arrived) arrived_.push_back({pulse.to, pulse.kind});
+    if (what != Happening::arrived) continue;
+    arrived_.push_back({pulse.to, pulse.kind});
+    opened_ |=
+        pulse.kind == RowMessage::Kind::answer && row_state(pulse.from, row_) == RowState::revived;
   }
 }
 
@@ -106,9 +109,9 @@ std::string ReplicaRepair::node_words(NodeId node) const {
     const std::size_t kept = hints_of(node);
     return kept > 0 ? fill(texts::keeps_hints, {{"count", kept}}) : std::string{texts::stands_in};
   }
-  std::uint32_t old = behind(node);
-  for (RowId row = 0; row < rows; ++row) old += row_state(node, row) == RowState::revived;
-  return old > 0 ? fill(texts::has_old, {{"count", old}}) : std::string{texts::up_to_date};
+  if (const std::uint32_t old = behind(node); old > 0)
+    return fill(texts::has_old, {{"count", old}});
+  return has_revived(node) ? texts::has_deleted : texts::up_to_date;
 }
 
 std::vector<Fact> ReplicaRepair::facts() const {
@@ -121,10 +124,16 @@ std::vector<Fact> ReplicaRepair::facts() const {
 std::string ReplicaRepair::describe() const {
   std::string text = hint().news + " ";
   for (NodeId node = 0; node < nodes; ++node) {
-    text += fill(texts::node_sentence, {{"node", name(node)}, {"words", node_words(node)}});
+    const bool revives = node < homes && has_revived(node);
+    // The caption "not deleted" needs the picture.
+    if (!revives || !protocol_.up(node) || behind(node) > 0) {
+      append(text, {fill(texts::node_sentence, {{"node", name(node)}, {"words", node_words(node)}}),
+                    " "});
+    }
+    if (revives) append(text, {fill(texts::node_has_deleted, {{"node", name(node)}}), " "});
   }
   if (const auto& last = protocol_.comparison(); last.hashes > 0 && !moving()) {
-    text += fill(texts::last_comparison, {{"hashes", last.hashes}, {"rows", last.rows}});
+    text += fill(texts::last_comparison, {{"hashes", last.hashes}, {"rows", last.rows}}) + " ";
   }
   return text + facts_in_words(facts());
 }
@@ -144,8 +153,10 @@ std::string ReplicaRepair::explored() const {
   std::string text = phrase({
       fill(texts::trees_said, {{"hashes", number_text(distributed::hashes_by_law(10, 10), 0)},
                                {"rows", number_text(10 * 100000. / 1024, 0)}}),
+      " ",
       fill(texts::reads_said, {{"even", percent_text(still_old_by_law(1000, 0, 3000), 0)},
                                {"popular", percent_text(still_old_by_law(1000, 1, 3000), 0)}}),
+      " ",
   });
   for (const std::string& words : mechanisms()) append(text, {words, " "});
   return text;
@@ -159,6 +170,10 @@ bool ReplicaRepair::misses_deletion(NodeId node) const {
     if (protocol_.up(other) && copy.deleted && copy.version > own.version) return true;
   }
   return false;
+}
+
+Hint ReplicaRepair::edit(std::string news, Text words) const {
+  return {std::move(news), fill(words, {{"row", next_row() + 1}}), "write", {}, "written"};
 }
 
 Hint ReplicaRepair::hint_while_down(NodeId node) const {
@@ -193,15 +208,15 @@ Hint ReplicaRepair::hint_while_down(NodeId node) const {
     std::string news = fill(texts::has_missed, {{"node", name(node)}, {"count", missed}});
     // With two old photos a read leaves one for the comparison.
     if (missed > 1) return start(std::move(news));
-    return {std::move(news), texts::press_write_again, "write", {}, "written"};
+    return edit(std::move(news), texts::press_write_again);
   }
-  if (long_down) return {say(texts::long_down), texts::press_write, "write", {}, "written"};
+  if (long_down) return edit(say(texts::long_down), texts::press_write);
   const bool has_photo = row_state(node, row_) != RowState::deleted;
   if (has_photo && (!reviver_ || protocol_.is_back(row_))) {
     return {say(texts::node_down), texts::press_delete, "delete", {}, "written"};
   }
   if (handed_back_) return {say(texts::node_down), texts::press_days_later, "days-later"};
-  return {say(texts::node_down), texts::press_write, "write", {}, "written"};
+  return edit(say(texts::node_down), texts::press_write);
 }
 
 Hint ReplicaRepair::hint_while_up() const {

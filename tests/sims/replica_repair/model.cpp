@@ -1,9 +1,11 @@
 #include "replica_repair/model.hpp"
 
+#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 
 #include "../keys.hpp"
 #include "../play.hpp"
+#include "random/distributions.hpp"
 #include "replica_repair/texts.hpp"
 #include "stage/model/session.hpp"
 
@@ -122,4 +124,59 @@ TEST_CASE("How Copies Heal: four steps bring a deleted photo back, and each repa
   lead_to({node, "days-later", "write", "write", node, "read"}, key::others_still_old);
   lead_to({"compare"}, key::comparison_helped);
   CHECK(session.hint().control.empty());
+}
+
+TEST_CASE("How Copies Heal: the phone has a deleted photo again once it is opened or has spread",
+          "[replica-repair]") {
+  for (const char* step : {"read", "compare"}) {
+    ReplicaRepair sim{1};
+    set(sim, "read-repair", false);
+    set(sim, "node-2-down", true);
+    press(sim, "delete");
+    press(sim, "days-later");
+    set(sim, "node-2-down", false);
+    REQUIRE(sim.revived() == 1);
+    CHECK_FALSE(sim.shows_it_back());
+    REQUIRE_FALSE(sim.controls().press(step));
+    CHECK_FALSE(sim.shows_it_back());
+    sim.advance(30);
+    CHECK(sim.shows_it_back());
+  }
+}
+
+TEST_CASE("How Copies Heal: whatever is done, words and phone name the photo that it is about",
+          "[replica-repair]") {
+  int named = 0, back = 0;
+  for (std::uint32_t seed = 0; seed < 100; ++seed) {
+    Session session{*find_sim("replica-repair"), seed};
+    distributed::Generator chance{seed};
+    const auto sim = [&]() -> const ReplicaRepair& {
+      return static_cast<const ReplicaRepair&>(session.model());
+    };
+    for (int i = 0; i < 30; ++i) {
+      const Hint hint = sim().hint();
+      INFO("seed " << seed << ": " << hint.text());
+      if (hint.control.empty() || distributed::uniform_below(chance, 4) == 0) {
+        play::use_any(session, chance);
+      } else {
+        play::follow(session, hint);
+        if (hint.control == "write") {
+          REQUIRE(hint.words.find(phrase({"Photo ", sim().shown_row() + 1})) != hint.words.npos);
+          ++named;
+        }
+      }
+      session.advance(i % 4 == 0 ? 0.5 : 30);
+      if (!sim().shows_it_back()) continue;
+      ++back;
+      const auto& sent = session.record().messages();
+      const bool opened = std::any_of(sent.begin(), sent.end(), [](const Message& message) {
+        return message.kind == static_cast<int>(RowMessage::Kind::answer);
+      });
+      for (NodeId node = 0; node < ReplicaRepair::homes && !opened; ++node) {
+        REQUIRE(sim().has_revived(node));
+      }
+    }
+  }
+  CHECK(named > 10);
+  CHECK(back > 10);
 }
