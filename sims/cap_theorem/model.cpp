@@ -129,8 +129,7 @@ void CapTheorem::begin_to_measure(News news) {
   told_ = std::move(news);
   outcome_.clear();
   for (std::uint32_t client = 0; client < 2; ++client) {
-    const std::string paid = dollars(Account::withdrawal[client]);
-    if (replies_[client].words != fill(t::reply_wrote, {{"amount", paid}})) replies_[client] = {};
+    if (!receipts_[client]) replies_[client] = {};
   }
 }
 

@@ -135,6 +135,7 @@ class CapTheorem : public ModelOfProtocol<CapTheorem, TwoSites> {
   Account account_;
   std::string outcome_;  // of two balances that met, since the network or the choice changed
   News told_, replies_[2];
+  bool receipts_[2] = {};  // whether that reply is one for a withdrawal
   distributed::replication::SiteEvent::Kind last_{};
   std::string witness_;  // what cannot stand together, once the history is not linearizable
 };

@@ -28,7 +28,7 @@ struct Corner {
 };
 
 void draw_corner(const Canvas& canvas, const Corner& corner, float radius, const Hue& lit,
-                 bool words_above) {
+                 bool words_above, float room) {
   const Theme& theme = canvas.theme();
   const Hue& hue = corner.given_up ? theme.red : corner.lit ? lit : theme.plain;
   if (corner.given_up) {
@@ -43,9 +43,9 @@ void draw_corner(const Canvas& canvas, const Corner& corner, float radius, const
     draw_node(canvas, corner.at, radius, {.hue = hue, .label = corner.letter});
   }
   const auto [x, y] = corner.at;
-  const TextStyle name{TextSize::strong, theme.text, Align::centre};
+  const TextStyle name{TextSize::strong, theme.text, Align::centre, room};
   const TextStyle words{TextSize::small, corner.given_up || corner.lit ? hue.text : theme.text_soft,
-                        Align::centre};
+                        Align::centre, room};
   const ImVec2 name_at{x, words_above ? y - radius - 29 : y + radius + 11};
   const ImVec2 words_at{x, name_at.y + 16};
   canvas.text(name_at, corner.name, name);
@@ -96,13 +96,14 @@ void draw_triangle(const Canvas& canvas, const Box& box, const CapTheorem& model
                          left ? 3.f : 1.5f);
   }
   if (judged) {
-    const std::string_view left = model.left();
-    canvas.text(
-        {middle, top + (base - top) * 0.66f}, left,
-        {.size = left.size() <= 2 ? TextSize::title : TextSize::strong, .align = Align::centre});
+    const Text left = model.left();
+    const bool letters = left.english() != t::so_far.english();
+    canvas.text({middle, top + (base - top) * 0.66f}, left,
+                {.size = letters ? TextSize::title : TextSize::strong, .align = Align::centre});
   }
-  draw_corner(canvas, corners[0], radius, theme.accent, true);
-  for (const int i : {1, 2}) draw_corner(canvas, corners[i], radius, theme.green, false);
+  draw_corner(canvas, corners[0], radius, theme.accent, true, box.width);
+  for (const int i : {1, 2})
+    draw_corner(canvas, corners[i], radius, theme.green, false, 2 * reach - 8);
 }
 
 void draw_plane(const Canvas& canvas, const Box& box, const CapTheorem& model) {

@@ -148,10 +148,10 @@ void draw_machine(const Canvas& canvas, const Box& box, const CapTheorem& model,
   if (glass.height < 26) reply.words.clear();
   const bool large = glass.height >= 42;
   const float apart = reply.words.empty() ? 0 : large ? 1 : 0.7f;
-  canvas.soft_text({x, y - 14 * apart}, reply.words, Align::centre);
+  canvas.soft_text({x, y - 14 * apart}, reply.words, Align::centre, glass.width + 4);
   canvas.text({x, y + 9 * apart}, reply.head,
               {large ? TextSize::title : TextSize::strong, bad ? theme.red.text : theme.text,
-               Align::centre});
+               Align::centre, glass.width + 4});
   if (tall)
     draw_keypad(canvas, {box.x, screen.bottom() + 8, box.width,
                          box.bottom() - tray - screen.bottom() - 12});

@@ -60,12 +60,12 @@ void CapTheorem::tell(const SiteEvent& event) {
     std::string words;
     std::string large{}, small{};  // on the screen of the client, if it is about one
   } told{Tone::bad,
-         t::error,
+         t::reply_error,
          MarkKind::lost,
          "refused",
          fill(by_chance ? t::refused_by_chance : t::refused,
               {{"client", client}, {"needed", needed}, {"reached", reached}}),
-         t::error,
+         t::reply_error,
          t::reply_sorry};
   // Under steady requests somebody waits nearly always.
   const bool waits =
@@ -74,28 +74,28 @@ void CapTheorem::tell(const SiteEvent& event) {
   switch (event.kind) {
     case SiteEvent::answered: {
       const std::string seen = money(request.value);
-      const std::string what =
-          fill(request.writes ? t::wrote : t::did_read, {{"client", client}, {"value", seen}});
       if (request.missed) {
         told = {Tone::bad,
                 t::old_value,
                 MarkKind::conflict,
                 "old-value",
-                fill(t::though, {{"what", what}, {"newer", money(request.missed)}}),
+                fill(t::read_old,
+                     {{"client", client}, {"value", seen}, {"newer", money(request.missed)}}),
                 seen,
                 t::reply_old};
       } else {
-        told = {
-            Tone::good,
-            t::answered,
-            waits ? request.writes ? MarkKind::write : MarkKind::read : MarkKind::settled,
-            request.writes ? "written" : "read-answered",
-            fill(t::within, {{"what", what},
-                             {"time", ms_text(to_milliseconds(request.ended - request.called))}}),
-            seen,
-            request.writes
-                ? fill(t::reply_wrote, {{"amount", dollars(Account::withdrawal[request.client])}})
-                : std::string{t::reply_read}};
+        told = {Tone::good,
+                t::answered,
+                waits ? request.writes ? MarkKind::write : MarkKind::read : MarkKind::settled,
+                request.writes ? "written" : "read-answered",
+                fill(request.writes ? t::wrote_within : t::read_within,
+                     {{"client", client},
+                      {"value", seen},
+                      {"time", ms_text(to_milliseconds(request.ended - request.called))}}),
+                seen,
+                request.writes ? fill(t::reply_wrote,
+                                      {{"amount", dollars(Account::withdrawal[request.client])}})
+                               : std::string{t::reply_read}};
       }
       break;
     }
@@ -123,6 +123,7 @@ void CapTheorem::tell(const SiteEvent& event) {
         News& reply = replies_[write.client];
         if (!write.writes || write.value != event.value || reply.head != value) continue;
         reply = {Tone::bad, value, t::reply_lost};
+        receipts_[write.client] = false;
       }
       break;
     }
@@ -144,6 +145,7 @@ void CapTheorem::tell(const SiteEvent& event) {
                          event.kind == SiteEvent::overdue;
   if (!told.large.empty()) {
     replies_[request.client] = {told.tone, std::move(told.large), std::move(told.small)};
+    receipts_[request.client] = event.kind == SiteEvent::answered && request.writes;
   }
   record_.mark(instant_of(event.at), told.mark, told.id, std::move(told.words),
                of_client ? client_lanes[request.client] : nobody);
@@ -168,7 +170,7 @@ void CapTheorem::find_witness() {
              : request.writes   ? t::wrote
                                 : t::did_read,
              {{"client", letters[request.client]}, {"value", money(request.value)}});
-    witness_ = witness_.empty() ? next : fill(t::then, {{"before", witness_}, {"after", next}});
+    append(witness_, {" ", fill(t::full_stop, {{"sentence", next}})});
   }
 }
 
@@ -223,18 +225,19 @@ void CapTheorem::state(Json& json) const {
 
 std::string CapTheorem::describe() const {
   const TwoSites::Measured& measured = protocol_.measured();
-  std::string text = phrase({told_.head, ": ", told_.words, ". "});
-  text += fill(t::sites_hold, {{"state", is_cut() ? t::cut_state : t::whole_state},
-                               {"a", money(protocol_.value(0))},
-                               {"b", money(protocol_.value(1))}});
+  std::string text = fill(t::told_news, {{"head", told_.head}, {"sentence", told_.words}});
+  append(text, {" ", is_cut() ? t::told_cut : t::told_whole, " ",
+                fill(t::sites_hold,
+                     {{"a", money(protocol_.value(0))}, {"b", money(protocol_.value(1))}})});
   if (!this->measured()) return text;
-  text += fill(t::answered_of, {{"answered", measured.answered}, {"asked", measured.requests}});
-  if (!consistent()) return text + fill(t::no_register, {{"witness", witness_}});
-  return has_read() ? text + t::one_register : text;
+  append(text, {" ", fill(t::answered_of,
+                          {{"answered", measured.answered}, {"asked", measured.requests}})});
+  if (!consistent()) return phrase({text, " ", t::no_register, witness_});
+  return has_read() ? phrase({text, " ", t::one_register}) : text;
 }
 
 std::string CapTheorem::explored() const {
-  std::string text = phrase({t::systems, ". "});
+  std::string text = fill(t::full_stop, {{"sentence", t::systems}}) + " ";
   for (const ModelledSystem& system : modelled_systems) {
     const SiteStudy study = study_of(system.rules);
     text += fill(t::told_system, {{"names", system.names},
@@ -242,6 +245,7 @@ std::string CapTheorem::explored() const {
                                   {"time", ms_text(study.latency_ms)},
                                   {"share", percent_text(study.stale)},
                                   {"fate", words_of(study.cut_off)}});
+    text += " ";
   }
   return text + fill(t::told_wait, {{"time", ms_text(2 * uncertainty_ms_)}});
 }
@@ -269,13 +273,18 @@ std::string CapTheorem::finding() const {
   for (std::size_t i = requests.size(); i-- > protocol_.first_measured();) {
     const SiteRequest& request = requests[i];
     const char* client = letters[request.client];
-    if (request.outcome == SiteRequest::error) return fill(t::only_error, {{"client", client}});
+    if (request.outcome == SiteRequest::error) {
+      const bool is_cp = is_cut() && choice_ == Choice::cp && consistent();
+      return fill(is_cp ? t::error_is_cp : t::only_error, {{"client", client}});
+    }
     if (request.outcome == SiteRequest::waiting && request.overdue) {
       return fill(t::no_answer, {{"client", client}});
     }
     if (!request.missed) continue;
     return fill(
-        is_cut() ? t::old_answer : t::faster,
+        is_cut()              ? t::old_answer
+        : next() == Step::end ? t::faster_is_pacelc
+                              : t::faster,
         {{"client", client}, {"old", money(request.value)}, {"new", money(request.missed)}});
   }
   if (!consistent()) return t::contradict;

@@ -99,7 +99,7 @@ TEST_CASE("Under AP both answer and contradict each other: C is given up, and th
   CHECK(std::string_view{cap.left()} == "AP");
   CHECK(cap.news().words == "Machine B showed $500, though the balance was $400");
   CHECK_THAT(cap.describe(),
-             ContainsSubstring("Machine A paid and left $400, then Machine B showed $500."));
+             ContainsSubstring("Machine A paid and left $400. Machine B showed $500."));
   CHECK(events(cap) == play::Ids{"written", "old-value"});
 }
 
@@ -242,13 +242,16 @@ TEST_CASE("The first two minutes: no answer, an old value, and what the choice c
   follow("write-a");
   CHECK(follow("read-b") == "Error");
   CHECK(model(session).reply(1).head == "Error");
+  CHECK_THAT(session.hint().news, ContainsSubstring("consistent during a partition (CP)"));
   follow("choice");
   CHECK(follow("read-b") == "An old balance");
+  CHECK_THAT(session.hint().news, ContainsSubstring("CAP: Consistency or Availability"));
   CHECK(follow("write-b") == "Answered");
   CHECK(follow("heal") == "The bank has forgotten $100");
   follow("write-a");
   CHECK(session.at_moment());
   CHECK(follow("read-b") == "An old balance");
+  CHECK_THAT(session.hint().news, ContainsSubstring("PACELC: in a Partition"));
   CHECK(session.hint().ending);
 }
 
