@@ -42,7 +42,7 @@ class ClocksAndOrder : public ModelOfProtocol<ClocksAndOrder, StampedCopies> {
   Text headline(std::size_t write) const;
   /// By how much a node's clock is ahead.
   Time offset(NodeId node) const;
-  /// What the chosen clock gave an event: "120 ms", "[1 0 2]"
+  /// What the chosen clock gave an event, as the state has it in every language: "120 ms", "[1 0 2]"
   std::string stamp_text(std::size_t event) const;
   /// "40 ms ahead"
   std::string clock_words(NodeId node) const;

@@ -23,6 +23,7 @@ struct Desk {
   Box screen;  // without width: nobody sits there
   ImVec2 node, dial, reading;
   Align align = Align::centre;  // of the reading
+  float reading_width = 0;
 };
 
 struct Room {
@@ -52,6 +53,7 @@ Room room_in(const Box& area, bool three) {
     const float x = desk.screen.centre().x;
     desk.node = {x,
                  node == 2 ? room.saves.y - room.node_radius - 2 : bottom + room.node_radius + 6};
+    desk.reading_width = beside ? wall : width;
     if (beside) {
       desk.dial = {node == 0 ? all.x + wall / 2 - 5 : all.right() - wall / 2 + 5,
                    top + room.dial_radius + 2};
@@ -62,6 +64,7 @@ Room room_in(const Box& area, bool three) {
       desk.dial = {x - 46, all.y + 6 + room.dial_radius};
       desk.reading = {desk.dial.x + room.dial_radius + 6, desk.dial.y};
       desk.align = Align::left;
+      desk.reading_width = desk.screen.right() + 6 - desk.reading.x;
     }
   }
   if (!three) room.desks[2].screen.width = 0;
@@ -132,12 +135,12 @@ struct Newsroom {
     const auto [x, y] = desk.reading;
     canvas.text({x, y - 8}, reading,
                 {TextSize::small, counts && !counter ? theme.text_soft : theme.text, desk.align});
-    canvas.text(
-        {x, y + 8},
-        counter  ? texts::counts
-        : counts ? texts::clock_unused
-                 : model.clock_words(node),
-        {TextSize::small, ahead > 0 && !counts ? theme.red.text : theme.text_soft, desk.align});
+    canvas.text({x, y + 8},
+                counter  ? texts::counts
+                : counts ? texts::clock_unused
+                         : model.clock_words(node),
+                {TextSize::small, ahead > 0 && !counts ? theme.red.text : theme.text_soft,
+                 desk.align, desk.reading_width});
   }
 
   // A front page. The editor's own last headline stays in sight, struck through, once it is lost.
@@ -159,9 +162,11 @@ struct Newsroom {
     const float x = page.centre().x;
     float y = page.y;
     if (kept.empty())
-      canvas.text({x, y + pitch / 2}, texts::no_headline, {size, theme.text_soft, Align::centre});
+      canvas.text({x, y + pitch / 2}, texts::no_headline,
+                  {size, theme.text_soft, Align::centre, page.width + 4});
     for (const std::size_t save : kept) {
-      canvas.text({x, y + pitch / 2}, model.headline(save), {size, theme.text, Align::centre});
+      canvas.text({x, y + pitch / 2}, model.headline(save),
+                  {size, theme.text, Align::centre, page.width + 4});
       y += pitch;
     }
     y = page.y + lines * pitch;
@@ -191,6 +196,12 @@ struct Newsroom {
 
   // A vector is told by what it means.
   std::string stamp_words(std::size_t save) const {
+    if (model.stamp() == Stamp::bounded) {
+      const auto& bounds = model.event(save).bounded;
+      return fill(texts::stamped_between,
+                  {{"earliest", std::lround(to_milliseconds(bounds.earliest))},
+                   {"latest", std::lround(to_milliseconds(bounds.latest))}});
+    }
     if (model.stamp() != Stamp::vector) return fill(texts::stamped, {{"stamp", stamp_of(save)}});
     int seen = 0;
     for (const std::size_t other : saves)
@@ -232,11 +243,15 @@ struct Newsroom {
                                         : texts::saved_at_once,
                             {{"editor", model.editor(model.event(save).node)},
                              {"gap", ms_text(to_milliseconds(since))}}),
-                       Align::centre);
+                       Align::centre, width + gap - 6);
       canvas.text({card.centre().x, card.bottom() + 10}, stamp_words(save),
-                  {TextSize::small, is_gone(save) ? theme.red.text : theme.text, Align::centre});
+                  {TextSize::small, is_gone(save) ? theme.red.text : theme.text, Align::centre,
+                   width + gap - 6});
       if (model.stamp() == Stamp::vector && canvas.pointed_at(card)) {
-        canvas.tooltip(fill(texts::vector_tip, {{"stamp", stamp_of(save)}}));
+        const auto& vector = model.event(save).vector;
+        canvas.tooltip(
+            fill(texts::vector_tip,
+                 {{"first", vector.at(0)}, {"second", vector.at(1)}, {"third", vector.at(2)}}));
       }
       if (i + 1 == saves.size()) break;
       const float y = card.centre().y;

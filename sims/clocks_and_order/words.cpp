@@ -43,7 +43,7 @@ std::string ClocksAndOrder::quoted_headlines(const Writes& writes) const {
   for (const std::size_t write : writes) {
     all.push_back(fill(texts::in_quotes, {{"headline", headline(write)}}));
   }
-  return all.empty() ? texts::no_value : list_of(all);
+  return list_of(all);
 }
 
 std::string ClocksAndOrder::stamp_text(std::size_t of) const {
@@ -140,10 +140,13 @@ std::vector<Fact> ClocksAndOrder::facts() const {
 std::string ClocksAndOrder::describe() const {
   std::string text = hint().news;
   for (NodeId i = 0; i < nodes; ++i) {
-    text += fill(texts::node_has, {{"editor", editor(i)},
-                                   {"clock", clock_words(i)},
-                                   {"node", node(i)},
-                                   {"headlines", quoted_headlines(protocol_.values(i, stamp_))}});
+    const Writes kept = protocol_.values(i, stamp_);
+    append(text, {" ",
+                  fill(offset(i) > 0 ? texts::told_clock_ahead : texts::told_clock_right,
+                       {{"editor", editor(i)}, {"time", ms_text(to_milliseconds(offset(i)))}}),
+                  " ",
+                  fill(kept.empty() ? texts::told_no_headline : texts::told_headlines,
+                       {{"node", node(i)}, {"headlines", quoted_headlines(kept)}})});
   }
   return phrase({text, " ", facts_in_words(facts())});
 }
@@ -165,6 +168,7 @@ std::string ClocksAndOrder::explored() const {
                                      {"reversed", percent_text(study.reversed)},
                                      {"told", percent_text(study.told)},
                                      {"lost", percent_text(study.lost)}});
+    text += " ";
   }
   return text + texts::wait_words;
 }

@@ -206,7 +206,7 @@ std::vector<Lane> QuorumCalculator::lanes() const {
   for (const Message& message : record_.messages()) {
     nodes = std::max({nodes, message.from, message.to});
   }
-  return lanes_of({{texts::client}}, nodes);
+  return lanes_of({{texts::lane_shop}}, nodes);
 }
 
 std::vector<MessageKind> QuorumCalculator::message_kinds() const {

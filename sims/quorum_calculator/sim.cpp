@@ -71,10 +71,10 @@ void draw_rule(const Canvas& canvas, const Box& box, const QuorumCalculator& mod
   FactLine writes = line("writeTolerance"), reads = line("readTolerance");
   sum.sign = true;
   sum.rest =
-      fill(quorum.consistent() ? texts::more_than_n : texts::not_more_than_n, {{"n", quorum.n}});
-  if (model.must_meet() != quorum.consistent()) consistent.rest = texts::from_next_write;
+      fill(quorum.consistent() ? texts::remark_more : texts::remark_not_more, {{"n", quorum.n}});
+  if (model.must_meet() != quorum.consistent()) consistent.rest = texts::remark_next_write;
   if (model.down() > 0) {
-    writes.rest = reads.rest = fill(texts::some_are_down, {{"down", model.down()}});
+    writes.rest = reads.rest = fill(texts::remark_down, {{"down", model.down()}});
   }
   draw_card(canvas, box);
   const Box inside = box.shrunk(4).middle(720, 8);
@@ -100,8 +100,8 @@ void draw_rule(const Canvas& canvas, const Box& box, const QuorumCalculator& mod
     if (at.x + canvas.text_width(words, size) + canvas.text_width(rest, TextSize::small) > end) {
       size = TextSize::small;
     }
-    canvas.text(at, words, {size, colour});
-    at.x += canvas.text_width(words, size);
+    canvas.text(at, words, {size, colour, Align::left, end - at.x});
+    at.x += canvas.text_width(words, size) + 4;
     // What stands behind a line only adds to it, and gives way.
     const TextSize rest_size = sign && !small ? TextSize::body : TextSize::small;
     if (canvas.text_width(rest, rest_size) > end - at.x) continue;
@@ -159,8 +159,11 @@ void draw_availability(const Canvas& canvas, const Box& box, const QuorumCalcula
   const double up = model.node_availability();
   canvas.answer().lines = {fill(texts::with_each_up, {{"share", percent_text(up)}}),
                            facts_in_words({writes, reads})};
-  LineChart lines{
-      .series = {}, .x_max = 50, .y_max = 100, .x_name = texts::down_percent, .y_name = "%"};
+  LineChart lines{.series = {},
+                  .x_max = 50,
+                  .y_max = 100,
+                  .x_name = texts::down_percent,
+                  .y_name = texts::axis_percent};
   const auto add = [&](Text name, const Fact& now, const Hue& hue, auto availability) {
     const auto percent = [&](double down) {
       return 100 * availability(model.quorum(), 1 - down / 100);

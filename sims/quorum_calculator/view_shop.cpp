@@ -86,7 +86,9 @@ DrawnNode replica_of(const Canvas& canvas, const Shop& shop, const Store& store,
           .glow = canvas.glide(phrase({"lit ", node}), wrote || read ? 1.f : 0.f, 0.3f),
           .down = !up,
           .tip = fill(up ? texts::take_down : texts::bring_up,
-                      {{"node", node_name(node)}, {"version", store.version(node)}}),
+                      {{"node", node_name(node)},
+                       {"version", store.version(node)},
+                       {"price", price_of(store.version(node))}}),
           .control = phrase({node_id(node), "-down"})};
 }
 
@@ -142,22 +144,27 @@ void draw_display(const Canvas& canvas, const Box& box, Text name, const Display
   if (box.height > 60) {
     const Box glass = draw_screen(canvas, box, name, shown.hue);
     const auto [x, y] = glass.centre();
-    const float half = canvas.text_width(shown.price, TextSize::title) / 2;
+    const float half =
+        std::min(canvas.text_width(shown.price, TextSize::title), glass.width - 38) / 2;
     draw_cup(canvas, {x - half - 7, y - 10}, soft);
-    canvas.text({x + 18, y - 10}, shown.price, {TextSize::title, colour, Align::centre});
-    canvas.text({x, y + 18}, shown.note, {TextSize::small, soft, Align::centre});
+    canvas.text({x + 18, y - 10}, shown.price,
+                {TextSize::title, colour, Align::centre, glass.width - 38});
+    canvas.text({x, y + 18}, shown.note, {TextSize::small, soft, Align::centre, glass.width + 4});
     return;
   }
   const float y = box.centre().y;
   const Box glass{box.x + 56, box.y + 3, box.width - 59, box.height - 6};
   canvas.framed(box, shown.hue, 9);
   canvas.rounded(glass, theme.card, 6);
-  canvas.text({box.x + 29, y}, name, {TextSize::small, shown.hue.ink, Align::centre});
+  canvas.text({box.x + 29, y}, name, {TextSize::small, shown.hue.ink, Align::centre, 52});
   const bool tall = box.height > 32;
   if (tall) draw_cup(canvas, {glass.x + 19, y - 1}, soft);
-  canvas.text({glass.x + (tall ? 41.f : 10.f), y}, shown.price,
-              {tall ? TextSize::title : TextSize::strong, colour});
-  canvas.text({glass.right() - 8, y}, shown.note, {TextSize::small, soft, Align::right});
+  const float left = glass.x + (tall ? 41.f : 10.f), right = glass.right() - 8;
+  const TextSize size = tall ? TextSize::title : TextSize::strong;
+  canvas.text({left, y}, shown.price, {size, colour});
+  canvas.text({right, y}, shown.note,
+              {TextSize::small, soft, Align::right,
+               right - left - canvas.text_width(shown.price, size) - 4});
 }
 
 // The copies that nobody waits for stop before their nodes, until they are let go.

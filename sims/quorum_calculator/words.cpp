@@ -13,13 +13,24 @@ namespace texts = quorum_calculator_texts;
 
 namespace {
 
-std::string names_of(std::vector<int> nodes) {
+// "1, 3 and 4"
+std::string numbers_of(std::vector<int> nodes) {
   std::sort(nodes.begin(), nodes.end());
-  return node_names(nodes, true);
+  for (int& node : nodes) ++node;
+  return list_of_numbers(nodes);
 }
 
 int count(const std::vector<int>& nodes) {
   return static_cast<int>(nodes.size());
+}
+
+// A sentence about a request: some of its nodes, its price, and how many have answered.
+std::string told_of(Text sentence, const Request& request, const std::vector<int>& nodes) {
+  return fill(sentence, {{"count", count(nodes)},
+                         {"numbers", numbers_of(nodes)},
+                         {"price", price_of(request.version)},
+                         {"answers", count(request.answered)},
+                         {"needed", request.needed}});
 }
 
 bool is_in(const std::optional<Request>& request, int node) {
@@ -54,29 +65,22 @@ void QuorumCalculator::note(const Store::News& news, Milliseconds at) {
   };
   if (!news.request) {
     return mark(MarkKind::write, "copies-arrived",
-                fill(texts::copies_arrived, {{"version", store_.latest()}}));
+                fill(texts::copies_arrived, {{"price", price_of(store_.latest())}}));
   }
   const Request& request = *news.request;
-  const std::string nodes = names_of(request.answered);
-  const int answers = count(request.answered);
+  const auto told = [&](Text words) { return told_of(words, request, request.answered); };
   if (request.is_write && request.succeeded) {
-    mark(MarkKind::settled, "write-acknowledged",
-         fill(texts::write_acknowledged, {{"version", request.version}, {"nodes", nodes}}));
+    mark(MarkKind::settled, "write-acknowledged", told(texts::write_acknowledged));
   } else if (request.is_write) {
-    mark(MarkKind::lost, "write-failed",
-         fill(texts::write_failed_mark,
-              {{"version", request.version}, {"answers", answers}, {"needed", request.needed}}));
+    mark(MarkKind::lost, "write-failed", told(texts::write_failed_mark));
   } else if (!request.succeeded) {
-    mark(MarkKind::lost, "read-failed",
-         fill(texts::read_failed_mark, {{"answers", answers}, {"needed", request.needed}}));
+    mark(MarkKind::lost, "read-failed", told(texts::read_failed_mark));
   } else if (request.stale()) {
     was_stale_ = true;
-    mark(MarkKind::conflict, "stale-read",
-         fill(texts::read_stale,
-              {{"nodes", nodes}, {"version", request.version}, {"latest", request.confirmed}}));
+    // The hints begin with the words of these two marks, so a screen reader says them once.
+    mark(MarkKind::conflict, "stale-read", told(texts::read_stale));
   } else {
-    mark(MarkKind::settled, "fresh-read",
-         fill(texts::read_fresh, {{"nodes", nodes}, {"version", request.version}}));
+    mark(MarkKind::settled, "fresh-read", told(texts::read_fresh));
   }
 }
 
@@ -102,16 +106,17 @@ std::vector<Fact> QuorumCalculator::facts() const {
 }
 
 std::string QuorumCalculator::said(const Fact& fact) {
-  return fill(fact.id == "sum"                 ? texts::is
-              : fact.id.ends_with("Tolerance") ? texts::can_lose
-                                               : texts::tells,
+  if (fact.id.ends_with("Tolerance")) {
+    return fill(texts::can_lose, {{"fact", fact.label}, {"count", static_cast<int>(*fact.value)}});
+  }
+  return fill(fact.id == "sum" ? texts::is : texts::tells,
               {{"fact", fact.label}, {"value", value_text(fact)}});
 }
 
 std::vector<Fact> QuorumCalculator::waits() const {
   const auto& wars = this->wars();
   const auto time = [](const char* id, Text label, double value) {
-    return Fact{id, label, value, {"ms", 1, value < 100 ? 2 : 0}};
+    return Fact{id, label, value, {milliseconds_unit.name, 1, value < 100 ? 2 : 0}};
   };
   return {time("freshAfter", "", wars.t_visibility(0.999)),
           time("slowReads", texts::slow_reads, wars.read_latency(0.999)),
@@ -163,16 +168,17 @@ void QuorumCalculator::state(Json& json) const {
 
 std::string QuorumCalculator::describe() const {
   const auto facts = this->facts();
-  std::string text =
-      fill(texts::rule, {{"n", quorum_.n},
-                         {"sum", said(find_fact(facts, "sum"))},
-                         {"more", quorum_.consistent() ? texts::more_than : texts::not_more_than},
-                         {"consistent", said(find_fact(facts, "consistent"))},
-                         {"write", said(find_fact(facts, "writeTolerance"))},
-                         {"read", said(find_fact(facts, "readTolerance"))}});
+  std::string text = fill(quorum_.consistent() ? texts::told_more : texts::told_not_more,
+                          {{"n", quorum_.n}, {"sum", quorum_.w + quorum_.r}});
   const auto say = [&text](Text sentence, NamedValues values) {
     append(text, {" ", fill(sentence, values)});
   };
+  const auto tell = [&text](Text sentence, const Request& request, const std::vector<int>& nodes) {
+    append(text, {" ", told_of(sentence, request, nodes)});
+  };
+  for (const char* id : {"consistent", "writeTolerance", "readTolerance"}) {
+    say(texts::full_stop, {{"sentence", said(find_fact(facts, id))}});
+  }
   if (must_meet() != quorum_.consistent()) {
     say(texts::verdict_from_next_write, {{"needed", store_.waited_for()}});
   }
@@ -182,30 +188,21 @@ std::string QuorumCalculator::describe() const {
   const auto &write = store_.last_write(), &read = store_.last_read();
   if (!write && !read) return text;
   if (write && !write->over) {
-    say(texts::told_write_goes, {{"version", write->version},
+    say(texts::told_write_goes, {{"price", price_of(write->version)},
                                  {"n", quorum_.n},
                                  {"answers", count(write->answered)},
                                  {"needed", write->needed}});
   } else if (write) {
-    say(write->succeeded ? texts::told_write : texts::told_write_failed,
-        {{"version", write->version},
-         {"nodes", names_of(write->answered)},
-         {"needed", write->needed}});
+    tell(write->succeeded ? texts::told_write : texts::told_write_failed, *write, write->answered);
   }
   if (write && write->over && store_.late() > 0) say(texts::told_late, {{"late", store_.late()}});
   if (!read) return text;
-  const std::string asked = names_of(read->asked);
-  if (!read->over) {
-    say(texts::told_read_goes, {{"nodes", asked}});
-  } else if (!read->succeeded) {
-    say(texts::told_read_failed,
-        {{"nodes", asked}, {"answered", names_of(read->answered)}, {"needed", read->needed}});
-  } else {
-    say(read->stale() ? texts::told_read_stale : texts::told_read_fresh,
-        {{"nodes", asked}, {"version", read->version}});
-  }
-  const std::vector<int> both = green();
-  if (!both.empty()) say(texts::told_both, {{"nodes", names_of(both)}});
+  tell(!read->over        ? texts::told_read_goes
+       : !read->succeeded ? texts::told_read_failed
+       : read->stale()    ? texts::told_read_stale
+                          : texts::told_read_fresh,
+       *read, read->asked);
+  if (const std::vector<int> both = green(); !both.empty()) tell(texts::told_both, *read, both);
   return text;
 }
 
@@ -323,11 +320,9 @@ Hint QuorumCalculator::next_step_after(const Request& read) const {
   if (was_stale_ && must_meet() && !both.empty()) {
     return {.news = fill(texts::always_meets, {{"price", price}}), .ending = true};
   }
-  const std::string news =
-      (store_.missed().empty() && w < n) || both.empty()
-          ? fresh_news(read)
-          : fill(texts::fresh_by_rule,
-                 {{"price", price}, {"nodes", names_of(both)}, {"count", count(both)}});
+  const std::string news = (store_.missed().empty() && w < n) || both.empty()
+                               ? fresh_news(read)
+                               : told_of(texts::fresh_by_rule, read, both);
   if (store_.late() == 0 && w < n) {
     return {.news = news,
             .words = texts::press_write_now,

@@ -304,12 +304,12 @@ TEST_CASE("The words tell what happened", "[quorum-calculator]") {
   set(sim, 3, 1, 1);
   CHECK_THAT(sim.describe(), ContainsSubstring("W + R = 2, not more than N"));
   CHECK_THAT(sim.describe(), ContainsSubstring("Write fault tolerance: can lose 2\u00a0nodes"));
-  CHECK_THAT(sim.describe(), !ContainsSubstring("last read"));
+  CHECK_THAT(sim.describe(), !ContainsSubstring("The till asked"));
   press(sim, "simulate-stale-read");
-  CHECK_THAT(sim.describe(), ContainsSubstring("Write v2 is on its way to all 3 replicas"));
+  CHECK_THAT(sim.describe(), ContainsSubstring("The price $5 is on its way to all 3 replicas"));
   sim.advance(long_enough);
-  CHECK_THAT(sim.describe(), ContainsSubstring("version 2, was acknowledged by node "));
-  CHECK_THAT(sim.describe(), ContainsSubstring("returned version 1: stale"));
+  CHECK_THAT(sim.describe(), ContainsSubstring("$5, was confirmed by node "));
+  CHECK_THAT(sim.describe(), ContainsSubstring("got the old $4"));
   const std::string before = sim.prompt();
   set(sim, 3, 2, 2);
   CHECK(sim.prompt() != before);

@@ -32,19 +32,19 @@ TEST_CASE("One replica is down, two are", "[quorum-calculator]") {
 TEST_CASE("A write and a read are marked when they are answered", "[quorum-calculator]") {
   const auto session = play::open(sim, "?do=simulate-write@0,simulate-read@3&at=6");
   CHECK_THAT(history(*session),
-             ContainsSubstring(
-                 R"("id":"write-acknowledged","words":"Write v2 was acknowledged by nodes )") &&
-                 ContainsSubstring(R"("id":"fresh-read","words":"Read of nodes )"));
+             ContainsSubstring(R"("id":"write-acknowledged","words":"Nodes )") &&
+                 ContainsSubstring(R"("id":"fresh-read","words":"The till shows $5")"));
 }
 
 TEST_CASE("A write without enough acknowledgements is told to have failed", "[quorum-calculator]") {
   const auto session = play::open(sim, "?n=3&w=2&r=1&do=simulate-write@0,drop=m1@0.1&at=4");
   const Model& model = session->model();
   CHECK_THAT(play::state(model), ContainsSubstring(R"("outcome":"write-failed")"));
-  CHECK_THAT(model.describe(), ContainsSubstring("The write failed: version 2 was acknowledged") &&
-                                   ContainsSubstring("; it needed 2."));
+  CHECK_THAT(model.describe(),
+             ContainsSubstring("The write failed: 1 of 2 nodes confirmed $5 in time."));
   CHECK_THAT(model.prompt(), ContainsSubstring("nothing takes back what has arrived"));
-  CHECK_THAT(history(*session), ContainsSubstring("Write v2 failed, acknowledged by 1 of 2 nodes"));
+  CHECK_THAT(history(*session),
+             ContainsSubstring("The write of $5 failed: 1 of 2 nodes confirmed it"));
 }
 
 TEST_CASE("A read without enough answers is told to have failed", "[quorum-calculator]") {
@@ -52,14 +52,14 @@ TEST_CASE("A read without enough answers is told to have failed", "[quorum-calcu
       sim, "?n=3&w=2&r=2&do=simulate-write@0,simulate-read@2,drop=m6@2.1,drop=m7@2.1&at=4");
   const Model& model = session->model();
   CHECK_THAT(play::state(model), ContainsSubstring(R"("outcome":"read-failed","lastRead":null)"));
-  CHECK_THAT(model.describe(), ContainsSubstring("and was answered by no node; it needed 2."));
-  CHECK_THAT(history(*session), ContainsSubstring("Read failed, answered by 0 of 2 nodes"));
+  CHECK_THAT(model.describe(), ContainsSubstring("and 0 of 2 answered."));
+  CHECK_THAT(history(*session), ContainsSubstring("The read failed: 0 of 2 nodes answered"));
 }
 
 TEST_CASE("A stale read is marked as a conflict", "[quorum-calculator]") {
   const auto session = play::open(sim, "?w=2&r=2&do=simulate-stale-read@0&at=5");
   CHECK(session->record().marks().back().kind == MarkKind::conflict);
-  CHECK(session->record().marks().back().words.ends_with(" returned v1, which is older than v2"));
+  CHECK(session->record().marks().back().words == "The till shows the old $4");
 }
 
 TEST_CASE("A write that is refused is marked with how many nodes are up", "[quorum-calculator]") {
