@@ -329,10 +329,10 @@ TEST_CASE("A message under way can be dropped, by the command of a run", "[sessi
   press(session, "simulate-write");
   CHECK(session.find("drop")->choices().size() == 5);
   CHECK_THAT(session.find("drop")->choices()[0].label,
-             ContainsSubstring("m1, Write from Client to Node "));
+             ContainsSubstring("m1, Write from Shop to Node "));
   advance(session, 0.1);
   set(session, "drop", "m1");
-  CHECK_THAT(history(session), ContainsSubstring("Dropped m1, Write from Client to Node"));
+  CHECK_THAT(history(session), ContainsSubstring("Dropped m1, Write from Shop to Node"));
   CHECK(session.find("drop")->choices().size() == 4);
   advance(session, 4);
   CHECK_THAT(words(session), ContainsSubstring("The write failed"));
