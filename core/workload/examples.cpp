@@ -197,10 +197,19 @@ struct OneCopyNode {
       return context.send("n1", call.body->with("client", call.src.substr(1)));
     }
     const std::string client = context.member("client");
-    if (call.node != 0) return context.send('c' + client, *call.body);
+    if (call.node != 0) return context.send('c' + client, for_client(*call.body));
     if (context.number("msg_id") <= disk.done[client]) return;
     disk.done[client] = context.number("msg_id");
     context.send(call.src, disk.store.answer(*call.body).with("client", client));
+  }
+
+  // An answer with a member too many is malformed.
+  static Body for_client(const Body& answer) {
+    Body body = Body::of(answer.type());
+    for (const auto& [name, json] : answer.members) {
+      if (name != "type" && name != "client") body = body.with(name, json);
+    }
+    return body;
   }
 };
 

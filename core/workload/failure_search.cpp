@@ -28,9 +28,12 @@ void FailureSearch::step(Program& program) {
   ++next_.seed;
   if (!found_) {
     done_ = tries_ == seeds_;
-    if (run.verdict.passed()) return;
+    if (run.verdict.passed()) {
+      if (!remarked_ && !run.remarks.empty()) remarked_ = run.settings;
+      return;
+    }
     // A run that ended early is as short as it can be.
-    done_ = run.verdict.kind < Verdict::no_answer || next_.operations == 1;
+    done_ = run.verdict.kind <= Verdict::no_setup || next_.operations == 1;
     found_ = std::move(run);
     next_.operations = 1;
     tries_ = 0;

@@ -1,212 +1,19 @@
 #include "judge.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 
-#include "../history/compare_and_set.hpp"
 #include "../order/stable_sort.hpp"
-#include "requests.hpp"
+#include "checkers.hpp"
 
 namespace distributed::workload {
 namespace {
 
 using Places = std::vector<std::size_t>;
 
-// The operations of one kind that succeeded, in the order of their answers.
-Places confirmed(const Run& run, Operation::Kind kind) {
-  Places places;
-  for (std::size_t i = 0; i < run.operations.size(); ++i) {
-    const Operation& operation = run.operations[i];
-    if (operation.kind == kind && operation.outcome == Operation::ok) places.push_back(i);
-  }
-  stable_sort(places, [&](std::size_t a, std::size_t b) {
-    return run.operations[a].answer < run.operations[b].answer;
-  });
-  return places;
-}
-
-Verdict shown_by(const Operation& operation, Verdict verdict) {
-  verdict.at = operation.ended_at;
-  verdict.node = operation.node;
-  verdict.message = operation.answer != 0 ? operation.answer : operation.request;
-  return verdict;
-}
-
-Verdict judge_echo(const Run& run) {
-  for (const std::size_t i : confirmed(run, Operation::echo)) {
-    const Operation& echo = run.operations[i];
-    if (echo.result == echo.argument) continue;
-    return shown_by(echo, {.kind = Verdict::wrong_echo,
-                           .operations = {i},
-                           .value = echo.result,
-                           .expected = echo.argument});
-  }
-  return {};
-}
-
-Verdict judge_ids(const Run& run) {
-  std::map<std::string_view, std::size_t> given;
-  for (const std::size_t i : confirmed(run, Operation::generate)) {
-    const Operation& generate = run.operations[i];
-    const std::size_t first = given.emplace(generate.result, i).first->second;
-    if (first == i) continue;
-    return shown_by(
-        generate,
-        {.kind = Verdict::duplicate_id, .operations = {first, i}, .value = generate.result});
-  }
-  return {};
-}
-
-// What the reads say about each broadcast.
-struct Spread {
-  struct OfMessage {
-    std::size_t broadcast = 0;
-    Time known_at = simulation::never;  // confirmed, or read for the first time
-    Time last_absent = -1;              // the calls of reads
-    Time last_present = -1;
-    std::optional<std::size_t> missed_by{};  // the first final read that lacks it
-  };
-  std::vector<OfMessage> messages;
-  Verdict invented;
-};
-
-Spread spread_of(const Run& run) {
-  Spread spread;
-  std::map<std::string_view, std::size_t> sent;
-  for (std::size_t i = 0; i < run.operations.size(); ++i) {
-    const Operation& operation = run.operations[i];
-    if (operation.kind != Operation::broadcast) continue;
-    sent.emplace(operation.argument, spread.messages.size());
-    spread.messages.push_back(
-        {i, operation.outcome == Operation::ok ? operation.ended_at : simulation::never});
-  }
-  for (const std::size_t i : confirmed(run, Operation::read)) {
-    const Operation& read = run.operations[i];
-    std::vector<bool> present(spread.messages.size());
-    for (const auto item : json_items(read.result).value_or(std::vector<std::string_view>{})) {
-      const auto found = sent.find(item);
-      if (found != sent.end() &&
-          run.operations[spread.messages[found->second].broadcast].called_at <= read.ended_at) {
-        present[found->second] = true;
-      } else if (spread.invented.passed()) {
-        spread.invented = shown_by(
-            read,
-            {.kind = Verdict::invented_message, .operations = {i}, .value = std::string(item)});
-      }
-    }
-    for (std::size_t m = 0; m < present.size(); ++m) {
-      Spread::OfMessage& message = spread.messages[m];
-      Time& last = present[m] ? message.last_present : message.last_absent;
-      last = std::max(last, read.called_at);
-      if (present[m]) message.known_at = std::min(message.known_at, read.ended_at);
-      if (!present[m] && read.final && !message.missed_by) message.missed_by = i;
-    }
-  }
-  return spread;
-}
-
-Verdict judge_broadcast(const Run& run) {
-  const Spread spread = spread_of(run);
-  if (!spread.invented.passed()) return spread.invented;
-  Verdict first;
-  for (const Spread::OfMessage& message : spread.messages) {
-    if (!message.missed_by || message.known_at == simulation::never) continue;
-    const Operation& read = run.operations[*message.missed_by];
-    if (!first.passed() && first.at <= read.ended_at) continue;
-    first = shown_by(read, {.kind = Verdict::lost_message,
-                            .operations = {message.broadcast, *message.missed_by},
-                            .value = run.operations[message.broadcast].argument});
-  }
-  return first;
-}
-
-Verdict judge_counter(const Run& run) {
-  Verdict verdict{.kind = Verdict::wrong_sum, .operations = {0}};
-  std::vector<bool> possible{true};  // whether some of the unknown adds have this sum
-  for (std::size_t i = 0; i < run.operations.size(); ++i) {
-    const Operation& add = run.operations[i];
-    if (add.kind != Operation::add || add.outcome == Operation::failed) continue;
-    const std::int64_t delta = whole_number(add.argument).value_or(0);
-    verdict.operations.push_back(i);
-    verdict.most += delta;
-    if (add.outcome == Operation::ok) {
-      verdict.least += delta;
-      continue;
-    }
-    const auto step = static_cast<std::size_t>(delta);
-    possible.resize(possible.size() + step);
-    for (std::size_t sum = possible.size(); sum-- > step;) {
-      if (possible[sum - step]) possible[sum] = true;
-    }
-  }
-  for (const std::size_t i : confirmed(run, Operation::read)) {
-    const Operation& read = run.operations[i];
-    const std::int64_t sum = whole_number(read.result).value_or(-1);
-    if (!read.final || (sum >= verdict.least && sum <= verdict.most &&
-                        possible[static_cast<std::size_t>(sum - verdict.least)])) {
-      continue;
-    }
-    verdict.operations[0] = i;
-    verdict.value = read.result;
-    return shown_by(read, verdict);
-  }
-  return {};
-}
-
-Verdict judge_register(const Run& run) {
-  using history::CasOperation;
-  // Maelstrom, too, takes a read of null for a key that does not exist.
-  std::map<std::string_view, std::size_t> numbers{{"", 0}, {"null", 0}};
-  const auto number = [&](std::string_view json) {
-    return static_cast<std::int64_t>(numbers.emplace(json, numbers.size()).first->second);
-  };
-  history::CasHistory history;
-  Places places;
-  for (std::size_t i = 0; i < run.operations.size(); ++i) {
-    const Operation& operation = run.operations[i];
-    if (operation.outcome == Operation::failed && !tells_of_register(operation)) continue;
-    const bool reads = operation.kind == Operation::read;
-    places.push_back(i);
-    history.push_back({.kind = reads                                    ? CasOperation::read
-                               : operation.kind == Operation::write     ? CasOperation::write
-                               : operation.outcome == Operation::failed ? CasOperation::refused
-                                                                        : CasOperation::cas,
-                       .from = number(operation.from),
-                       .value = number(reads ? operation.result : operation.argument),
-                       .call = operation.called_at});
-    if (operation.outcome != Operation::unknown) history.back().answer = operation.ended_at;
-  }
-  const auto answer = history::decide_linearizable(history).answer;
-  if (answer == history::Verdict::yes) return {};
-  if (answer == history::Verdict::undecided) {
-    return {.kind = Verdict::undecided, .at = run.ended_at};
-  }
-  Verdict verdict{.kind = Verdict::not_linearizable};
-  for (const std::size_t i : history::contradicting(history)) {
-    verdict.operations.push_back(places[i]);
-    const Operation& operation = run.operations[places[i]];
-    if (operation.answer > verdict.message) verdict = shown_by(operation, verdict);
-  }
-  return verdict;
-}
-
-Verdict judge_answers(const Run& run) {
-  switch (run.settings.workload) {
-    case Workload::echo:
-      return judge_echo(run);
-    case Workload::unique_ids:
-      return judge_ids(run);
-    case Workload::broadcast:
-      return judge_broadcast(run);
-    case Workload::g_counter:
-      return judge_counter(run);
-    default:
-      return judge_register(run);
-  }
-}
-
 // The first request that was never answered, not even late, although nothing went wrong.
-Verdict judge_silence(const Run& run) {
+Verdict first_silence(const Run& run) {
   if (run.settings.workload == Workload::lin_kv || !run.faults.empty()) return {};
   std::map<std::uint32_t, std::int64_t> answered;  // each client's highest in_reply_to
   for (const Message& message : run.messages) {
@@ -225,6 +32,51 @@ Verdict judge_silence(const Run& run) {
     return shown_by(operation, {.kind = Verdict::no_answer, .operations = {i}});
   }
   return {};
+}
+
+// Why the operation at that place did not succeed, or if `never`, why none of its kind did.
+Verdict explain(const Run& run, std::size_t place, bool never) {
+  const Operation& operation = run.operations[place];
+  const auto is_alike = [&](std::size_t other) {
+    return run.operations[other].kind == operation.kind;
+  };
+  for (const Verdict& remark : run.remarks) {
+    const bool fits =
+        remark.kind == Verdict::not_a_reply
+            ? operation.answer == 0
+            : std::any_of(remark.operations.begin(), remark.operations.end(), is_alike);
+    if (fits) return remark;
+  }
+  if (never) {
+    // No fault excuses the last try.
+    for (place = run.operations.size() - 1; !is_alike(place);) --place;
+  }
+  Verdict verdict = unserved(run, place);
+  if (verdict.kind == Verdict::only_errors && !never) verdict.kind = Verdict::refused_echo;
+  return verdict;
+}
+
+// Each kind of request must succeed once, and each echo.
+Verdict judge_successes(const Run& run) {
+  std::array<bool, Operation::cas + 1> succeeded{};
+  for (const Operation& operation : run.operations) {
+    if (operation.outcome == Operation::ok) succeeded[operation.kind] = true;
+  }
+  for (std::size_t i = 0; i < run.operations.size(); ++i) {
+    const Operation& operation = run.operations[i];
+    const bool never = !succeeded[operation.kind];
+    if (never || (operation.kind == Operation::echo && operation.outcome != Operation::ok)) {
+      return explain(run, i, never);
+    }
+  }
+  return {};
+}
+
+// Of two failures, that which tells more: a malformed answer, then a wrong one, then a missing one.
+Verdict more_telling(const Verdict& of_successes, const Verdict& of_answers) {
+  if (of_successes.passed()) return of_answers;
+  const bool is_wrong = !of_answers.passed() && of_answers.kind < Verdict::never_read;
+  return is_wrong && of_successes.kind >= Verdict::no_answer ? of_answers : of_successes;
 }
 
 Places restarts_during(const Run& run, const Verdict& verdict) {
@@ -248,14 +100,8 @@ Places restarts_during(const Run& run, const Verdict& verdict) {
 }
 
 std::vector<Time> delays_of(const Run& run) {
+  if (run.settings.workload == Workload::broadcast) return stable_latencies(run);
   std::vector<Time> delays;
-  if (run.settings.workload == Workload::broadcast) {
-    for (const Spread::OfMessage& message : spread_of(run).messages) {
-      if (message.last_present <= message.last_absent) continue;
-      delays.push_back(std::max<Time>(0, message.last_absent - message.known_at));
-    }
-    return delays;
-  }
   for (const Operation& operation : run.operations) {
     if (operation.answer != 0) delays.push_back(operation.ended_at - operation.called_at);
   }
@@ -264,17 +110,28 @@ std::vector<Time> delays_of(const Run& run) {
 
 }  // namespace
 
-Verdict judge(const Run& run) {
-  Verdict verdict = run.verdict;
-  if (verdict.passed() || verdict.kind == Verdict::no_answer ||
-      verdict.kind == Verdict::only_errors) {
-    Verdict found = judge_answers(run);
-    if (found.passed()) found = judge_silence(run);
-    if (!found.passed()) verdict = std::move(found);
+Verdict unserved(const Run& run, std::size_t place) {
+  const Operation& operation = run.operations[place];
+  return shown_by(operation, {.kind = operation.code ? Verdict::only_errors : Verdict::no_answer,
+                              .operations = {place},
+                              .value = operation.code ? std::to_string(*operation.code) : ""});
+}
+
+void judge(Run& run) {
+  if (!run.verdict.passed()) {
+    run.remarks.clear();
+  } else {
+    const Findings findings = check_answers(run);
+    for (const Verdict& remark : {findings.remark, first_silence(run)}) {
+      if (!remark.passed()) run.remarks.push_back(remark);
+    }
+    stable_sort(run.remarks, [](const Verdict& a, const Verdict& b) { return a.at < b.at; });
+    run.verdict = more_telling(judge_successes(run), findings.failure);
+    std::erase_if(run.remarks,
+                  [&](const Verdict& remark) { return remark.kind == run.verdict.kind; });
   }
-  if (verdict.passed()) verdict.at = run.ended_at;
-  verdict.restarts = restarts_during(run, verdict);
-  return verdict;
+  if (run.verdict.passed()) run.verdict.at = run.ended_at;
+  run.verdict.restarts = restarts_during(run, run.verdict);
 }
 
 Figures measure(const Run& run) {

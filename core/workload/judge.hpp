@@ -1,29 +1,37 @@
 #pragma once
 // Judges and measures a finished run by what its clients saw. run_workload does both.
 //
-//   run.verdict = judge(run);
+//   judge(run);
 //   run.figures = measure(run);
 //
-//   echo        each answer has what was sent
+// A run passes if Maelstrom would call its history valid; what it calls unknown does not pass.
+//
+//   all         each kind of request succeeds at least once; a malformed answer is no success
+//   echo        each request is answered with what was sent
 //   unique-ids  no two answers have the same id
-//   broadcast   each final read has every message that was confirmed, or read anywhere
+//   broadcast   the read that is called last has each message that was confirmed or read before,
+//               and has at least one
 //   g-counter   each final read is the sum of the confirmed adds and of any of the unknown ones
-//   lin-kv      the operations are linearizable (history/compare_and_set.hpp)
+//   lin-kv      the operations are linearizable (history/compare_and_set.hpp), leaving out those that
+//               failed and reads of null
 //
-// These are Maelstrom's rules. This judge is stricter in four ways. A read must not have a message
-// that nobody broadcast. A cas that is refused with error 20 or 22 must be right about the value.
-// Each node must answer after the faults. And in a run without faults each request must be answered
-// at some time, except by the register, which may be choosing a leader.
+// What Maelstrom lets pass, but is still wrong, becomes a remark: a malformed answer; a message that
+// nobody broadcast, or that an earlier final read lacks; an error 20 or 22 or a null that is not true
+// of the register; a node that serves no request after the faults; and in a run without faults a request
+// that is never answered, except by the register, which may be choosing a leader.
 //
-// Source: jepsen-io/maelstrom, src/maelstrom/workload/; for stable latencies, Jepsen's `set-full`.
+// Source: jepsen-io/maelstrom, src/maelstrom/{core,client}.clj and workload/; the checkers `stats`,
+// `set-full` and `unique-ids` of jepsen-io/jepsen; the model `cas-register` of jepsen-io/knossos.
 
 #include "run.hpp"
 
 namespace distributed::workload {
 
-/// A verdict that ended the run early stays, unless it is only about missing answers and the
-/// answers that came are wrong.
-Verdict judge(const Run& run);
+/// Sets the verdict, unless one has ended the run early, and completes the remarks.
+void judge(Run& run);
+
+/// That the operation at this place got an error, or no answer.
+Verdict unserved(const Run& run, std::size_t place);
 
 /// The run's figures, completed by those that follow from its operations.
 Figures measure(const Run& run);

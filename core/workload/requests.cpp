@@ -25,7 +25,7 @@ Body Requests::make(Operation& operation) {
       return with_argument("value", std::to_string(++values_));
     case Operation::cas:
       // Most expect the value that a client saw last, and so have a good chance.
-      operation.from = uniform_below(chance_, 4) > 0
+      operation.from = operation.final || uniform_below(chance_, 4) > 0
                            ? last_seen_
                            : std::to_string(values_ - std::min(values_, uniform_below(chance_, 3)));
       body = body.with("from", operation.from);
@@ -51,24 +51,28 @@ Verdict Requests::take_answer(Operation& operation, const Body& answer) {
                            : operation.kind != Operation::read     ? ""
                            : workload_ == Workload::broadcast      ? "messages"
                                                                    : "value";
-  if (!name.empty()) {
-    const std::string_view result = answer.member(name);
-    if (result.empty() || (workload_ == Workload::broadcast && !result.starts_with('[')) ||
-        (workload_ == Workload::g_counter && !whole_number(result))) {
-      return {.kind = Verdict::bad_member, .value = std::string(result), .expected = name};
-    }
-    operation.result = result;
+  std::string_view result = name.empty() ? "" : answer.member(name);
+  // Maelstrom's schema of a list also takes null.
+  if (workload_ == Workload::broadcast && result == "null") result = "[]";
+  if (!name.empty() &&
+      (result.empty() || (workload_ == Workload::broadcast && !result.starts_with('[')) ||
+       (workload_ == Workload::g_counter && !whole_number(result)))) {
+    return {.kind = Verdict::bad_member, .value = std::string(result), .expected = name};
   }
+  for (const auto& [member, json] : answer.members) {
+    if (member == "msg_id") {
+      if (!whole_number(json))
+        return {.kind = Verdict::bad_member, .value = json, .expected = member};
+    } else if (member != "type" && member != "in_reply_to" && (name.empty() || member != name)) {
+      return {.kind = Verdict::extra_member, .value = member};
+    }
+  }
+  operation.result = result;
   operation.outcome = Operation::ok;
   const std::string& seen =
       operation.kind == Operation::read ? operation.result : operation.argument;
   if (whole_number(seen)) last_seen_ = seen;
   return {};
-}
-
-bool Requests::served(const Operation& operation) const {
-  return operation.outcome == Operation::ok ||
-         (workload_ == Workload::lin_kv && tells_of_register(operation));
 }
 
 bool tells_of_register(const Operation& operation) {

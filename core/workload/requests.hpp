@@ -21,12 +21,9 @@ class Requests {
   /// echoed, broadcast or written twice, so each answer shows where its value came from.
   Body make(Operation& operation);
 
-  /// Sets the operation's outcome. The verdict is wrong_type or bad_member if the answer has the
-  /// wrong form, and ok otherwise.
+  /// Sets the operation's outcome. The verdict says how the answer is malformed, if it is: the outcome
+  /// is unknown then.
   Verdict take_answer(Operation& operation, const Body& answer);
-
-  /// Whether the node did its work: the outcome is ok, or the register refused for a good reason.
-  bool served(const Operation& operation) const;
 
  private:
   Workload workload_;

@@ -5,6 +5,7 @@
 
 #include "../order/stable_sort.hpp"
 #include "../text/error.hpp"
+#include "checkers.hpp"
 #include "judge.hpp"
 #include "machines.hpp"
 #include "plan.hpp"
@@ -87,7 +88,7 @@ class Director {
   }
 
  private:
-  enum class Stage : std::uint8_t { planned, second_chance, final, over };
+  enum class Stage : std::uint8_t { planned, second_chance, final, last_read, over };
 
   struct Event {
     enum Kind : std::uint8_t { proceed, start, fault_begins, fault_ends, timeout, setup_late };
@@ -183,8 +184,10 @@ class Director {
       if (!free(node)) return;
     }
     if (now() <= faults_until_) return;
-    if (stage_ == Stage::final) {
-      stage_ = Stage::over;
+    if (stage_ >= Stage::final) {
+      const auto lagging = stage_ == Stage::final ? lagging_node(run_) : std::nullopt;
+      stage_ = lagging ? Stage::last_read : Stage::over;
+      if (lagging) enqueue({{now() + breather, *lagging, Operation::read}, final_tries});
       return;
     }
     const Time calm_since = std::max({faults_until_, last_activity_, machines_.disturbed_until()});
@@ -229,15 +232,22 @@ class Director {
   }
 
   // Faults excuse any single operation. So each kind that never worked gets a second chance after
-  // them, and then each node must answer once.
+  // them, and then each node is asked once.
   void enqueue_final_tasks() {
     const Operation::Kind last = settings_.workload == Workload::echo         ? Operation::echo
                                  : settings_.workload == Workload::unique_ids ? Operation::generate
                                                                               : Operation::read;
     if (std::exchange(stage_, Stage::second_chance) == Stage::planned) {
+      // A cas can only succeed if its client knows the value. So the same client writes one first.
+      const auto is_cas = [](const PlannedOperation& planned) {
+        return planned.kind == Operation::cas;
+      };
+      if (!excused_[Operation::cas] && std::any_of(plan_.begin(), plan_.end(), is_cas)) {
+        excused_[Operation::write] = false;
+      }
       for (const PlannedOperation& planned : plan_) {
         if (planned.kind == last || std::exchange(excused_[planned.kind], true)) continue;
-        enqueue({{now() + breather, planned.node, planned.kind}, final_tries});
+        enqueue({{now() + breather, plan_.front().node, planned.kind}, final_tries});
       }
       if (!tasks_.empty()) return;
     }
@@ -253,18 +263,33 @@ class Director {
     Operation& operation = run_.operations[place];
     operation.ended_at = last_activity_ = now();
     proceed_at(now() + millisecond);
-    if (requests_.served(operation)) {
+    if (operation.outcome == Operation::ok) {
       excused_[operation.kind] = true;
-    } else if (client.tries > 1) {
+      return;
+    }
+    // Asking again would not mend these.
+    const bool malformed = operation.answer != 0 && !operation.code;
+    const bool no_value = settings_.workload == Workload::lin_kv &&
+                          operation.kind == Operation::read && tells_of_register(operation);
+    if (malformed || no_value) return;
+    if (client.tries > 1) {
       const Time again = std::max(now() + millisecond, operation.called_at + settings_.timeout());
       enqueue({{again, operation.node, operation.kind}, client.tries - 1});
     } else if (client.tries == 1) {
-      machines_.stop({.kind = operation.code ? Verdict::only_errors : Verdict::no_answer,
-                      .node = operation.node,
-                      .message = operation.code ? operation.answer : operation.request,
-                      .operations = {place},
-                      .value = operation.code ? std::to_string(*operation.code) : ""});
+      remark(unserved(run_, place));
     }
+  }
+
+  // Only the first of its kind, for each kind of operation.
+  void remark(Verdict verdict) {
+    const auto is_alike = [&](const Verdict& other) {
+      return other.kind == verdict.kind &&
+             (other.operations.empty() || run_.operations[other.operations[0]].kind ==
+                                              run_.operations[verdict.operations[0]].kind);
+    };
+    if (std::any_of(run_.remarks.begin(), run_.remarks.end(), is_alike)) return;
+    verdict.at = now();
+    run_.remarks.push_back(std::move(verdict));
   }
 
   void hear_answers() {
@@ -279,8 +304,7 @@ class Director {
   void hear(const Message& answer) {
     const auto in_reply_to = answer.body.number("in_reply_to");
     if (!in_reply_to) {
-      return machines_.stop(
-          {.kind = Verdict::not_a_reply, .node = answer.from, .message = answer.id});
+      return remark({.kind = Verdict::not_a_reply, .node = answer.from, .message = answer.id});
     }
     Client& client = clients_[answer.to - settings_.nodes];
     if (answer.setup) {
@@ -293,11 +317,13 @@ class Director {
     Operation& operation = run_.operations[*client.operation];
     operation.answer = answer.id;
     Verdict verdict = requests_.take_answer(operation, answer.body);
-    if (verdict.passed()) return finish(client);
-    verdict.node = answer.from;
-    verdict.message = answer.id;
-    verdict.operations = {*client.operation};
-    machines_.stop(std::move(verdict));
+    if (!verdict.passed()) {
+      verdict.node = answer.from;
+      verdict.message = answer.id;
+      verdict.operations = {*client.operation};
+      remark(std::move(verdict));
+    }
+    finish(client);
   }
 
   void hear_setup(NodeId node, std::string_view type) {
@@ -347,7 +373,7 @@ Run run_workload(Program& program, const Settings& settings) {
   check_settings(settings);
   Run run{.settings = settings};
   Director(program, run, Generator{settings.seed}).play();
-  run.verdict = judge(run);
+  judge(run);
   run.figures = measure(run);
   return run;
 }

@@ -8,6 +8,9 @@
 //   0                          duration               at most `recovery` later
 //   |-- operations and faults --|-- the nodes catch up --|-- a final operation at each node --|
 //
+// Maelstrom judges a broadcast by the last read alone. So a node whose final read lacks a message is read
+// once more, after all others.
+//
 // The same program and settings give the same run on every machine. All times are whole
 // milliseconds, in units of Time.
 //
@@ -150,20 +153,25 @@ struct Verdict {
     too_many_timers,
     too_many_bytes,
     unknown_receiver,  ///< `value` is the name to which the node sent
-    not_a_reply,       ///< `message` went to a client without `in_reply_to`
     no_setup,          ///< `value` is "init" or "topology", which got no answer or the wrong one
-    wrong_type,        ///< the operation; `value` is the answer's type, `expected` the right one
-    bad_member,        ///< the operation; `expected` names what is missing or of the wrong kind
-    // The judge's.
-    no_answer,         ///< the operation, which no fault excuses
+    // A malformed answer.
+    not_a_reply,   ///< `message` went to a client without `in_reply_to`
+    wrong_type,    ///< the operation; `value` is the answer's type, `expected` the right one
+    bad_member,    ///< the operation; `expected` names what is missing or of the wrong kind
+    extra_member,  ///< the operation; `value` names a member that its answer must not have
+    // A missing or a wrong one.
+    no_answer,         ///< the operation
     only_errors,       ///< the last of the tries; `value` is its code
+    refused_echo,      ///< the operation; `value` is its code
     wrong_echo,        ///< the operation; `value` came back, `expected` was sent
     duplicate_id,      ///< the two that got the id `value`
-    lost_message,      ///< the broadcast of `value`, and a final read without it
+    lost_message,      ///< the broadcast of `value`, and a read without it
     invented_message,  ///< a read with `value`, which nobody had broadcast
     wrong_sum,  ///< a final read of `value`, then the adds that count or may; `least`, `most`
     not_linearizable,  ///< by their calls: no order explains them all, and none can be left out
-    undecided,         ///< the search for an order gave up
+    // Maelstrom's "unknown".
+    never_read,  ///< no broadcast was lost, but the last read has none
+    undecided,   ///< the search for an order gave up
   };
 
   Kind kind = ok;
@@ -203,6 +211,7 @@ struct Run {
   Time ended_at = 0;  ///< messages may still be under way, and faults last, if it ended early
   Figures figures{};
   Verdict verdict{};
+  std::vector<Verdict> remarks{};  ///< what is wrong but fails no run (judge.hpp), earliest first
 
   const Message& message(MessageId number) const {
     return messages[static_cast<std::size_t>(number - 1)];
@@ -231,6 +240,8 @@ class FailureSearch {
   bool done() const { return done_; }
   /// The shortest failing run so far.
   const std::optional<Run>& found() const { return found_; }
+  /// The settings of the first run that passed with a remark.
+  const std::optional<Settings>& remarked() const { return remarked_; }
   std::uint32_t runs() const { return runs_; }
   /// From 0 to 1; it never falls.
   double progress() const;
@@ -242,6 +253,7 @@ class FailureSearch {
   std::uint32_t tries_ = 0;        // with this number of operations
   std::uint64_t short_calls_ = 0;  // spent on finding a shorter run
   std::optional<Run> found_;
+  std::optional<Settings> remarked_;
   bool done_ = false;
 };
 

@@ -13,7 +13,8 @@ namespace {
 constexpr std::size_t most_logged = 200;
 
 void note_fault(const workload::Fault& fault, bool begins, Record& record, Milliseconds at) {
-  const std::vector<int> nodes(fault.nodes.begin(), fault.nodes.end());
+  std::vector<int> numbers;
+  for (const NodeId node : fault.nodes) numbers.push_back(static_cast<int>(node) + 1);
   const MarkKind kind = begins ? MarkKind::cut : MarkKind::mend;
   switch (fault.kind) {
     case workload::Fault::lose:
@@ -23,12 +24,12 @@ void note_fault(const workload::Fault& fault, bool begins, Record& record, Milli
       if (!begins) return record.mark(at, kind, "healed", texts::mark_healed);
       return record.mark(
           at, kind, "cut",
-          fill(texts::mark_cut, {{"nodes", node_names(nodes)}, {"count", nodes.size()}}));
+          fill(texts::mark_cut, {{"nodes", list_of_numbers(numbers)}, {"count", numbers.size()}}));
     case workload::Fault::restart:
       return record.mark(
           at, kind, begins ? "crashed" : "restarted",
-          fill(begins ? texts::mark_crashed : texts::mark_restarted, {{"node", nodes.front() + 1}}),
-          nodes.front());
+          fill(begins ? texts::mark_crashed : texts::mark_restarted, {{"node", numbers.front()}}),
+          numbers.front() - 1);
   }
 }
 

@@ -2,7 +2,13 @@
 
 #include <algorithm>
 
+#include "stage/model/words.hpp"
+
 namespace microsims::write_a_node_sim {
+
+std::string Goal::text_of(double figure) const {
+  return in_ms ? ms_text(figure) : number_text(figure, 1);
+}
 
 bool Solved::meets_goals() const {
   for (auto set = goals.begin(); set != goals.end(); set += 3) {
@@ -50,6 +56,7 @@ void Search::step(workload::Program& program) {
   if (failures_.done()) return measure(program);
   failures_.step(program);
   if (!failures_.done()) return;
+  if (!remarked_) remarked_ = failures_.remarked();
   if (failures_.found()) {
     outcome_ = failures_.found()->settings;
   } else if (++stage_ < stages_.size()) {
@@ -66,7 +73,7 @@ void Search::measure(workload::Program& program) {
     outcome_ = run.settings;
     return;
   }
-  outcome_ = stages_[0].settings;
+  outcome_ = remarked_.value_or(run.remarks.empty() ? stages_[0].settings : run.settings);
   solved_ = Solved{.runs = runs_};
   const auto add_goals = [&](double messages, double median, double slowest) {
     const workload::Figures& figures = run.figures;

@@ -21,6 +21,8 @@ struct Goal {
   bool in_ms;
 
   bool met() const { return value < below; }
+  /// Its value or its bound, with the unit.
+  std::string text_of(double figure) const;
 };
 
 /// What a search tells of a program that it could not break.
@@ -46,7 +48,8 @@ class Search {
   /// Whether it has a failing run, and looks for a shorter one.
   bool shortens() const { return failures_.found().has_value(); }
 
-  /// When it is done: the run to show. It fails unless the program has solved the challenge.
+  /// When it is done: the run to show. It fails unless the program has solved the challenge, and
+  /// has a remark if any run had one.
   const workload::Settings& outcome() const { return *outcome_; }
   const std::optional<Solved>& solved() const { return solved_; }
 
@@ -63,7 +66,7 @@ class Search {
   std::size_t stage_ = 0;
   workload::FailureSearch failures_;  // of that stage
   std::uint32_t runs_ = 0;
-  std::optional<workload::Settings> outcome_;
+  std::optional<workload::Settings> outcome_, remarked_;
   std::optional<Solved> solved_;
 };
 

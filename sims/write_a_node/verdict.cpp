@@ -16,28 +16,29 @@ std::string value_in_words(std::string_view json) {
   return clipped(unquoted(json), 24);
 }
 
-const Operation& named(const Run& run, std::size_t which) {
-  return run.operations[run.verdict.operations[which]];
+const Operation& named(const Run& run, const Verdict& verdict, std::size_t which) {
+  return run.operations[verdict.operations[which]];
 }
 
 // Why the verdict's node may not know what another one knows. A message that was lost on its way to that
 // node tells more than one that was lost elsewhere.
-std::string advice_on_missing(const Run& run, Time since, Text without_faults) {
+std::string advice_on_missing(const Run& run, const Verdict& verdict, Time since,
+                              Text without_faults) {
   using distributed::simulation::Loss;
-  if (!run.verdict.restarts.empty()) return texts::advice_restart;
+  if (!verdict.restarts.empty()) return texts::advice_restart;
   Loss loss = Loss::none;
   int missed = 0, in_cut = 0;
   for (const workload::Message& message : run.messages) {
     if (!message.lost()) continue;
-    const bool to_it = message.to == run.verdict.node;
+    const bool to_it = message.to == verdict.node;
     if (loss == Loss::none || to_it) loss = message.loss;
-    if (!to_it || message.sent_at < since || message.lost_at > run.verdict.at) continue;
+    if (!to_it || message.sent_at < since || message.lost_at > verdict.at) continue;
     ++missed;
     in_cut += message.loss == Loss::cut;
   }
   if (loss == Loss::none) return without_faults;
   if (missed == 0) return loss == Loss::cut ? texts::advice_cut : texts::advice_lost;
-  const NodeId node = run.verdict.node + 1;
+  const NodeId node = verdict.node + 1;
   if (in_cut < missed) return fill(texts::advice_missed, {{"node", node}, {"count", missed}});
   Time until = 0;
   for (const workload::Fault& fault : run.faults) {
@@ -47,9 +48,9 @@ std::string advice_on_missing(const Run& run, Time since, Text without_faults) {
               {{"until", time_of(until)}, {"node", node}, {"count", missed}});
 }
 
-Judgement duplicate_id(const Run& run) {
-  const Operation &first = named(run, 0), &second = named(run, 1);
-  const std::string id = value_in_words(run.verdict.value);
+Judgement duplicate_id(const Run& run, const Verdict& verdict) {
+  const Operation &first = named(run, verdict, 0), &second = named(run, verdict, 1);
+  const std::string id = value_in_words(verdict.value);
   const std::string at = time_of(first.ended_at), later = time_of(second.ended_at);
   if (first.node != second.node) {
     return {"duplicate-id",
@@ -62,7 +63,7 @@ Judgement duplicate_id(const Run& run) {
                                           {"later", later}}),
             texts::advice_two_nodes};
   }
-  const bool restarted = !run.verdict.restarts.empty();
+  const bool restarted = !verdict.restarts.empty();
   const std::string words = first.client == second.client
                                 ? fill(restarted ? texts::id_again_after_restart : texts::id_again,
                                        {{"node", first.node + 1},
@@ -78,6 +79,19 @@ Judgement duplicate_id(const Run& run) {
                                         {"other", second.client},
                                         {"later", later}});
   return {"duplicate-id", words, restarted ? texts::advice_restart : texts::advice_same_node};
+}
+
+Judgement lost_message(const Run& run, const Verdict& verdict) {
+  const Operation& broadcast = named(run, verdict, 0);
+  const bool confirmed = broadcast.outcome == Operation::ok;
+  return {"lost-message",
+          fill(confirmed ? texts::lost_message : texts::lost_unconfirmed,
+               {{"node", broadcast.node + 1},
+                {"value", value_in_words(verdict.value)},
+                {"time", time_of(confirmed ? broadcast.ended_at : broadcast.called_at)},
+                {"other", named(run, verdict, 1).node + 1},
+                {"later", time_of(verdict.at)}}),
+          advice_on_missing(run, verdict, broadcast.called_at, texts::advice_pass_on)};
 }
 
 // "Node 2 read 1 at 910 ms."
@@ -109,20 +123,19 @@ std::string register_sentence(const Operation& operation) {
               {{"node", node}, {"value", value_in_words(operation.result)}, {"time", time}});
 }
 
-Judgement not_linearizable(const Run& run) {
-  constexpr std::size_t most_named = 3;
-  const std::size_t count = run.verdict.operations.size();
+Judgement not_linearizable(const Run& run, const Verdict& verdict) {
+  const std::size_t most_named = run.verdict.passed() ? 2 : 3;  // a remark has less room
+  const std::size_t count = verdict.operations.size();
   std::string words;
   for (std::size_t i = count > most_named ? count - 1 : 0; i < count; ++i) {
-    append(words, {register_sentence(named(run, i)), " "});
+    append(words, {register_sentence(named(run, verdict, i)), " "});
   }
   words += count > most_named ? fill(texts::no_order_of_many, {{"count", count - 1}})
                               : std::string{texts::no_order};
   return {"not-linearizable", words, texts::advice_one_copy};
 }
 
-Judgement wrong_sum(const Run& run) {
-  const Verdict& verdict = run.verdict;
+Judgement wrong_sum(const Run& run, const Verdict& verdict) {
   const NodeId node = verdict.node + 1;
   const std::string value = value_in_words(verdict.value), time = time_of(verdict.at);
   const std::string words =
@@ -137,12 +150,11 @@ Judgement wrong_sum(const Run& run) {
   const bool too_much = workload::whole_number(verdict.value).value_or(0) > verdict.most;
   return {"wrong-sum", words,
           too_much ? std::string{texts::advice_counted_twice}
-                   : advice_on_missing(run, 0, texts::advice_same_moment)};
+                   : advice_on_missing(run, verdict, 0, texts::advice_same_moment)};
 }
 
 // The program has broken a rule of the interface, or a limit.
-Judgement stopped(const Run& run) {
-  const Verdict& verdict = run.verdict;
+Judgement stopped(const Run& run, const Verdict& verdict) {
   const NodeId node = verdict.node + 1;
   const std::string value = value_in_words(verdict.value), time = time_of(verdict.at);
   const auto at_line = [&](Text with, Text without) {
@@ -178,7 +190,7 @@ Judgement stopped(const Run& run) {
       return {"no-setup", fill(texts::no_setup, {{"node", node}, {"type", value}}),
               fill(texts::advice_setup, {{"type", value}})};
     default: {
-      const std::string error = clipped(verdict.value, 110);
+      const std::string error = clipped(verdict.value, 120);
       return {"error",
               verdict.line ? fill(texts::error_in_line,
                                   {{"node", node}, {"line", verdict.line}, {"error", error}})
@@ -195,10 +207,15 @@ std::string time_of(Time at) {
 }
 
 std::string clipped(std::string_view value, std::size_t most) {
-  if (value.size() <= most) return std::string{value};
-  // Not within a character of several bytes.
-  while (most > 0 && (static_cast<unsigned char>(value[most]) & 0xc0) == 0x80) --most;
-  return phrase({value.substr(0, most), "…"});
+  for (std::size_t i = 0; i < value.size(); ++i) {
+    const bool begins_character = (static_cast<unsigned char>(value[i]) & 0xc0) != 0x80;
+    if (begins_character && most-- == 0) return phrase({value.substr(0, i), "…"});
+  }
+  return std::string{value};
+}
+
+const Verdict& finding_of(const Run& run) {
+  return run.verdict.passed() && !run.remarks.empty() ? run.remarks.front() : run.verdict;
 }
 
 std::string why_read_then(const Run& run) {
@@ -227,19 +244,23 @@ std::string row_of(const Operation& operation, bool ended) {
   if (operation.code)
     return fill(texts::row_error, {{"request", request}, {"code", *operation.code}});
   if (operation.outcome != Operation::ok)
-    return fill(texts::row_unanswered, {{"request", request}});
+    return fill(operation.answer ? texts::row_malformed : texts::row_unanswered,
+                {{"request", request}});
   if (operation.kind == Operation::read) return phrase({request, " ", operation.result});
   return operation.result.empty() ? request : std::string{unquoted(operation.result)};
 }
 
-Judgement judgement_of(const Run& run) {
-  const Verdict& verdict = run.verdict;
+Judgement judgement_of(const Run& run, const Verdict& verdict) {
   const NodeId node = verdict.node + 1;
   const std::string value = value_in_words(verdict.value), time = time_of(verdict.at);
-  const auto request = [&] { return workload::name_of(named(run, 0).kind); };
+  const auto request = [&] { return workload::name_of(named(run, verdict, 0).kind); };
   switch (verdict.kind) {
     case Verdict::ok:
-      return {"ok", fill(texts::passed, {{"count", run.figures.ok}}), texts::advice_find};
+      return {"ok",
+              run.remarks.empty() ? fill(texts::passed, {{"count", run.figures.ok}})
+                                  : phrase({texts::passed_with_remark, " ",
+                                            judgement_of(run, run.remarks.front()).words}),
+              texts::advice_find};
     case Verdict::wrong_type:
       return {"wrong-type",
               fill(texts::wrong_type, {{"node", node}, {"request", request()}, {"type", value}}),
@@ -249,12 +270,21 @@ Judgement judgement_of(const Run& run) {
               fill(texts::bad_member,
                    {{"node", node}, {"request", request()}, {"member", verdict.expected}}),
               texts::advice_member};
+    case Verdict::extra_member:
+      return {
+          "extra-member",
+          fill(texts::extra_member, {{"node", node}, {"request", request()}, {"member", value}}),
+          texts::advice_extra_member};
+    case Verdict::refused_echo:
+      return {"refused-echo",
+              fill(texts::refused_echo, {{"node", node}, {"code", value}, {"time", time}}),
+              texts::advice_refused_echo};
     case Verdict::no_answer:
       return {"no-answer",
               fill(texts::no_answer, {{"node", node},
                                       {"request", request()},
-                                      {"client", named(run, 0).client},
-                                      {"time", time_of(named(run, 0).called_at)}}),
+                                      {"client", named(run, verdict, 0).client},
+                                      {"time", time_of(named(run, verdict, 0).called_at)}}),
               texts::advice_answer};
     case Verdict::only_errors:
       return {"only-errors",
@@ -262,33 +292,29 @@ Judgement judgement_of(const Run& run) {
               fill(texts::advice_errors, {{"request", request()}})};
     case Verdict::wrong_echo:
       return {"wrong-echo",
-              fill(texts::wrong_echo, {{"client", named(run, 0).client},
+              fill(texts::wrong_echo, {{"client", named(run, verdict, 0).client},
                                        {"node", node},
                                        {"sent", clipped(verdict.expected, 32)},
                                        {"value", clipped(verdict.value, 32)}}),
               texts::advice_echo};
     case Verdict::duplicate_id:
-      return duplicate_id(run);
+      return duplicate_id(run, verdict);
     case Verdict::lost_message:
-      return {"lost-message",
-              fill(texts::lost_message, {{"node", named(run, 0).node + 1},
-                                         {"value", value},
-                                         {"time", time_of(named(run, 0).ended_at)},
-                                         {"other", named(run, 1).node + 1},
-                                         {"later", time}}),
-              advice_on_missing(run, named(run, 0).called_at, texts::advice_pass_on)};
+      return lost_message(run, verdict);
+    case Verdict::never_read:
+      return {"never-read", texts::never_read, texts::advice_never_read};
     case Verdict::invented_message:
       return {"invented-message",
               fill(texts::invented, {{"node", node}, {"value", value}, {"time", time}}),
               texts::advice_invented};
     case Verdict::wrong_sum:
-      return wrong_sum(run);
+      return wrong_sum(run, verdict);
     case Verdict::not_linearizable:
-      return not_linearizable(run);
+      return not_linearizable(run, verdict);
     case Verdict::undecided:
       return {"undecided", texts::undecided, texts::advice_undecided};
     default:
-      return stopped(run);
+      return stopped(run, verdict);
   }
 }
 

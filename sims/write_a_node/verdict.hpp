@@ -13,7 +13,14 @@ struct Judgement {
   std::string advice;  // what to look at in the program
 };
 
-Judgement judgement_of(const Run& run);
+/// Of the run's verdict, or of one of its remarks.
+Judgement judgement_of(const Run& run, const Verdict& verdict);
+inline Judgement judgement_of(const Run& run) {
+  return judgement_of(run, run.verdict);
+}
+
+/// What the screens mark: the verdict, or the first remark of a run that passed.
+const Verdict& finding_of(const Run& run);
 
 /// Why the last reads came when they did, if the verdict is that a node had not caught up; else empty.
 std::string why_read_then(const Run& run);
@@ -24,7 +31,7 @@ std::string row_of(const Operation& operation, bool ended = true);
 /// "910 ms"
 std::string time_of(Time at);
 
-/// At most that many bytes of a value from a program, with "…" for the rest.
+/// At most that many characters of a value from a program, with "…" for the rest.
 std::string clipped(std::string_view value, std::size_t most);
 
 }  // namespace microsims::write_a_node_sim

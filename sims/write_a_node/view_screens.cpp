@@ -25,14 +25,15 @@ struct Row {
 // In the order of their calls. Those that the verdict names stay, however old they are.
 std::vector<Row> rows_of(const WriteANode& model, std::optional<NodeId> node, std::size_t most) {
   const Run& run = *model.run_shown();
-  const auto& named = run.verdict.operations;
+  const Verdict& finding = finding_of(run);
+  const auto& named = finding.operations;
   std::vector<Row> rows;
   for (std::size_t i = 0; i < run.operations.size(); ++i) {
     const Operation& operation = run.operations[i];
     if (operation.called_at > model.played() || operation.node != node.value_or(operation.node))
       continue;
     const bool involved = model.judged() && std::count(named.begin(), named.end(), i) > 0;
-    const bool wrong = involved && (run.verdict.kind != Verdict::wrong_sum || i == named.front());
+    const bool wrong = involved && (finding.kind != Verdict::wrong_sum || i == named.front());
     rows.push_back({&operation, wrong, involved});
   }
   std::size_t over = rows.size() - std::min(rows.size(), most);
@@ -64,9 +65,9 @@ std::string screen_name(const WriteANode& model, std::optional<NodeId> node) {
 }
 
 std::string fitted(const Canvas& canvas, std::string_view words, float width) {
-  std::size_t bytes = std::min<std::size_t>(words.size(), 80);
-  while (bytes > 1 && canvas.text_width(clipped(words, bytes), TextSize::small) > width) --bytes;
-  return clipped(words, bytes);
+  std::size_t most = std::min<std::size_t>(words.size(), 80);
+  while (most > 1 && canvas.text_width(clipped(words, most), TextSize::small) > width) --most;
+  return clipped(words, most);
 }
 
 std::string tip_of(const Run& run, const Operation& operation, bool ended) {
@@ -85,7 +86,7 @@ std::string tip_of(const Run& run, const Operation& operation, bool ended) {
 
 std::string words_of(const WriteANode& model, const Row& row) {
   const Operation& operation = *row.operation;
-  const Verdict& verdict = model.run_shown()->verdict;
+  const Verdict& verdict = finding_of(*model.run_shown());
   if (operation.ended_at > model.played()) {
     return fill(texts::row_waiting, {{"request", row_of(operation, false)}});
   }
@@ -142,7 +143,7 @@ void draw_row(Canvas& canvas, Box box, const WriteANode& model, const Row& row, 
 
 void draw_requests(const Canvas& canvas, const Box& glass, Challenge challenge) {
   float y = glass.y + row_pitch / 2;
-  canvas.soft_text({glass.centre().x, y}, texts::will_send, Align::centre, glass.width);
+  canvas.soft_text({glass.centre().x, y}, texts::requests, Align::centre, glass.width);
   for (std::string_view rest = request_ids[static_cast<int>(challenge)]; !rest.empty();) {
     y += row_pitch;
     if (y + 9 > glass.bottom()) return;
@@ -205,9 +206,6 @@ void draw_goals(const Canvas& canvas, const Box& box, const WriteANode& model) {
   canvas.soft_text(at(0, 0), texts::goal_yours, Align::right);
   for (std::size_t i = 0; i < goals.size(); ++i) {
     const Goal& goal = goals[i];
-    const auto figure = [&](double value) {
-      return goal.in_ms ? ms_text(value) : number_text(value, 1);
-    };
     const std::size_t set = i / 3, line = i % 3 + 1;
     if (line == 1)
       canvas.soft_text(at(set + 1, 0),
@@ -218,11 +216,12 @@ void draw_goals(const Canvas& canvas, const Box& box, const WriteANode& model) {
     if (set == 0) {
       canvas.text({table.x, at(0, line).y}, goal.label,
                   {.size = TextSize::small, .room = labels + (goal.in_ms ? 0 : column - 60)});
-      canvas.text(at(0, line), figure(goal.value), {TextSize::strong, 0, Align::right, column - 8});
+      canvas.text(at(0, line), goal.text_of(goal.value),
+                  {TextSize::strong, 0, Align::right, column - 8});
     }
     const ImVec2 place = at(set + 1, line);
     const ImU32 colour = (goal.met() ? theme.green : theme.red).text;
-    canvas.text(place, fill(texts::goal_below, {{"below", figure(goal.below)}}),
+    canvas.text(place, fill(texts::goal_below, {{"below", goal.text_of(goal.below)}}),
                 {TextSize::small, colour, Align::right, column - 12});
     (goal.met() ? draw_tick : draw_cross)(canvas, {place.x + 10, place.y}, 4, colour);
   }

@@ -30,6 +30,11 @@ void write_verdict(Json& json, const Run& run) {
     json.member("outcome", outcome_ids[operation.outcome]);
     json.member("words", clipped(row_of(operation), 200));
   });
+  json.objects("remarks", run.remarks, [&](const Verdict& remark) {
+    const Judgement said = judgement_of(run, remark);
+    json.member("kind", said.id);
+    json.member("words", said.words);
+  });
 }
 
 void write_solved(Json& json, const Solved& solved) {
@@ -119,9 +124,10 @@ std::string WriteANode::describe() const {
   if (!solved()) return words;
   add(ending().news);
   for (const Goal& goal : solved()->goals) {
-    add(fill(
-        goal.met() ? texts::goal_met : texts::goal_missed,
-        {{"label", goal.label}, {"value", number_text(goal.value, 1)}, {"below", goal.below}}));
+    add(fill(goal.met() ? texts::goal_met : texts::goal_missed,
+             {{"label", goal.label},
+              {"value", goal.text_of(goal.value)},
+              {"below", goal.text_of(goal.below)}}));
   }
   return words;
 }
@@ -136,6 +142,11 @@ Hint WriteANode::ending() const {
                : solved()->goals.front().met() ? texts::advice_faster
                                                : texts::advice_fewer,
       .ending = next == std::size(challenges)};
+  if (const Run* run = run_shown(); run && !run->remarks.empty()) {
+    // The card shows the goals; the sentence has no room for both.
+    Judgement remark = judgement_of(*run, run->remarks.front());
+    return {phrase({texts::solved_with_remark, " ", remark.words}), std::move(remark.advice)};
+  }
   if (hint.ending) return hint;
   const std::string onward = fill(met ? texts::next_challenge : texts::or_next_challenge,
                                   {{"challenge", challenges[next].label}});

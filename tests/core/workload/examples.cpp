@@ -27,7 +27,7 @@ TEST_CASE("The right programs pass under every mix of faults and disturbances", 
                                          milliseconds(uniform_below(chance, 8000))});
       }
       const Run run = run_right(settings);
-      if (run.verdict.passed()) continue;
+      if (run.verdict.passed() && run.remarks.empty()) continue;
       FAIL(name_of(workload) << ", seed " << seed << ": verdict " << int{run.verdict.kind});
     }
   }

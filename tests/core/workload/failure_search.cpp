@@ -34,6 +34,18 @@ TEST_CASE("The search finds a short failing run, which its settings repeat", "[w
   }
 }
 
+TEST_CASE("A remark ends no search, but its run can be repeated", "[workload]") {
+  Changed program(right_program(Workload::echo), [](const Call& call, Effects& effects) {
+    if (is(call, "echo") && call.now < milliseconds(110))
+      effects.sent.push_back({std::string(call.src), Body::of("hello")});
+  });
+  const FailureSearch search = searched(program, {});
+  CHECK(!search.found());
+  REQUIRE(search.remarked());
+  CHECK(run_workload(program, *search.remarked()).remarks.size() == 1);
+  CHECK(!searched(*right_program(Workload::echo), {}).remarked());
+}
+
 TEST_CASE("The search ends after its seeds, or at a program's error", "[workload]") {
   const Settings settings{.workload = Workload::unique_ids, .restart = true};
   const FailureSearch in_vain = searched(*right_program(settings.workload), settings);

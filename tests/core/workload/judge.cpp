@@ -27,7 +27,7 @@ Operation made(Operation::Kind kind, int ms, std::string json,
 }
 
 Run handmade(Workload workload, std::vector<Operation> operations) {
-  return {.settings = {workload}, .operations = std::move(operations)};
+  return {.settings = {workload}, .faults = {{}}, .operations = std::move(operations)};
 }
 
 }  // namespace
@@ -53,8 +53,7 @@ TEST_CASE("Wrong programs get the verdict that they deserve", "[workload]") {
         Places{0, 1});
   CHECK(verdict(broadcast, "read", read_ok.with("messages", "{}")).expected == "messages");
   CHECK(verdict(broadcast, "read", read_ok.with("messages", "[]")).kind == Verdict::lost_message);
-  CHECK(verdict(broadcast, "read", read_ok.with("messages", "[\"1\"]")).kind ==
-        Verdict::invented_message);
+  CHECK(verdict(broadcast, "read", read_ok.with("messages", "null")).kind == Verdict::lost_message);
   CHECK(verdict(g_counter, "read", read_ok.with("value", "null")).kind == Verdict::bad_member);
   CHECK(verdict(g_counter, "read", read_ok.with("value", 0)).kind == Verdict::wrong_sum);
   CHECK(verdict(lin_kv, "read", read_ok.with("value", 1)).kind == Verdict::not_linearizable);
@@ -70,25 +69,24 @@ TEST_CASE("Wrong programs get the verdict that they deserve", "[workload]") {
             .verdict.kind == Verdict::wrong_sum);
 }
 
-TEST_CASE("Neither silence nor errors pass, with or without faults", "[workload]") {
+TEST_CASE("Silence and errors are found, with or without faults", "[workload]") {
   for (const Workload workload : all_workloads) {
     for (const bool faults : {false, true}) {
       const Settings settings{.workload = workload, .lose = faults, .restart = faults};
       const auto silent_at = [&](NodeId first) {
-        return run_changed(
-                   settings,
-                   [=](const Call& call, Effects& effects) {
-                     if (call.node < first || call.src == "c0" || !call.src.starts_with('c'))
-                       return;
-                     effects.sent.clear();
-                   })
-            .verdict;
+        return run_changed(settings, [=](const Call& call, Effects& effects) {
+          if (call.node < first || call.src == "c0" || !call.src.starts_with('c')) return;
+          effects.sent.clear();
+        });
       };
-      CHECK(silent_at(0).kind == Verdict::no_answer);
+      CHECK(silent_at(0).verdict.kind == Verdict::no_answer);
       // A register's answers would be right, and the others may have lost what that node was told.
       if (workload == Workload::lin_kv || workload == Workload::echo) {
-        CHECK(silent_at(2).kind == Verdict::no_answer);
-        CHECK(silent_at(2).node == 2);
+        const Run run = silent_at(2);
+        CHECK(run.verdict.passed() == (workload == Workload::lin_kv));
+        const Verdict& found = run.verdict.passed() ? run.remarks.at(0) : run.verdict;
+        CHECK(found.kind == Verdict::no_answer);
+        CHECK(found.node == 2);
       }
       // One kind of request is enough: here the first, which changes something.
       const std::string type(name_of(run_right(settings).operations[0].kind));
@@ -104,21 +102,26 @@ TEST_CASE("Neither silence nor errors pass, with or without faults", "[workload]
   }
 }
 
-TEST_CASE("Without faults one missing answer fails, and a late one does not", "[workload]") {
+TEST_CASE("Without faults one missing answer is a remark, and a late one is none", "[workload]") {
   for (const bool late : {false, true}) {
     Effects held;
-    const Run run = run_changed({}, [&](const Call& call, Effects& effects) {
-      if (is(call, "echo") && call.body->member("echo") == "\"Please echo 2\"") {
-        held = std::exchange(effects, {.set = {{1, seconds(1.5)}}});
-      }
-      if (call.kind == Call::timer && late) effects = held;
-    });
+    int requests = 0;
+    const Run run =
+        run_changed({.workload = Workload::unique_ids}, [&](const Call& call, Effects& effects) {
+          if (is(call, "generate") && ++requests == 2) {
+            held = std::exchange(effects, {.set = {{1, seconds(1.5)}}});
+          }
+          if (call.kind == Call::timer && late) effects = held;
+        });
     const Operation& second = run.operations[1];
     CHECK(second.outcome == Operation::unknown);
     CHECK(second.ended_at == second.called_at + seconds(1));
-    CHECK(run.verdict.kind == (late ? Verdict::ok : Verdict::no_answer));
-    CHECK(run.verdict.operations == (late ? Places{} : Places{1}));
     CHECK(run.operations[12 + second.node].client == 4);
+    CHECK(run.verdict.passed());
+    REQUIRE(run.remarks.size() == (late ? 0 : 1));
+    if (late) continue;
+    CHECK(run.remarks[0].kind == Verdict::no_answer);
+    CHECK(run.remarks[0].operations == Places{1});
   }
 }
 
@@ -140,12 +143,14 @@ TEST_CASE("A duplicate id names both answers and the restart between them", "[wo
 
 TEST_CASE("A counter may have any of the unknown adds, but no part of one", "[workload]") {
   for (int sum = 0; sum < 14; ++sum) {
-    const Verdict verdict = judge(
+    Run run =
         handmade(Workload::g_counter,
                  {made(Operation::add, 10, "1"), made(Operation::add, 20, "2", Operation::unknown),
                   made(Operation::add, 30, "5", Operation::unknown),
                   made(Operation::add, 40, "4", Operation::failed), made(Operation::read, 50, "99"),
-                  made(Operation::read, 9000, std::to_string(sum))}));
+                  made(Operation::read, 9000, std::to_string(sum))});
+    judge(run);
+    const Verdict& verdict = run.verdict;
     CHECK(verdict.passed() == (sum == 1 || sum == 3 || sum == 6 || sum == 8));
     if (verdict.passed()) continue;
     CHECK(verdict.operations == Places{5, 0, 1, 2});
@@ -154,17 +159,53 @@ TEST_CASE("A counter may have any of the unknown adds, but no part of one", "[wo
   }
 }
 
-TEST_CASE("An unconfirmed broadcast may vanish until somebody has read it", "[workload]") {
-  const auto verdict = [](const char* early, const char* one, const char* other) {
-    return judge(handmade(
-        Workload::broadcast,
-        {made(Operation::broadcast, 10, "1", Operation::unknown), made(Operation::read, 20, early),
-         made(Operation::read, 9000, one), made(Operation::read, 9100, other)}));
-  };
-  CHECK(verdict("[]", "[]", "[]").passed());
-  CHECK(verdict("[]", "[1]", "[1,1]").passed());
-  CHECK(verdict("[1]", "[]", "[]").operations == Places{0, 2});
-  CHECK(verdict("[]", "[1]", "[]").operations == Places{0, 3});
+TEST_CASE("A node that lacks a message is read last, so that the message counts as lost",
+          "[workload]") {
+  for (NodeId deaf = 0; deaf < 3; ++deaf) {
+    const Run run =
+        run_changed({.workload = Workload::broadcast}, [&](const Call& call, Effects& effects) {
+          if (call.node == deaf)
+            answering("read", Body::of("read_ok").with("messages", "[]"))(call, effects);
+        });
+    CHECK(run.verdict.kind == Verdict::lost_message);
+    CHECK(run.verdict.node == deaf);
+    CHECK(run.operations.back().node == deaf);
+    CHECK(run.operations.size() == (deaf == 2 ? 15 : 16));
+  }
+}
+
+TEST_CASE("A malformed answer is no success, and a remark if others of its kind succeed",
+          "[workload]") {
+  const Body ok = Body::of("add_ok");
+  for (const auto& [answer, kind] : {std::pair{Body::of("add"), Verdict::wrong_type},
+                                     {Body::of("error"), Verdict::bad_member},
+                                     {ok.with("msg_id", "\"a\""), Verdict::bad_member},
+                                     {ok.with("delta", 1), Verdict::extra_member}}) {
+    CHECK(run_changed({.workload = Workload::g_counter}, answering("add", answer)).verdict.kind ==
+          kind);
+    const Body& wrong = answer;
+    int adds = 0;
+    const Run run =
+        run_changed({.workload = Workload::g_counter}, answering("add", [&](const Call&) {
+                      return ++adds == 1 ? wrong : ok.with("msg_id", adds);
+                    }));
+    CHECK(run.verdict.passed());
+    CHECK(run.operations[0].outcome == Operation::unknown);
+    REQUIRE(run.remarks.size() == 1);
+    CHECK(run.remarks[0].kind == kind);
+  }
+}
+
+TEST_CASE("A message to a client that is no reply fails only in place of the reply", "[workload]") {
+  for (const bool replies : {false, true}) {
+    const Run run = run_changed({}, [&](const Call& call, Effects& effects) {
+      if (!is(call, "echo")) return;
+      if (!replies) effects.sent.clear();
+      effects.sent.push_back({std::string(call.src), Body::of("echo_ok")});
+    });
+    CHECK(run.verdict.passed() == replies);
+    CHECK((replies ? run.remarks.at(0) : run.verdict).kind == Verdict::not_a_reply);
+  }
 }
 
 TEST_CASE("A stable latency lasts until the last read that lacks the message", "[workload]") {

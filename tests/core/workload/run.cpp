@@ -159,7 +159,6 @@ TEST_CASE("A program that fails or misaddresses ends the run there", "[workload]
   CHECK(error.value == "x is null");
   CHECK(at_first_echo({.failure = Failure{Failure::steps}}).kind == Verdict::too_many_steps);
   CHECK(at_first_echo({.failure = Failure{Failure::memory}}).kind == Verdict::too_much_memory);
-  CHECK(at_first_echo({.sent = {{"c0", Body::of("echo_ok")}}}).kind == Verdict::not_a_reply);
   for (const char* name : {"n0", "n4", "n01", "c9", "c-1", "c4294967296", "", "undefined"}) {
     const Verdict verdict = at_first_echo({.sent = {{name, Body::of("hello")}}});
     CHECK(verdict.kind == Verdict::unknown_receiver);

@@ -7,6 +7,7 @@
 
 #include "../keys.hpp"
 #include "../play.hpp"
+#include "stage/model/announcer.hpp"
 
 using namespace microsims;
 using namespace microsims::write_a_node_sim;
@@ -62,6 +63,14 @@ TEST_CASE("Run has its verdict at once, and messages come as time passes", "[wri
   CHECK(std::ssize(session->record().messages()) == shown);
   CHECK(session->hint().control == "find");
   CHECK_FALSE(session->hint().ending);
+}
+
+TEST_CASE("Each starting program passes its first run", "[write-a-node]") {
+  for (const Named& challenge : challenges) {
+    INFO(challenge.id);
+    const auto session = open_node(phrase({"?seed=1&do=run@0&challenge=", challenge.id}));
+    CHECK(model_of(*session).run_shown()->verdict.passed());
+  }
 }
 
 TEST_CASE("Each starting program but Echo's is broken by a search", "[write-a-node]") {
@@ -148,6 +157,28 @@ TEST_CASE("The wall clock plays a run to its end, then shows where it failed", "
   session->resume();
   watch(*session);
   CHECK(session->at_end());
+}
+
+TEST_CASE("A screen reader hears the verdict once", "[write-a-node]") {
+  for (const char* query : {"", "?restart=true", "?challenge=broadcast&cut=true"}) {
+    for (const char* button : {"run", "find"}) {
+      const auto session = open_node(query);
+      Announcer announcer{*session};
+      play::press(*session, button);
+      std::string heard;
+      for (std::uint32_t before = 0, frame = 0; frame < 1000; ++frame) {
+        session->tick(0.02);
+        if (announcer.occasions() == before) continue;
+        before = announcer.occasions();
+        heard += announcer.speak() + "|";
+      }
+      INFO(heard);
+      WARN(heard);
+      const std::string verdict = session->hint().news.substr(0, 15);
+      CHECK(heard.find(verdict) != std::string::npos);
+      CHECK(heard.find(verdict) == heard.rfind(verdict));
+    }
+  }
 }
 
 TEST_CASE("A dropped message changes the verdict, and not the past", "[write-a-node]") {

@@ -69,6 +69,10 @@ TEST_CASE("Each kind of verdict has its own words and advice, short enough to be
     CHECK(sentences.insert(judgement.words).second);
     CHECK_FALSE(judgement.advice.empty());
     CHECK(said.size() <= Announcer::longest);
+    if (kind > Verdict::no_setup) {
+      CHECK(phrase({texts::passed_with_remark, " ", judgement.words, " ", texts::advice_find})
+                .size() <= Announcer::longest);
+    }
     CHECK(play::badly_begun(said) == "");
   }
 }
@@ -112,7 +116,23 @@ TEST_CASE("A node that lacks a number is told what it missed, and why it was rea
   CHECK(why_read_then(run).empty());
 }
 
+TEST_CASE("A run that passes tells its first remark, and the screens mark it", "[write-a-node]") {
+  Run run;
+  run.operations = {answered(Operation::read, 1, 2, 90)};
+  run.remarks = {{.kind = Verdict::invented_message,
+                  .at = 90'000,
+                  .node = 1,
+                  .operations = {0},
+                  .value = "7"}};
+  CHECK(judgement_of(run).words ==
+        "This run passed, with a remark. Node 2 listed 7 at 90\u00a0ms, but no client had "
+        "broadcast it.");
+  CHECK(&finding_of(run) == &run.remarks[0]);
+  run.verdict.kind = Verdict::never_read;
+  CHECK(&finding_of(run) == &run.verdict);
+}
+
 TEST_CASE("A long value is cut between characters", "[write-a-node]") {
-  CHECK(clipped("äöü", 6) == "äöü");
-  CHECK(clipped("äöü", 3) == "ä…");
+  CHECK(clipped("äöü", 3) == "äöü");
+  CHECK(clipped("äöü", 1) == "ä…");
 }
