@@ -36,6 +36,7 @@ for (const [challenge, passes, fails, kind] of [
 ]) {
   test(`the first program of ${challenge} passes with “${passes}”${kind ? `, and fails with “${fails}”` : ''}`, () => {
     const program = example(challenge, 'start');
+    assert.equal(judged(challenge, program, 'seed=1').verdict.ok, true, 'the first Run of the page');
     assert.deepEqual(failures(challenge, program, passes), []);
     if (kind) assert.deepEqual(failures(challenge, program, fails), [kind]);
     assert.equal(judged(challenge, program, '', 'find').verdict.kind, kind ?? 'ok');
@@ -46,7 +47,9 @@ for (const [challenge, passes, fails, kind] of [
     for (const [size, seeds] of [['nodes=1', 10], ['nodes=2', 30], ['nodes=3', 200], ['nodes=5&operations=100', 20], ['nodes=25&operations=100', 3]]) {
       assert.deepEqual(failures(challenge, program, `${size}&${ALL_FAULTS}`, seeds), [], size);
     }
-    assert.ok(judged(challenge, program, '', 'find').solved.goals.every(({ met }) => met));
+    const { solved, verdict } = judged(challenge, program, '', 'find');
+    assert.ok(solved.goals.every(({ met }) => met));
+    assert.deepEqual(verdict.remarks, []);
   });
 }
 
@@ -78,7 +81,7 @@ for (const [what, [challenge, program], query, kind] of [
   ['a count without the name', changed('unique-ids', 'solution', 'node.id}-', "''}"), '', 'duplicate-id'],
   ['a disk that is emptied at each start', changed('unique-ids', 'solution', '??=', '='), 'restart=true', 'duplicate-id'],
   ['a set in place of a list', changed('broadcast', 'start', '[...seen]', 'seen'), '', 'bad-member'],
-  ['a number that nobody sent', changed('broadcast', 'start', 'new Set()', 'new Set([-1])'), '', 'invented-message'],
+  ['an answer that repeats the request', changed('broadcast', 'start', "{ type: 'broadcast_ok' }", "{ ...request.body, type: 'broadcast_ok' }"), '', 'extra-member'],
   ['a node that does not exist', changed('broadcast', 'start', 'send(other', "send('n99'"), '', 'unknown-receiver'],
   ['gossip that never ends', changed('broadcast', 'start', 'seen.add(request.body.message);', FORGETFUL_FLOOD), '', 'too-many-messages'],
   ['retries from memory', changed('broadcast', 'solution', 'node.disk.seen ??= ', ''), 'restart=true', 'lost-message'],
@@ -94,6 +97,16 @@ for (const [what, [challenge, program], query, kind] of [
     assert.ok(failures(challenge, program, query, kind.startsWith('too') ? 1 : 10).includes(kind), failures(challenge, program, query, 1).join());
   });
 }
+
+test('a number that nobody sent passes, as in Maelstrom, but Run and the search tell of it', () => {
+  const [challenge, program] = changed('broadcast', 'solution', 'seen ??= new Set()', 'seen ??= new Set([-1])');
+  for (const button of ['run', 'find']) {
+    const { verdict } = judged(challenge, program, '', button);
+    assert.deepEqual([verdict.ok, verdict.remarks.map(({ kind }) => kind)], [true, ['invented-message']]);
+    engine.advance(60);
+    assert.match(engine.describe(), /with a remark.*no client had broadcast it/);
+  }
+});
 
 test('the same seed gives the same run, whatever ran before', () => {
   const program = withPiece(example('unique-ids', 'start'), 'unique-ids', 'random');

@@ -56,6 +56,10 @@ test('the first program passes a run, a search breaks it, and the hint’s chang
   await expect(page.locator('#canvas')).toBeVisible();
   await button(page, FIND).click();
   await expect(page.locator('#sentence')).toContainText('Solved', SEARCH);
+  await button(page, 'Next Challenge').click();
+  await expect(editor(page)).toContainText('gossip');
+  await expect(button(page, 'Run')).toBeFocused();
+  await expect(button(page, 'Next Challenge')).toBeHidden();
 });
 
 test('the line of an error is marked until it is edited, and the output can be read', async ({ page }) => {
@@ -126,6 +130,19 @@ test('a link carries the program, says so, waits for Run, and keeps the reader�
 
   await page.goto(link.replace(/(program=.{40}).*/, '$1'));
   await expect(page.locator('.notice')).toContainText('incomplete');
+});
+
+test('in another language the examples have other comments, and are still the examples', async ({ page }) => {
+  await open(page, '?lang=long');
+  expect(await program(page)).toMatch(/^\/\/ ⟦.*⟧\nlet last = 0;/);
+  await page.locator('.note-tabs button').nth(1).click();
+  for (let i = 0; i < 2; i++) await page.locator('#notes .solution button').click(); // show it, and put it in
+  const link = await page.evaluate(() => (microsim.press('run'), microsim.link('moment')));
+  expect(link).toContain('program=solution');
+
+  await open(page, '?lang=en');
+  expect(await program(page)).toMatch(/^\/\/ The name sets/);
+  expect(await state(page)).toMatchObject({ program: 'solution' });
 });
 
 test('a search shows its progress, and can be stopped', async ({ page }) => {
@@ -210,6 +227,8 @@ test.describe('on a phone', () => {
     expect(await verdict(page)).toMatchObject({ kind: 'lost-message' });
     await button(page, 'Pieces').tap();
     await button(page, 'Send again until it is confirmed').tap();
+    await expect(page.locator('.cm-line.new', { hasText: 'async function tell' })).toHaveCount(1);
+    await expect(page.locator('.cm-line.new', { hasText: 'const seen' })).toHaveCount(0);
     await button(page, 'Settings').scrollIntoViewIfNeeded();
     await expect(page.locator('#canvas')).not.toBeInViewport();
     for (const each of [page.locator('#sentence'), button(page, 'Run'), button(page, FIND)]) await expect(each).toBeInViewport({ ratio: 1 });

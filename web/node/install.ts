@@ -4,9 +4,9 @@ import type { Engine } from '../module/engine';
 import { Interpreter } from './interpreter';
 import { example } from './programs';
 import { QuickJs } from './quickjs';
-import { say, useWords, type Say } from './words';
+import { inEnglish, useWords, type Say } from './words';
 
-export async function install(engine: Engine, wasm: BufferSource, words: Say = say): Promise<void> {
+export async function install(engine: Engine, wasm: BufferSource, words: Say = inEnglish): Promise<void> {
   useWords(words);
   const interpreter = new Interpreter(await QuickJs.open(wasm));
   Object.assign(engine, { interpreter: interpreter.handle, example });

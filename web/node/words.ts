@@ -6,7 +6,9 @@ import english from './texts.json';
 export type Key = keyof typeof english;
 export type Say = (key: Key, values?: Record<string, string | number>) => string;
 
-export let say: Say = (key, values) => fill(english[key], values);
+export const inEnglish: Say = (key, values) => fill(english[key], values);
+
+export let say = inEnglish;
 
 export function useWords(words: Say): void {
   say = words;

@@ -173,10 +173,10 @@ TEST_CASE("A screen reader hears the verdict once", "[write-a-node]") {
         heard += announcer.speak() + "|";
       }
       INFO(heard);
-      WARN(heard);
       const std::string verdict = session->hint().news.substr(0, 15);
       CHECK(heard.find(verdict) != std::string::npos);
       CHECK(heard.find(verdict) == heard.rfind(verdict));
+      CHECK(heard.find("run passed") == heard.rfind("run passed"));
     }
   }
 }

@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { installInterpreter } from '../../../web/build/interpreter.mjs';
+import { json } from '../../../web/build/files.mjs';
+import { constants, installInterpreter } from '../../../web/build/interpreter.mjs';
 
 process.env.TZ = 'Asia/Kolkata'; // a program must not notice
 
@@ -155,4 +156,31 @@ test('the steps of all calls of a run are limited too', () => {
   let calls = 0;
   while (!ask().length) assert.ok(++calls < 1000);
   assert.ok(calls > 20);
+});
+
+test('every comment of the examples and pieces is a sentence of texts.json', async () => {
+  const { PROGRAMS, PIECES } = await constants();
+  const comments = [PROGRAMS, PIECES].flatMap(Object.values).flatMap((file) => file.match(/\/[/*].*/g) ?? []);
+  const keys = Object.keys(json('web/node/texts.json')).filter((key) => key.startsWith('comment.'));
+  assert.deepEqual(new Set(comments), new Set(keys.map((key) => `// {${key}}`)));
+});
+
+test('in another language a program sees the same, and the reader gets other words', async () => {
+  const lines = engine.example('broadcast', 'solution').split('\n').length;
+  const program = "try { node.send('n2'); } catch (error) { console.log(error.message); }\nnode.send(7, {});";
+  const english = handled(program);
+  const refusal = bodies(deliver({ type: 'other', msg_id: 4 }));
+
+  await installInterpreter(engine, (key, values = {}) => `<${[key, ...Object.values(values)].join('\n')}>`);
+  try {
+    assert.deepEqual(handled(program), [english[0], ['fail', 'error', '4', 'TypeError: <badDest 7>']]);
+    assert.match(english[0][1], /^The body of a message/);
+    const effects = deliver({ type: 'other', msg_id: 4 });
+    assert.deepEqual(bodies(effects), refusal);
+    assert.match(printed(effects)[0], /^<uncaught 10 .*<noHandler other>>$/);
+    assert.match(engine.example('echo', 'start'), /^\/\/ <comment.every-node>\n/);
+    assert.equal(engine.example('broadcast', 'solution').split('\n').length, lines);
+  } finally {
+    await installInterpreter(engine);
+  }
 });
