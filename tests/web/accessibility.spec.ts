@@ -32,7 +32,7 @@ test('axe finds nothing in the guide, Settings, Messages and the two dialogs', a
   await openSim(page, '?guide=1&paused=1');
   await page.getByRole('region', { name: 'Guide' }).waitFor();
   await button(page, 'Simulate Write').click();
-  for (const name of ['Settings', 'Messages', 'Links and picture', 'Help and keys']) {
+  for (const name of ['Settings', 'Messages', 'Language, links and picture', 'Help and keys']) {
     await button(page, name).click();
     await settle(page);
     expect(await violations(page), name).toEqual([]);

@@ -47,7 +47,7 @@ export function simPage<State>(id: string) {
 export const openHelp = (page: Page | Frame): Promise<void> =>
   page.getByRole('button', { name: 'Help and keys' }).click();
 
-export const openLinks = (page: Page | Frame): Promise<void> => page.getByRole('button', { name: 'Links and picture' }).click();
+export const openLinks = (page: Page | Frame): Promise<void> => page.getByRole('button', { name: 'Language, links and picture' }).click();
 
 /** Opens a page of another site with the content `html`, and waits for the sim in its first frame. */
 export async function openHost(page: Page, html: string): Promise<Frame> {

@@ -102,3 +102,41 @@ test('where a chart pushes Experiments out of sight, the sentence brings a butto
   await expect(page.locator('#question-rounds')).toBeVisible();
   await expect(page.locator('.slot').getByRole('slider', { name: 'Nodes' })).toBeFocused();
 });
+
+test('the slot keeps a list beside the button that follows it', async ({ page }) => {
+  await page.setViewportSize({ width: 1000, height: 600 });
+  await openSim(page, '', SHARDING);
+  for (let step = 0; step < 5 && (await named(page)) !== 'query'; ++step) {
+    await page.evaluate(() => {
+      const { control, value } = microsim.hint();
+      if (value === undefined) microsim.press(control!);
+      else microsim.set(control!, value);
+      microsim.advance(60);
+    });
+  }
+  const list = page.locator('.slot').getByRole('combobox');
+  await list.selectOption(await page.evaluate(() => `${microsim.hint().value}`));
+  await expect(page.locator('.slot [data-id=run-query]')).toBeVisible();
+  await expect(list).toBeVisible();
+});
+
+for (const width of [390, 1000]) {
+  test(`an ending leaves the scene where it is, at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 640 });
+    await openSim(page, '', SHARDING);
+    const before = await page.locator('#canvas').boundingBox();
+    await pressAndAdvance(page, 'add-shard', 60);
+    await expect(page.getByRole('link', { name: /^Next: / })).toBeInViewport({ ratio: 1 });
+    expect(await page.locator('#canvas').boundingBox()).toEqual(before);
+  });
+}
+
+test('an ending says why it has no link', async ({ page }) => {
+  await openSim(page, '', SHARDING);
+  await page.evaluate(() => {
+    for (let i = 0; i < 502; ++i) microsim.set('strategy', i % 2 ? 'hash' : 'range');
+  });
+  await pressAndAdvance(page, 'add-shard', 60);
+  await button(page, 'Copy link to this moment').click();
+  await expect(page.locator('.notice')).toContainText('at most 500 commands');
+});

@@ -1,0 +1,86 @@
+// The words around the scene: they come from tables, follow the language, and fit when they are longer.
+
+import { expect, test, type Page } from '@playwright/test';
+import { numberIn } from '../../web/page/guess';
+import { openHelp, openLinks, openSim, pressAndAdvance, state, untilReady } from './sim';
+
+/** Texts and names within a part that have no marks of `lang=long`, and so stand in no table. */
+const unmarked = (page: Page, selector: string) =>
+  page.locator(selector).evaluate((part) =>
+    [...part.querySelectorAll('h2, h3, p, li, dd, th, a, button, label, [aria-label]')]
+      .filter((each) => !each.closest('tbody, [hidden]'))
+      .map((each) => each.ariaLabel ?? each.textContent!)
+      .filter((text) => /[a-z]{2}/.test(text) && !text.includes('⟦') && !part.textContent!.includes(`⟦${text}`)),
+  );
+
+test('a typed guess is read as the language writes numbers', () => {
+  const cases = [
+    ['1,5', 'de', 1.5],
+    ['1.5', 'de', 1.5],
+    ['1.200', 'de', 1200],
+    ['0.125', 'de', 0.125],
+    ['1.200,5', 'es', 1200.5],
+    ['1,200', 'en', 1200],
+    ['1.200', 'en', 1.2],
+    ['１。５', 'zh', 1.5],
+    ['40 %', 'en', 40],
+    ['many', 'en', Number.NaN],
+    ['1 or 2', 'en', Number.NaN],
+  ] as const;
+  for (const [typed, locale, number] of cases) expect(numberIn(typed, locale), `${typed} in ${locale}`).toBe(number);
+});
+
+test('the menu opens the same moment in another language, and links name a language only if the address does', async ({ page }) => {
+  const link = () => page.evaluate(() => microsim.link('moment'));
+  await openSim(page, '?w=2&paused=1');
+  await pressAndAdvance(page, 'simulate-write', 4);
+  const [before, { w, n }] = [await link(), await state(page)];
+  expect(before).not.toContain('lang=');
+  await openLinks(page);
+  await page.getByRole('combobox', { name: 'Language' }).selectOption({ label: 'Deutsch' });
+  await page.waitForURL(/lang=de/);
+  await untilReady(page);
+  await expect(page.locator('html')).toHaveAttribute('lang', 'de');
+  expect(await state(page)).toMatchObject({ w, n });
+  expect(await link()).toBe(`${before}&lang=de`);
+  await page.locator('button.help').click();
+  await expect(page.getByRole('dialog')).toContainText('languages/de');
+});
+
+test('an unknown language is refused with the known ones', async ({ page }) => {
+  await openSim(page, '?lang=tlh');
+  await expect(page.locator('.notice')).toContainText(/“lang=tlh” is ignored: .* en, de/);
+});
+
+test('help, links, guide and warnings take their words from tables, and fit into 320 px', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  await openSim(page, '?lang=long&guide=1&theme=pink');
+  await expect(page.locator('.notice p')).toContainText('⟦');
+  await expect(page.locator('#guide .task')).toBeVisible();
+  await expect(page.locator('#guide div > p').first()).toContainText('⟦');
+  expect(await unmarked(page, '#guide')).toEqual([]);
+  for (const name of ['help', 'share']) {
+    await page.locator(`button.${name}`).click();
+    await expect(page.locator('#help')).toBeVisible();
+    expect(await unmarked(page, '#help')).toEqual([]);
+    expect(await page.locator('#help').evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+    await page.keyboard.press('Escape');
+  }
+});
+
+test('from right to left the page turns round, but time does not', async ({ page }) => {
+  await openSim(page, '?lang=rtl&paused=1');
+  const leftOf = async (selector: string) => (await page.locator(selector).boundingBox())!.x;
+  expect(await leftOf('h1')).toBeGreaterThan(await leftOf('button.help'));
+  expect(await leftOf('.time-back')).toBeLessThan(await leftOf('.time-on'));
+});
+
+test('a mark of the timeline says what its shape means, and the help lists all shapes', async ({ page }) => {
+  await openSim(page, '?paused=1');
+  await pressAndAdvance(page, 'simulate-write', 4);
+  const { x, y, width } = (await page.locator('.marks .square.command').boundingBox())!;
+  await page.mouse.move(x + width, y + width);
+  await expect(page.getByRole('tooltip')).toContainText('Square: data was written');
+  await openHelp(page);
+  await expect(page.locator('.legend li')).toHaveCount(9);
+});
