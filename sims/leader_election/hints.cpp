@@ -125,8 +125,7 @@ std::string LeaderElection::what_goes_on() const {
   if (protocol_.raft().log(*leader).back().write > last_saved()) return texts::being_saved;
   for (NodeId node = 0; node < protocol_.size(); ++node) {
     if (!protocol_.up(node) || !reaches_majority(node) || protocol_.linked(node, *leader)) continue;
-    const bool asks = protocol_.raft().role(node) == distributed::election::RaftRole::pre_candidate;
-    return said_of(asks ? texts::only_asks : texts::cannot_hear, node);
+    return said_of(only_asks(node) ? texts::only_asks : texts::cannot_hear, node);
   }
   return said_of(texts::heartbeats_empty, *leader);
 }
@@ -140,16 +139,30 @@ std::string LeaderElection::what_goes_on_without_leader() const {
   }
   if (standing == 0) return protocol_.leader() ? texts::others_wait : texts::rings_fill;
   if (!is_raft()) return texts::bully_asks;
-  const NodeId first = *front_runner();
-  if (protocol_.is_behind(first)) return said_of(texts::knows_less, first);
-  bool has_rival = false;
-  for (NodeId node = 0; node < protocol_.size(); ++node) {
-    const bool in_same_term = protocol_.allegiance(node) == protocol_.allegiance(first);
-    has_rival |= node != first && votes(node) > 0 && reaches_majority(node) && in_same_term;
+  const std::vector<int> rivals = contenders();
+  if (rivals.size() == 1) return how_it_fares(*front_runner());
+  // The votes are in when nothing is under way.
+  const bool split = protocol_.cluster().in_flight().empty() && ballots(*front_runner()).no > 0;
+  return split ? texts::votes_split : fill(texts::several_ask, {{"nodes", node_names(rivals)}});
+}
+
+// A no that has arrived is told with its reason.
+std::string LeaderElection::how_it_fares(NodeId candidate) const {
+  using distributed::election::end_of;
+  const auto& raft = protocol_.raft();
+  if (protocol_.is_behind(candidate)) return said_of(texts::knows_less, candidate);
+  const Ballots counted = ballots(candidate);
+  for (NodeId other = 0; other < protocol_.size(); ++other) {
+    if (!counted.refusers.has(other)) continue;
+    if (!at_least_as_up_to_date(end_of(raft.log(candidate)), end_of(raft.log(other)))) {
+      return said_of(texts::voter_knows_more, candidate);
+    }
+    if (!only_asks(candidate) && raft.vote(other) && raft.vote(other) != candidate) {
+      return said_of(texts::voter_has_voted, candidate);
+    }
   }
-  return fill(
-      has_rival ? texts::several_ask : texts::collects,
-      {{"node", called(first)}, {"votes", votes(first)}, {"needed", protocol_.size() / 2 + 1}});
+  if (only_asks(candidate)) return said_of(texts::only_asks, candidate);
+  return fill(texts::collects, {{"node", called(candidate)}, {"term", raft.term(candidate)}});
 }
 
 // What the last crash, cut or repair has shown; nothing if it has shown nothing yet.

@@ -171,7 +171,9 @@ LeaderElection::Ballots LeaderElection::ballots(NodeId node) const {
     const bool voted = raft.vote(other) == node && raft.term(other) == raft.term(node);
     const bool yes = leads ? voted && !on_their_way.has(other) : raft.backers(node).has(other);
     ballots.yes += yes;
-    ballots.no += !leads && !yes && refusers.has(other);
+    if (leads || yes || !refusers.has(other)) continue;
+    ++ballots.no;
+    ballots.refusers.add(other);
   }
   // Those that voted for a leader may have gone on to a later term.
   if (leads) ballots.yes = std::max(ballots.yes, protocol_.size() / 2 + 1);
@@ -187,6 +189,26 @@ std::optional<NodeId> LeaderElection::front_runner() const {
     if (votes(node) > 0 && (!first || rank(node) > rank(*first))) first = node;
   }
   return first;
+}
+
+std::vector<int> LeaderElection::contenders() const {
+  using Kind = ElectionMessage::Kind;
+  distributed::election::Votes asking;
+  for (const auto& pulse : protocol_.cluster().in_flight()) {
+    if (pulse.kind == Kind::vote_request || pulse.kind == Kind::pre_vote_request) {
+      asking.add(pulse.from);
+    }
+  }
+  const auto first = front_runner();
+  std::vector<int> all;
+  for (NodeId node = 0; node < protocol_.size(); ++node) {
+    if (votes(node) == 0) continue;
+    const bool in_latest_term = protocol_.allegiance(node) == protocol_.allegiance(*first);
+    if (asking.has(node) || (in_latest_term && reaches_majority(node))) {
+      all.push_back(static_cast<int>(node));
+    }
+  }
+  return all;
 }
 
 std::optional<NodeId> LeaderElection::working_leader() const {

@@ -45,13 +45,22 @@ class LeaderElection : public ModelOfProtocol<LeaderElection, Electorate> {
   /// How many votes a candidate has; 0 of others.
   std::size_t votes(NodeId node) const;
 
+  /// Whether it is a candidate that asks for pre-votes.
+  bool only_asks(NodeId node) const {
+    return protocol_.raft().role(node) == distributed::election::RaftRole::pre_candidate;
+  }
+
   /// The ballots that have reached a candidate, its own included, or those that a leader won with.
   struct Ballots {
     NodeId yes = 0, no = 0;
+    distributed::election::Votes refusers{};
   };
   Ballots ballots(NodeId node) const;
   /// The candidate with the most votes, among those that can reach a majority if there are such.
   std::optional<NodeId> front_runner() const;
+  /// Raft's candidates that matter now: those of the latest term that can reach a majority, and all
+  /// whose requests are under way.
+  std::vector<int> contenders() const;
   /// The leader that can take an order to its end: in Raft one that reaches a majority.
   std::optional<NodeId> working_leader() const;
   /// The highest write that is committed; a write is an order of the shop.
@@ -122,6 +131,7 @@ class LeaderElection : public ModelOfProtocol<LeaderElection, Electorate> {
   bool is_electable() const;
   std::string what_goes_on() const;
   std::string what_goes_on_without_leader() const;
+  std::string how_it_fares(NodeId candidate) const;
   std::string finding() const;
   Hint step_undecided() const;
   Hint step_while_cut() const;

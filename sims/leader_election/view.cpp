@@ -53,7 +53,7 @@ ClusterPicture arrange(const Canvas& canvas, const Box& box, const LeaderElectio
          .down = !up,
          .tip = fill(texts::node_tip, {{"node", node_name(static_cast<int>(node))},
                                        {"role", model.role_words(node)}}) +
-                (up ? texts::click_to_stop : texts::click_to_start_again),
+                "\n" + (up ? texts::click_to_stop : texts::click_to_start_again),
          .control = node_id(static_cast<int>(node))});
   }
   return picture;
@@ -107,7 +107,7 @@ void take_link(Canvas& canvas, const ClusterPicture& picture, const LeaderElecti
   if (touch.hovered) {
     draw_line(canvas, way_of_link(picture, nearest), canvas.theme().text, 2.5f);
     if (!canvas.rests_after_click())
-      canvas.tooltip(name + (cut ? texts::click_to_mend : texts::click_to_cut));
+      canvas.tooltip(name + "\n" + (cut ? texts::click_to_mend : texts::click_to_cut));
   }
   if (!touch.clicked) return;
   canvas.set("link", double(nearest));
@@ -152,6 +152,15 @@ void draw_orders(const Canvas& canvas, const Box& ring, const DrawnNode& stand, 
   if (canvas.pointed_at(row)) {
     canvas.tooltip(fill(texts::log_tip, {{"node", node_name(static_cast<int>(node))}}));
   }
+}
+
+// In the corner that the ring leaves free.
+void draw_key_of_orders(const Canvas& canvas, const Box& ring) {
+  const float x = ring.x + 4, y = ring.y + 5, room = ring.width / 2 - 66;
+  canvas.framed({x, y, 12, 12}, canvas.theme().green, 2);
+  canvas.soft_text({x + 18, y + 6}, texts::key_order, Align::left, room);
+  canvas.rounded({x + 4.5f, y + 16, 3, 12}, canvas.theme().line, 1);
+  canvas.soft_text({x + 18, y + 22}, texts::key_term, Align::left, room);
 }
 
 void draw_ballot(const Canvas& canvas, const Box& paper, bool yes) {
@@ -206,7 +215,7 @@ ShopLook look_of_shop(const Theme& theme, const LeaderElection& model) {
   if (!model.is_raft()) {
     const std::size_t count = nodes.leaders().size();
     if (count == 1) return {texts::shop_open, texts::one_leader_takes, theme.green};
-    return {texts::shop_open, fill(texts::several_leaders, {{"count", count}}), theme.red};
+    return {texts::shop_open, fill(texts::shop_several_leaders, {{"count", count}}), theme.red};
   }
   if (model.gave_up()) return {order(model.gave_up()), texts::order_gone, theme.red};
   std::uint32_t last = 0;
@@ -227,10 +236,12 @@ void draw_shop(const Canvas& canvas, const Box& box, const LeaderElection& model
   const auto [head, words, hue] = look_of_shop(theme, model);
   const bool wrong = hue.fill == theme.red.fill, tall = box.height >= 84;
   const auto [x, y] = draw_screen(canvas, box, texts::shop, wrong ? hue : theme.blue).centre();
-  canvas.text({x, y - (tall ? 11 : 8)}, head,
-              {tall ? TextSize::title : TextSize::strong, wrong ? hue.text : 0, Align::centre});
+  const float room = box.width - 8;
+  canvas.text(
+      {x, y - (tall ? 11 : 8)}, head,
+      {tall ? TextSize::title : TextSize::strong, wrong ? hue.text : 0, Align::centre, room});
   canvas.text({x, y + (tall ? 15 : 9)}, words,
-              {tall ? TextSize::body : TextSize::small, hue.text, Align::centre});
+              {tall ? TextSize::body : TextSize::small, hue.text, Align::centre, room});
 }
 
 // Who asks, a place for the ballot of each node, and the line that the yeses must reach.
@@ -241,7 +252,7 @@ void draw_count_of(const Canvas& canvas, const Box& row, std::optional<NodeId> n
   const NodeId size = model.nodes().size(), needed = size / 2 + 1;
   const float pitch = std::min((row.width - name - line) / static_cast<float>(size), 34.f);
   const float height = std::min(row.height - 5, 1.25f * pitch), y = row.centre().y;
-  const auto [yes, no] = node ? model.ballots(*node) : LeaderElection::Ballots{};
+  const auto [yes, no, refusers] = node ? model.ballots(*node) : LeaderElection::Ballots{};
   draw_node(canvas, {row.x + 12, y}, 12,
             {node ? hue_of_role(theme, model.nodes().role(*node)) : theme.plain,
              node ? number_text(*node + 1) : "?"});
@@ -265,31 +276,31 @@ void draw_count(const Canvas& canvas, const Box& box, const LeaderElection& mode
   const bool tall = box.height >= 84;
   if (!model.is_raft()) {
     const auto [x, y] = box.centre();
-    canvas.soft_text({x, y - 12}, texts::no_ballots, Align::centre);
+    canvas.soft_text({x, y - 12}, texts::no_ballots, Align::centre, in.width);
     canvas.text({x, y + 10},
-                fill(texts::message_count, {{"count", nodes.bully_messages().total()}}),
+                fill(texts::bully_message_count, {{"count", nodes.bully_messages().total()}}),
                 {TextSize::strong, 0, Align::centre});
     return;
   }
-  // First the one that decides the election, then its rivals as far as there is room.
+  // First the one that decides the election, then its rivals in that term as far as there is room.
   std::optional<NodeId> first = model.front_runner();
   if (model.working_leader() && !(first && model.reaches_majority(*first))) first = nodes.leader();
   std::vector<std::optional<NodeId>> rows{first};
   const float room = in.height - (tall ? 40 : 18);
   for (NodeId node = 0; node < nodes.size(); ++node) {
     const bool fits = 28 * static_cast<float>(rows.size() + 1) <= room;
-    if (node != first && model.votes(node) > 0 && fits) rows.emplace_back(node);
+    if (node == first || model.votes(node) == 0 || !fits) continue;
+    if (nodes.allegiance(node) == nodes.allegiance(*first)) rows.emplace_back(node);
   }
-  const bool asks =
-      first && nodes.raft().role(*first) == distributed::election::RaftRole::pre_candidate;
-  canvas.text({in.x, in.y + 7},
-              !first ? texts::no_votes_yet
-              : asks ? texts::pre_votes_asked
-                     : fill(texts::votes_in_term, {{"term", nodes.allegiance(*first)}}),
-              {tall ? TextSize::strong : TextSize::small});
-  if (tall || in.width > 185) {
-    canvas.soft_text({in.right(), tall ? in.bottom() - 7 : in.y + 7},
-                     fill(texts::votes_needed, {{"needed", nodes.size() / 2 + 1}}), Align::right);
+  const std::string head = !first ? texts::no_votes_yet
+                           : model.only_asks(*first)
+                               ? texts::pre_votes_asked
+                               : fill(texts::votes_in_term, {{"term", nodes.allegiance(*first)}});
+  const std::string needed = fill(texts::votes_needed, {{"needed", nodes.size() / 2 + 1}});
+  canvas.text({in.x, in.y + 7}, head,
+              {.size = tall ? TextSize::strong : TextSize::small, .room = in.width});
+  if (tall || canvas.text_width(head + needed, TextSize::small) + 24 < in.width) {
+    canvas.soft_text({in.right(), tall ? in.bottom() - 7 : in.y + 7}, needed, Align::right);
   }
   const float pitch = std::min(room / static_cast<float>(rows.size()), 46.f);
   float y = in.y + (tall ? 21 : 18) + (room - pitch * static_cast<float>(rows.size())) / 2;
@@ -317,6 +328,8 @@ void LeaderElectionView::draw(Canvas& canvas, const Box& area, const LeaderElect
   }
   draw_shop(canvas, shop, model);
   draw_count(canvas, count, model);
+  const bool has_corner = ring.width >= 420 && (ring.height >= 270 || model.nodes().size() <= 5);
+  if (model.is_raft() && has_corner) draw_key_of_orders(canvas, ring);
   draw_ring(canvas, ring, model);
 }
 

@@ -84,9 +84,12 @@ void LeaderElection::tell(const ElectionEvent& event) {
     episode_.unseated +=
         event.kind == ElectionEvent::deposed && (!protocol_.leader() || !protocol_.is_whole());
   }
-  std::string words = fill(how.words, {{"node", name(event.node)}, {"write", event.write}});
-  const bool of_term = event.kind >= ElectionEvent::stood && event.kind <= ElectionEvent::elected;
-  if (is_raft() && of_term) words += fill(texts::in_term, {{"term", event.term}});
+  const Text sentence = !is_raft()                             ? how.words
+                        : event.kind == ElectionEvent::stood   ? texts::stood_in_term
+                        : event.kind == ElectionEvent::elected ? texts::elected_in_term
+                                                               : how.words;
+  const std::string words =
+      fill(sentence, {{"node", name(event.node)}, {"write", event.write}, {"term", event.term}});
   record_.mark(instant_of(event.at), how.kind, how.id, words, static_cast<int>(event.node));
 }
 
@@ -154,23 +157,24 @@ News LeaderElection::news() const {
   const std::string after = ms_text(to_milliseconds(elections.back().took));
   if (is_raft()) return {Tone::good, leads, fill(texts::elected_after, {{"time", after}})};
   const auto messages = static_cast<long long>(protocol_.bully_messages().total());
-  const std::string sent = fill(texts::message_count, {{"count", messages}});
+
   return {Tone::good, leads,
           elections.back().took == 0
-              ? fill(texts::at_once, {{"messages", sent}})
-              : fill(texts::elected_after_messages, {{"time", after}, {"messages", sent}})};
+              ? fill(texts::at_once, {{"count", messages}})
+              : fill(texts::elected_after_messages, {{"time", after}, {"count", messages}})};
 }
 
 News LeaderElection::news_without_leader() const {
   const NodeId size = protocol_.size();
   const auto needed = majority_of(size);
-  NodeId up = 0, first = 0;
+  const NodeId first = front_runner().value_or(0);
+  NodeId up = 0;
   bool majority = false;
   std::vector<int> asking;
   for (NodeId node = 0; node < size; ++node) {
     up += protocol_.up(node);
     majority |= reaches_majority(node);
-    if (votes(node) > votes(first)) first = node;
+
     if (protocol_.role(node) == Role::candidate) asking.push_back(static_cast<int>(node));
   }
   if (up == 0) return {Tone::bad, texts::all_down, ""};
@@ -205,7 +209,7 @@ bool LeaderElection::is_missed_for_ever(NodeId leader) const {
 
 std::vector<Fact> LeaderElection::facts() const {
   const auto& elections = protocol_.elections();
-  Fact took{"tookMs", texts::without_leader, {}, {"ms", 1, 0}};
+  Fact took{"tookMs", texts::without_leader, {}, {milliseconds_unit.name, 1, 0}};
   if (!elections.empty()) took.value = to_milliseconds(elections.back().took);
   if (!is_raft()) {
     auto facts = price();
@@ -298,20 +302,20 @@ void LeaderElection::state(Json& json) const {
 
 std::string LeaderElection::describe() const {
   const News now = news();
-  std::string text = phrase({now.head, ". ", now.words, now.words.empty() ? "" : ". "});
+  std::string text = phrase({now.head, " ", now.words, now.words.empty() ? "" : " "});
   const auto standing = [this](const std::vector<int>& nodes) {
-    constexpr Text does[] = {texts::does_lead, texts::does_follow, texts::does_stand,
-                             texts::is_down};
+    constexpr Text does[][2] = {{texts::does_lead, texts::does_lead_with_log},
+                                {texts::does_follow, texts::does_follow_with_log},
+                                {texts::does_stand, texts::does_stand_with_log},
+                                {texts::is_down, texts::is_down_with_log}};
     const auto node = static_cast<NodeId>(nodes.front());
-    std::string words = fill(does[static_cast<int>(protocol_.role(node))],
-                             {{"nodes", node_names(nodes)}, {"count", nodes.size()}});
-    if (is_raft()) {
-      const auto& raft = protocol_.raft();
-      words += fill(texts::with_log, {{"term", raft.term(node)},
-                                      {"entries", raft.log(node).size()},
-                                      {"committed", raft.committed(node)}});
-    }
-    return words;
+    const auto& raft = protocol_.raft();
+    return fill(does[static_cast<int>(protocol_.role(node))][is_raft()],
+                {{"nodes", node_names(nodes)},
+                 {"count", nodes.size()},
+                 {"term", raft.term(node)},
+                 {"entries", raft.log(node).size()},
+                 {"committed", raft.committed(node)}});
   };
   const auto alike = [this](NodeId a, NodeId b) {
     const auto& raft = protocol_.raft();
@@ -325,7 +329,7 @@ std::string LeaderElection::describe() const {
       if (alike(node, other)) all.push_back(static_cast<int>(other));
     }
     if (all.front() < static_cast<int>(node)) continue;  // was told with that one
-    append(text, {standing(all), ". "});
+    append(text, {standing(all), " "});
   }
   // Nobody has counted anything yet.
   if (!is_raft() && protocol_.elections().empty()) {

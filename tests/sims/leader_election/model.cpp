@@ -4,6 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "../listener.hpp"
 #include "../play.hpp"
 #include "stage/model/words.hpp"
 
@@ -61,7 +62,7 @@ TEST_CASE("Four nodes tolerate no more failures than three, and neither half of 
   for (NodeId node = 0; node < 4; ++node) CHECK(model.reached(node) == 2);
   model.advance(long_enough);
   CHECK_FALSE(model.nodes().leader());
-  CHECK(model.news().words == "No 3 of 4 nodes reach each other");
+  CHECK(model.news().words == "No 3 of 4 nodes reach each other.");
 }
 
 TEST_CASE("The main view has the controls of the page contract", "[leader-election]") {
@@ -74,7 +75,7 @@ TEST_CASE("A crash, an election, a write and a restart, told as they happen", "[
   LeaderElection model{1};
   const NodeId old = *model.nodes().leader();
   press(model, "crash-leader");
-  CHECK(model.news().head == "No leader");
+  CHECK(model.news().head == "No leader.");
   model.advance(long_enough);
   CHECK_FALSE(model.moving());
   CHECK(count_events(model, "stood") >= 1);
@@ -95,7 +96,7 @@ TEST_CASE("The hints lead from a crash over a stale candidate and a cut to the o
           "[leader-election]") {
   LeaderElection model{1};
   play::follow_hints(model, {{"crash-leader", "Node 2 leads, and saves", long_enough},
-                             {"stale-candidate", "won more than half of the votes", long_enough},
+                             {"stale-candidate", "More than half of the nodes chose", long_enough},
                              {"two-sides", "lacked a saved order, and lost the vote", 0.1},
                              {"write", "but reaches too few nodes", long_enough},
                              {"heal", "what becomes of the red order?", long_enough},
@@ -234,7 +235,7 @@ TEST_CASE("Cut in two, Bully has two leaders and Raft one; an old leader gives u
   set(bully, "algorithm", "bully");
   press(bully, "two-sides");
   bully.advance(long_enough);
-  CHECK(bully.news().head == "2 leaders");
+  CHECK(bully.news().head == "2 leaders.");
   CHECK(bully.news().tone == Tone::bad);
   LeaderElection raft{1};
   press(raft, "two-sides");
@@ -253,7 +254,7 @@ TEST_CASE("Cut in two, Bully has two leaders and Raft one; an old leader gives u
   CHECK_FALSE(raft.is_doomed(old, last));
   press(raft, "three-sides");
   raft.advance(long_enough);
-  CHECK(raft.news().head == "Nobody can be elected");
+  CHECK(raft.news().head == "Nobody can be elected.");
 }
 
 TEST_CASE("With Bully the highest leads as soon as it is back, without an election",
@@ -266,7 +267,7 @@ TEST_CASE("With Bully the highest leads as soon as it is back, without an electi
   press(model, "restart");
   model.advance(long_enough);
   CHECK(model.nodes().leader() == model.nodes().size() - 1);
-  CHECK(model.news().words == "It is the highest and took over at once: 4 messages");
+  CHECK(model.news().words == "It is the highest and took over at once: 4 messages.");
 }
 
 TEST_CASE("Five nodes with Bully: ten ELECTION, six OK, three COORDINATOR", "[leader-election]") {
@@ -325,4 +326,23 @@ TEST_CASE("Each node can be stopped and started", "[leader-election]") {
     set(model, up, "true");
     CHECK(model.nodes().up(node));
   }
+}
+
+TEST_CASE("A screen reader hears once who leads, and of orders as the scene has them",
+          "[leader-election]") {
+  for (const char* algorithm : {"raft", "bully"}) {
+    const auto session = play::open(sim, phrase({"?seed=1&algorithm=", algorithm}));
+    play::Listener listener{*session};
+    press(*session, "crash-leader");
+    listener.wait(40);
+    std::string heard;
+    for (const std::string& words : listener.heard) append(heard, {words, "\n"});
+    INFO(heard);
+    REQUIRE(heard.find(" leads") != heard.npos);
+    CHECK(heard.find(" leads") == heard.rfind(" leads"));
+  }
+  LeaderElection model{1};
+  press(model, "write");
+  model.advance(long_enough);
+  CHECK(model.record().marks().back().words == "Node 2 saved order 3");
 }
