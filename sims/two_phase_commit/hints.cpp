@@ -33,6 +33,11 @@ std::string TwoPhaseCommit::finding() const {
   const auto blocked = shards_in(Phase::blocked), alone = shards_in(Phase::alone);
   const auto committed = shards_in(Phase::committed);
   if (!blocked.empty()) {
+    if (std::none_of(blocked.begin(), blocked.end(), [this](NodeId shard) { return up(shard); })) {
+      return fill(
+          texts::blocked_and_down,
+          {{"owners", owners_of(blocked)}, {"count", blocked.size()}, {"shards", names(blocked)}});
+    }
     const bool one_knows = !committed.empty() || !shards_in(Phase::aborted).empty();
     return fill(one_knows ? texts::do_not_ask : texts::must_wait,
                 {{"owners", owners_of(blocked)}, {"count", blocked.size()}});
@@ -43,7 +48,7 @@ std::string TwoPhaseCommit::finding() const {
     return fill(missing > 0 ? texts::half_done : texts::half_too_much,
                 {{"owners", owners_of(alone)}, {"amount", dollars(std::abs(missing))}});
   }
-  if (!alone.empty()) return texts::no_harm;
+  if (!alone.empty()) return fill(texts::no_harm, {{"shards", names(alone)}});
   if (committed.size() == size() - 1) {
     return self.has_blocked ? texts::waiting_paid : texts::all_together;
   }
@@ -81,8 +86,9 @@ Hint TwoPhaseCommit::hint() const {
   if (moving()) {
     return {.news = !up(coordinator)                 ? texts::hear_nothing
                     : self.phase == Phase::asking    ? texts::asks_first
-                    : self.phase == Phase::committed ? texts::tells_commit
-                                                     : texts::tells_abort};
+                    : self.phase != Phase::committed ? texts::tells_abort
+                    : self.has_blocked               ? texts::repeats_commit
+                                                     : texts::tells_commit};
   }
   Hint hint = next_step();
   hint.news = finding();

@@ -75,7 +75,8 @@ class TwoPhaseCommit : public ModelOfNodes<TwoPhaseCommit, CommitNode, CommitMes
     return owners[shard - 1];
   }
   static std::string dollars(int amount) {
-    return phrase({amount < 0 ? "−$" : "$", number_text(amount < 0 ? -amount : amount)});
+    return fill(amount < 0 ? texts::money_minus : texts::money,
+                {{"amount", number_text(amount < 0 ? -amount : amount)}});
   }
   /// What a transfer does to the account of a shard, and what is in that account.
   int change(NodeId shard) const {

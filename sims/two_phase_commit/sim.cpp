@@ -36,8 +36,10 @@ void draw_account(const Canvas& canvas, const Box& box, const TwoPhaseCommit& mo
   const float width = std::min(glass.width + 4, 52.f);
   const Box slip{x - width / 2, y + (large ? 5.f : 1.f), width, 20};
   const int change = model.change(shard);
-  draw_datum(canvas, slip, phrase({change > 0 ? "+" : "", TwoPhaseCommit::dollars(change)}),
-             locked ? theme.orange : theme.green, !locked && phase != Phase::committed);
+  draw_datum(
+      canvas, slip,
+      change > 0 ? fill(texts::money_plus, {{"amount", change}}) : TwoPhaseCommit::dollars(change),
+      locked ? theme.orange : theme.green, !locked && phase != Phase::committed);
   if (!locked) return;
   const Hue& hue = wrong ? theme.red : theme.orange;
   const ImVec2 corner{box.right() - (box.width < 70 ? 5.f : 9.f),
@@ -65,7 +67,7 @@ void draw_sum(const Canvas& canvas, const Box& box, const TwoPhaseCommit& model)
   canvas.text({x, box.y + (tall ? 46.f : 30.f)}, TwoPhaseCommit::dollars(sum),
               {tall ? TextSize::title : TextSize::strong, missing ? hue.text : 0, Align::centre});
   canvas.text({x, box.bottom() - (tall ? 20.f : 12.f)}, words,
-              {tall ? TextSize::strong : TextSize::small, hue.text, Align::centre});
+              {tall ? TextSize::strong : TextSize::small, hue.text, Align::centre, box.width - 8});
   if (!tall) return;
   // A square for each payment, as long as they fit.
   constexpr int columns = 5;
@@ -104,7 +106,8 @@ class TwoPhaseCommitView : public ViewOf<TwoPhaseCommit> {
     const bool beside = pitch >= 2 * radius + 130;
     ClusterPicture picture;
     for (NodeId node = 0; node <= shards; ++node) {
-      const NodeLook look = model.look(node);
+      NodeLook look = model.look(node);
+      if (!model.up(node)) look.words = texts::is_down;
       const Phase phase = look.colour ? model.node(node).phase : Phase::idle;
       const float x = field.centre().x +
                       pitch * (static_cast<float>(2 * node) - static_cast<float>(shards + 1)) / 2;
@@ -126,19 +129,22 @@ class TwoPhaseCommitView : public ViewOf<TwoPhaseCommit> {
         drawn.hue = theme.gold;
         drawn.label.clear();
         canvas.text({drawn.centre.x - radius - 12, drawn.centre.y - 4}, model.name(node),
-                    {narrow ? TextSize::small : TextSize::strong, 0, Align::right});
+                    {narrow ? TextSize::small : TextSize::strong, 0, Align::right,
+                     drawn.centre.x - radius - 14 - area.x});
       } else if (beside) {
         canvas.rounded({x - 1, top - 9, 2, 9}, theme.line, 0);
         const bool left = 2 * node <= shards;  // clear of its link
         const float words = x + (left ? -radius - 7 : radius + 7);
         const Align align = left ? Align::right : Align::left;
         const float y = drawn.centre.y + (look.words.empty() ? 0.f : -7.f);
-        canvas.soft_text({words, y}, model.name(node), align);
-        canvas.text({words, y + 16}, look.words, {TextSize::small, 0, align});
+        const float room =
+            std::min(pitch - 2 * radius - 14, left ? words - area.x : field.right() + 8 - words);
+        canvas.soft_text({words, y}, model.name(node), align, room);
+        canvas.text({words, y + 16}, look.words, {TextSize::small, 0, align, room});
       } else {
-        const bool fits = canvas.text_width(look.words, TextSize::small) < pitch - 2;
+        const bool fits = 0.85f * canvas.text_width(look.words, TextSize::small) < pitch - 2;
         canvas.soft_text({x, top - 11}, fits && !look.words.empty() ? look.words : model.name(node),
-                         Align::centre);
+                         Align::centre, pitch - 2);
       }
       if (node > 0) draw_account(canvas, {x - width / 2, top, width, height}, model, node);
       picture.nodes.push_back(std::move(drawn));

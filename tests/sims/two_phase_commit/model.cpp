@@ -185,3 +185,15 @@ TEST_CASE("Two-phase commit: the hints end with what one no does", "[two-phase-c
   }
   CHECK(play::says(sim.hint().news, two_phase_commit_texts::one_is_enough));
 }
+
+TEST_CASE("Two-phase commit: a blocked shard that is down is not said to wait",
+          "[two-phase-commit]") {
+  TwoPhaseCommit sim{1};
+  go_until(sim, 3, Phase::committed);
+  play::set(sim, "coordinator", "false");
+  sim.advance(long_enough);
+  play::set(sim, "node-3", "false");
+  play::set(sim, "coordinator", "true");
+  sim.advance(long_enough);
+  CHECK(sim.hint().news == "Cleo is locked out: Shard 3 went down before the decision came.");
+}
