@@ -40,14 +40,24 @@ double CoordinationService::haste() const {
   return waits ? 4.0 / 3 : 1;
 }
 
+std::uint64_t CoordinationService::token_before(std::size_t write) const {
+  const auto& writes = protocol_.writes();
+  while (write > 0) {
+    if (writes[--write].accepted) return writes[write].token;
+  }
+  return 0;
+}
+
 // What became of the write of a worker that slept, as long as the invoice shows it.
 std::string CoordinationService::finding() const {
   const auto& writes = protocol_.writes();
   if (writes.empty()) return {};
   if (writes.back().overwrites) {
-    return fill(texts::old_over_new, {{"worker", name(writes.back().worker)},
-                                      {"old", total(writes.back().token)},
-                                      {"newer", total(protocol_.largest_token())}});
+    const bool over_newest = token_before(writes.size() - 1) == protocol_.largest_token();
+    return fill(over_newest ? texts::old_over_new : texts::old_after_new,
+                {{"worker", name(writes.back().worker)},
+                 {"old", total(writes.back().token)},
+                 {"newer", total(protocol_.largest_token())}});
   }
   // A worker that was refused takes the lock anew, and writes again.
   const bool was_refused =
@@ -84,8 +94,18 @@ Hint CoordinationService::hint() const {
             .value = true,
             .ending = true};
   }
+  if (refused_ == 0 && check_ && !found.empty()) {
+    return {.news = fill(texts::store_would_refuse, {{"old", protocol_.writes().back().token},
+                                                     {"newer", protocol_.largest_token()}}),
+            .words = texts::press_oversleep,
+            .control = "oversleep"};
+  }
   if (refused_ > 0 && !found.empty() && !full()) return {.news = found, .ending = true};
-  if (moving()) return {.news = is_writing() ? texts::total_on_its_way : texts::on_its_way};
+  if (moving()) {
+    return {.news = !is_writing() ? texts::on_its_way
+                    : check_      ? texts::token_on_its_way
+                                  : texts::total_on_its_way};
+  }
   if (full()) return {.news = texts::run_is_full, .words = texts::press_reset, .control = "reset"};
   return {
       .news = check_ ? texts::store_checks : fill(texts::only_with_lock, {{"servers", servers_}}),
@@ -107,8 +127,15 @@ Hint CoordinationService::hint_while_asleep(NodeId sleeper) const {
             .value = true};
   if (!asleep.works) return wake;  // it has no lock, or has written
   if (protocol_.largest_token() > asleep.token) {
-    wake.news = fill(texts::newer_is_there,
-                     {{"total", total(protocol_.largest_token())}, {"worker", name(sleeper)}});
+    // Another sleeper may have written an even older total meanwhile.
+    const std::uint64_t there = token_before(protocol_.writes().size());
+    if (check_) {
+      wake.news = fill(
+          texts::newer_token_is_there,
+          {{"newer", protocol_.largest_token()}, {"worker", name(sleeper)}, {"old", asleep.token}});
+    } else if (there > asleep.token) {
+      wake.news = fill(texts::newer_is_there, {{"total", total(there)}, {"worker", name(sleeper)}});
+    }
     wake.promise = check_ ? "refused" : "overwritten";
     return wake;
   }

@@ -25,6 +25,16 @@ LockService service_of(int servers, int timeout, bool check_tokens, distributed:
   return {options, chance};
 }
 
+// Unseen: worker A falls asleep with the lock, and B gets it and writes.
+void oversleep(LockService& service) {
+  service.take_lock(0);
+  while (!service.about_to_write()) service.advance_to(service.next_event());
+  service.pause(0);
+  service.take_lock(1);
+  while (service.moves()) service.advance_to(service.next_event());
+  (void)service.take_events();
+}
+
 }  // namespace
 
 CoordinationService::CoordinationService(std::uint64_t seed)
@@ -35,8 +45,10 @@ CoordinationService::CoordinationService(std::uint64_t seed)
   declare();
 }
 
-void CoordinationService::begin() {
-  replace(service_of(servers_, timeout_, check_, chance_.split()));
+void CoordinationService::begin(bool overslept) {
+  LockService service = service_of(servers_, timeout_, check_, chance_.split());
+  if (overslept) oversleep(service);
+  replace(std::move(service));
   overwritten_ = 0;
   refused_ = 0;
   act([] {});
@@ -61,6 +73,7 @@ void CoordinationService::declare() {
   const auto anew = [this] { begin(); };
   controls_.slider("servers", texts::servers, servers_, {3, most_servers, 2}).changed = anew;
   controls_.slider("timeout", texts::timeout, timeout_, {4, 40, 2}).changed = anew;
+  controls_.button("oversleep", texts::oversleep, [this] { begin(true); });
 }
 
 void CoordinationService::declare_picture() {

@@ -48,7 +48,9 @@ class CoordinationService : public ModelOfProtocol<CoordinationService, LockServ
 
   /// What a worker writes is the total of an invoice, as it was when the worker got the lock: "$160".
   /// The order grows, so a later token has a larger total.
-  static std::string total(std::uint64_t token) { return phrase({"$", 20 * token - 500}); }
+  static std::string total(std::uint64_t token) {
+    return fill(coordination_service_texts::money, {{"amount", 20 * token - 500}});
+  }
 
   /// Writes that went over the write of a larger token, and those that were refused for that.
   std::size_t overwritten() const { return overwritten_; }
@@ -84,10 +86,12 @@ class CoordinationService : public ModelOfProtocol<CoordinationService, LockServ
   enum class Worker : std::uint8_t { a, b, c };
 
   void declare_picture();
-  void begin();
+  void begin(bool overslept = false);
   bool full() const { return protocol_.writes().size() >= 200; }
   bool can_take(NodeId worker) const { return !protocol_.worker(worker).wants && !full(); }
   std::optional<NodeId> sleeper() const;
+  /// The token of the total that the invoice had before that write; 0: it had none.
+  std::uint64_t token_before(std::size_t write) const;
   std::string finding() const;
   bool is_writing() const;
   Hint hint_while_asleep(NodeId sleeper) const;

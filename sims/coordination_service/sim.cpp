@@ -58,7 +58,8 @@ void tell_servers(const Canvas& canvas, const Box&, const CoordinationService& m
 constexpr Question questions[] = {
     {"timeout", texts::ask_timeout, "timeout", answer_by<draw_timeout_chart>, 220},
     {"herd", texts::ask_herd, "", answer_by<draw_herd_chart>, 220},
-    {"servers", texts::ask_servers, "servers", answer_by<tell_servers>}};
+    {"servers", texts::ask_servers, "servers", answer_by<tell_servers>},
+    {"store", texts::ask_store, "oversleep"}};
 
 }  // namespace
 

@@ -56,6 +56,17 @@ Way way_from(const LockLayout& layout, NodeId worker, bool to_invoice) {
           {to_invoice ? end.x : end.right(), (y + end.centre().y) / 2}};
 }
 
+// Its shackle is swung aside.
+void draw_open_padlock(const Canvas& canvas, ImVec2 centre, float size, ImU32 colour) {
+  const float x = centre.x - 0.22f * size, y = centre.y - 0.08f * size;
+  canvas.ink().PathLineTo({x + 0.24f * size, y});
+  canvas.ink().PathArcTo({x + 0.48f * size, y - 0.24f * size}, 0.24f * size, 3.1415927f, 6.2831853f,
+                         10);
+  canvas.ink().PathLineTo({x + 0.72f * size, y - 0.08f * size});
+  canvas.ink().PathStroke(colour, 0, 0.13f * size);
+  canvas.rounded({x - 0.42f * size, y, 0.84f * size, 0.58f * size}, colour, 0.12f * size);
+}
+
 // The servers around the padlock, or beside it, and whose the lock is.
 void draw_service(const Canvas& canvas, ClusterPicture& picture, const LockLayout& layout,
                   const CoordinationService& model) {
@@ -69,13 +80,14 @@ void draw_service(const Canvas& canvas, ClusterPicture& picture, const LockLayou
                                      : ImVec2{box.centre().x, box.centre().y + 4};
   const ImU32 colour = holder ? theme.green.text : theme.text_soft;
   const std::string whose = holder ? CoordinationService::name(*holder) : texts::lock_free;
-  draw_padlock(canvas, lock, layout.stacked ? 22 : 36, colour);
+  (holder ? draw_padlock : draw_open_padlock)(canvas, lock, layout.stacked ? 22 : 36, colour);
   const Align align = layout.stacked ? Align::left : Align::centre;
-  const float x = layout.stacked ? box.x + 34 : lock.x;
-  canvas.soft_text({x, box.y + 14}, texts::lock_service, align);
-  canvas.text({x, box.bottom() - (layout.stacked ? 14 : 18)}, whose,
-              {TextSize::strong, colour, align});
+  const float x = layout.stacked ? box.x + 36 : lock.x;
   const float pitch = std::min((box.width - 120) / count, 52.f);
+  const float room = box.width - (layout.stacked ? 38 + pitch * count : 12);
+  canvas.soft_text({x, box.y + 14}, texts::lock_service, align, room);
+  canvas.text({x, box.bottom() - (layout.stacked ? 14 : 18)}, whose,
+              {TextSize::strong, colour, align, room});
   const float round = std::min(box.width / 2 - 24, box.height / 2 - 56);
   for (NodeId server = 0; server < servers.size(); ++server) {
     const auto i = static_cast<float>(server);
@@ -90,7 +102,7 @@ void draw_service(const Canvas& canvas, ClusterPicture& picture, const LockLayou
          .label = number_text(server + 1),
          .crown = leads,
          .down = !up,
-         .tip = fill(texts::server_name, {{"server", server + 1}}) +
+         .tip = fill(texts::server_name, {{"server", server + 1}}) + "\n" +
                 (up ? texts::click_to_stop : texts::click_to_start),
          .control = phrase({"server-", server + 1})});
   }
@@ -122,9 +134,9 @@ void draw_worker(Canvas& canvas, const Box& box, const CoordinationService& mode
     const bool checked = model.service().options().check_tokens;
     canvas.soft_text({middle, y + 12},
                      checked ? fill(texts::token_is, {{"token", self.token}}) : texts::my_lock,
-                     Align::centre);
+                     Align::centre, glass.right() - lock.x - 8);
   } else {
-    canvas.soft_text({x, y}, model.worker_words(worker), Align::centre);
+    canvas.soft_text({x, y}, model.worker_words(worker), Align::centre, glass.width + 4);
   }
   if (self.paused) {
     draw_badge(canvas, {box.right() - 14, box.y + (roomy ? 10 : -5)}, texts::asleep_sign,
@@ -134,7 +146,7 @@ void draw_worker(Canvas& canvas, const Box& box, const CoordinationService& mode
   canvas.place(control, box);
   if (canvas.clicked(control, box)) canvas.set(control, self.paused);
   if (canvas.pointed_at(box) && !canvas.rests_after_click()) {
-    canvas.tooltip(CoordinationService::name(worker) +
+    canvas.tooltip(CoordinationService::name(worker) + "\n" +
                    (self.paused ? texts::click_to_wake_up : texts::click_to_sleep));
   }
 }
@@ -148,8 +160,15 @@ void draw_invoice(const Canvas& canvas, const LockLayout& layout,
   const bool low = layout.stacked, checked = model.service().options().check_tokens;
   canvas.framed(box, theme.card, theme.line, 2, 2);
   const float head = low ? 0 : 46, left = box.x + (low ? 76 : 12);
-  canvas.text({box.x + (low ? 10 : 12), box.y + (low ? 18 : 22)}, texts::invoice,
-              {low ? TextSize::strong : TextSize::title});
+  canvas.text(
+      {box.x + (low ? 10 : 12), box.y + (low ? 18 : 22)}, texts::invoice,
+      {.size = low ? TextSize::strong : TextSize::title, .room = low ? 63 : 0.5f * box.width});
+  if (low) {
+    canvas.soft_text({box.x + 10, box.y + 37}, texts::store, Align::left, 63);
+  } else {
+    canvas.soft_text({box.right() - 12, box.y + 26}, texts::in_the_store, Align::right,
+                     0.5f * box.width - 22);
+  }
   if (!low) canvas.rounded({left, box.y + head - 4, box.width - 24, 1.5f}, theme.line, 0);
   const float pitch = low ? 28 : 48;
   const auto room = static_cast<std::size_t>((box.height - head - 6) / pitch);
@@ -168,17 +187,19 @@ void draw_invoice(const Canvas& canvas, const LockLayout& layout,
                       : write.overwrites ? texts::note_old
                                          : "";
     const float x = total.right() + 8;
-    // A write that went over a newer one came before the store checked tokens.
-    const bool with_token = checked && !write.overwrites && (!write.accepted || !model.is_lost(i));
+    // On a phone the note stands in the same line.
+    const float width = box.right() - 6 - x;
+    const float of_note =
+        low ? std::min(canvas.text_width(note, TextSize::small), 0.42f * width) : width;
     canvas.text({x, low || note.empty() ? y : y - 8},
-                with_token
+                checked
                     ? fill(texts::by_with_token,
                            {{"letter", CoordinationService::letters[write.worker].label},
                             {"token", write.token}})
                     : fill(texts::by_worker, {{"worker", CoordinationService::name(write.worker)}}),
-                {TextSize::small});
+                {.size = TextSize::small, .room = low ? width - of_note - 4 : width});
     canvas.text(low ? ImVec2{box.right() - 6, y} : ImVec2{x, y + 9}, note,
-                {TextSize::small, theme.red.text, low ? Align::right : Align::left});
+                {TextSize::small, theme.red.text, low ? Align::right : Align::left, of_note});
     y += pitch;
   }
 }

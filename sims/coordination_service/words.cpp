@@ -57,7 +57,9 @@ void CoordinationService::note(Milliseconds) {
     overwritten_ += event.kind == Event::overwritten;
     refused_ += event.kind == Event::refused;
     record_.mark(instant_of(event.at), how.kind, how.id,
-                 fill(how.words, {{"worker", name(event.worker)}, {"token", event.token}}),
+                 fill(how.words, {{"worker", name(event.worker)},
+                                  {"token", event.token},
+                                  {"total", total(event.token)}}),
                  lane_of(protocol_.node_of(event.worker)));
   }
 }
@@ -162,17 +164,17 @@ void CoordinationService::state(Json& json) const {
 
 std::string CoordinationService::describe() const {
   const News now = news();
-  std::string text = phrase({now.head, ". ", now.words, ". "});
+  std::string text = phrase({now.head, " ", now.words, " "});
   if (const auto& writes = protocol_.writes(); !writes.empty()) {
     text += fill(texts::last_write,
-                 {{"worker", name(writes.back().worker)}, {"token", writes.back().token}});
+                 {{"worker", name(writes.back().worker)}, {"token", writes.back().token}}) +
+            " ";
   }
   for (NodeId worker = 0; worker < workers; ++worker) {
     const bool also_asleep = protocol_.worker(worker).paused && protocol_.worker(worker).believes();
-    text += fill(texts::worker_sentence,
-                 {{"worker", name(worker)},
-                  {"words", phrase({worker_words(worker), also_asleep ? ", " : "",
-                                    also_asleep ? texts::sleeps : ""})}});
+    text += fill(also_asleep ? texts::worker_sentence_asleep : texts::worker_sentence,
+                 {{"worker", name(worker)}, {"words", worker_words(worker)}}) +
+            " ";
   }
   return text + facts_in_words(facts());
 }
@@ -182,16 +184,15 @@ std::vector<std::string> CoordinationService::service_words() const {
   for (NodeId server = 0; server < protocol_.options().servers; ++server) {
     const auto holder = protocol_.holder_known_by(server);
     if (!protocol_.servers().up(server)) continue;
-    answers.push_back(
-        fill(texts::server_says,
-             {{"server", server + 1}, {"holder", holder ? name(*holder) : texts::nobody}}));
+    answers.push_back(fill(holder ? texts::server_says : texts::server_says_nobody,
+                           {{"server", server + 1}, {"holder", name(holder.value_or(0))}}));
   }
   for (const NodeId worker : protocol_.present()) present.push_back(name(worker));
-  return {
-      fill(texts::asked_now, {{"answers", list_of(answers)}}),
-      fill(texts::present_now, {{"workers", present.empty() ? texts::nobody : list_of(present)}}),
-      texts::names_sessions, texts::names_tokens,
-      fill(texts::names_servers, {{"servers", servers_}, {"spare", (servers_ - 1) / 2}})};
+  return {fill(texts::asked_now, {{"answers", list_of(answers)}}),
+          fill(present.empty() ? texts::nobody_present : texts::present_now,
+               {{"workers", list_of(present)}}),
+          texts::names_sessions, texts::names_tokens,
+          fill(texts::names_servers, {{"servers", servers_}, {"spare", (servers_ - 1) / 2}})};
 }
 
 std::string CoordinationService::explored() const {

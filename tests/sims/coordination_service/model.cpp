@@ -118,3 +118,24 @@ TEST_CASE("Who Holds the Lock: more servers do not change who sent an old messag
   set(sim, "servers", "5");
   for (const Message& message : old) REQUIRE(sim.words_of(message) == before.words_of(message));
 }
+
+TEST_CASE("Who Holds the Lock: the remedy is seen three presses after the fault",
+          "[coordination-service]") {
+  for (const char* servers : {"3", "7"}) {
+    for (const char* timeout : {"4", "40"}) {
+      CoordinationService sim{1};
+      set(sim, "servers", servers);
+      set(sim, "timeout", timeout);
+      sleep_with_lock(sim);
+      sim.advance(40);
+      set(sim, "worker-a", "true");
+      sim.advance(1);
+      play::follow_hints(sim, {{"check-token", "despite the lock", 0},
+                               {"oversleep", "its token", 0},
+                               {"worker-a", "with the older token", 1}});
+      CHECK(sim.refused_writes() == 1);
+      CHECK(sim.overwritten() == 0);
+      CHECK(sim.hint().ending);
+    }
+  }
+}
