@@ -243,8 +243,7 @@ void GossipProtocolSpread::tell(Milliseconds at) {
                 : record_.mark(at, MarkKind::write, "heard", heard_in_words(i), lane);
   }
   if (known == live) {
-    record_.mark(at, MarkKind::settled, "all",
-                 fill(texts::all_heard, {{"live", live}, {"rounds", spread_.round()}}));
+    record_.mark(at, MarkKind::settled, "all", texts::all_heard);
   } else if (2 * told_ < live && 2 * known >= live) {
     record_.mark(at, MarkKind::act, "half",
                  fill(texts::half_heard, {{"known", known}, {"live", live}}));

@@ -32,10 +32,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   static constexpr Named exchanges[] = {{"push", gossip_protocol_spread_texts::push},
                                         {"pull", gossip_protocol_spread_texts::pull},
                                         {"push-pull", gossip_protocol_spread_texts::push_pull}};
-  static constexpr Named statuses[] = {{"down", gossip_protocol_spread_texts::is_down},
-                                       {"unknown", gossip_protocol_spread_texts::is_unknown},
-                                       {"new", gossip_protocol_spread_texts::is_new},
-                                       {"spread", gossip_protocol_spread_texts::is_spread}};
 
   /// Of messages:
   ///   push       caller ---news--> peer

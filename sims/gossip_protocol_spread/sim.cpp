@@ -98,7 +98,7 @@ void draw_tally(const Canvas& canvas, const Box& box, const GossipProtocolSpread
   const bool centred = align == Align::centre;
   canvas.text({centred ? box.centre().x : box.right(), box.y + 8},
               fill(texts::calls, {{"count", calls}, {"vain", in_vain}}),
-              {TextSize::small, 0, align});
+              {TextSize::small, 0, align, box.width});
   const auto all = static_cast<float>(calls), useful = static_cast<float>(calls - in_vain);
   const float height = box.height - 18, pitch = std::min(height + 1, box.width / all);
   const Box bar{box.right() - pitch * all - (centred ? (box.width - pitch * all) / 2 : 0),
@@ -116,9 +116,11 @@ void draw_distribution(const Canvas& canvas, const Box& box, const GossipProtoco
   const std::vector<std::uint32_t> runs =
       model.trials().tally(model.options().exchange, count).rounds;
   const auto& law = model.complete_law();
-  canvas.answer().lines = {(count == 0 ? std::string{canvas.invitation(texts::press_for_runs)}
-                                       : fill(texts::rounds_in_runs, {{"count", count}})) +
-                           model.rounds_in_words()};
+  const std::string runs_in_words = count == 0
+                                        ? std::string{canvas.invitation(texts::press_for_runs)}
+                                        : fill(texts::rounds_in_runs, {{"count", count}});
+  canvas.answer().lines = {
+      phrase({runs_in_words, runs_in_words.empty() ? "" : " ", model.rounds_in_words()})};
   if (count == 0 && law.empty()) return;
   const auto chance = [&](std::size_t round) {
     if (round >= law.size()) return 0.0;
@@ -144,7 +146,7 @@ void draw_distribution(const Canvas& canvas, const Box& box, const GossipProtoco
     bar.tip = fill(texts::bar_tip, {{"round", round}, {"share", percent_text(share)}});
     if (!law.empty()) {
       bar.law = 100 * chance(round);
-      bar.tip += fill(texts::bar_law, {{"share", percent_text(chance(round))}});
+      bar.tip += "\n" + fill(texts::bar_law, {{"share", percent_text(chance(round))}});
     }
     chart.bars.push_back(std::move(bar));
   }
@@ -166,7 +168,7 @@ void draw_costs(const Canvas& canvas, const Box& box, const GossipProtocolSpread
     for (const Exchange exchange : all_exchanges) {
       const Fact fact = find_fact(model.costs(exchange), i == 0 ? "meanRounds" : "meanMessages");
       if (bars.empty()) canvas.text({half.x, half.y + 8}, fact.label, {.size = TextSize::small});
-      bars.push_back({.label = id_of(GossipProtocolSpread::exchanges, exchange),
+      bars.push_back({.label = GossipProtocolSpread::exchanges[static_cast<int>(exchange)].label,
                       .value = fact.value.value_or(0),
                       .hue = i == 0 ? theme.blue : theme.orange,
                       .strong = exchange == model.options().exchange,
@@ -262,7 +264,7 @@ void draw_repair(const Canvas& canvas, const Box& box, const GossipProtocolSprea
   const auto& repairs = model.repair().repairs;
   std::vector<Residue> repaired;
   for (const std::size_t i : {2, 1, 0}) {
-    repaired.push_back({GossipProtocolSpread::exchanges[i].id, repairs[i].course,
+    repaired.push_back({GossipProtocolSpread::exchanges[i].label, repairs[i].course,
                         points_of(repairs[i].law, 100), *hues[i]});
   }
   canvas.answer().lines = {texts::repair_law};
@@ -289,11 +291,13 @@ class GossipProtocolSpreadView : public ViewOf<GossipProtocolSpread> {
                                                       {"informed", model.shown_informed()},
                                                       {"live", model.spread().live()}});
     if (narrow) {
-      canvas.text({inner.centre().x, area.y + 13}, counter, {TextSize::strong, 0, Align::centre});
+      canvas.text({inner.centre().x, area.y + 13}, counter,
+                  {TextSize::strong, 0, Align::centre, inner.width});
       draw_tally(canvas, {inner.x, area.y + 24, inner.width, 24}, model, Align::centre);
     } else {
-      const float width = std::min(inner.width - 340, 500.f);
-      canvas.text({inner.x, area.y + 18}, counter, {.size = TextSize::strong});
+      const float width = std::clamp(inner.width - 340, 0.45f * inner.width, 500.f);
+      canvas.text({inner.x, area.y + 18}, counter,
+                  {.size = TextSize::strong, .room = inner.width - width - 8});
       draw_tally(canvas, {inner.right() - width, area.y + 5, width, 28}, model, Align::right);
     }
     const Box field{area.x + 6, top, area.width - 12, key.y - 2 - top};
@@ -310,18 +314,17 @@ class GossipProtocolSpreadView : public ViewOf<GossipProtocolSpread> {
     const Theme& theme = canvas.theme();
     const bool dots = group_.has_dots();
     std::vector<LegendEntry> entries{
-        {Sign::disc, theme.plain, texts::is_unknown, texts::sign_unknown_short, dots ? "" : "?"}};
+        {Sign::disc, theme.plain, texts::sign_unknown, texts::sign_unknown_short, dots ? "" : "?"}};
     if (model.started()) {
       entries.push_back(
           {Sign::disc, theme.orange, texts::sign_new, texts::sign_new_short, dots ? "" : "!"});
-      entries.push_back({Sign::disc, theme.green, texts::is_spread, texts::sign_spread_short});
+      entries.push_back({Sign::disc, theme.green, texts::sign_spread, texts::sign_spread_short});
     }
     // Dots have no words of their own.
     if (dots) {
-      entries.push_back(
-          {Sign::cross, theme.red,
-           fill(texts::down, {{"node", fill(texts::node, {{"number", model.down_number()}})}}),
-           texts::sign_down_short});
+      entries.push_back({Sign::cross, theme.red,
+                         fill(texts::down, {{"node", node_name(static_cast<int>(model.down()))}}),
+                         texts::sign_down_short});
     }
     draw_legend(canvas, box, entries);
   }

@@ -18,13 +18,15 @@ constexpr float label_height = 18, off_rim = 3, message_radius = 7, unknown_bend
 
 std::string story(const Gossip& model, std::uint32_t i) {
   const Status status = model.shown(i);
-  if (status == Status::down || status == Status::unknown) {
-    return phrase({node_name(static_cast<int>(i)), " ", Gossip::statuses[int(status)].label});
-  }
-  const std::string heard = model.heard_in_words(i);
-  return i == model.first()
-             ? heard
-             : fill(texts::in_round, {{"story", heard}, {"round", model.nodes()[i].heard_round}});
+  const bool knows = status != Status::down && status != Status::unknown;
+  if (knows && i == model.first()) return model.heard_in_words(i);
+  const auto& node = model.nodes()[i];
+  return fill(knows                    ? texts::tip_heard
+              : status == Status::down ? texts::tip_down
+                                       : texts::tip_unknown,
+              {{"node", node_name(static_cast<int>(i))},
+               {"other", node_name(static_cast<int>(node.heard_from))},
+               {"round", node.heard_round}});
 }
 
 // Whether it brings the news to a node that does not know yet.
@@ -120,9 +122,8 @@ void GroupPicture::draw(Canvas& canvas, const Gossip& model) {
     const Box box{x - radius_, y - radius_, 2 * radius_, 2 * radius_};
     if (may_fail && canvas.clicked(phrase({"node ", i}), box)) canvas.set("down-node", i + 1.);
     if (!canvas.pointed_at({x, y}, std::max(radius_, 4.f)) || canvas.rests_after_click()) continue;
-    canvas.tooltip(story(model, i) + (!may_fail         ? ""
-                                      : model.started() ? texts::click_to_begin
-                                                        : texts::click_to_fail));
+    const Text click = model.started() ? texts::click_to_begin : texts::click_to_fail;
+    canvas.tooltip(may_fail ? story(model, i) + "\n" + click : story(model, i));
   }
 }
 
@@ -137,7 +138,7 @@ void GroupPicture::draw_nodes(Canvas& canvas, const Gossip& model, ClusterPictur
     stand.hue = *hues[int(status)];
     stand.label = labels[int(status)];
     stand.glow = status == Status::fresh ? 0.8f : 0;
-    stand.caption = pitch_ >= 100 ? fill(texts::node, {{"number", i + 1}}) : phrase({i + 1});
+    stand.caption = pitch_ >= 100 ? node_name(static_cast<int>(i)) : phrase({i + 1});
     // What has just changed swells for a moment.
     const Milliseconds since = model.clock() - model.changed_at(i);
     const bool still = status == Status::unknown || since < 0ms || canvas.reduced_motion();

@@ -16,7 +16,8 @@ namespace texts = gossip_protocol_spread_texts;
 namespace {
 
 constexpr Unit expected_nodes{stage_texts::unit_nodes, 1, 1};
-constexpr Unit share_left{"%", 100, 1};
+constexpr Unit share_left{share_unit.name, 100, 1};
+constexpr const char* status_ids[] = {"down", "unknown", "new", "spread"};
 constexpr std::uint32_t hundredfold = 1200;  // nodes
 
 // The first round after which all knew.
@@ -74,7 +75,7 @@ void GossipProtocolSpread::state(Json& json) const {
   std::uint32_t i = 0;
   json.objects("nodes", nodes_, [&](const Node&) {
     json.member("id", node_id(static_cast<int>(i)));
-    json.member("status", id_of(statuses, spread_.status(i++)));
+    json.member("status", status_ids[static_cast<int>(spread_.status(i++))]);
   });
   json.member("history", started_ ? spread_.history() : std::vector<std::uint32_t>{});
   json.member("auto", auto_);
@@ -96,11 +97,12 @@ void GossipProtocolSpread::state(Json& json) const {
 
 std::string GossipProtocolSpread::describe() const {
   const std::uint32_t live = spread_.live(), informed = spread_.informed();
-  std::string text = fill(texts::group, {{"nodes", options_.nodes}, {"down", down_number()}});
+  std::string text = fill(texts::group, {{"nodes", options_.nodes}, {"down", down_number()}}) + " ";
   if (!started_) return text + fill(texts::others_unaware, {{"live", live}});
-  text +=
-      fill(texts::counter, {{"round", spread_.round()}, {"informed", informed}, {"live", live}});
-  text += fill(texts::noticed_first, {{"node", node_name(static_cast<int>(first_))}});
+  append(
+      text,
+      {fill(texts::counter, {{"round", spread_.round()}, {"informed", informed}, {"live", live}}),
+       " ", fill(texts::noticed_first, {{"node", node_name(static_cast<int>(first_))}}), " "});
   const auto fresh = static_cast<std::uint32_t>(arrivals_.size());
   std::vector<std::string> groups;
   const auto tell = [&groups](std::uint32_t count, Text what) {
@@ -110,8 +112,8 @@ std::string GossipProtocolSpread::describe() const {
   tell(informed - fresh, texts::passed_on);
   tell(live - informed, texts::unaware);
   const auto [messages, in_vain] = calls();
-  return phrase(
-      {text, list_of(groups), fill(texts::calls_so_far, {{"count", messages}, {"vain", in_vain}})});
+  return phrase({text, fill(texts::who_knows, {{"groups", list_of(groups)}}), " ",
+                 fill(texts::calls_so_far, {{"count", messages}, {"vain", in_vain}})});
 }
 
 std::string GossipProtocolSpread::heard_in_words(std::uint32_t node) const {
@@ -124,14 +126,16 @@ std::string GossipProtocolSpread::heard_in_words(std::uint32_t node) const {
 std::string GossipProtocolSpread::rounds_in_words() const {
   std::string words;
   if (const Fact mean = costs(options_.exchange).front(); mean.value) {
-    words = fill(texts::mean_rounds, {{"mean", number_text(*mean.value, 2)}});
-    if (mean.law) words += fill(texts::mean_predicted, {{"mean", number_text(*mean.law, 2)}});
-    words += ". ";
+    words = fill(mean.law ? texts::mean_predicted : texts::mean_rounds,
+                 {{"mean", number_text(*mean.value, 2)},
+                  {"predicted", number_text(mean.law.value_or(0), 2)}}) +
+            " ";
   }
   if (has_bounds()) {
     const std::uint32_t live = spread_.live();
     words += fill(texts::bounds, {{"least", number_text(push_rounds_lower(live), 1)},
-                                  {"most", number_text(push_rounds_upper(live), 1)}});
+                                  {"most", number_text(push_rounds_upper(live), 1)}}) +
+             " ";
   }
   return words;
 }
@@ -139,22 +143,24 @@ std::string GossipProtocolSpread::rounds_in_words() const {
 std::string GossipProtocolSpread::explored() const {
   const std::uint32_t runs = this->runs();
   std::string text = runs == 0 ? texts::told_no_runs : fill(texts::told_runs, {{"count", runs}});
-  text += rounds_in_words();
+  append(text, {" ", rounds_in_words()});
   for (const Exchange exchange : all_exchanges) {
     if (runs == 0) break;
     const auto cost = costs(exchange);
-    text += fill(texts::told_cost, {{"exchange", id_of(exchanges, exchange)},
+    text += fill(texts::told_cost, {{"exchange", exchanges[static_cast<int>(exchange)].label},
                                     {"rounds", value_text(cost[0])},
-                                    {"messages", value_text(cost[1])}});
+                                    {"messages", value_text(cost[1])}}) +
+            " ";
   }
   const auto silence = silences();
   text += fill(texts::told_silence, {{"phi", number_text(threshold_)},
                                      {"down", down_number()},
                                      {"normal", value_text(silence[0])},
                                      {"exponential", value_text(silence[1])}});
-  return text + fill(texts::told_repair, {{"share", value_text(find_fact(leftovers(), "k1"))},
-                                          {"nodes", RumorRepair::nodes},
-                                          {"cycles", std::ssize(repair_.repairs[1].course) - 1}});
+  return text + " " +
+         fill(texts::told_repair, {{"share", value_text(find_fact(leftovers(), "k1"))},
+                                   {"nodes", RumorRepair::nodes},
+                                   {"cycles", std::ssize(repair_.repairs[1].course) - 1}});
 }
 
 // What came of a run. In the last round the newest pass on what all know: its messages count, too.
@@ -192,7 +198,7 @@ Hint GossipProtocolSpread::hint() const {
     const std::string first = node_name(static_cast<int>(first_));
     if (shown_informed() == 0)
       return {.news = fill(texts::no_answer, {{"node", first}, {"down", down_number()}})};
-    if (spread_.round() == 0) rule = fill(texts::found_out, {{"node", first}}) + rule;
+    if (spread_.round() == 0) rule = fill(texts::found_out, {{"node", first}}) + " " + rule;
     if (spread_.complete() && clock_ >= messages_end) rule = newest;
     return press(rule, texts::press_next, "next-round", "round");
   }

@@ -67,7 +67,9 @@ Hint SplitBrainScenario::hint_while_cut() const {
   if (!decided()) {
     if (timer() >= heartbeat_timeout) return {.news = texts::silent_too_long};
     return {.news = fill(by_votes ? texts::will_ask : texts::no_longer_hears,
-                         {{"first", node_name(across.front())}})};
+                         {{"first", node_name(across.front())},
+                          {"reached", setup_.nodes() - across.size()},
+                          {"nodes", setup_.nodes()}})};
   }
   if (cluster().writes().empty()) {
     if (leaders.empty()) return {.news = texts::none_leads};

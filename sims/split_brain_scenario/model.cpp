@@ -217,8 +217,8 @@ void SplitBrainScenario::compare_rules() {
     other.resolve();
     other.run(1min);
     outcomes_[rule] = other.outcome();
-    append(losses,
-           {losses.empty() ? "" : ", ", texts::promotions[rule].label, " ", outcomes_[rule]->lost});
+    losses = listed(losses, fill(texts::losses_in_list, {{"rule", texts::promotions[rule].label},
+                                                         {"count", outcomes_[rule]->lost}}));
   }
   record_.mark(now(), MarkKind::settled, "compared", fill(texts::compared, {{"losses", losses}}));
   compared_ = !cluster().split() && !in_conflict() && !moving();

@@ -217,8 +217,10 @@ constexpr Text text_of(Fate fate) {
 }
 /// "$500"
 inline std::string money(std::int64_t balance) {
-  return phrase({"$", balance});
+  return fill(split_brain_scenario_texts::money, {{"amount", balance}});
 }
+/// "a, b": a list that goes on without "and".
+std::string listed(const std::string& before, const std::string& next);
 /// "Nodes 1 and 2"
 inline std::string names_of(const std::vector<NodeId>& nodes) {
   return node_names({nodes.begin(), nodes.end()});

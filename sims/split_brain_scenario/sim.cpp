@@ -129,7 +129,8 @@ void draw_fencing(const Canvas& canvas, const Places& places, const SplitBrainSc
     draw_arrow(canvas, Way{way.from, way.at(canvas.reduced_motion() ? 1 : std::max(share, 0.1f))},
                hue.text, 2.5f);
     const auto [x, y] = way.at(0.5f);
-    if (node == silent.front() && canvas.is_free({x - 36, y - 9, 72, 18})) {
+    const float half = canvas.text_width(texts::power_off, TextSize::small) / 2 + 6;
+    if (node == silent.front() && canvas.is_free({x - half, y - 9, 2 * half, 18})) {
       draw_badge(canvas, {x, y}, texts::power_off, hue);
     }
   }
@@ -159,14 +160,17 @@ void draw_label(const Canvas& canvas, const Places& places, const SplitBrainScen
   const float y = places.nodes[node].y + (narrow && lines == 3 ? 8.f : 0.f);
   const float off = !narrow ? 14.f : lines > 1 ? 8.f : 0.f;
   const Align align = left ? Align::right : Align::left;
+  // Up to the screen of its client, or on a phone to the edge.
+  const float room = left ? x - (narrow ? places.graph.x - 8 : places.screens[0].right() + 2)
+                          : (narrow ? places.graph.right() + 8 : places.screens[1].x - 2) - x;
   if (lines == 3) {
-    canvas.text({x, y - off - 16}, node_name(node), {TextSize::strong, 0, align});
+    canvas.text({x, y - off - 16}, node_name(node), {TextSize::strong, 0, align, room});
   }
   if (lines > 1) {
     const auto role = static_cast<std::size_t>(cluster.role(node));
     const ImU32 colours[] = {theme.gold.text, theme.text_soft, theme.red.text};
     canvas.text({x, y - off + (narrow ? 0.f : 1.f)}, texts::roles[role].label,
-                {TextSize::small, colours[role], align});
+                {TextSize::small, colours[role], align, room});
   }
   const std::int64_t balance = cluster.value(node);
   const float height = narrow || lines < 3 ? 17.f : 20.f;
@@ -178,21 +182,22 @@ void draw_label(const Canvas& canvas, const Places& places, const SplitBrainScen
 
 std::string tip_of(const SplitBrainScenario& model, NodeId node) {
   const LogCluster& cluster = model.cluster();
-  std::string text = fill(texts::node_tip, {{"node", node_name(node)},
-                                            {"role", id_of(texts::roles, cluster.role(node))},
-                                            {"balance", money(cluster.value(node))}});
-  if (model.setup().promotion == Promotion::majority) {
-    text += fill(texts::node_tip_term, {{"term", cluster.epoch(node)}});
-  }
+  const bool by_votes = model.setup().promotion == Promotion::majority;
+  std::string text =
+      fill(by_votes ? texts::node_tip_with_term : texts::node_tip,
+           {{"node", node_name(node)},
+            {"role", texts::roles[static_cast<std::size_t>(cluster.role(node))].label},
+            {"balance", money(cluster.value(node))},
+            {"term", cluster.epoch(node)}});
   if (cluster.silence(node) > 0) {
-    text += fill(texts::node_tip_silence,
-                 {{"silence", number_text(to_seconds(cluster.silence(node)), 1)},
-                  {"patience", number_text(model.timeout_of(node), 0)}});
+    append(text, {"\n", fill(texts::node_tip_silence,
+                             {{"silence", seconds_text(to_seconds(cluster.silence(node)))},
+                              {"patience", seconds_text(model.timeout_of(node), 0)}})});
   }
   for (const LogClusterEntry& entry : cluster.log(node)) {
     append(text, {"\n", model.words_of(entry)});
   }
-  return text + (model.can_change_sides(node) ? texts::node_tip_click : "");
+  return model.can_change_sides(node) ? text + "\n" + texts::node_tip_click : text;
 }
 
 DrawnNode stand_of(const Canvas& canvas, const Places& places, const SplitBrainScenario& model,
@@ -311,8 +316,12 @@ void draw_writes(const Canvas& canvas, const Box& row, const SplitBrainScenario&
   const Theme& theme = canvas.theme();
   for (const ClientWrite& write : model.writes()) {
     const Hue& hue = write.at == 0 ? theme.orange : theme.blue;
-    const std::string text =
-        fill(texts::write_of, {{"write", write.name}, {"balance", money(write.balance)}});
+    const auto words_by = [&](Text sentence) {
+      return fill(sentence, {{"write", write.name}, {"balance", money(write.balance)}});
+    };
+    std::string text = words_by(texts::write_of);
+    if (canvas.text_width(text, TextSize::small) > row.width / 2 - 16)
+      text = words_by(texts::write_brief);
     const float half = canvas.text_width(text, TextSize::small) / 2;
     const ImVec2 centre{write.at == 0 ? row.x + half + 6 : row.right() - half - 6, row.centre().y};
     draw_badge(canvas, centre, text,
@@ -332,9 +341,11 @@ void draw_entry(const Canvas& canvas, ImVec2 at, float right, const SplitBrainSc
     if (canvas.text_width(words, TextSize::small) <= right - at.x - mark) break;
   }
   const Hue* hues[] = {&theme.green, &theme.orange, &theme.blue};
-  canvas.text(at, words, {TextSize::small, hues[entry.write]->text});
+  const float width =
+      std::min(canvas.text_width(words, TextSize::small), std::max(right - at.x - mark, 24.f));
+  canvas.text(at, words, {TextSize::small, hues[entry.write]->text, Align::left, width});
   if (lost) {
-    strike(canvas, at, canvas.text_width(words, TextSize::small));
+    strike(canvas, at, width);
     canvas.text({right, at.y}, texts::lost, {TextSize::small, theme.red.text, Align::right});
   } else if (entry.write == 0 || model.cluster().writes()[entry.write - 1].confirmed) {
     draw_tick(canvas, {right - 6, at.y}, 5, theme.green.text);
@@ -349,13 +360,14 @@ void draw_log(const Canvas& canvas, const Box& box, const SplitBrainScenario& mo
   const float line = std::min(18.f, (box.height - 34) / 4);
   float y = box.y + 13;
   canvas.text({left, y}, tight ? node_name(node) : fill(texts::log_of, {{"node", node_name(node)}}),
-              {.size = TextSize::strong});
+              {.size = TextSize::strong, .room = right - left - 48});
   canvas.text({right, y}, money(cluster.value(node)), {TextSize::strong, 0, Align::right});
   canvas.ink().AddLine({left, y + 11}, {right, y + 11}, canvas.theme().card_edge);
   y += 13 + line / 2;
   const bool late = model.logged_at(cluster.now()) >= 100;
-  const float words =
-      left + canvas.text_width(late ? "000.0 s " : "00.0 s ", TextSize::small) + (tight ? 0 : 4);
+  const float words = left +
+                      canvas.text_width(tenths_text(late ? 400 : 40) + " ", TextSize::small) +
+                      (tight ? 0 : 4);
   canvas.soft_text({left, y}, tenths_text(model.logged_at(0)));
   const std::string first = money(balance_at_first);
   canvas.soft_text({words, y}, tight ? first : fill(texts::balance_at_first, {{"balance", first}}));
@@ -382,8 +394,7 @@ Table outcomes_of(const SplitBrainScenario& model) {
     const bool both = a.tone == Tone::good && b.tone == Tone::good;
     table.push_back(
         {name,
-         {phrase({cell_text(leaders), ", ", cell_text(find_fact(facts, "electedAfter"))}),
-          leaders.tone},
+         {listed(cell_text(leaders), cell_text(find_fact(facts, "electedAfter"))), leaders.tone},
          {both ? texts::cell_both_confirmed
                : fill(texts::cell_fates, {{"a", a.words}, {"b", b.words}})},
          {cell_text(lost), lost.tone}});
@@ -401,7 +412,8 @@ void tell_rules(const Canvas& canvas, const Box&, const SplitBrainScenario& mode
 
 void tell_promises(const Canvas& canvas, const Box&, const SplitBrainScenario&) {
   for (const texts::Rule& rule : texts::rules) {
-    canvas.answer().lines.push_back(phrase({rule.title, ": ", rule.promise, "."}));
+    canvas.answer().lines.push_back(
+        fill(texts::rule_and_promise, {{"title", rule.title}, {"promise", rule.promise}}));
   }
 }
 

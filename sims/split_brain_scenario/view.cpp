@@ -19,6 +19,10 @@ void draw_timer(const Canvas& canvas, const Box& box, const SplitBrainScenario& 
   const bool two_lines = box.height > 40, split = model.cluster().split();
   const double timer = split ? model.timer() : 0;
   const float y = two_lines ? box.y + 16 : box.centre().y;
+  // Where the bar begins; on a phone, where the time does.
+  const float words = two_lines                                            ? box.width - 64
+                      : model.setup().promotion == Promotion::timeout_only ? 200.f
+                                                                           : 290.f;
   if (split && model.cluster().elected() && tells_election) {
     const float half = canvas.text_width(texts::elected_new_leader, TextSize::small) / 2 + 6;
     draw_badge(canvas, {box.x + 12 + half, y}, texts::elected_new_leader, canvas.theme().gold);
@@ -30,11 +34,11 @@ void draw_timer(const Canvas& canvas, const Box& box, const SplitBrainScenario& 
                     ? texts::no_heartbeat
                     : fill(rule_of(model.setup().promotion).at_work,
                            {{"node", node_name(model.setup().first_across())}}),
-                {.size = box.width < 350 ? TextSize::small : TextSize::body});
+                {.size = box.width < 350 ? TextSize::small : TextSize::body, .room = words - 18});
   }
   canvas.text({box.right() - 12, y}, tenths_text(timer),
               {.size = two_lines ? TextSize::strong : TextSize::title, .align = Align::right});
-  const float words = model.setup().promotion == Promotion::timeout_only ? 160.f : 290.f;
+
   Box bar = two_lines ? Box{box.x + 12, box.bottom() - 14, box.width - 24, 7}
                       : Box{box.x + words, y - 3.5f, box.width - words - 96, 7};
   canvas.rounded(bar, canvas.theme().track, 3.5f);
@@ -57,18 +61,21 @@ void draw_conflict(const Canvas& canvas, const Box& box, const SplitBrainScenari
   draw_banner(canvas, banner, texts::conflict_detected, red);
   canvas.ink().AddRect(box.low(), box.high(), red.edge, 7, 0, 2);
   const auto [x, y] = rest.centre();
-  canvas.text({x, y}, texts::which_wins, {TextSize::strong, 0, Align::centre});
+  const float question =
+      std::min(canvas.text_width(texts::which_wins, TextSize::strong), rest.width - 134);
+  canvas.text({x, y}, texts::which_wins, {TextSize::strong, 0, Align::centre, question});
+  const float aside = question / 2 + 22, room = rest.width / 2 - aside - 4;
   const auto words_of = [&](NodeId leader) {
     const std::string balance = money(model.cluster().value(leader));
     // Where there is no room for names, the nodes have the same balances beside them.
-    return rest.width < 400
-               ? balance
-               : fill(texts::node_has, {{"node", node_name(leader)}, {"balance", balance}});
+    const std::string named =
+        fill(texts::node_has, {{"node", node_name(leader)}, {"balance", balance}});
+    return rest.width < 400 || 0.9f * canvas.text_width(named) > room ? balance : named;
   };
   const auto& leaders = model.cluster().contradiction();
-  const float aside = canvas.text_width(texts::which_wins, TextSize::strong) / 2 + 22;
-  canvas.text({x - aside, y}, words_of(leaders.front()), {.align = Align::right});
-  canvas.text({x + aside, y}, words_of(leaders.back()));
+
+  canvas.text({x - aside, y}, words_of(leaders.front()), {.align = Align::right, .room = room});
+  canvas.text({x + aside, y}, words_of(leaders.back()), {.room = room});
 }
 
 // "$600 − $100 + $150 = $650" of the writes that were confirmed, and the balance that is left.
@@ -132,15 +139,15 @@ void draw_client_screen(const Canvas& canvas, const Box& box, const SplitBrainSc
   const std::string words =
       named ? fill(texts::write_brief, {{"write", write->name}, {"balance", money(write->balance)}})
             : amount;
-  const float half = canvas.text_width(words, size) / 2;
+  const float half = std::min(canvas.text_width(words, size), glass.width + 6) / 2;
   const ImVec2 at{tall || two_lines || !write ? x : glass.x + half, y + (tall        ? -2.f
                                                                          : named     ? -10.f
                                                                          : two_lines ? 9.f
                                                                                      : 0.f)};
   if (tall || (two_lines && !write)) {
-    canvas.soft_text({x, tall ? y - pitch : y - 9}, deed, Align::centre);
+    canvas.soft_text({x, tall ? y - pitch : y - 9}, deed, Align::centre, glass.width + 6);
   }
-  canvas.text(at, words, {size, lost ? theme.red.text : 0, Align::centre});
+  canvas.text(at, words, {size, lost ? theme.red.text : 0, Align::centre, 2 * half});
   if (lost) canvas.ink().AddLine({at.x - half, at.y}, {at.x + half, at.y}, theme.red.text, 2);
   if (!write) return;
   if (tall) {

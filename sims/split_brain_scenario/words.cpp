@@ -48,8 +48,14 @@ std::vector<Fact> facts_of(const Outcome& outcome) {
           {"lost", texts::confirmed_lost, outcome.lost, losses, {}, good_if(!outcome.lost)}};
 }
 
+std::string listed(const std::string& before, const std::string& next) {
+  return before.empty() ? next : fill(stage_texts::list, {{"before", before}, {"next", next}});
+}
+
 std::string cell_text(const Fact& fact) {
-  if (!fact.words.empty()) return phrase({fact.label, " ", fact.words});
+  if (!fact.words.empty()) {
+    return fill(texts::cell_write_fate, {{"write", fact.label}, {"fate", fact.words}});
+  }
   if (fact.id == "electedAfter") {
     return fact.value ? fill(texts::cell_new_after, {{"seconds", tenths_text(*fact.value)}})
                       : texts::cell_nobody_new;
@@ -59,7 +65,7 @@ std::string cell_text(const Fact& fact) {
 
 std::string tenths_text(double seconds) {
   const auto tenths = static_cast<int>(std::lround(seconds * 10));
-  return phrase({tenths / 10, ".", tenths % 10, "\u00a0s"});
+  return fill(texts::seconds_with_tenth, {{"seconds", tenths / 10}, {"tenth", tenths % 10}});
 }
 
 std::string SplitBrainScenario::words_of(const LogClusterEntry& entry, Length length) const {
@@ -129,7 +135,11 @@ void SplitBrainScenario::state(Json& json) const {
       if (!outcomes_[rule]) continue;
       json.object([&] {
         json.member("rule", texts::promotions[rule].id);
-        write_facts(json, facts_of(*outcomes_[rule]));
+        // Scripts read the fates, in any language.
+        std::vector<Fact> facts = facts_of(*outcomes_[rule]);
+        find_fact(facts, "a").words = fate_ids[static_cast<int>(outcomes_[rule]->a)];
+        find_fact(facts, "b").words = fate_ids[static_cast<int>(outcomes_[rule]->b)];
+        write_facts(json, facts);
       });
     }
   });
@@ -161,14 +171,14 @@ std::string SplitBrainScenario::describe() const {
     say(fill(texts::elected_in_words, {{"node", node_name(*cluster.elected())}}));
   }
   for (const ClientWrite& write : writes()) {
-    say(fill(texts::write_in_words, {{"write", write.name},
-                                     {"balance", money(write.balance)},
-                                     {"node", node_name(write.at)},
-                                     {"fate", text_of(write.fate)},
-                                     {"lost", write.lost ? texts::and_lost : ""}}));
+    say(fill(write.lost ? texts::lost_write_in_words : texts::write_in_words,
+             {{"write", write.name},
+              {"balance", money(write.balance)},
+              {"node", node_name(write.at)},
+              {"fate", text_of(write.fate)}}));
   }
   if (in_conflict()) {
-    say(phrase({texts::conflict_detected, "."}));
+    say(texts::conflict_in_words);
     for (const NodeId leader : cluster.contradiction()) {
       say(fill(texts::says,
                {{"node", node_name(leader)}, {"balance", money(cluster.value(leader))}}));
@@ -176,7 +186,9 @@ std::string SplitBrainScenario::describe() const {
     say(texts::which_wins_in_words);
   }
   for (const NodeId node : all_nodes(cluster)) {
-    append(balances, {node == 0 ? "" : ", ", node_name(node), " ", money(cluster.value(node))});
+    balances = listed(balances,
+                      fill(texts::balance_in_list,
+                           {{"node", node_name(node)}, {"balance", money(cluster.value(node))}}));
   }
   text += fill(texts::balances, {{"balances", balances}});
   return over() ? phrase({text, " ", verdict()}) : text;
@@ -215,13 +227,13 @@ std::string SplitBrainScenario::told(Promotion rule) const {
   }
   std::string text;
   for (const Fact& fact : facts_of(*outcome(rule))) {
-    append(text, {text.empty() ? "" : ", ", cell_text(fact)});
+    text = listed(text, cell_text(fact));
   }
   return text;
 }
 
 std::string SplitBrainScenario::explored() const {
-  std::string text = phrase({texts::same_cut, "."});
+  std::string text = texts::same_cut;
   for (std::size_t i = 0; i < outcomes_.size(); ++i) {
     append(text, {" ", fill(texts::here, {{"title", texts::rules[i].title},
                                           {"promise", texts::rules[i].promise},

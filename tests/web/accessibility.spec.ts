@@ -131,7 +131,7 @@ const OUTCOMES: Record<string, (state: any) => string> = {
   'clocks-and-order': () => 'Node 2 has “Mayor resigns”',
   'coordination-service': ({ writes }) => `The last write came from Worker A, with token ${writes[0].token}`,
   'consistent-hash-ring': ({ migrated }) => `${migrated} of 10 keys moved`,
-  'gossip-protocol-spread': ({ total }) => `All ${total} live nodes know`,
+  'gossip-protocol-spread': ({ total }) => `All ${total} knew by round`,
   'grow-a-database': () => 'All promises are kept',
   'leader-election': ({ leader }) => `${leader.replace('node-', 'Node ')} leads in term`,
   'quorum-calculator': ({ latestVersion }) => ` confirmed $${latestVersion + 3}`,
@@ -191,7 +191,7 @@ test('a dragged slider is announced once, and so are the findings of a study', a
   await page.getByRole('button', { name: 'Compare All Rules' }).click();
   await expect.poll(found).toEqual([
     'Confirmed writes lost: Timeout 1, Raft 0, Bully 1, Fencing 0. ' +
-      'In the table, Raft and Fencing lose no confirmed write. Choose Raft from the list below: a leader then needs most nodes on its side.',
+      'In the table, Raft and Fencing lose no confirmed write. Choose Raft from the list below: a leader without a majority then stands down.',
   ]);
 });
 

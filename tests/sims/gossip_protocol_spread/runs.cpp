@@ -40,7 +40,7 @@ TEST_CASE("The marks of a run: noticed, rounds, who heard, half, all", "[gossip-
   for (const Mark* mark : heard) CHECK(mark->lane != nobody);
   REQUIRE(marks(*session, "half").size() == 1);
   REQUIRE(marks(*session, "all").size() == 1);
-  CHECK(marks(*session, "all")[0]->words.starts_with("All 11 live nodes know after "));
+  CHECK(marks(*session, "all")[0]->words == "The news has reached the last node");
   CHECK(marks(*session, "all")[0]->kind == MarkKind::settled);
   CHECK(marks(*session, "all")[0]->at == heard.back()->at);
 }
@@ -81,8 +81,8 @@ TEST_CASE("The famous runs show what their sentences say", "[gossip-protocol-spr
   CHECK(spread_of(*lossless).history()[2] < 11);
   CHECK(spread_of(*lossless).history()[3] == 11);
   const auto many = at("?fanout=1&explore=true&seed=3&do=run-many@0&at=2");
-  CHECK_THAT(many->model().explored(), ContainsSubstring("By push: 6.4\u00a0rounds"));
-  CHECK_THAT(many->model().explored(), ContainsSubstring("By push-pull: 3.6\u00a0rounds"));
+  CHECK_THAT(many->model().explored(), ContainsSubstring("With Push: 6.4\u00a0rounds"));
+  CHECK_THAT(many->model().explored(), ContainsSubstring("With Push-pull: 3.6\u00a0rounds"));
   const auto dropped = at("?fanout=1&seed=85&do=start@0,drop=m2@1.7&at=2.7");
   CHECK_THAT(dropped->model().describe(), ContainsSubstring("Round 1 — Nodes informed: 1 / 11."));
   CHECK(dropped->model().record().find(2)->fate == Delivery::dropped);

@@ -3,6 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "../listener.hpp"
 #include "played.hpp"
 
 using namespace microsims;
@@ -55,7 +56,7 @@ TEST_CASE("After a run the hints lead to another fanout, then to many nodes",
     if (hint.control == "start") news.push_back(sim.hint().news);
   }
   REQUIRE(news.size() == 3);
-  CHECK_THAT(news[0], ContainsSubstring("went on in round 6."));
+  CHECK_THAT(news[0], ContainsSubstring("after round 6."));
   CHECK_THAT(news[0], ContainsSubstring("All 11 knew by round 5."));
   CHECK(news[1].starts_with("This time "));
   CHECK_THAT(news[1], ContainsSubstring("by round 5 with fanout 2."));
@@ -88,7 +89,7 @@ TEST_CASE("The words tell what Experiments shows", "[gossip-protocol-spread]") {
   press(sim, "run-many");
   sim.advance(5);
   CHECK_THAT(sim.explored(), ContainsSubstring("in 500 runs? Mean: 3."));
-  CHECK_THAT(sim.explored(), ContainsSubstring("By push-pull: "));
+  CHECK_THAT(sim.explored(), ContainsSubstring("With Push-pull: "));
   CHECK_THAT(sim.explored(), ContainsSubstring("threshold of 8 for phi, Node 4 is suspected"));
   CHECK_THAT(sim.explored(), ContainsSubstring("of 1000 nodes without the news"));
 }
@@ -98,4 +99,16 @@ TEST_CASE("How many nodes are expected to know has one decimal", "[gossip-protoc
   start_by_hand(sim);
   for (int round = 0; round < 3; ++round) press(sim, "next-round");
   CHECK_THAT(facts_in_words(sim.facts()), ContainsSubstring("predicted 10.1\u00a0nodes"));
+}
+
+TEST_CASE("A screen reader hears once how many rounds it took", "[gossip-protocol-spread]") {
+  const auto session = play::open(*find_sim("gossip-protocol-spread"), "?seed=1");
+  play::Listener listener{*session};
+  play::press(*session, "start");
+  listener.wait(40);
+  std::string heard;
+  for (const std::string& words : listener.heard) append(heard, {words, "\n"});
+  INFO(heard);
+  REQUIRE(heard.find("All 11") != heard.npos);
+  CHECK(heard.find("All 11") == heard.rfind("All 11"));
 }

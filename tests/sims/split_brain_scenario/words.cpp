@@ -68,9 +68,8 @@ TEST_CASE("What each rule led to in words", "[split-brain-scenario]") {
   CHECK_THAT(sim.explored(),
              ContainsSubstring("each side may get a leader; here: 2\u00a0leaders, new after "));
   CHECK_THAT(sim.explored(), ContainsSubstring("1\u00a0write lost."));
-  CHECK_THAT(
-      sim.explored(),
-      ContainsSubstring("more than half of all nodes can elect a leader; here: 1\u00a0leader, "));
+  CHECK_THAT(sim.explored(),
+             ContainsSubstring("can lead and confirm writes; here: 1\u00a0leader, "));
 }
 
 TEST_CASE("After a decision nobody is said to catch up with what both leaders have",
