@@ -470,6 +470,8 @@ std::string untrue(const SplitBrainScenario& sim) {
   if (says(news, key::old_one_stood_down) && (leaders.size() != 1 || leaders.front() == 0)) {
     return "Node 1 has not stood down";
   }
+  const std::string reach = phrase({" ", sim.setup().side(true).size(), " of ", cluster.size()});
+  if (says(news, key::will_ask) && news.find(reach) == news.npos) return "Node 1 reaches others";
   if (says(news, key::one_is_gone) && gone != 1) return "lost writes are miscounted";
   if (says(news, key::added_by_hand) && cluster.value(leaders.front()) != 650) {
     return "not both writes are in the balance";
@@ -508,6 +510,32 @@ std::string broken(const SplitBrainScenario& sim) {
     if (write.confirmed && write.lost) return "a write is lost that a majority had";
   }
   return {};
+}
+
+// A sentence about an election names each candidate whose requests are under way, and gives a reason for
+// a no that a lone candidate has got.
+std::string other_candidate(const LeaderElection& sim) {
+  namespace key = leader_election_texts;
+  using Kind = ElectionMessage::Kind;
+  const std::string news = sim.hint().news;
+  if (sim.working_leader()) return {};
+  const bool names_candidates = says(news, key::collects) || says(news, key::several_ask) ||
+                                says(news, key::knows_less) || says(news, key::only_asks) ||
+                                says(news, key::voter_knows_more) ||
+                                says(news, key::voter_has_voted);
+  for (const Message& message : sim.record().messages()) {
+    const auto kind = static_cast<Kind>(message.kind);
+    const bool asks = kind == Kind::vote_request || kind == Kind::pre_vote_request;
+    if (!asks || !message.travels() || sim.votes(static_cast<NodeId>(message.from)) == 0) continue;
+    if (says(news, key::votes_split)) return "the votes are not in yet";
+    // The last number of `collects` is the term.
+    const std::string names = news.substr(0, news.find(" starts"));
+    if (names_candidates && names.find(number_text(message.from + 1)) == names.npos) {
+      return "the requests of another candidate are under way";
+    }
+  }
+  const auto first = sim.front_runner();
+  return says(news, key::collects) && sim.ballots(*first).no > 0 ? "a no has no reason" : "";
 }
 
 // What is said of leaders, of who hears them and of who can be elected is what the nodes are.
@@ -562,9 +590,10 @@ std::string untrue(const LeaderElection& sim) {
   }
   for (NodeId node = 0; node < nodes.size(); ++node) {
     if (sim.votes(node) == 0) continue;
-    const auto [yes, no] = sim.ballots(node);
+    const auto [yes, no, refusers] = sim.ballots(node);
     if (yes != sim.votes(node) || yes + no > nodes.size()) return "ballots are miscounted";
   }
+  if (const std::string told = other_candidate(sim); !told.empty()) return told;
   if (sim.promises().empty() == sim.is_raft()) return "promises are judged that nobody gave";
   for (const Fact& fact : sim.is_raft() ? std::vector<Fact>{} : sim.price()) {
     if (fact.law && (!nodes.rests() || !nodes.is_whole())) return "too early to predict";
@@ -627,6 +656,12 @@ std::string broken(const CoordinationService& sim) {
   const std::string hint = sim.hint().news;
   if (says(hint, key::old_over_new) && service.writes().back().token >= largest) {
     return "the invoice has the newest total";
+  }
+  if (says(hint, key::newer_is_there)) {
+    const auto& writes = service.writes();
+    const auto last = std::find_if(writes.rbegin(), writes.rend(),
+                                   [](const auto& write) { return write.accepted; });
+    if (hint.find(sim.total(last->token)) == hint.npos) return "the invoice has another total";
   }
   if (says(hint, key::told_to_the_end) && refused == 0) return "no token was refused";
   const std::string head = sim.news().head;
@@ -735,7 +770,15 @@ std::string broken(const two_phase_commit_sim::TwoPhaseCommit& sim) {
   const bool unchanged = says(news, key::one_is_enough) || says(news, key::yes_was_missing);
   if (unchanged && any(Phase::committed)) return "an account has changed";
   if (says(news, half ? key::no_harm : key::half_done)) return "half a transfer is misjudged";
-  return says(news, key::must_wait) && !any(Phase::blocked) ? "no shard is blocked" : "";
+  const auto blocked = sim.shards_in(Phase::blocked);
+  const bool waits =
+      std::any_of(blocked.begin(), blocked.end(), [&](NodeId id) { return sim.up(id); });
+  if (says(news, key::blocked_and_down) && waits) return "a blocked shard is up";
+  if (says(news, key::do_not_ask) && !any(Phase::committed) && !any(Phase::aborted)) {
+    return "no shard knows the decision";
+  }
+  return (says(news, key::must_wait) || says(news, key::do_not_ask)) && !waits ? "no shard waits"
+                                                                               : "";
 }
 
 // The record has what the run has, also after a disturbance has computed it anew. A program is praised
