@@ -6,6 +6,7 @@
 
 #include "stage/draw/axis.hpp"
 #include "stage/draw/shapes.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/text.hpp"
 
 namespace microsims {
@@ -62,11 +63,11 @@ void tell_values(const Canvas& canvas, const Box& plot, const LineChart& chart) 
   if (chart.least_x_step > 0) x = std::round(x / chart.least_x_step) * chart.least_x_step;
   const float at = plot.x + plot.width * std::min(x / chart.x_max, 1.f);
   canvas.ink().AddLine({at, plot.y}, {at, plot.bottom()}, faded(canvas.theme().text_soft, 0.6f));
-  std::string words = phrase({chart.x_name, ": ", number_text(x, 1)});
+  std::string words = labelled(chart.x_name, number_text(x, 1));
   for (const Series& series : chart.series) {
     const auto value = value_at(series, x);
     if (!value || series.name.empty()) continue;
-    append(words, {"\n", series.name, ": ", number_text(*value, 1)});
+    append(words, {"\n", labelled(series.name, number_text(*value, 1))});
   }
   canvas.tooltip(words);
 }
@@ -235,7 +236,7 @@ int draw_bar_chart(const Canvas& canvas, const Box& box, const BarChart& chart) 
     }
     if (canvas.pointed_at(Box{centre - places.pitch / 2, box.y, places.pitch, box.height})) {
       pointed = static_cast<int>(i);
-      canvas.tooltip(bar.tip.empty() ? phrase({bar.label, ": ", value}) : bar.tip);
+      canvas.tooltip(bar.tip.empty() ? labelled(bar.label, value) : bar.tip);
     }
   }
   canvas.ink().AddLine({plot.x, plot.bottom()}, {plot.right(), plot.bottom()}, theme.line, 1.25f);

@@ -17,8 +17,8 @@ ImU32 colour_of(const Theme& theme, Tone tone);
 struct FactTable {
   std::string_view title;
   std::vector<Fact> facts;
-  std::string_view value_name = "measured",
-                   law_name = "predicted";  // the heads, where there is a law
+  // The heads, where there is a law.
+  std::string_view value_name = stage_texts::measured, law_name = stage_texts::predicted;
 };
 /// The height that the table takes in any width.
 float height_of(const FactTable& table);

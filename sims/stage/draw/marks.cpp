@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "stage/draw/shapes.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -90,7 +91,7 @@ std::string words_of(const Record& record, const MarkGroup& group) {
   for (std::size_t i = group.first; i < marks.size() && told < std::min(most, group.count); ++i) {
     const Mark& mark = marks[i];
     if (mark.command != group.command) continue;
-    append(text, {told++ > 0 ? "\n" : "", time_text(record, mark.at), ": ", mark.words});
+    append(text, {told++ > 0 ? "\n" : "", labelled(time_text(record, mark.at), mark.words)});
   }
   if (group.count == told) return text;
   return phrase({text, "\n", fill(stage_texts::more_marks, {{"count", group.count - told}})});

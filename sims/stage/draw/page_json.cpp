@@ -2,6 +2,7 @@
 
 #include "stage/draw/marks.hpp"
 #include "stage/model/controls_json.hpp"
+#include "stage/model/figures.hpp"
 #include "stage/model/glossary.hpp"
 #include "stage/model/words.hpp"
 
@@ -12,7 +13,7 @@ void write_terms(Json& json, std::string_view sentence) {
   json.object([&] {
     for (FoundTerm term = find_term(sentence); term.length > 0;
          term = find_term(sentence, term.at + term.length)) {
-      json.member(sentence.substr(term.at, term.length), glossary()[term.entry].means);
+      json.member(sentence.substr(term.at, term.length), meaning_of(term.entry));
     }
   });
 }
@@ -29,7 +30,7 @@ void write_answer(Json& json, const Answer& answer) {
       json.array([&] {
         for (const Cell& cell : row) {
           json.array([&] {
-            json.value(cell.words);
+            json.value(local_figure(cell.words));
             json.value(tones[static_cast<int>(cell.tone)]);
           });
         }

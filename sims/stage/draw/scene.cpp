@@ -13,8 +13,7 @@ namespace {
 // before that picture (web/build/divide.mjs).
 
 [[gnu::noinline]] void add_meaning(std::string& tip, std::size_t entry) {
-  const GlossaryEntry& term = glossary()[entry];
-  append(tip, {tip.empty() ? "" : "\n", term.term, ": ", term.means});
+  append(tip, {tip.empty() ? "" : "\n", explanation_of(entry)});
 }
 
 [[gnu::noinline]] void draw_opened(Canvas& canvas, const Session& session, Pane pane) {

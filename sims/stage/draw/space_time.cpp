@@ -7,6 +7,7 @@
 #include "stage/draw/easing.hpp"
 #include "stage/draw/marks.hpp"
 #include "stage/draw/shapes.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/text.hpp"
 #include "stage/model/words.hpp"
 
@@ -71,15 +72,16 @@ void draw_end(const Canvas& canvas, const MessageLine& line, const Message& mess
 }
 
 std::string story_of(const KnownRun& run, const Message& message) {
-  const std::string words = run.model.words_of(message);
-  const auto at = [&](Microseconds time) {
-    return time_text(run.record, std::chrono::floor<Milliseconds>(time + 500us), 2);
+  const auto told = [&](Text what, Microseconds time) {
+    const std::string at = time_text(run.record, std::chrono::floor<Milliseconds>(time + 500us), 2);
+    return phrase({run.model.words_of(message), "\n", fill(what, {{"time", at}})});
   };
-  const bool ended = !message.travels() && message.ended <= run.now;
-  if (message.sent > run.now) return phrase({words, "\nsent at ", at(message.sent)});
-  if (!ended) return phrase({words, "\non its way since ", at(message.sent)});
-  constexpr const char* fates[] = {"", "arrived at ", "refused at ", "lost at ", "dropped at "};
-  return phrase({words, "\n", fates[static_cast<int>(message.fate)], at(message.ended)});
+  if (message.sent > run.now) return told(stage_texts::sent_at, message.sent);
+  if (message.travels() || message.ended > run.now)
+    return told(stage_texts::under_way_since, message.sent);
+  constexpr Text fates[] = {"", stage_texts::arrived_at, stage_texts::refused_at,
+                            stage_texts::lost_at, stage_texts::dropped_at};
+  return told(fates[static_cast<int>(message.fate)], message.ended);
 }
 
 void draw_line_of(const Canvas& canvas, const MessageLine& line, const Message& message,
@@ -151,7 +153,7 @@ void draw_lane_marks(const Canvas& canvas, const Session& session, const SpaceTi
     if (canvas.pointed_at(at, 9)) pointed = &mark;
   }
   if (pointed) {
-    canvas.tooltip(phrase({time_text(session.record(), pointed->at), ": ", pointed->words}));
+    canvas.tooltip(labelled(time_text(session.record(), pointed->at), pointed->words));
   }
 }
 

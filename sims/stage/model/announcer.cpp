@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "stage/model/figures.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/text.hpp"
 #include "stage/texts.hpp"
 
@@ -20,15 +22,7 @@ bool is_outcome(const Mark& mark) {
 }
 
 void add_sentences(Sentences& sentences, std::string_view text) {
-  for (std::size_t start = 0; start < text.size();) {
-    std::size_t end = start;
-    while (end < text.size() &&
-           !(text[end] == ' ' && (text[end - 1] == '.' || text[end - 1] == '?'))) {
-      ++end;
-    }
-    sentences.emplace_back(text.substr(start, end - start));
-    start = end + 1;
-  }
+  for (std::string& sentence : sentences_in(text)) sentences.push_back(std::move(sentence));
 }
 
 Sentences sentences_of(const Session& session) {
@@ -38,14 +32,14 @@ Sentences sentences_of(const Session& session) {
   return sentences;
 }
 
-// As many sentences as have room, each with a blank after it, in their order; counted from the first
-// or from the last on.
+// As many sentences as have room with a blank after them, in their order; counted from the first or
+// from the last on.
 std::string fitting(const Sentences& sentences, std::size_t room, bool from_last) {
   std::string text;
   for (std::size_t i = 0; i < sentences.size(); ++i) {
     const std::string& sentence = sentences[from_last ? sentences.size() - 1 - i : i];
-    if (text.size() + sentence.size() + 1 > room) continue;
-    text = from_last ? phrase({sentence, " ", text}) : phrase({text, sentence, " "});
+    std::string more = from_last ? joined(sentence, text) : joined(text, sentence);
+    if (more.size() < room) text = std::move(more);
   }
   return text;
 }
@@ -86,7 +80,7 @@ std::string Announcer::speak() {
   const bool further = stopped || prompt != prompt_;
   Sentences news;
   bool acted = false, happened = leapt;
-  if (leapt) news.push_back(session_->find("time")->value_text() + ".");
+  if (leapt) news.push_back(as_sentence(session_->find("time")->value_text()));
   for (const Mark& mark : model.record().marks_since(told_marks_)) {
     if (leapt) break;
     acted = acted || mark.command;
@@ -95,9 +89,7 @@ std::string Announcer::speak() {
                 (session_->exploring() || session_->find(mark.id)->place != ControlPlace::explore));
     if (!is_outcome(mark)) continue;
     happened = true;
-    // "Only 2 keys moved" says that 2 keys moved.
-    const bool said = further && prompt.find(mark.words) != prompt.npos;
-    if (!said) news.push_back(mark.words + ".");
+    if (!(further && says_too(prompt, mark.words))) news.push_back(as_sentence(mark.words));
   }
   if (leapt || acted) outcome_told_ = false;
 
@@ -109,10 +101,12 @@ std::string Announcer::speak() {
   for (const std::string& sentence : now) {
     if (happened || outcome_told_ || moving || news.size() == most_changes) break;
     const bool known = is_among(sentences_, sentence) || is_among(news, sentence) ||
-                       (further && prompt.find(sentence) != prompt.npos);
+                       (further && says_too(prompt, sentence));
     if (!known) news.push_back(sentence);
   }
-  const bool waits = stopped || (acted && moving && session_->paused() && !held);
+  // A bet holds the clock, too, but it asks for a guess and not for Play.
+  const bool waits =
+      stopped || (acted && moving && session_->paused() && !held && !session_->waits_for_guess());
   if (waits && hint.control != "pause") {
     news.push_back(stopped ? stage_texts::time_waits : stage_texts::press_play);
   }
@@ -122,14 +116,15 @@ std::string Announcer::speak() {
   told_leaps_ = session_->leaps();
   held_told_ = held;
 
-  std::string text = fitting(news, longest - (further ? prompt.size() : 0), happened);
+  // Other languages need more bytes to say the same.
+  const std::size_t room = is_translated() ? longest * 3 / 2 : longest;
+  std::string text = fitting(news, room - std::min(room, further ? prompt.size() : 0), happened);
   if (further && (!text.empty() || news.empty())) {
     prompt_ = std::move(prompt);
-    text += prompt_;
-  } else {
+    text = joined(text, prompt_);
+  } else if (further) {
     // What has happened comes before what to do next.
-    if (further) text = fitting(news, longest, happened);
-    if (!text.empty()) text.pop_back();
+    text = fitting(news, room, happened);
   }
   // Whoever presses a button hears that it was pressed.
   if (text.empty() && pressed_ && !moving) text = stage_texts::unchanged;

@@ -23,7 +23,7 @@ namespace microsims {
 
 class Announcer {
  public:
-  /// Nobody listens longer; in bytes, so that it holds for characters.
+  /// Nobody listens longer; in bytes of English. A translation gets half as many again.
   static constexpr std::size_t longest = 200;
 
   /// What has come so far is past. The session must outlive it.

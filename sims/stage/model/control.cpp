@@ -5,17 +5,28 @@
 #include <cstring>
 #include <utility>
 
+#include "stage/model/figures.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/text.hpp"
+#include "stage/texts.hpp"
 
 namespace microsims {
 namespace {
 
 using Kind = Refusal::Kind;
 
-Refusal refuse(Kind kind, const Control& control, std::string_view reason,
-               std::string_view given = {}) {
-  return {kind, phrase({"'", control.id, "' ", reason}),
-          given.empty() ? std::string{} : phrase({", not ", given})};
+// `given` is what a person or a script gave in place of what is allowed.
+Refusal refuse(Kind kind, const Control& control, Text reason, std::string_view given = {},
+               std::string_view names = {}) {
+  const Range range = control.range ? control.range() : Range{};
+  return {kind,
+          fill_verbatim(reason, {{"id", control.id},
+                                 {"min", range.min},
+                                 {"max", range.max},
+                                 {"step", range.step},
+                                 {"names", names},
+                                 {"why", control.reason()}}),
+          given.empty() ? std::string{} : but_given(given)};
 }
 
 std::string list_of(const std::vector<Option>& options) {
@@ -27,19 +38,22 @@ std::string list_of(const std::vector<Option>& options) {
 std::optional<Refusal> check_slider(const Control& control, const Value& value) {
   const double* number = std::get_if<double>(&value);
   const Range range = control.range();
-  std::string allowed = phrase({"takes a number from ", range.min, " to ", range.max});
-  if (range.step != 1) append(allowed, {" in steps of ", range.step});
+  std::string names;
   for (int i = 0; control.id_of_number && range.min + i <= range.max; ++i) {
-    append(allowed, {i == 0 ? ", or one of: " : ", ", control.id_of_number(range.min + i)});
+    append(names, {i == 0 ? "" : ", ", control.id_of_number(range.min + i)});
   }
-  if (!number) return refuse(Kind::type, control, allowed);
+  const Text allowed = !names.empty()    ? stage_texts::takes_number_or_name
+                       : range.step != 1 ? stage_texts::takes_steps
+                                         : stage_texts::takes_number;
+  if (!number) return refuse(Kind::type, control, allowed, {}, names);
   if (!(*number >= range.min && *number <= range.max)) {
-    return refuse(Kind::range, control, allowed, shortened(number_text(*number)));
+    return refuse(Kind::range, control, allowed, shortened(number_text(*number)), names);
   }
   const double steps = (*number - range.min) / range.step;
   if (std::fabs(steps - std::round(steps)) > 1e-6) {
-    if (range.step == 1) allowed += " without a fraction";
-    return refuse(Kind::range, control, allowed, phrase({*number}));
+    return refuse(Kind::range, control,
+                  range.step == 1 ? stage_texts::takes_whole_number : stage_texts::takes_steps,
+                  phrase({*number}));
   }
   return std::nullopt;
 }
@@ -47,23 +61,22 @@ std::optional<Refusal> check_slider(const Control& control, const Value& value) 
 std::optional<Refusal> check_choice(const Control& control, const Value& value) {
   const std::string* chosen = std::get_if<std::string>(&value);
   const std::vector<Option> options = control.choices();
-  const std::string allowed = "takes one of: " + list_of(options);
-  if (!chosen) return refuse(Kind::type, control, allowed);
+  if (!chosen) return refuse(Kind::type, control, stage_texts::takes_name, {}, list_of(options));
   const bool known = std::any_of(options.begin(), options.end(),
                                  [&](const Option& option) { return option.id == *chosen; });
-  if (!known) return refuse(Kind::range, control, allowed, quoted(*chosen));
-  return std::nullopt;
+  if (known) return std::nullopt;
+  return refuse(Kind::range, control, stage_texts::takes_name, quoted(*chosen), list_of(options));
 }
 
 std::optional<Refusal> check(const Control& control, const Value& value) {
   switch (control.kind) {
     case ControlKind::button:
-      return refuse(Kind::type, control, "is a button: it can be pressed, not set");
+      return refuse(Kind::type, control, stage_texts::is_button);
     case ControlKind::slider:
       return check_slider(control, value);
     case ControlKind::toggle:
       if (std::holds_alternative<bool>(value)) return std::nullopt;
-      return refuse(Kind::type, control, "takes true or false");
+      return refuse(Kind::type, control, stage_texts::takes_flag);
     case ControlKind::choice:
       return check_choice(control, value);
   }
@@ -213,7 +226,8 @@ const Control* Controls::find(std::string_view id) const {
 Refusal Controls::unknown(std::string_view id) const {
   std::string known;
   for (const Control& control : controls_) append(known, {known.empty() ? "" : ", ", control.id});
-  return {Kind::range, phrase({"there is no control ", quoted(id), "; there are: ", known})};
+  return {Kind::range,
+          fill_verbatim(stage_texts::no_such_control, {{"id", quoted(id)}, {"names", known}})};
 }
 
 // Whole numbers as signed ones of their size: no slider and no enum goes beyond them.
@@ -263,12 +277,12 @@ std::optional<Refusal> Controls::refusal(std::string_view id,
   if (value) {
     if (auto refusal = check(*control, *value)) return refusal;
   } else if (control->kind != ControlKind::button) {
-    return refuse(Kind::type, *control, "is not a button: it can be set, not pressed");
+    return refuse(Kind::type, *control, stage_texts::is_no_button);
   }
   if (!control->is_enabled()) {
-    const std::string_view why = control->reason();
-    return refuse(Kind::range, *control,
-                  phrase({"is disabled at the moment", why.empty() ? "" : ": ", why}));
+    return refuse(
+        Kind::range, *control,
+        control->reason().empty() ? stage_texts::is_disabled : stage_texts::is_disabled_because);
   }
   return std::nullopt;
 }
@@ -291,7 +305,7 @@ std::optional<Refusal> Controls::refusal_of_text(std::string_view id, std::strin
   if (!control) return unknown(id);
   // Any value of another type draws the sentence that says what is allowed.
   Refusal refusal = *check(*control, Value{std::string{text}});
-  refusal.given = phrase({", not ", quoted(text)});
+  refusal.given = but_given(quoted(text));
   return refusal;
 }
 

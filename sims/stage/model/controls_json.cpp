@@ -1,5 +1,7 @@
 #include "stage/model/controls_json.hpp"
 
+#include "stage/model/figures.hpp"
+
 namespace microsims {
 namespace {
 
@@ -45,7 +47,7 @@ void write_control(Json& json, const Control& control) {
     json.key("value");
     write_value(json, control.value());
   }
-  if (control.value_text) json.member("valueText", control.value_text());
+  if (control.value_text) json.member("valueText", local_figure(control.value_text()));
   if (control.range) {
     const Range range = control.range();
     json.member("min", range.min);
@@ -58,7 +60,7 @@ void write_control(Json& json, const Control& control) {
       for (const Option& option : options) json.value(option.id);
     });
     json.key("optionLabels").array([&] {
-      for (const Option& option : options) json.value(option.label);
+      for (const Option& option : options) json.value(local_figure(option.label));
     });
   }
 }

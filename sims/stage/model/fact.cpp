@@ -3,6 +3,8 @@
 #include <cmath>
 #include <utility>
 
+#include "stage/model/figures.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/text.hpp"
 #include "text/error.hpp"
 
@@ -20,8 +22,14 @@ std::string with_unit(double value, const Unit& unit) {
     if (text == "100") text = phrase({"> ", number_text(100 - least, unit.decimals)});
     if (text == "0") text = phrase({"< ", number_text(least, unit.decimals)});
   }
-  if (!unit.name.empty()) append(text, {"\u00a0", fill(unit.name, {{"count", shown}})});
-  return text;
+  // These signs are literals in a Unit; the table says how the language writes them.
+  const std::string_view sign = unit.name.english();
+  const Text figure = sign.empty()   ? "{value}"
+                      : sign == "%"  ? stage_texts::in_percent
+                      : sign == "ms" ? stage_texts::in_ms
+                      : sign == "s"  ? stage_texts::in_seconds
+                                     : stage_texts::with_unit;
+  return fill(figure, {{"value", text}, {"unit", fill(unit.name, {{"count", shown}})}});
 }
 
 }  // namespace
@@ -55,7 +63,7 @@ Fact counted_fact(std::string_view id, std::string label, double count, bool is_
 }
 
 std::string value_text(const Fact& fact) {
-  if (!fact.words.empty()) return fact.words;
+  if (!fact.words.empty()) return local_figure(fact.words);
   return fact.value ? with_unit(*fact.value, fact.unit) : "–";
 }
 
@@ -97,10 +105,9 @@ std::string facts_in_words(const std::vector<Fact>& facts) {
   std::string text;
   for (const Fact& fact : facts) {
     if (fact.words.empty() && !fact.value) continue;
-    append(text,
-           {text.empty() ? "" : " ",
-            fill(fact.law ? stage_texts::fact_with_law : stage_texts::fact,
-                 {{"label", fact.label}, {"value", value_text(fact)}, {"law", law_text(fact)}})});
+    text = joined(
+        text, fill(fact.law ? stage_texts::fact_with_law : stage_texts::fact,
+                   {{"label", fact.label}, {"value", value_text(fact)}, {"law", law_text(fact)}}));
   }
   return text;
 }

@@ -2,13 +2,15 @@
 
 #include <algorithm>
 
+#include "stage/model/figures.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/text.hpp"
 #include "text/error.hpp"
 
 namespace microsims {
 
 std::string Hint::text() const {
-  return phrase({news, news.empty() || words.empty() ? "" : " ", words});
+  return joined(news, words);
 }
 
 Milliseconds Model::run(Milliseconds most) {
@@ -45,12 +47,14 @@ std::string Model::words_of(const Message& message) const {
     }
     return at < names.size() ? std::string_view{names[at].name} : stage_texts::nobody.view();
   };
-  const std::string words = fill(stage_texts::message, {{"number", message.number},
-                                                        {"kind", kinds[message.kind].label},
-                                                        {"from", lane(message.from)},
-                                                        {"to", lane(message.to)}});
+  // The number is a part of its id.
+  const std::string words =
+      fill_verbatim(stage_texts::message, {{"number", message.number},
+                                           {"kind", kinds[message.kind].label},
+                                           {"from", lane(message.from)},
+                                           {"to", lane(message.to)}});
   const std::string content = content_of(message);
-  return content.empty() ? words : phrase({words, ": ", content});
+  return content.empty() ? words : labelled(words, content);
 }
 
 }  // namespace microsims

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "stage/model/sentences.hpp"
 #include "stage/texts.hpp"
 
 namespace microsims {
@@ -96,14 +97,16 @@ void NodesModel::state(Json& json) const {
 }
 
 std::string NodesModel::describe() const {
-  std::string text = fill(setup_.count, {{"count", setup_.nodes}}) + " ";
+  std::string text = fill(setup_.count, {{"count", setup_.nodes}});
   for (NodeId node = 0; node < size(); ++node) {
-    const std::string words = look(node).words;
-    if (up(node) && words.empty()) continue;
-    append(text, {name(node), ": ", up(node) ? "" : stage_texts::stopped,
-                  up(node) || words.empty() ? "" : ", ", words, ". "});
+    std::string words = look(node).words;
+    if (!up(node)) {
+      words = words.empty() ? std::string{stage_texts::stopped}
+                            : fill(stage_texts::stopped_with, {{"words", words}});
+    }
+    if (!words.empty()) text = joined(text, as_sentence(labelled(name(node), words)));
   }
-  return text + facts_in_words(facts());
+  return joined(text, facts_in_words(facts()));
 }
 
 std::vector<Fact> NodesModel::facts() const {

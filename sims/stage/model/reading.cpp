@@ -2,10 +2,14 @@
 
 #include <algorithm>
 
+#include "stage/model/script.hpp"
+
 namespace microsims {
 
 double seconds_to_read(std::string_view sentence) {
-  return 1.2 + 0.2 * static_cast<double>(1 + std::count(sentence.begin(), sentence.end(), ' '));
+  const auto words = 1 + std::count(sentence.begin(), sentence.end(), ' ');
+  const auto wide = std::count_if(sentence.begin(), sentence.end(), begins_wide);
+  return 1.2 + 0.2 * static_cast<double>(words) + 0.125 * static_cast<double>(wide);
 }
 
 std::string without_numbers(std::string_view sentence) {

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "stage/model/figures.hpp"
 #include "stage/model/text.hpp"
+#include "stage/texts.hpp"
 
 namespace microsims {
 namespace {
@@ -26,10 +28,7 @@ std::optional<LinkEntry> read_entry(std::string_view text, std::vector<std::stri
   const std::size_t sign = text.rfind('@');
   const auto at = sign == text.npos ? std::nullopt : read_instant(text.substr(sign + 1));
   if (!at || sign == 0) {
-    warnings.push_back(phrase({"“", entry.whole,
-                               "” in the link is left out: an entry is a control, "
-                               "perhaps = and its value, and @ with seconds from 0 to 86400 that "
-                               "have at most three decimals, as in n=5@1.25."}));
+    warnings.push_back(fill_verbatim(stage_texts::entry_malformed, {{"entry", entry.whole}}));
     return std::nullopt;
   }
   entry.at = *at;
@@ -130,9 +129,10 @@ std::vector<LinkEntry> read_commands(std::string_view text, std::vector<std::str
   std::vector<LinkEntry> entries;
   const auto count = static_cast<std::size_t>(std::count(text.begin(), text.end(), ',')) + 1;
   if (text.size() > longest_link || count > most_commands_in_link) {
-    warnings.push_back(phrase({"The commands in the link are left out: a link holds at most ",
-                               most_commands_in_link, " of them in ", longest_link,
-                               " characters; this one has ", count, " in ", text.size(), "."}));
+    warnings.push_back(fill(stage_texts::commands_left_out, {{"most", most_commands_in_link},
+                                                             {"longest", longest_link},
+                                                             {"count", count},
+                                                             {"length", text.size()}}));
     return entries;
   }
   for (std::size_t start = 0; start <= text.size();) {
@@ -140,10 +140,7 @@ std::vector<LinkEntry> read_commands(std::string_view text, std::vector<std::str
     if (end > start) {
       auto entry = read_entry(text.substr(start, end - start), warnings);
       if (entry && !entries.empty() && entry->at < entries.back().at) {
-        warnings.push_back(
-            phrase({"“", entry->whole,
-                    "” in the link is left out: it comes before "
-                    "the entry that it follows; entries are in the order of time."}));
+        warnings.push_back(fill_verbatim(stage_texts::entry_too_early, {{"entry", entry->whole}}));
       } else if (entry) {
         entries.push_back(std::move(*entry));
       }

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "stage/model/sentences.hpp"
 #include "stage/model/text.hpp"
 #include "stage/texts.hpp"
 
@@ -341,8 +342,8 @@ std::optional<Refusal> Session::offer_only(std::string_view names) {
         const bool offered = control->place == ControlPlace::panel;
         if (offered) append(known, {known.empty() ? "" : ", ", control->id});
       }
-      return Refusal{Refusal::Kind::range, phrase({"'only' takes 'first' or some of: ", known}),
-                     phrase({", not ", quoted(name)})};
+      return Refusal{Refusal::Kind::range, fill(stage_texts::only_takes, {{"names", known}}),
+                     but_given(quoted(name))};
     }
   }
   only_ = std::move(only);

@@ -6,6 +6,8 @@
 #include <tuple>
 #include <utility>
 
+#include "stage/model/figures.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/session.hpp"
 #include "stage/model/text.hpp"
 #include "stage/model/words.hpp"
@@ -52,18 +54,23 @@ std::string Session::words_of(const Message& message) const {
 
 std::optional<std::string> Session::undisturbable(MessageNumber number, Fault fault) const {
   const Message* message = model_->record().find(number);
-  if (!message) return phrase({"There is no message m", number, " at this moment."});
+  if (!message) return fill_verbatim(stage_texts::no_such_message, {{"number", number}});
   switch (message->fate) {
-    case Delivery::under_way:
-      return model_->undisturbable(*message, fault);
+    case Delivery::under_way: {
+      const auto why = model_->undisturbable(*message, fault);
+      // The base class answers in English.
+      if (why == model_->Model::undisturbable(*message, fault))
+        return std::string{stage_texts::cannot_disturb};
+      return why;
+    }
     case Delivery::arrived:
     case Delivery::refused:
-      return phrase({"Message m", number, " has arrived already."});
+      return fill_verbatim(stage_texts::arrived_already, {{"number", number}});
     case Delivery::lost:
     case Delivery::dropped:
       break;
   }
-  return phrase({"Message m", number, " is lost already."});
+  return fill_verbatim(stage_texts::lost_already, {{"number", number}});
 }
 
 std::optional<Refusal> Session::refusal(const Command& command) const {
@@ -74,10 +81,9 @@ std::optional<Refusal> Session::refusal(const Command& command) const {
   const std::string* text = command.value ? std::get_if<std::string>(&*command.value) : nullptr;
   const auto number = text ? number_of(*text) : std::nullopt;
   if (!number) {
-    return Refusal{
-        text ? Refusal::Kind::range : Refusal::Kind::type,
-        phrase({"'", command.id, "' takes the id of a message that is under way, as in m17"}),
-        text ? phrase({", not ", quoted(*text)}) : std::string{}};
+    return Refusal{text ? Refusal::Kind::range : Refusal::Kind::type,
+                   fill(stage_texts::takes_message, {{"id", command.id}}),
+                   text ? but_given(quoted(*text)) : std::string{}};
   }
   if (const auto why = undisturbable(*number, *fault)) {
     return Refusal{Refusal::Kind::range, *why};
@@ -98,7 +104,7 @@ std::string Session::words_of(const Command& command) const {
   for (const Option& option : control.options) {
     if (option.id == value) value = option.label;
   }
-  return phrase({control.label, ": ", value});
+  return labelled(control.label, value);
 }
 
 std::optional<Refusal> Session::act(Command command) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "stage/model/controls_json.hpp"
+#include "stage/model/figures.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/session.hpp"
 #include "stage/model/text.hpp"
 #include "stage/model/words.hpp"
@@ -132,23 +134,23 @@ std::vector<std::string> Session::play(std::string_view commands,
                                             : holder(entry.id).value_of(entry.id, *entry.value);
     std::optional<Refusal> refusal;
     if ((is_own(entry.id) && !fault_of(entry.id)) || (workshop_ && workshop_->owns(entry.id))) {
-      refusal = Refusal{Refusal::Kind::range, phrase({"'", entry.id, "' is no part of a run"})};
+      refusal =
+          Refusal{Refusal::Kind::range, fill(stage_texts::no_part_of_run, {{"id", entry.id}})};
     } else if (entry.value && !value) {
       refusal = holder(entry.id).refusal_of_text(entry.id, *entry.value);
     } else {
       refusal = act({entry.id, value});
     }
     if (refusal) {
-      warnings.push_back(phrase({"“", entry.whole, "” in the link is left out: ", refusal->reason,
-                                 refusal->reason.back() == '.' ? "" : "."}));
+      warnings.push_back(
+          fill_verbatim(stage_texts::entry_left_out,
+                        {{"entry", entry.whole}, {"why", as_sentence(refusal->reason)}}));
     }
   }
   if (!at) return warnings;
   const auto instant = read_instant(*at);
   if (!instant) {
-    warnings.push_back(phrase({"“at=", shortened(*at),
-                               "” is left out: it takes seconds from 0 to 86400 with at most three "
-                               "decimals."}));
+    warnings.push_back(fill_verbatim(stage_texts::instant_left_out, {{"given", shortened(*at)}}));
     return warnings;
   }
   keep_checkpoint();
@@ -196,8 +198,7 @@ std::optional<Refusal> Session::moment_query(std::string& query) const {
     return Refusal{Refusal::Kind::range, std::move(reason)};
   };
   if (beginning_moved_) {
-    return refuse(phrase({"This run has had more than ", most_commands,
-                          " commands and its beginning is no longer kept: no link leads here."}));
+    return refuse(fill(stage_texts::beginning_gone, {{"most", most_commands}}));
   }
   std::vector<TimedCommand> commands{commands_.begin(),
                                      commands_.begin() + static_cast<std::ptrdiff_t>(applied_)};
@@ -206,9 +207,10 @@ std::optional<Refusal> Session::moment_query(std::string& query) const {
   }
   const std::string list = write_commands(commands);
   if (commands.size() > most_commands_in_link || list.size() > longest_link) {
-    return refuse(
-        phrase({"A link holds at most ", most_commands_in_link, " commands in ", longest_link,
-                " characters; this run has ", commands.size(), " in ", list.size(), "."}));
+    return refuse(fill(stage_texts::run_too_long, {{"most", most_commands_in_link},
+                                                   {"longest", longest_link},
+                                                   {"count", commands.size()},
+                                                   {"length", list.size()}}));
   }
   query.clear();
   const auto opened = new_model();

@@ -1,5 +1,7 @@
 #include "stage/model/text.hpp"
 
+#include "stage/model/script.hpp"
+
 namespace microsims {
 
 bool is_listed(std::string_view name, std::string_view list) {
@@ -11,11 +13,14 @@ bool is_listed(std::string_view name, std::string_view list) {
 
 std::string shortened(std::string_view text) {
   constexpr std::size_t longest = 60;
-  if (text.size() <= longest) return std::string{text};
-  std::size_t end = longest - 1;
-  // Not within a character of several bytes.
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) --end;
-  return phrase({text.substr(0, end), "…"});
+  std::size_t characters = 0, end = 0;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    // No character has more than four bytes, whatever a malformed text says.
+    if (is_inside_character(text[at]) && at < 4 * characters) continue;
+    if (++characters == longest) end = at;
+    if (characters > longest) return phrase({text.substr(0, end), "…"});
+  }
+  return std::string{text};
 }
 
 std::string quoted(std::string_view text) {

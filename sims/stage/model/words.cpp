@@ -50,7 +50,7 @@ std::string version_list(const std::vector<std::uint32_t>& writes) {
 }
 
 std::string ms_text(double milliseconds) {
-  return phrase({number_text(milliseconds, 0), "\u00a0ms"});
+  return fill(stage_texts::in_ms, {{"value", number_text(milliseconds, 0)}});
 }
 
 std::string time_text(const Record& record, Milliseconds at, int decimals) {
@@ -59,7 +59,7 @@ std::string time_text(const Record& record, Milliseconds at, int decimals) {
 }
 
 std::string seconds_text(double seconds, int decimals) {
-  return phrase({number_text(seconds, decimals), "\u00a0s"});
+  return fill(stage_texts::in_seconds, {{"value", number_text(seconds, decimals)}});
 }
 
 }  // namespace microsims

@@ -5,6 +5,7 @@
 
 #include "stage/draw/facts.hpp"
 #include "stage/draw/scene.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/text.hpp"
 #include "stage/raster/rasteriser.hpp"
 
@@ -22,7 +23,7 @@ std::string settings_of(const Session& session) {
     if (!shown || control->kind == ControlKind::button) continue;
     if (is_listed(control->id, "explore,question,speed,pause")) continue;
     append(text, {text.empty() ? "" : "  ·  ",
-                  control->value_text ? phrase({control->label, ": ", control->value_text()})
+                  control->value_text ? labelled(control->label, control->value_text())
                                       : session.words_of(Command{control->id, control->value()})});
   }
   return text;

@@ -146,6 +146,43 @@ TEST_CASE("Where the clock waits at a decisive moment, it says so once, and what
   CHECK(listener.heard[2].starts_with("The lamp glows."));
 }
 
+TEST_CASE("A bet asks for a guess, not for Play; what the hint says is not said twice",
+          "[announcer]") {
+  class Move : public ModelOf<Move> {
+   public:
+    explicit Move(std::uint64_t) { declare(); }
+    Milliseconds busy() const override { return left_; }
+    void state(Json&) const override {}
+    std::string describe() const override { return "Keys."; }
+    Hint hint() const override { return {.news = moved_ ? "2 of 10 keys moved." : "Wait."}; }
+    std::optional<Bet> bet() const override {
+      return Bet{.id = "keys", .question = "How many?", .choices = {1, 2}, .open = left_ > 0ms};
+    }
+
+   protected:
+    void declare() override {
+      controls_.button("move", "Move", [this] { left_ = 100ms; });
+    }
+    void pass(Milliseconds time) override {
+      moved_ = (left_ -= time) == 0ms;
+      if (moved_) record_.mark(now() + time, MarkKind::settled, "moved", "2 keys moved");
+    }
+
+   private:
+    Milliseconds left_ = 0ms;
+    bool moved_ = false;
+  };
+  const Sim move = play::sim_of_model<Move>("move");
+  Session session{move, 1};
+  play::Listener listener{session};
+  play::press(session, "move");
+  session.let_bets_wait();
+  listener.wait(5);
+  session.guess(1);
+  listener.wait(5);
+  CHECK(listener.heard == Heard{"How many?", "2 of 10 keys moved."});
+}
+
 TEST_CASE("Where nothing was done there is nothing to say", "[announcer]") {
   Session session{lamp, 1};
   play::press(session, "on");

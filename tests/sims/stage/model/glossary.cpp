@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "../../translation.hpp"
+
 using namespace microsims;
 
 namespace {
@@ -39,6 +41,30 @@ TEST_CASE("Of terms that begin alike the longest is found", "[glossary]") {
 TEST_CASE("A level's name is a term, the same word in small letters is not", "[glossary]") {
   CHECK(terms_in("Sequential ✓") == Terms{"Sequential", "sequential consistency"});
   CHECK(terms_in("sequential keys").empty());
+}
+
+TEST_CASE("A translated term is found in its own spellings, and names the English one",
+          "[glossary]") {
+  const play::Translation german{{"term.virtual_node", "virtueller Knoten, virtuelle Knoten"},
+                                 {"term.virtual_node.means", "Eine Stelle auf dem Ring."},
+                                 {"term.anti_entropy", "übler Abgleich"}};
+  CHECK(terms_in("Virtuelle Knoten, Übler Abgleich") ==
+        Terms{"Virtuelle Knoten", "virtual node", "Übler Abgleich", "anti-entropy"});
+  CHECK(terms_in("virtual node, virtuelle Knotenüberzahl, Quorumö").empty());
+  CHECK(terms_in("„Quorum“") == Terms{"Quorum", "quorum"});  // it has no translation
+  const std::size_t entry = find_term("virtuelle Knoten").entry;
+  CHECK(meaning_of(entry) == "Eine Stelle auf dem Ring.");
+  CHECK(explanation_of(entry) ==
+        "virtueller Knoten (in English “virtual node”): Eine Stelle auf dem Ring.");
+  CHECK(explanation_of(0).starts_with("quorum: The number"));
+  CHECK(meaning_of(0) == glossary()[0].means);
+}
+
+TEST_CASE("A Chinese term is found without blanks around it", "[glossary]") {
+  const play::Translation chinese{{"term.quorum", "法定, 法定人数"}, {"term.cap", "CAP"}};
+  CHECK(terms_in("达到法定人数了，见CAP定理") == Terms{"法定人数", "quorum", "CAP", "CAP"});
+  for (const char* key : {"term.nothing", "term.quorum.also", "term."})
+    CHECK(Wording{}.set(key, "x"));
 }
 
 TEST_CASE("Each term is explained once, in one short sentence", "[glossary]") {

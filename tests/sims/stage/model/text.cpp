@@ -7,9 +7,12 @@ using namespace microsims;
 TEST_CASE("A quotation is short and not cut within a character", "[text]") {
   CHECK(shortened("short") == "short");
   std::string text;
-  for (int i = 0; i < 40; ++i) text += "ä";
+  for (int i = 0; i < 60; ++i) text += "ä";
+  CHECK(shortened(text) == text);
+  text += "节";
   const std::string cut = shortened(text);
-  CHECK(cut.size() <= 62);
+  CHECK(cut.size() == 2 * 59 + 3);
+  CHECK(shortened(std::string(1000, '\x80')).size() < 250);
   CHECK(cut.substr(0, 4) == "ää");
   CHECK(cut.substr(cut.size() - 5) == "ä…");
 }

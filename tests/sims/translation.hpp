@@ -1,0 +1,32 @@
+#pragma once
+// Some of the stage's words in another language, for as long as it lives.
+//
+//   const play::Translation german{{"@decimal", ","}, {"stage.yes", "JA"}};
+
+#include <initializer_list>
+#include <stdexcept>
+#include <utility>
+
+#include "stage/model/wording.hpp"
+
+namespace play {
+
+class Translation {
+ public:
+  Translation(std::initializer_list<std::pair<const char*, const char*>> words)
+      : table_(*microsims::all_sims().front()) {
+    for (const auto& [key, sentence] : words) {
+      if (const auto refusal = table_.set(key, sentence))
+        throw std::invalid_argument(refusal->reason);
+    }
+    before_ = microsims::use_wording(&table_);
+  }
+  Translation(const Translation&) = delete;
+  ~Translation() { microsims::use_wording(before_); }
+
+ private:
+  microsims::Wording table_;
+  const microsims::Wording* before_;
+};
+
+}  // namespace play
