@@ -26,14 +26,24 @@ set(font_characters "U+0020-007E,U+00A0,U+00B0,U+00B1,U+00B2,U+00B7,U+00BC,U+00B
 U+00FC,U+03BB,U+03C6,U+2013,U+2014,U+2018,U+2019,U+201C,U+201D,U+2026,U+2190,U+2192,U+2212,U+221A,\
 U+221E,U+2264,U+2265,U+2308,U+2309")
 
-# add_font_data(TARGET) compiles both weights, cut down to these characters, into TARGET.
+# What other languages with Latin letters need, and only their pages load: letters and signs, and the accents of which
+# sims/stage/draw/latin.cpp composes more. The browser draws all others.
+set(latin_characters "U+00A1,U+00AB,U+00BB,U+00BF,U+00DF,U+0131,U+0300-0303,U+0306-0308,U+030A,U+030C,U+0327,\
+U+201A,U+201E,U+202F")
+
+# add_font_data(TARGET) compiles both weights, cut down to these two sets of characters, into TARGET.
 function(add_font_data target)
-  set(face "${CMAKE_CURRENT_BINARY_DIR}/inter.face")
-  set(source "${CMAKE_CURRENT_BINARY_DIR}/font_data.cpp")
+  add_face(${target} inter "${font_characters}")
+  add_face(${target} inter_latin "${latin_characters}")
+endfunction()
+
+function(add_face target name characters)
+  set(face "${CMAKE_CURRENT_BINARY_DIR}/${name}.face")
+  set(source "${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp")
   add_custom_command(OUTPUT "${face}" "${source}"
     COMMAND "${PYTHON_WITH_FONTTOOLS}" "${PROJECT_SOURCE_DIR}/cmake/plain-font.py"
             "${INTER_FONTS}/Inter-Regular.otf" "${INTER_FONTS}/Inter-SemiBold.otf"
-            "${font_characters}" "${face}"
+            "${characters}" "${face}"
     COMMAND "${CMAKE_COMMAND}" "-DOUTPUT=${source}" "-DFONT=${face}"
             -P "${PROJECT_SOURCE_DIR}/cmake/write-font-data.cmake"
     DEPENDS "${PROJECT_SOURCE_DIR}/cmake/fonts.cmake"

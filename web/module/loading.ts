@@ -1,5 +1,6 @@
 // Loads the module into the page, and explains what to do if that fails.
 
+import type { DrawLetter } from '../page/letters';
 import type { Engine } from './engine';
 import { meta } from './meta';
 import { addressOf, compiledPart, fetchPart, FIRST } from './module';
@@ -31,6 +32,8 @@ export interface Surface {
   sizeOf(pane: number): readonly number[];
   /** Called when Engine.pointed() has changed. */
   pointed(): void;
+  /** Draws a character that the module's typeface lacks; without it that is a box. */
+  letter?: DrawLetter;
 }
 
 /** Why there is no sim, and what may help. Scripts get the English `message`. */

@@ -1,9 +1,10 @@
 // The canvases on which the module's pixels appear: one for each pane.
 
 import { followPointer, watchPixelRatio } from './canvas';
-import { part } from '../common/element';
+import { element, part } from '../common/element';
 import { Pane, type Engine } from '../module/engine';
 import type { Surface } from '../module/loading';
+import { type DrawLetter, lettersOf } from './letters';
 import { enlarge } from './scale';
 import { Sharpness } from './sharpness';
 
@@ -31,6 +32,7 @@ export class Screen implements Surface {
   private readonly sheets: Sheet[] = [];
   private readonly sharpness = new Sharpness();
   private engine!: Engine;
+  private drawLetter?: DrawLetter;
   private scale = 1;
   private coarse = false;
 
@@ -89,6 +91,14 @@ export class Screen implements Surface {
       pixels.putImageData(picture, 0, 0, left, top, changed[i + 2]! - left, changed[i + 3]! - top);
     }
     if (pane === Pane.scene) this.sharpness.end(width * height);
+  }
+
+  letter(...letter: Parameters<DrawLetter>): number {
+    // As a part of the page the canvas has its language, by which the browser chooses the forms of Chinese letters.
+    this.drawLetter ??= lettersOf(
+      document.body.appendChild(element('canvas', { hidden: true })).getContext('2d', { willReadFrequently: true })!,
+    );
+    return this.drawLetter(...letter);
   }
 
   /** Makes the pointer a hand over this pane, and over no other. */

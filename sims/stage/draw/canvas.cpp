@@ -5,6 +5,8 @@
 
 #include "stage/draw/easing.hpp"
 #include "stage/draw/fonts.hpp"
+#include "stage/model/figures.hpp"
+#include "stage/model/script.hpp"
 
 namespace microsims {
 
@@ -153,6 +155,9 @@ float Canvas::line_height(TextSize size) const {
 
 float Canvas::text_width(std::string_view text, TextSize size) const {
   if (text.empty()) return 0;
+  std::string figure;
+  if (is_translated()) text = figure = local_figure(text);
+  if (fonts_->letters) fonts_->letters->provide(*font(size), text);
   return font(size)
       ->CalcTextSizeA(line_height(size), 1e6f, 0, text.data(), text.data() + text.size())
       .x;
@@ -168,8 +173,13 @@ float Canvas::room_at(ImVec2 at, Align align) const {
 }
 
 void Canvas::text(ImVec2 at, std::string_view text, const TextStyle& style) const {
-  constexpr float smallest = 0.75f;  // of its size, where only the frame wants it smaller
-  if (text.empty()) return;          // ImGui would look for the end of a text that may not be there
+  if (text.empty()) return;  // ImGui would look for the end of a text that may not be there
+  float smallest = 0.75f;    // of its size, where only the frame wants it smaller
+  std::string figure;
+  if (is_translated()) {
+    text = figure = local_figure(text);
+    smallest = 0.6f;  // the frames were made for English
+  }
   float height = line_height(style.size), width = text_width(text, style.size);
   float room = std::max(room_at(at, style.align), smallest * width);
   if (style.room > 0) room = std::min(room, style.room);
@@ -203,7 +213,9 @@ std::size_t word_end(std::string_view text, std::size_t from) {
   };
   std::size_t at = text.find(' ', from);
   while (at < text.size() && goes_on(at)) at = text.find(' ', at + 1);
-  return std::min(at, text.size());
+  const std::string_view word = text.substr(from, at - from);
+  const bool has_wide = std::any_of(word.begin(), word.end(), begins_wide);
+  return from + (has_wide ? unbreakable_length(word) : word.size());
 }
 
 }  // namespace
@@ -219,7 +231,7 @@ std::vector<std::string_view> Canvas::broken(std::string_view text, float width,
       start = word;
     }
     end = next;
-    word = next + 1;
+    word = next + text.substr(next).starts_with(' ');
   }
   if (end > start) lines.push_back(text.substr(start, end - start));
   return lines;
@@ -230,6 +242,9 @@ float Canvas::paragraph(ImVec2 at, float width, std::string_view text,
   std::vector<std::string_view> lines = broken(text, width, style.size);
   // The narrowest width that needs no further line leaves no single word on the last one.
   const std::size_t count = lines.size();
+  // A translation may have a word that is wider than all lines.
+  TextStyle fitted = style;
+  if (is_translated() && style.room == 0) fitted.room = width;
   for (float low = width / 3; count > 1 && width - low > 4;) {
     const float middle = (low + width) / 2;
     auto tighter = broken(text, middle, style.size);
@@ -242,7 +257,7 @@ float Canvas::paragraph(ImVec2 at, float width, std::string_view text,
   }
   const float height = line_height(style.size) * 1.12f;
   for (const std::string_view line : lines) {
-    this->text({at.x, at.y + height / 2}, line, style);
+    this->text({at.x, at.y + height / 2}, line, fitted);
     at.y += height;
   }
   return height * static_cast<float>(lines.size());

@@ -1,10 +1,10 @@
 #pragma once
-// The typeface as bytes, for read_typeface; font_data.cpp is made by the build (cmake/fonts.cmake).
+// The typeface as bytes, for read_typeface; the build makes them (cmake/fonts.cmake).
 
 #include <cstdint>
 
 namespace microsims {
 
-extern const std::uint8_t inter[];
+extern const std::uint8_t inter[], inter_latin[];
 
 }  // namespace microsims

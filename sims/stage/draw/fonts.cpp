@@ -32,6 +32,8 @@ int pixels(float share, int length) {
 
 }  // namespace
 
+LetterSource letter_source = nullptr;
+
 // Letters begin anywhere between two pixels, and where pixels are large this is seen: there they are
 // kept twice as wide. Blending then moves them by half of such a pixel.
 TypeCase::TypeCase(ImFontAtlas& atlas, float pixel_ratio)
@@ -69,16 +71,31 @@ ImFont* TypeCase::add_face(Weight weight, float size, Atlas& picture) {
   return font;
 }
 
-void TypeCase::draw(const ImFont& font, std::string_view text) {
+TypeCase::Face& TypeCase::face_of(const ImFont& font) {
   std::size_t which = 0;
   while (atlas_.Fonts[static_cast<int>(which)] != &font) ++which;
-  Face& face = faces_[which];
+  return faces_[which];
+}
+
+void TypeCase::provide(ImFont& font, std::string_view text) {
+  for (const char *at = text.data(), *const end = at + text.size(); at < end;) {
+    unsigned character = static_cast<unsigned char>(*at);
+    at += character < 0x80 ? 1 : ImTextCharFromUtf8(&character, at, end);
+    if (character >= 0x80 && !font.FindGlyphNoFallback(static_cast<ImWchar>(character))) {
+      add_letter(font, static_cast<char16_t>(character));
+    }
+  }
+}
+
+void TypeCase::draw(const ImFont& font, std::string_view text) {
+  Face& face = face_of(font);
   for (const char *at = text.data(), *const end = at + text.size(); at < end;) {
     unsigned character = 0;
     at += ImTextCharFromUtf8(&character, at, end);
     const ImFontGlyph* glyph = font.FindGlyph(static_cast<ImWchar>(character));
     const auto letter = static_cast<std::size_t>(glyph - font.Glyphs.Data);
-    if (letter >= face.is_drawn.size() || face.is_drawn[letter]) continue;  // a tab has no outline
+    // A tab has no outline, and an added letter has its picture.
+    if (letter >= face.is_drawn.size() || face.is_drawn[letter]) continue;
     face.is_drawn[letter] = 1;
     ++drawn_;
     Coverage cover = rasterise(typeface_.letters[letter].outlines[face.weight], face.placement);

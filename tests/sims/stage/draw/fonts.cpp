@@ -42,7 +42,7 @@ TEST_CASE("A letter advances by its fraction of a pixel", "[fonts]") {
   CHECK(fonts.title->GetCharAdvance('M') == Catch::Approx(2552 / 8.f * 29 / 426));
 }
 
-TEST_CASE("A character that is not there is printed as a question mark", "[fonts]") {
+TEST_CASE("Until a face is provided with a character, that is a question mark", "[fonts]") {
   ImFontAtlas atlas;
   const Fonts fonts = load_fonts(atlas, 1);
   for (const ImFont* font : {fonts.small, fonts.body, fonts.strong, fonts.title}) {
