@@ -145,7 +145,9 @@ Hint WriteANode::ending() const {
   if (const Run* run = run_shown(); run && !run->remarks.empty()) {
     // The card shows the goals; the sentence has no room for both.
     Judgement remark = judgement_of(*run, run->remarks.front());
-    return {phrase({texts::solved_with_remark, " ", remark.words}), std::move(remark.advice)};
+    hint.news = phrase({texts::solved_with_remark, " ", remark.words});
+    hint.words = std::move(remark.advice);
+    return hint;
   }
   if (hint.ending) return hint;
   const std::string onward = fill(met ? texts::next_challenge : texts::or_next_challenge,
