@@ -44,7 +44,9 @@ const newLines = StateField.define<DecorationSet>({
     if (!change.isUserEvent('replace.piece')) return change.docChanged ? Decoration.none : marks;
     const old = new Set(change.startState.doc.iterLines());
     const lines = Array.from({ length: change.newDoc.lines }, (_, i) => change.newDoc.line(i + 1));
-    return Decoration.set(lines.filter(({ text }) => text && !old.has(text)).map(({ from }) => Decoration.line({ class: 'new' }).range(from)));
+    const isNew = lines.map(({ text }) => text && !old.has(text));
+    // A closing bracket between two new lines is new too.
+    return Decoration.set(lines.filter((_, i) => isNew[i] || (isNew[i - 1] && isNew[i + 1])).map(({ from }) => Decoration.line({ class: 'new' }).range(from)));
   },
   provide: (field) => EditorView.decorations.from(field),
 });

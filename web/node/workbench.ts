@@ -61,7 +61,8 @@ export class Workbench implements ProgramEditor {
   readonly parameters = {
     program: (packed: string): string => {
       const text = unpack(packed);
-      return text === undefined ? say('linkIsDamaged') : this.engine.beginWith('program', text);
+      // The notice has its own full stop.
+      return text === undefined ? say('linkIsDamaged') : this.engine.beginWith('program', text).replace(/\p{STerm}$/u, '');
     },
   };
   private editor!: Editor;
