@@ -68,6 +68,12 @@ test('help, links, guide and warnings take their words from tables, and fit into
   }
 });
 
+test('the sim’s own reason for ignoring a setting is translated too', async ({ page }) => {
+  await openSim(page, '?lang=long&w=2&n=99');
+  await expect(page.locator('.notice p')).toContainText(/⟦.*n=99.*⟦/);
+  expect(await state(page)).toMatchObject({ n: 5, w: 2 });
+});
+
 test('from right to left the page turns round, but time does not', async ({ page }) => {
   await openSim(page, '?lang=rtl&paused=1');
   const leftOf = async (selector: string) => (await page.locator(selector).boundingBox())!.x;

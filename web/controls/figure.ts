@@ -19,7 +19,11 @@ export class Figure {
     private readonly engine: Engine,
     private readonly screen: Screen,
   ) {
-    addEventListener('resize', () => (this.lines.style.minHeight = ''));
+    addEventListener('resize', () => {
+      this.lines.style.minHeight = '';
+      this.table.classList.remove('tight');
+      this.fitTable();
+    });
   }
 
   show({ height, lines = [], table = [] }: PaneState): void {
@@ -34,6 +38,7 @@ export class Figure {
         if (cell.className !== tone) cell.className = tone;
       }),
     );
+    this.fitTable();
     this.picture.hidden = !height || !!this.screen.missing;
     if (this.picture.hidden) return;
     this.picture.style.height = `calc(${height}px * var(--scale))`;
@@ -41,6 +46,11 @@ export class Figure {
     const canvas = element('canvas', { role: 'img', ariaLabel: this.name });
     this.picture.append(canvas, detailsOf(this.pane, say('details', { chart: this.name }), this.engine, this.screen));
     this.screen.add(this.pane, canvas);
+  }
+
+  /** Words are broken only if the table does not fit otherwise. */
+  private fitTable(): void {
+    if (!this.table.hidden && this.table.offsetWidth > this.element.offsetWidth) this.table.classList.add('tight');
   }
 }
 

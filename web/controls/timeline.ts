@@ -102,7 +102,11 @@ export class Timeline {
     if (!this.length) return;
     const state = (this.state = JSON.parse(this.engine.timeline(this.length)) as TimelineState);
     setText(this.time, state.time);
-    setText(this.pace, state.pace ?? '');
+    if (isNews(this.pace, state.pace ?? '')) {
+      this.pace.textContent = state.pace ?? '';
+      // It keeps the room of its longest words, or the bar would change its length under the pointer.
+      this.pace.style.minWidth = `${this.pace.offsetWidth}px`;
+    }
     const { children } = this.marks;
     while (children.length > state.marks.length) children[0]!.remove();
     state.marks.forEach(({ x, shape, command, ahead }, i) => {

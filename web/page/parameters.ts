@@ -11,11 +11,12 @@
 
 import { LONGEST_SENT } from '../common/address';
 import type { Engine } from '../module/engine';
+import { meta } from '../module/meta';
 import type { Control } from '../microsim';
 import { LARGEST_SCALE, scaleIn } from './scale';
 import { RENDERERS, type Renderer } from './screen';
 import { THEMES, type Theme } from './surroundings';
-import { languageOf, languages } from '../common/language';
+import { language, languageOf, languages } from '../common/language';
 import { say } from './say';
 
 const DEFAULT_SEED = 1;
@@ -48,6 +49,7 @@ export class Parameters {
   private readonly lang: string;
   /** The address is read before the words of its language have come, so these sentences are made later. */
   private readonly complaints: (() => string)[] = [];
+  private engine: Engine | undefined;
   private names: { unknown: string; known: string } | undefined;
   private readonly given: URLSearchParams;
 
@@ -73,7 +75,18 @@ export class Parameters {
 
   /** A sentence for each value that could not be used. */
   get warnings(): string[] {
-    return this.complaints.map((sentence) => sentence());
+    const mayBeEnglish = this.complaints.length && this.begins && language() !== 'en';
+    const { complaints } = mayBeEnglish && this.engine ? this.readAgain(this.engine) : this;
+    return complaints.map((sentence) => sentence());
+  }
+
+  /** The engine gave its reasons before it had the words of the language. A copy of the sim gives them again. */
+  private readAgain(engine: Engine): Parameters {
+    const again = new Parameters(this.search);
+    engine.visit(meta('microsim'), this.seed);
+    again.beginWith(engine);
+    engine.comeBack();
+    return again;
   }
 
   /** A sentence that lists the unknown names; empty if all are known. */
@@ -86,6 +99,7 @@ export class Parameters {
    * further parameters of this page; each function returns '' or the reason for a refusal.
    */
   beginWith(engine: Engine, more: Record<string, (text: string) => string> = {}): void {
+    this.engine = engine;
     engine.chooseDefaults([...this.given.keys()].join());
     this.read('link-version', true, 'bad_version', (text) => text === '2' || undefined);
     const refusal = engine.offerOnly(this.only);
