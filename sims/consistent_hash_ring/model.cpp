@@ -252,12 +252,12 @@ void ConsistentHashRing::pass(Milliseconds time) {
   for (std::size_t i = 0; i < keys_.size(); ++i) {
     last = std::max(last, keys_[i].lands);
     if (change_.moved > keys_to_name || !keys_[i].changes_hands()) continue;
-    mark(keys_[i].lands, MarkKind::write, "key-moved",
-         fill(texts::key_moved, {{"move", move_in_words(i)}}));
+    mark(keys_[i].lands, MarkKind::write, "key-moved", move_in_words(texts::key_moved, i));
   }
-  mark(
-      last, MarkKind::settled, "moved",
-      change_.moved == 0 ? texts::none_moved : fill(texts::keys_moved, {{"count", change_.moved}}));
+  mark(last, MarkKind::settled, "moved",
+       change_.moved == 0
+           ? texts::none_moved
+           : fill(texts::keys_moved, {{"count", change_.moved}, {"all", keys_.size()}}));
 }
 
 ConsistentHashRing::Point ConsistentHashRing::home_of(const Node& node) const {

@@ -179,7 +179,9 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void schedule_moves();
   void compare(const Node& node, bool joins);
 
-  std::string move_in_words(std::size_t key) const;
+  std::string move_in_words(Text sentence, std::size_t key) const;
+  std::string evenness() const;
+  std::string heirs_in_words() const;
   std::string last_change_in_words() const;
   std::string news() const;
   std::string outcome() const;
@@ -209,6 +211,8 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
 
 /// "A" to "H" for the first eight nodes, "A2" to "H2" for the next, and so on up to "H8".
 std::string node_label(distributed::NodeId node);
+/// Of the method in that place of methods().
+Text method_name(std::size_t method);
 /// What the picture calls the key in that place: "k3".
 std::string key_label(std::size_t index);
 /// The first of the 10,000 keys in the background, of which some are on the ring: "key_1", "key_2" and so on.

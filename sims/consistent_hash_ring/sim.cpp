@@ -40,30 +40,35 @@ void draw_moves(const Canvas& canvas, const Box& box, const ConsistentHashRing& 
   }
 }
 
-TextStyle counter_style(const Canvas& canvas, const ConsistentHashRing& model, Align align) {
+TextStyle counter_style(const Canvas& canvas, const ConsistentHashRing& model, Align align,
+                        float room = 0) {
   const bool moving = model.moving() && model.arrived() < model.change().moved;
-  return {TextSize::strong, moving ? canvas.theme().orange.text : canvas.theme().text, align};
+  return {TextSize::strong, moving ? canvas.theme().orange.text : canvas.theme().text, align, room};
 }
 
 // Beside the ring of a wide scene: what the signs mean, the counter, and the keys that it counts.
 void draw_beside(const Canvas& canvas, const Box& box, const ConsistentHashRing& model) {
   const Theme& theme = canvas.theme();
   const Hue hue = node_hue(theme, 1);
-  const float x = box.x + 12, words_x = box.x + 34;
+  const float x = box.x + 12, words_x = box.x + 34, room = box.right() - words_x;
   float y = box.centre().y - 3 * line_pitch;
   const bool clickable = model.can_remove() && !canvas.on_paper();
   draw_key_sign(canvas, {x, y}, "", hue);
-  canvas.soft_text({words_x, y}, texts::sign_key);
+  canvas.soft_text({words_x, y}, texts::sign_key, Align::left, room);
   y += line_pitch;
   draw_node(canvas, {x, y}, 9, {.hue = hue, .label = ""});
-  canvas.soft_text({words_x, y}, clickable ? texts::sign_clickable : texts::sign_node);
+  canvas.soft_text({words_x, y}, clickable ? texts::sign_clickable : texts::sign_node, Align::left,
+                   room);
   y += line_pitch;
   if (model.can_remove()) {
     draw_node(canvas, {x, y}, 6, {.hue = node_hue(theme, 5), .label = "", .outlined = true});
-    canvas.soft_text({words_x, y}, texts::sign_removable);
+    canvas.soft_text({words_x, y}, texts::sign_removable, Align::left, room);
+  } else {
+    canvas.soft_text({words_x, y}, canvas.invitation(texts::sign_none_removable), Align::left,
+                     room);
   }
   y += 42;
-  canvas.text({box.x, y}, model.counter(), counter_style(canvas, model, Align::left));
+  canvas.text({box.x, y}, model.counter(), counter_style(canvas, model, Align::left, box.width));
   draw_moves(canvas, {box.x, y + 16, box.width, box.bottom() - y - 16}, model);
 }
 
@@ -104,9 +109,10 @@ distributed::NodeId draw_histogram(const Canvas& canvas, const Box& box,
     chart.levels.push_back(
         {static_cast<double>(*most), model.capacity_in_words(), canvas.theme().red.text});
   }
-  chart.y_name = background             ? texts::per_node_of_10000
-                 : model.replicas() > 1 ? texts::per_node_and_copies
-                                        : texts::per_node;
+  const bool supposed = background && model.keys().size() < ConsistentHashRing::most_keys;
+  chart.y_name = supposed                              ? texts::per_node_of_10000
+                 : !background && model.replicas() > 1 ? texts::per_node_and_copies
+                                                       : texts::per_node;
   const int bar = draw_bar_chart(canvas, box, chart);
   return bar < 0 ? 0 : loads[static_cast<std::size_t>(bar)].node;
 }
@@ -119,15 +125,15 @@ void draw_methods(const Canvas& canvas, const Box& box, const ConsistentHashRing
   for (const auto& [name, moved, fullest] : model.methods()) {
     const bool ours = bars.empty(), worst = bars.size() + 1 == model.methods().size();
     const double share = double(moved) / ConsistentHashRing::most_keys;
-    bars.push_back(
-        {.label = name,
-         .value = share,
-         .hue = ours    ? theme.orange
-                : worst ? theme.red
-                        : theme.teal,
-         .strong = ours,
-         .law = worst ? change.hash_mod_law() : change.least(),
-         .value_words = phrase({percent_text(share), " | ", number_text(fullest, 2), "×"})});
+    bars.push_back({.label = method_name(bars.size()),
+                    .value = share,
+                    .hue = ours    ? theme.orange
+                           : worst ? theme.red
+                                   : theme.teal,
+                    .strong = ours,
+                    .law = worst ? change.hash_mod_law() : change.least(),
+                    .value_words = fill(texts::method_bar, {{"share", percent_text(share)},
+                                                            {"times", number_text(fullest, 2)}})});
   }
   std::vector<std::string>& lines = canvas.answer().lines;
   lines = model.change().of_membership() ? model.change_in_lines() : std::vector<std::string>{};
@@ -149,7 +155,7 @@ void draw_evenness(const Canvas& canvas, const Box& box, const ConsistentHashRin
   if (model.change().kind == ConsistentHashRing::Kind::vnodes) {
     canvas.answer().lines = model.change_in_lines();
   }
-  canvas.answer().lines.push_back(model.spread_in_words() + ".");
+  canvas.answer().lines.push_back(model.spread_in_words());
   draw_line_chart(canvas, box,
                   {.series = {{texts::spread_law, expected, canvas.theme().blue, true},
                               {texts::this_ring, measured, canvas.theme().orange}},
@@ -224,7 +230,7 @@ class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
                        model.counter(), counter_style(canvas, model, Align::left));
     } else {
       canvas.text({area.centre().x, square.bottom() + counter_height / 2 - 1}, model.counter(),
-                  counter_style(canvas, model, Align::centre));
+                  counter_style(canvas, model, Align::centre, area.width - 8));
     }
 
     if (pointed_node_ != 0) canvas.tooltip(model.node_words(pointed_node_));

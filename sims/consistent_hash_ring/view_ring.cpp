@@ -37,23 +37,24 @@ void spread_out(std::vector<float*> angles, float least) {
   }
 }
 
-// The histogram in small: on a phone the large one is out of sight while the sentence speaks of it.
-void draw_small_loads(const Canvas& canvas, ImVec2 centre, const ConsistentHashRing& model) {
+// Each node's share of the ring, which nobody can add up from many small parts.
+void draw_shares(const Canvas& canvas, ImVec2 centre, const ConsistentHashRing& model) {
   constexpr float width = 60, even = 22;
-  const auto loads = model.loads();
-  const float count = static_cast<float>(loads.size()), pitch = width / count;
+  const auto shares = distributed::arc_balance(model.ring()).shares;
+  const float count = static_cast<float>(shares.size()), pitch = width / count;
   const float left = centre.x - width / 2, foot = centre.y + 8;
   float x = left;
-  for (const auto& load : loads) {
-    const float times = static_cast<float>(load.keys) * count / ConsistentHashRing::most_keys;
+  for (const auto& arcs : shares) {
+    const float times = static_cast<float>(arcs.share) * count;
     const float height = even * std::min(times, 2.f);
     canvas.fill({x + 1, foot - height, pitch - 2, height},
-                node_hue(canvas.theme(), load.node).fill);
+                node_hue(canvas.theme(), arcs.node).fill);
     x += pitch;
   }
   draw_dashes(canvas, Way{{left - 3, foot - even}, {x + 3, foot - even}}, canvas.theme().text, 1,
               3);
-  canvas.soft_text({centre.x, foot + 10}, consistent_hash_ring_texts::keys_10000, Align::centre);
+  canvas.soft_text({centre.x, foot + 10}, consistent_hash_ring_texts::dial_shares, Align::centre,
+                   width + 12);
 }
 
 }  // namespace
@@ -242,9 +243,8 @@ void RingPicture::draw_dial() const {
     canvas_.text({centre_.x, centre_.y + line}, figure, {TextSize::small, 0, Align::centre});
     return;
   }
-  if (model_.change().kind == Model::Kind::vnodes && model_.counts_background() && named_nodes_ &&
-      dial_ >= 36) {
-    return draw_small_loads(canvas_, centre_, model_);
+  if (model_.change().kind == Model::Kind::vnodes && named_nodes_ && dial_ >= 36) {
+    return draw_shares(canvas_, centre_, model_);
   }
   if (dial_ < 42) {
     // Too small for four figures: where the degrees begin, and which way they go.

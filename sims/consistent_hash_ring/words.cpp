@@ -4,6 +4,7 @@
 
 #include "consistent_hash_ring/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
+
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -17,6 +18,12 @@ std::string node_label(distributed::NodeId node) {
 
 std::string key_label(std::size_t index) {
   return phrase({"k", index + 1});
+}
+
+Text method_name(std::size_t method) {
+  constexpr Text names[] = {texts::this_ring, texts::method_rendezvous, texts::method_maglev,
+                            texts::method_jump, texts::method_hash_mod};
+  return names[method];
 }
 
 std::vector<Fact> ConsistentHashRing::facts() const {
@@ -86,16 +93,18 @@ std::string ConsistentHashRing::capacity_in_words() const {
 std::string ConsistentHashRing::way_in_words(std::size_t index) const {
   const Key& key = keys_[index];
   const NodeId first = ring_.next(key.point).owner;
-  std::string words = fill(texts::way_of_key, {{"key", key_label(index)},
-                                               {"at", number_text(Ring::degrees(key.point), 1)},
-                                               {"owner", node_label(key.owner)},
-                                               {"way", number_text(Ring::degrees(key.way()), 1)}});
-  if (first != key.owner) words += fill(texts::as_is_full, {{"node", node_label(first)}});
+  std::string words = fill(first == key.owner ? texts::way_of_key : texts::way_past_full_node,
+                           {{"key", key_label(index)},
+                            {"node", node_label(first)},
+                            {"at", number_text(Ring::degrees(key.point), 1)},
+                            {"owner", node_label(key.owner)},
+                            {"way", number_text(Ring::degrees(key.way()), 1)}});
+
   std::vector<std::string> copies;
   for (const NodeId node : copies_of(key)) copies.push_back(node_label(node));
   copies.erase(copies.begin());
-  if (!copies.empty()) words += fill(texts::copies_on, {{"nodes", list_of(copies)}});
-  return words + ".";
+  if (!copies.empty()) append(words, {" ", fill(texts::copies_on, {{"nodes", list_of(copies)}})});
+  return words;
 }
 
 std::string ConsistentHashRing::node_words(NodeId node) const {
@@ -107,26 +116,27 @@ std::string ConsistentHashRing::node_words(NodeId node) const {
                                 {"keys", keys_at(node).size()}});
 }
 
-std::string ConsistentHashRing::move_in_words(std::size_t index) const {
+std::string ConsistentHashRing::move_in_words(Text sentence, std::size_t index) const {
   const Key& key = keys_[index];
   return fill(
-      texts::key_move,
+      sentence,
       {{"key", key_label(index)}, {"from", node_label(key.from)}, {"to", node_label(key.owner)}});
 }
 
 std::string ConsistentHashRing::last_change_in_words() const {
   if (change_.kind == Kind::none) return "";
-  if (!change_.of_membership()) {
-    const std::string than = change_.kind == Kind::vnodes
-                                 ? fill(texts::than_with, {{"count", change_.vnodes_before}})
-                                 : "";
-    return phrase(
-        {change_.kind == Kind::vnodes ? fill(texts::has_vnodes, {{"count", vnodes_}})
-         : bound() == 0               ? texts::has_no_limit
-                                      : fill(texts::has_limit, {{"times", number_text(bound())}}),
-         change_.laid_out_anew == 0
-             ? fill(texts::same_owners, {{"than", than}})
-             : fill(texts::other_owners, {{"count", change_.laid_out_anew}, {"than", than}})});
+  const int others = change_.laid_out_anew;
+  if (change_.kind == Kind::vnodes) {
+    return fill(others ? texts::vnodes_moved_some : texts::vnodes_moved_none,
+                {{"vnodes", vnodes_}, {"count", others}, {"before", change_.vnodes_before}});
+  }
+  if (change_.kind == Kind::bound && bound() == 0) {
+    return fill(others ? texts::no_limit_moved_some : texts::no_limit_moved_none,
+                {{"count", others}});
+  }
+  if (change_.kind == Kind::bound) {
+    return fill(others ? texts::limit_moved_some : texts::limit_moved_none,
+                {{"times", bound()}, {"count", others}});
   }
   const std::string change =
       fill(change_.kind == Kind::joined ? texts::node_joined : texts::node_left,
@@ -137,7 +147,7 @@ std::string ConsistentHashRing::last_change_in_words() const {
     return fill(texts::many_moves, {{"change", change}, {"count", change_.moved}});
   std::vector<std::string> moves;
   for (std::size_t i = 0; i < keys_.size(); ++i) {
-    if (keys_[i].changes_hands()) moves.push_back(move_in_words(i));
+    if (keys_[i].changes_hands()) moves.push_back(move_in_words(texts::move_in_list, i));
   }
   return fill(texts::these_moves, {{"change", change}, {"moves", list_of(moves)}});
 }
@@ -152,7 +162,8 @@ std::vector<std::string> ConsistentHashRing::change_in_lines() const {
 
 std::string ConsistentHashRing::describe() const {
   std::string text = fill(texts::ring_now, {{"nodes", nodes().size()}, {"keys", keys_.size()}});
-  if (change_.kind != Kind::vnodes) text += fill(texts::vnodes_now, {{"count", vnodes_}});
+  if (change_.kind != Kind::vnodes)
+    append(text, {" ", fill(texts::vnodes_now, {{"count", vnodes_}})});
   std::vector<std::string> parts;
   std::size_t fewest = most_keys, most = 0;
   for (const Node& node : nodes()) {
@@ -163,17 +174,57 @@ std::string ConsistentHashRing::describe() const {
     for (const std::size_t key : held) {
       if (keys_.size() <= keys_to_name) names.push_back(key_label(key));
     }
-    parts.push_back(fill(texts::owns, {{"node", node_label(node.id)}, {"count", held.size()}}));
-    if (!names.empty()) parts.back() += fill(texts::owns_these, {{"keys", list_of(names)}});
+    parts.push_back(
+        fill(names.empty() ? texts::owns : texts::owns_these,
+             {{"node", node_label(node.id)}, {"count", held.size()}, {"keys", list_of(names)}}));
   }
-  text += nodes().size() <= nodes_to_teach
-              ? list_of(parts) + ". "
-              : fill(texts::owns_between, {{"fewest", fewest}, {"most", most}});
-  append(text, {counter(), "."});
+  append(text, {" ",
+                nodes().size() <= nodes_to_teach
+                    ? fill(texts::owns_list, {{"list", list_of(parts)}})
+                    : fill(texts::owns_between, {{"fewest", fewest}, {"most", most}}),
+                " ", fill(texts::counter_told, {{"counter", counter()}})});
   const std::string change = last_change_in_words();
   if (!change.empty()) append(text, {" ", change});
   if (followed_ > 0) append(text, {" ", way_in_words(*followed())});
   return text;
+}
+
+// Of the ring, which is in the picture: its few keys would be spread by chance.
+std::string ConsistentHashRing::evenness() const {
+  const auto largest = [](const Ring& ring) {
+    return distributed::arc_balance(ring).max_over_mean() /
+           static_cast<double>(ring.nodes().size());
+  };
+  const double most = largest(ring_);
+  const double alone = largest(Ring{{.vnodes = 1}, {nodes().begin(), nodes().end()}});
+  const std::string now = percent_text(most, 0), before = percent_text(alone, 0);
+  if (vnodes_ == 1) return fill(texts::one_arc, {{"most", now}});
+  // More parts even out on average; a ring of few nodes may have bad luck. A difference that the bars do not
+  // show is none.
+  const bool bars_rose = spread_with(vnodes_).max_over_mean() > spread_with(1).max_over_mean();
+  const bool same = now == before || bars_rose != (most > alone);
+  return fill(same        ? texts::as_uneven
+              : bars_rose ? texts::by_chance
+                          : texts::many_arcs,
+              {{"count", vnodes_}, {"most", now}, {"before", before}});
+}
+
+// Not each node that has taken parts of the ring has got one of the few keys.
+std::string ConsistentHashRing::heirs_in_words() const {
+  constexpr std::size_t most_named = 4;
+  std::vector<std::string> takers;
+  for (const Node& node : nodes()) {
+    const auto came = [&](const Key& key) { return key.changes_hands() && key.owner == node.id; };
+    if (std::any_of(keys_.begin(), keys_.end(), came)) takers.push_back(node_label(node.id));
+  }
+  return phrase(
+      {fill(texts::shared_out, {{"node", node_label(change_.node)}, {"heirs", compared_.heirs()}}),
+       " ",
+       takers.empty() ? texts::it_had_no_keys
+       : takers.size() <= most_named
+           ? fill(texts::its_keys_went_to, {{"count", change_.moved}, {"nodes", list_of(takers)}})
+           : fill(texts::its_keys_went_to_many,
+                  {{"count", change_.moved}, {"nodes", takers.size()}})});
 }
 
 // What a node that joined or left has set in motion, once it is over.
@@ -181,7 +232,8 @@ std::string ConsistentHashRing::outcome() const {
   const std::string node = node_label(change_.node);
   const int moved = change_.moved;
   if (bound() != 0)
-    return moved == 0 ? texts::limited : fill(texts::moved_in_limits, {{"count", moved}});
+    return moved == 0 ? texts::limited
+                      : fill(texts::moved_in_limits, {{"count", moved}, {"all", keys_.size()}});
   if (change_.kind == Kind::joined) {
     if (moved == 0) return fill(texts::none_joined, {{"node", node}});
     if (vnodes_ > 1) {
@@ -192,7 +244,7 @@ std::string ConsistentHashRing::outcome() const {
         texts::few_joined,
         {{"count", moved}, {"all", keys_.size()}, {"node", node}, {"giver", node_label(giver)}});
   }
-  if (vnodes_ > 1) return fill(texts::shared_out, {{"node", node}, {"heirs", compared_.heirs()}});
+  if (vnodes_ > 1) return heirs_in_words();
   if (moved == 0)
     return fill(change_.given_before ? texts::left_before : texts::none_left, {{"node", node}});
   const Point home = home_of(compared_.node);
@@ -210,17 +262,8 @@ std::string ConsistentHashRing::news() const {
       return bound() == 0 ? texts::rule : texts::limited;
     case Kind::bound:
       return bound() == 0 ? texts::unlimited : texts::limited;
-    case Kind::vnodes: {
-      if (bound() != 0) return texts::limited;
-      const double most = spread_with(vnodes_).max_over_mean();
-      const double alone = spread_with(1).max_over_mean();
-      const std::string now = number_text(most, 1), before = number_text(alone, 1);
-      if (vnodes_ == 1) return fill(texts::one_arc, {{"most", now}});
-      if (now == before) return fill(texts::as_uneven, {{"most", now}});
-      // More parts even out on average; a ring of few nodes may have bad luck.
-      return fill(most > alone ? texts::by_chance : texts::many_arcs,
-                  {{"most", now}, {"before", before}});
-    }
+    case Kind::vnodes:
+      return bound() == 0 ? evenness() : texts::limited;
     default:
       break;
   }
@@ -237,7 +280,9 @@ std::string ConsistentHashRing::news() const {
 // Add a node, remove one that matters, share its load out, remove one again.
 Hint ConsistentHashRing::next_step() const {
   const bool alone = vnodes_ == 1;
-  if (bound() != 0 || (change_.kind == Kind::left && !alone)) return {};
+  if (bound() != 0 || (change_.kind == Kind::left && !alone)) {
+    return can_remove() ? Hint{} : Hint{.words = texts::four_stay};
+  }
   if (change_.kind == Kind::left || (change_.kind == Kind::vnodes && alone)) {
     return {.words = texts::raise_vnodes, .control = "vnodes", .value = 50.};
   }
@@ -296,18 +341,21 @@ std::string ConsistentHashRing::explored() const {
   }
   const auto told = methods_in_words();
   text += told[0];
+  std::size_t place = 0;
   for (const auto& method : methods()) {
-    text += fill(texts::told_method,
-                 {{"method", method.name},
-                  {"share", percent_text(static_cast<double>(method.moved) / most_keys)},
-                  {"times", number_text(method.max_over_mean, 2)}});
+    append(text, {" ", fill(texts::told_method,
+                            {{"method", method_name(place++)},
+                             {"share", percent_text(static_cast<double>(method.moved) / most_keys)},
+                             {"times", number_text(method.max_over_mean, 2)}})});
   }
-  append(text, {told[1], spread_in_words()});
+  append(text, {" ", told[1], " ", spread_in_words()});
   for (const int vnodes : {1, 10, 50}) {
-    text += fill(texts::told_spread_with,
-                 {{"count", vnodes}, {"share", percent_text(spread_with(vnodes).variation())}});
+    append(
+        text,
+        {" ", fill(texts::told_spread_with,
+                   {{"count", vnodes}, {"share", percent_text(spread_with(vnodes).variation())}})});
   }
-  return text + ".";
+  return text;
 }
 
 }  // namespace microsims

@@ -119,8 +119,9 @@ TEST_CASE("The hints lead from a node that joins to why virtual nodes are there"
         std::vector<std::string>{"add-node", "remove-node-4", "vnodes", "remove-node-3"});
   CHECK(news[1] == "All keys of D went to one neighbour, A, which now carries both loads.");
   CHECK(news[2] ==
-        "Virtual nodes even out 10,000 keys: the fullest node gets 1.2 times its share, not 1.6.");
-  CHECK_THAT(news[3], ContainsSubstring("4 nodes have taken them over"));
+        "Each node now has 50 small parts of the ring. The largest share fell from 32\u00a0% to "
+        "25\u00a0%.");
+  CHECK_THAT(news[3], ContainsSubstring("went to 4 nodes. Its keys went to A, B, E and F."));
 }
 
 TEST_CASE("A node whose keys were already leaving it is not said to have had none",
@@ -189,7 +190,7 @@ TEST_CASE("Where more virtual nodes are worse by chance, that is said", "[consis
   }
   set(sim, "vnodes", "50");
   REQUIRE(sim.spread_with(50).max_over_mean() > sim.spread_with(1).max_over_mean());
-  CHECK_THAT(sim.hint().news, ContainsSubstring("Worse by chance"));
+  CHECK_THAT(sim.hint().news, ContainsSubstring("By bad luck the largest share rose"));
 }
 
 TEST_CASE("The load limit is not said of copies", "[consistent-hash-ring]") {

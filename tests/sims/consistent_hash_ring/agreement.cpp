@@ -1,0 +1,41 @@
+// What is said agrees with the picture, over random play.
+
+#include "../keys.hpp"
+#include "../wander.hpp"
+#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/texts.hpp"
+#include "stage/model/words.hpp"
+
+using namespace microsims;
+
+TEST_CASE("Virtual nodes are told by the ring and by the keys on it", "[consistent-hash-ring]") {
+  namespace key = consistent_hash_ring_texts;
+  const play::ShowKeys keys{*find_sim("consistent-hash-ring")};
+  int evened = 0, shared = 0, grey = 0;
+  play::wander<ConsistentHashRing>("consistent-hash-ring", 30, [&](const ConsistentHashRing& sim) {
+    const Hint hint = sim.hint();
+    double largest = 0;
+    std::vector<std::string> takers;
+    for (const auto& node : sim.nodes()) {
+      largest = std::max(largest, sim.share_of_ring(node.id));
+      int came = 0;
+      for (const auto& each : sim.keys()) came += each.changes_hands() && each.owner == node.id;
+      if (came > 0) takers.push_back(node_label(node.id));
+    }
+    for (const Text even : {key::one_arc, key::many_arcs, key::by_chance, key::as_uneven}) {
+      if (!play::says(hint.news, even)) continue;
+      ++evened;
+      CHECK(hint.news.find(percent_text(largest, 0)) != hint.news.npos);
+    }
+    if (play::says(hint.news, key::its_keys_went_to)) {
+      ++shared;
+      CHECK(hint.news.ends_with(" to " + list_of(takers) + "."));
+    }
+    if (play::says(hint.news, key::it_had_no_keys)) CHECK(takers.empty());
+    if (hint.ending && hint.control.empty()) {
+      grey += !play::enabled(sim, "remove-node");
+      CHECK(play::says(hint.words, key::four_stay) != play::enabled(sim, "remove-node"));
+    }
+  });
+  CHECK(std::min({evened, shared, grey}) > 0);
+}
