@@ -45,6 +45,9 @@ std::string ShardingStrategies::news() const {
   const std::uint64_t least = change.expected.least;
   switch (change.kind) {
     case Kind::none:
+      for (int side = 0; side < 2; ++side) {
+        if (marked_hot(side)) return verdict(side).news;
+      }
       if (scheme_.strategy == Strategy::directory) return texts::has_directory;
       return fill(
           texts::same_rows,
@@ -58,17 +61,12 @@ std::string ShardingStrategies::news() const {
       break;
   }
   if (divides_hash(scheme_) && 2 * change.moved > rows) {
-    return fill(texts::most_moved,
-                {{"moved", change.moved}, {"rows", rows}, {"least", least}, {"shards", shards()}});
+    return fill(texts::most_moved, {{"outcome", seen()}, {"shards", shards()}});
   }
   if (scheme_.strategy == Strategy::directory && change.moved == least) {
-    return fill(texts::least_moved, {{"moved", change.moved}, {"rows", rows}});
+    return fill(texts::least_moved, {{"outcome", seen()}});
   }
-  return fill(texts::moved_by, {{"By", By},
-                                {"moved", change.moved},
-                                {"rows", rows},
-                                {"beside", beside},
-                                {"others", table(1).change().moved}});
+  return fill(texts::as_sentence, {{"words", seen()}});
 }
 
 std::string ShardingStrategies::news_of_new_rows() const {
@@ -133,7 +131,8 @@ Hint ShardingStrategies::hint() const {
   if (clock_ < end_of_moves()) return {.news = moving_news()};
   Hint hint = next_step();
   if (query_chosen_) {
-    hint.news = texts::query_aims[static_cast<int>(query_kind_)];
+    hint.news = fill(texts::query_aims[static_cast<int>(query_kind_)],
+                     {{"key", texts::columns[static_cast<int>(scheme_.column())].label}});
   } else {
     hint.news = news();
     hint.ending = asked_ || table().change().kind != Kind::none;

@@ -108,7 +108,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   std::string counter(int side = 0, bool brief = false) const;
   /// "even shards need 12", where a change moved many more than even shards need; otherwise empty.
   std::string comparison_of(int side) const;
-  /// What was predicted, and what the least is, in sentences; empty before a change.
+  /// What was predicted, and what the least is, in sentences after a blank; empty before a change.
   std::string comparison_told(int side) const;
   /// "shard = hash(user id) mod 4"
   std::string rule(int side = 0) const;
@@ -121,9 +121,11 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   struct Verdict {
     int hot;
     std::string words;
-    std::string brief{};  // of one that is hot: why, in a few words
+    std::string brief{}, news{};  // of one that is hot: why, in a few words and for a newcomer
   };
   Verdict verdict(int side = 0) const;
+  /// The hot shard that the picture marks; 0: none.
+  int marked_hot(int side) const;
   std::string answer() const;
   /// The same in parts: what was found, and how many shards of a side were asked; empty without a query.
   std::string found() const;
@@ -168,6 +170,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   void change_shards(bool joins);
   Milliseconds end_of_moves() const;
   std::string seen() const;
+  std::string condition() const;
   std::string news() const;
   std::string moving_news() const;
   std::string news_of_new_rows() const;

@@ -25,27 +25,31 @@ namespace {
 namespace texts = sharding_strategies_texts;
 using Asked = ShardingStrategies::Asked;
 
-constexpr Unit whole_percent{"%", 100, 0};
+constexpr Unit whole_percent{share_unit.name, 100, 0};
 
 // Strong, or small where that has no room.
 TextSize size_in(const Canvas& canvas, std::string_view words, float room) {
   return canvas.text_width(words, TextSize::strong) <= room ? TextSize::strong : TextSize::small;
 }
 
-// A hot shard is marked only while the head of its side has room to say why. That ranges of user ids have one
-// is left for later, unless they were chosen.
-int marked_hot(const ShardingStrategies& model, int side) {
-  using Kind = ShardingStrategies::Kind;
-  const Kind kind = model.table().change().kind;
-  const bool matters = side == 0 || model.table(side).scheme().key != distributed::Column::user_id;
-  const bool marked = kind == Kind::inserted || (kind == Kind::none && matters);
-  return marked && !model.asked() ? model.verdict(side).hot : 0;
+bool divides(const ShardingStrategies& model, int side) {
+  const distributed::Scheme& scheme = model.table(side).scheme();
+  return scheme.strategy == distributed::Strategy::hash &&
+         scheme.hash_by == distributed::HashBy::mod_n;
+}
+
+// Only a head of two lines has the rule in full.
+constexpr float line_height = 20;
+bool is_high(const Box& head) {
+  return head.height > 2 * line_height;
 }
 
 // Which keys a shard has, where that can be said in plain words that fit.
 std::string keys_of(const Canvas& canvas, const ShardingStrategies& model, int side, int shard,
-                    float room) {
+                    float room, bool below_rule) {
   using distributed::Strategy;
+  if (below_rule && divides(model, side) && shard <= model.shards())
+    return fill(texts::shard_remainder, {{"rest", shard - 1}});
   const Strategy strategy = model.table(side).scheme().strategy;
   if (strategy != Strategy::range && strategy != Strategy::geographic) return {};
   for (const bool brief : {false, true}) {
@@ -56,7 +60,7 @@ std::string keys_of(const Canvas& canvas, const ShardingStrategies& model, int s
 }
 
 void draw_shard(Canvas& canvas, const Box& box, const ShardingStrategies& model, int side,
-                int shard, std::size_t rows, bool hot) {
+                int shard, std::size_t rows, bool hot, bool below_rule) {
   const Theme& theme = canvas.theme();
   const Asked::Shard* asked = model.asked_of(shard, side);
   const bool lit = asked && model.now() >= asked->asked;
@@ -66,7 +70,7 @@ void draw_shard(Canvas& canvas, const Box& box, const ShardingStrategies& model,
   const bool plain = &hue == &theme.plain;
   canvas.framed(box, theme.card, plain ? theme.card_edge : hue.text, 6, plain ? 1 : 2);
   const float y = box.bottom() - 12;
-  const std::string keys = keys_of(canvas, model, side, shard, box.width - 27);
+  const std::string keys = keys_of(canvas, model, side, shard, box.width - 27, below_rule);
   // Ranges stand in the same corner, so a count says what it is; in all shards or in none.
   const auto counted = [](std::size_t count) { return fill(texts::shard_rows, {{"rows", count}}); };
   const bool worded =
@@ -82,13 +86,18 @@ Text strategy_name(const ShardingStrategies& model, int side) {
   return texts::strategies[static_cast<int>(model.table(side).scheme().strategy)].label;
 }
 
+std::string rule_told(const ShardingStrategies& model, int side) {
+  return fill(texts::strategy_and_rule,
+              {{"strategy", strategy_name(model, side)}, {"rule", model.rule(side)}}) +
+         model.comparison_told(side);
+}
+
 // The strategy and what it has moved, or whom it asks. In a second line its rule, or what is to be said of that
 // figure.
-constexpr float line_height = 20;
 void draw_head(const Canvas& canvas, const Box& box, const ShardingStrategies& model, int side) {
   const Theme& theme = canvas.theme();
   const distributed::ShardedTable& table = model.table(side);
-  const bool high = box.height > 2 * line_height;
+  const bool high = is_high(box);
   std::string figure, remark;
   ImU32 colour = theme.orange.text;
   const bool asks = !model.asked_words(side).empty();
@@ -100,7 +109,7 @@ void draw_head(const Canvas& canvas, const Box& box, const ShardingStrategies& m
       remark = fill(texts::slowest_took, {{"ms", number_text(asked.slowest_ms, 0)}});
     }
     colour = theme.blue.text;
-  } else if (marked_hot(model, side)) {
+  } else if (model.marked_hot(side)) {
     figure = model.verdict(side).brief;
     colour = theme.red.text;
   } else if (table.change().moved > 0 || !model.comparison_told(side).empty()) {
@@ -116,31 +125,34 @@ void draw_head(const Canvas& canvas, const Box& box, const ShardingStrategies& m
       {box.right(), y}, figure,
       {large ? TextSize::title : size_in(canvas, figure, room), colour, Align::right, room});
   if (canvas.pointed_at(box)) {
-    canvas.tooltip(phrase({name, ": ", model.rule(side), ".", model.comparison_told(side), "\n",
+    canvas.tooltip(phrase({rule_told(model, side), "\n",
                            asks ? model.asked_words(side) : model.verdict(side).words}));
   }
   const bool hashes = table.scheme().strategy == distributed::Strategy::hash;
   if (!high) {
     // The rule has the figure's place until there is one.
-    const Text key = texts::columns[static_cast<int>(table.scheme().key)].label;
-    const std::string rule = hashes ? fill(texts::plain_hash, {{"key", key}}) : model.rule(side);
+    const std::string rule =
+        hashes ? texts::plain_hashes[static_cast<int>(table.scheme().key)] : model.rule(side);
     if (figure.empty() && canvas.text_width(rule, TextSize::small) <= room) {
       canvas.soft_text({box.right(), y}, rule, Align::right);
     }
     return;
   }
-  const bool divides = hashes && table.scheme().hash_by == distributed::HashBy::mod_n;
-  const std::string rule =
-      divides ? fill(texts::plain_mod_n, {{"shards", model.shards()}}) : model.rule(side);
+  const std::string rule = divides(model, side)
+                               ? fill(texts::plain_mod_n, {{"shards", model.shards()}})
+                               : model.rule(side);
   if (canvas.text_width(rule + remark, TextSize::small) + 10 <= box.width) {
     canvas.soft_text({box.right(), y + 22}, remark, Align::right);
   }
-  canvas.soft_text({box.x, y + 22}, rule);
+  canvas.soft_text({box.x, y + 22}, rule, Align::left, box.width);
 }
 
-void draw_row_key(const Canvas& canvas, const Box& box, const ShardingStrategies& model) {
+void draw_row_key(const Canvas& canvas, const Box& box, const ShardingStrategies& model,
+                  bool initials) {
   const Theme& theme = canvas.theme();
-  std::vector<LegendEntry> entries{{Sign::square, row_hue(theme), texts::key_row}};
+  std::vector<LegendEntry> entries{{Sign::square, row_hue(theme),
+                                    initials ? texts::key_row_with_initial : texts::key_row,
+                                    texts::key_row}};
   if (model.table().change().kind != ShardingStrategies::Kind::none) {
     entries.push_back(
         {Sign::square, theme.orange, model.moving() ? texts::key_moves : texts::key_moved});
@@ -151,8 +163,7 @@ void draw_row_key(const Canvas& canvas, const Box& box, const ShardingStrategies
 
 void tell_rules(const Canvas& canvas, const Box&, const ShardingStrategies& model) {
   for (int side = 0; side < 2; ++side) {
-    canvas.answer().lines.push_back(phrase(
-        {strategy_name(model, side), ": ", model.rule(side), ".", model.comparison_told(side)}));
+    canvas.answer().lines.push_back(rule_told(model, side));
   }
 }
 
@@ -172,7 +183,8 @@ void tell_methods(const Canvas& canvas, const Box&, const ShardingStrategies& mo
 void tell_keys(const Canvas& canvas, const Box&, const ShardingStrategies& model) {
   auto& [lines, table] = canvas.answer();
   for (int side = 0; side < 2; ++side) {
-    lines.push_back(phrase({strategy_name(model, side), " – ", model.verdict(side).words}));
+    lines.push_back(fill(texts::strategy_and_verdict, {{"strategy", strategy_name(model, side)},
+                                                       {"verdict", model.verdict(side).words}}));
   }
   lines.push_back(fill(texts::which_key_words, {{"share", percent_text(1.0 / model.shards(), 0)}}));
   table = {{{strategy_name(model, 0)}, {texts::these_rows}, {texts::next_rows}}};
@@ -346,10 +358,12 @@ class ShardingStrategiesView : public ViewOf<ShardingStrategies> {
     cluster.shown = [&model](const Message& message) { return !model.moves_rows(message); };
 
     if (model.router().has_directory()) draw_link(canvas, cluster, 0, 1);
+    bool initials = false;
     for (int side = 0; side < 2; ++side) {
       const std::vector<Box>& boxes = places.shards[static_cast<std::size_t>(side)];
       const std::vector<std::size_t> held = model.held(side);
-      const int hot = marked_hot(model, side);
+      const int hot = model.marked_hot(side);
+      const Box& head = places.heads[static_cast<std::size_t>(side)];
       for (std::size_t i = 0; i < boxes.size(); ++i) {
         const int shard = static_cast<int>(i) + 1;
         const bool lit = model.asked_of(shard, side) != nullptr;
@@ -357,12 +371,12 @@ class ShardingStrategiesView : public ViewOf<ShardingStrategies> {
           draw_line(canvas, way_to_shard(router, boxes[i]),
                     lit ? theme.blue.text : faded(theme.line, 0.6f), lit ? 2.f : 1.25f);
         }
-        draw_shard(canvas, boxes[i], model, side, shard, held[i + 1], shard == hot);
+        draw_shard(canvas, boxes[i], model, side, shard, held[i + 1], shard == hot, is_high(head));
       }
-      draw_head(canvas, places.heads[static_cast<std::size_t>(side)], model, side);
-      draw_rows(canvas, boxes, router.centre(), model, side);
+      draw_head(canvas, head, model, side);
+      initials |= draw_rows(canvas, boxes, router.centre(), model, side);
     }
-    if (!places.routes) return draw_row_key(canvas, places.key, model);
+    if (!places.routes) return draw_row_key(canvas, places.key, model, initials);
     draw_router(canvas, router, model);
     if (model.router().has_directory()) draw_directory_box(canvas, places.directory, model);
     draw_messages(canvas, cluster, model);

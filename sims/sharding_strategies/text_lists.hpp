@@ -22,13 +22,15 @@ constexpr Text query_aims[] = {aim_one_key, aim_range, aim_country, aim_join};
 constexpr Named hashes[] = {{"mod-n", hash_mod_n}, {"ring", hash_ring}, {"logical", hash_logical}};
 constexpr Named growths[] = {{"split", growth_split}, {"recut", growth_recut}};
 constexpr Text by[] = {by_hash, by_range, by_directory, by_geographic};
-constexpr Text By[] = {capital_by_hash, capital_by_range, capital_by_directory,
-                       capital_by_geographic};
+constexpr Text By[] = {first_words_by_hash, first_words_by_range, first_words_by_directory,
+                       first_words_by_geographic};
 constexpr MessageKind messages[] = {{"query", message_query, MarkKind::read},
                                     {"rows", message_rows, MarkKind::settled},
                                     {"lookup", message_lookup, MarkKind::write},
                                     {"not-here", message_not_here, MarkKind::conflict},
                                     {"moves", message_moves, MarkKind::write}};
+constexpr Text plain_hashes[] = {plain_hash_user_id, plain_hash_name, plain_hash_country,
+                                 plain_hash_signup};
 constexpr Text hash_rules[] = {rule_mod_n, rule_ring, rule_logical};
 constexpr Text rules[] = {{}, rule_range, rule_directory, rule_geographic};
 constexpr Text methods[] = {method_mod_n, method_ring,      method_logical,   method_split,

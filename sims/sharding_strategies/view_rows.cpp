@@ -11,7 +11,7 @@
 namespace microsims {
 namespace {
 
-constexpr float widest_pitch = 28;
+constexpr float widest_pitch = 28, half_with_initial = 6.25f;
 
 // What of a box is filled.
 Box room_of(const Box& box) {
@@ -69,7 +69,8 @@ class Painter {
                       *std::max_element(other.begin(), other.end())});
   }
 
-  void draw_dots() const {
+  // Returns whether they are large enough for initials.
+  bool draw_dots() const {
     const Theme& theme = canvas_.theme();
     const Grid grid{rooms_.front(), most_};
     // Above the rows that even boxes have: only those that are too many stand higher.
@@ -115,6 +116,7 @@ class Painter {
     }
     for (const Dot& dot : dots) draw(dot, half, sorted == 0 || sorted == 1);
     for (const ImVec2 at : flying) draw_square(at, 0.75f * half, theme.orange);
+    return half >= half_with_initial;
   }
 
   // A sample of those on their way are dots.
@@ -206,7 +208,8 @@ class Painter {
     const bool lit = asked && model_.now() >= asked->answered && model_.finds(dot.row);
     const Hue& hue = lit ? theme.blue : model_.searches() ? theme.plain : dot.hue;
     draw_square(dot.at, half, hue);
-    if (rests && half >= 6.25f && canvas_.is_free({dot.at.x - 6.5f, dot.at.y - 5, 13, 10})) {
+    if (rests && half >= half_with_initial &&
+        canvas_.is_free({dot.at.x - 6.5f, dot.at.y - 5, 13, 10})) {
       constexpr auto name = distributed::Column::name;
       const std::string initial =
           distributed::Users::text(name, model_.table().users().value(dot.row, name)).substr(0, 1);
@@ -237,11 +240,13 @@ Hue row_hue(const Theme& theme) {
   return {mixed(theme.card, theme.teal.fill, 0.35f), theme.teal.fill, theme.text, theme.teal.text};
 }
 
-void draw_rows(const Canvas& canvas, const std::vector<Box>& boxes, ImVec2 router,
+bool draw_rows(const Canvas& canvas, const std::vector<Box>& boxes, ImVec2 router,
                const ShardingStrategies& model, int side) {
   const Painter painter{canvas, boxes, router, model, side};
   const bool many = model.table(side).users().size() > ShardingStrategies::rows_to_show;
-  many ? painter.draw_levels() : painter.draw_dots();
+  if (!many) return painter.draw_dots();
+  painter.draw_levels();
+  return false;
 }
 
 }  // namespace microsims

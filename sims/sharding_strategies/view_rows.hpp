@@ -16,8 +16,8 @@ constexpr float foot_height = 23;
 /// The colour of a row that stays where it is.
 Hue row_hue(const Theme& theme);
 
-/// `boxes` are those of shard 1, 2, ...
-void draw_rows(const Canvas& canvas, const std::vector<Box>& boxes, ImVec2 router,
+/// `boxes` are those of shard 1, 2, ... Returns whether the squares are large enough for initials.
+bool draw_rows(const Canvas& canvas, const std::vector<Box>& boxes, ImVec2 router,
                const ShardingStrategies& model, int side);
 
 }  // namespace microsims

@@ -92,15 +92,17 @@ std::string ShardingStrategies::comparison_told(int side) const {
   const ShardedTable::Change& change = table(side).change();
   if (change.kind != Kind::joined && change.kind != Kind::left) return {};
   const auto& [law, least] = change.expected;
-  return phrase({law ? fill(texts::told_predicted, {{"law", number_text(*law, 1)}}) : std::string{},
-                 fill(texts::told_least, {{"least", least}})});
+  return phrase(
+      {law ? phrase({" ", fill(texts::told_predicted, {{"law", number_text(*law, 1)}})}) : "", " ",
+       fill(texts::told_least, {{"least", least}})});
 }
 
 std::string ShardingStrategies::seen() const {
   const ShardedTable::Change &here = table(0).change(), &there = table(1).change();
   if (here.kind == Kind::inserted) return fill(texts::rows_inserted, {{"rows", here.rows}});
-  return fill(texts::rows_moved, {{"rows", here.moved},
-                                  {"by", by_strategy(scheme_.strategy)},
+  return fill(texts::rows_moved, {{"By", texts::By[static_cast<std::size_t>(scheme_.strategy)]},
+                                  {"moved", here.moved},
+                                  {"rows", table().users().size()},
                                   {"others", there.moved},
                                   {"beside", by_strategy(beside_)}});
 }
@@ -207,52 +209,82 @@ std::string ShardingStrategies::words_for_shard(int shard, std::size_t rows, int
 ShardingStrategies::Verdict ShardingStrategies::verdict(int side) const {
   const ShardedTable& placed = table(side);
   const Column column = placed.scheme().column();
-  const Text key = texts::columns[static_cast<int>(column)].label;
+  const Text by = by_strategy(placed.scheme().strategy);
   const std::size_t newest = hottest(placed.next_hundred());
   if (placed.next_hundred()[newest] >= 90) {
     const std::size_t rows = placed.next_hundred()[newest];
-    const bool rises = column == Column::user_id || column == Column::signup;
-    return {static_cast<int>(newest),
-            rises && placed.scheme().strategy == Strategy::range
-                ? fill(texts::hot_highest, {{"key", key}, {"shard", newest}, {"rows", rows}})
-                : fill(texts::hot_newest, {{"shard", newest}, {"rows", rows}}),
-            fill(texts::hot_newest_brief, {{"shard", newest}, {"rows", rows}})};
+    const Text words = placed.scheme().strategy != Strategy::range ? texts::hot_newest
+                       : column == Column::user_id                 ? texts::hot_highest_user_id
+                       : column == Column::signup                  ? texts::hot_highest_signup
+                                                                   : texts::hot_newest;
+    const auto told = [&](Text sentence) {
+      return fill(sentence, {{"shard", newest}, {"rows", rows}, {"by", by}});
+    };
+    return {static_cast<int>(newest), told(words), told(texts::hot_newest_brief),
+            told(texts::hot_by_new_users)};
   }
   const std::vector<std::size_t> counts = placed.counts();
   const std::size_t full = hottest(counts);
   const double times = static_cast<double>(counts[full]) * shards() / placed.users().size();
   if (column != Column::country && column != Column::name) return {0, texts::good_key};
-  if (times <= 1.2) return {0, fill(texts::even_by_luck, {{"key", key}})};
-  return {
-      static_cast<int>(full),
-      fill(texts::hot_together, {{"key", key}, {"shard", full}, {"times", number_text(times, 2)}}),
-      fill(texts::hot_together_brief, {{"shard", full}, {"times", number_text(times, 1)}})};
+  const bool names = column == Column::name;
+  if (times <= 1.2) return {0, names ? texts::even_by_luck_name : texts::even_by_luck_country};
+  const auto told = [&](Text sentence, int decimals) {
+    return fill(sentence, {{"shard", full}, {"times", number_text(times, decimals)}, {"by", by}});
+  };
+  return {static_cast<int>(full),
+          told(names ? texts::hot_together_name : texts::hot_together_country, 2),
+          told(texts::hot_together_brief, 1),
+          told(names ? texts::hot_by_name : texts::hot_by_country, 1)};
+}
+
+// Only while the head of its side has room to say why. That ranges of user ids have one is left for later,
+// unless they were chosen.
+int ShardingStrategies::marked_hot(int side) const {
+  const Kind kind = table().change().kind;
+  const bool matters = side == 0 || table(side).scheme().key != Column::user_id;
+  const bool marked = kind == Kind::inserted || (kind == Kind::none && matters);
+  return marked && !asked_ ? verdict(side).hot : 0;
+}
+
+// UserQuery::condition() in the learner's language.
+std::string ShardingStrategies::condition() const {
+  const UserQuery& query = asked_->query;
+  if (query.kind == QueryKind::join) return texts::condition_join;
+  const Text key = texts::columns[static_cast<int>(query.column)].label;
+  std::string values = Users::text(query.column, query.low);
+  // Countries are in the order of their regions, not of their names.
+  if (query.kind == QueryKind::range && query.column != Column::country) {
+    return fill(texts::condition_range,
+                {{"key", key}, {"first", values}, {"end", Users::text(query.column, query.high)}});
+  }
+  for (std::uint32_t value = query.low + 1; value < query.high; ++value) {
+    values =
+        fill(texts::condition_or, {{"before", values}, {"next", Users::text(query.column, value)}});
+  }
+  return fill(texts::condition_equal, {{"key", key}, {"value", values}});
 }
 
 std::string ShardingStrategies::answer() const {
   if (!asked_) return {};
   const bool under_way = query_under_way();
-  const std::string condition = asked_->query.condition();
+  const std::string condition = this->condition();
   if (asked_->failed()) {
     return fill(under_way ? texts::asks_directory : texts::no_answer, {{"condition", condition}});
   }
-  Text places = asked_->both_places ? texts::both_places : "";
-  if (under_way)
-    return fill(texts::asks, {{"condition", condition},
-                              {"asked", asked_->shards.size()},
-                              {"shards", shards()},
-                              {"places", places}});
-  return fill(texts::answered, {{"condition", condition},
-                                {"asked", asked_->shards.size()},
-                                {"shards", shards()},
-                                {"places", places},
-                                {"found", asked_->found},
-                                {"ms", number_text(asked_->slowest_ms, 0)}});
+  const bool both = asked_->both_places;
+  return fill(under_way ? (both ? texts::asks_both_places : texts::asks)
+                        : (both ? texts::answered_both_places : texts::answered),
+              {{"condition", condition},
+               {"asked", asked_->shards.size()},
+               {"shards", shards()},
+               {"found", asked_->found},
+               {"ms", number_text(asked_->slowest_ms, 0)}});
 }
 
 std::string ShardingStrategies::found() const {
   if (!asked_ || asked_->failed()) return answer();
-  const std::string condition = asked_->query.condition();
+  const std::string condition = this->condition();
   return query_under_way()
              ? condition
              : fill(texts::found, {{"condition", condition}, {"found", asked_->found}});
@@ -263,10 +295,8 @@ std::string ShardingStrategies::asked_words(int side) const {
   const std::size_t asked = asked_->of(side).size();
   if (side == 1 || query_under_way())
     return fill(texts::shards_are_asked, {{"asked", asked}, {"shards", shards()}});
-  return fill(texts::shards_were_asked, {{"asked", asked},
-                                         {"shards", shards()},
-                                         {"places", asked_->both_places ? texts::both_places : ""},
-                                         {"ms", number_text(asked_->slowest_ms, 0)}});
+  return fill(asked_->both_places ? texts::both_places_were_asked : texts::shards_were_asked,
+              {{"asked", asked}, {"shards", shards()}, {"ms", number_text(asked_->slowest_ms, 0)}});
 }
 
 void ShardingStrategies::state(Json& json) const {
@@ -320,40 +350,38 @@ std::string ShardingStrategies::describe() const {
   const std::vector<std::size_t> counts = table().counts();
   std::string text =
       fill(texts::told, {{"rows", table().users().size()}, {"shards", shards()}, {"rule", rule()}});
-  for (const int shard : all_shards(*this)) {
-    text += fill(shard == 1 ? texts::told_first : texts::told_next,
-                 {{"shard", shard}, {"rows", counts[static_cast<std::size_t>(shard)]}});
-  }
-  append(text, {". ", counter(), "."});
+  const std::string rows = list_of_numbers({counts.begin() + 1, counts.begin() + 1 + shards()});
+  append(text, {" ", fill(texts::told_counts, {{"counts", rows}}), " ",
+                fill(texts::as_sentence, {{"words", counter()}})});
   const ShardedTable::Change& change = table().change();
   if (change.kind == Kind::joined || change.kind == Kind::left) {
     text += comparison_told(0);
-    text += fill(texts::told_beside, {{"beside", by_strategy(beside_)}, {"others", landed(1)}});
+    append(text, {" ", fill(texts::told_beside,
+                            {{"beside", by_strategy(beside_)}, {"others", landed(1)}})});
   }
   append(text, {" ", verdict().words});
-  if (asked_) append(text, {" ", fill(texts::query_told, {{"answer", answer()}}), "."});
-  return text;
+  if (!asked_) return text;
+  const std::string query = fill(texts::query_told, {{"answer", answer()}});
+  return phrase({text, " ", fill(texts::as_sentence, {{"words", query}})});
 }
 
 std::string ShardingStrategies::explored() const {
   std::string text = texts::explored_moves;
   for (std::size_t i = 0; i < comparison().methods.size(); ++i) {
     const double moved = comparison().methods[i].movement.moved;
-    text += fill(texts::explored_method,
-                 {{"method", texts::methods[i]}, {"share", percent_text(moved)}});
+    append(text, {" ", fill(texts::explored_method,
+                            {{"method", texts::methods[i]}, {"share", percent_text(moved)}})});
   }
-  text += texts::explored_keys;
-  for (std::size_t i = 0; i < comparison().keys.size(); ++i) {
-    const Fullest& full = comparison().keys[i];
-    const Text key = texts::columns[i].label;
-    append(text,
-           {i == 0 ? ": " : ", ", fill(texts::explored_key, {{"key", key},
-                                                             {"now", percent_text(full.rows)},
-                                                             {"next", percent_text(full.next)}})});
+  std::vector<std::string> keys;
+  for (const Fullest& full : comparison().keys) {
+    keys.push_back(fill(texts::explored_key, {{"key", texts::columns[keys.size()].label},
+                                              {"now", percent_text(full.rows)},
+                                              {"next", percent_text(full.next)}}));
   }
   const double slow = slow_probability(slow_share(), 100);
-  return text + fill(texts::explored_slow, {{"share", percent_text(slow)}}) +
-         facts_in_words(lookups());
+  return phrase({text, " ", fill(texts::explored_keys, {{"list", list_of(keys)}}), " ",
+                 fill(texts::explored_slow, {{"share", percent_text(slow)}}), " ",
+                 facts_in_words(lookups())});
 }
 
 std::vector<Lane> ShardingStrategies::lanes() const {

@@ -407,10 +407,9 @@ TEST_CASE("A verdict warns where it says hot, and a name can be even by luck",
     ShardingStrategies sim{seed};
     for (const char* key : {"user-id", "name", "country", "signup"}) {
       set(sim, "shard-key", key);
-      const auto [hot, words, brief] = sim.verdict();
-      CHECK((hot > 0) == (says(words, sentence::hot_newest) || says(words, sentence::hot_highest) ||
-                          says(words, sentence::hot_together)));
-      by_luck += says(words, sentence::even_by_luck);
+      const auto [hot, words, brief, news] = sim.verdict();
+      CHECK((hot > 0) == (words.find("Hot: ") != words.npos));
+      by_luck += says(words, sentence::even_by_luck_name);
     }
   }
   CHECK(by_luck > 0);
@@ -508,8 +507,9 @@ TEST_CASE("The same rows are placed by two strategies, and one Add Shard changes
   CHECK(sim.table(1).change().moved == 7);
   CHECK(sim.hint().news == "Shard 5 has joined. Orange rows must move.");
   sim.advance(long_enough);
-  CHECK_THAT(sim.hint().news, ContainsSubstring("of 60 rows moved where 12 would do"));
-  CHECK_THAT(sim.record().marks().back().words, ContainsSubstring(" by hash, 7 by range"));
+  CHECK_THAT(sim.hint().news, ContainsSubstring("46 of 60 rows moved, by range 7"));
+  CHECK_THAT(sim.record().marks().back().words,
+             ContainsSubstring("By hash 46 of 60 rows moved, by range 7"));
   set(sim, "query", "range");
   press(sim, "run-query");
   sim.advance(long_enough);

@@ -1,0 +1,50 @@
+// What is said agrees with the picture, over random play.
+
+#include "../keys.hpp"
+#include "../wander.hpp"
+#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/texts.hpp"
+#include "stage/model/words.hpp"
+
+using namespace microsims;
+
+TEST_CASE("A shard that is hot from the start is explained", "[sharding-strategies]") {
+  namespace key = sharding_strategies_texts;
+  const play::ShowKeys keys{*find_sim("sharding-strategies")};
+  int explained = 0;
+  play::wander<ShardingStrategies>("sharding-strategies", 30, [&](const ShardingStrategies& sim) {
+    const std::string news = sim.hint().news;
+    const int hot = sim.marked_hot(0) ? sim.marked_hot(0) : sim.marked_hot(1);
+    if (play::says(news, key::same_rows) || play::says(news, key::has_directory)) CHECK(hot == 0);
+    for (const Text why : {key::hot_by_country, key::hot_by_name, key::hot_by_new_users}) {
+      if (!play::says(news, why)) continue;
+      ++explained;
+      CHECK(news.find(phrase({"Shard ", hot, " is hot"})) != news.npos);
+    }
+  });
+  CHECK(explained > 0);
+}
+
+TEST_CASE("The router shows the query that is asked", "[sharding-strategies]") {
+  for (const char* column : {"user-id", "name", "country", "signup"}) {
+    for (const char* query : {"one-key", "range", "country", "join"}) {
+      ShardingStrategies sim{1};
+      play::set(sim, "shard-key", column);
+      play::set(sim, "query", query);
+      play::press(sim, "run-query");
+      CHECK(sim.found() == sim.asked()->query.condition());
+    }
+  }
+}
+
+// The announcer leaves out an event that the hint repeats.
+TEST_CASE("The hint after a move has the words of its event", "[sharding-strategies]") {
+  for (const char* strategy : {"hash", "range", "directory", "geographic"}) {
+    ShardingStrategies sim{1};
+    play::set(sim, "strategy", strategy);
+    play::press(sim, "add-shard");
+    sim.advance(play::long_enough);
+    REQUIRE(sim.record().marks().back().id == "moved");
+    CHECK(sim.hint().news.starts_with(sim.record().marks().back().words));
+  }
+}
