@@ -24,6 +24,10 @@ std::string bid_text(std::int64_t value) {
   return fill(texts::bid, {{"dollars", value}});
 }
 
+std::string ReplicationTopologyComparison::bid_of(Topology topology, std::size_t write) const {
+  return bid_text(protocol_.of(topology).writes()[write - 1].value);
+}
+
 BidFate ReplicationTopologyComparison::fate(Topology topology) const {
   const auto& database = protocol_.of(topology);
   if (database.writes().empty()) return {};
@@ -130,12 +134,12 @@ Hint ReplicationTopologyComparison::after_crash() const {
       return {.news = topology_ == Topology::multi_leader ? texts::multi_waits : why_kept(rules_),
               .ending = true};
     }
-    if (three || topology_ == Topology::single_leader) {
-      return {.news = three  ? texts::three_fates
-                      : told ? texts::saved_and_lost
-                             : texts::lost_unpromised,
-              .ending = true};
+    if (three) {
+      const std::size_t asked = protocol_.leaderless().targets().size();
+      return {.news = fill(texts::three_fates, {{"count", asked}}), .ending = true};
     }
+    if (topology_ == Topology::single_leader)
+      return {.news = told ? texts::saved_and_lost : texts::lost_unpromised, .ending = true};
   }
   const BidFate fate = this->fate(topology_);
   if (unanswered(topology_)) return {.news = texts::client_gets_no_answer};

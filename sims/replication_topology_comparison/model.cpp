@@ -147,7 +147,8 @@ void ReplicationTopologyComparison::note_writes(Topology topology, Milliseconds 
       if (told & what) return;
       told |= what;
       record_.mark(at, kind, id,
-                   fill(words, {{"topology", title_of(topology)}, {"write", write.number}}), lane);
+                   fill(words, {{"topology", title_of(topology)}, {"bid", bid_text(write.value)}}),
+                   lane);
     };
     const int client = Clusters::lane(topology, Clusters::client);
     if (write.acknowledged_at != never) {
@@ -172,16 +173,17 @@ void ReplicationTopologyComparison::note(Milliseconds at) {
   for (; noted_.conflicts < conflicts.size(); ++noted_.conflicts) {
     const Conflict& conflict = conflicts[noted_.conflicts];
     const int lane = Clusters::lane(Topology::multi_leader, conflict.found_by);
+    const auto bid = [this](std::size_t write) { return bid_of(Topology::multi_leader, write); };
     record_.mark(at, MarkKind::conflict, "conflict",
                  fill(texts::found_conflict, {{"node", node_name(conflict.found_by)},
-                                              {"first", conflict.first},
-                                              {"second", conflict.second}}),
+                                              {"first", bid(conflict.first)},
+                                              {"second", bid(conflict.second)}}),
                  lane);
     if (!conflict.winner) continue;
-    record_.mark(
-        at, MarkKind::lost, "lost",
-        fill(texts::overwritten, {{"loser", conflict.loser()}, {"winner", *conflict.winner}}),
-        lane);
+    record_.mark(at, MarkKind::lost, "lost",
+                 fill(texts::overwritten,
+                      {{"loser", bid(conflict.loser())}, {"winner", bid(*conflict.winner)}}),
+                 lane);
   }
   const bool undecided = !protocol_.undecided().empty();
   if (noted_.undecided && !undecided) {
@@ -196,10 +198,13 @@ void ReplicationTopologyComparison::note(Milliseconds at) {
   record_.mark(at, MarkKind::elected, "elected",
                fill(texts::elected, {{"node", node_name(noted_.leader)}}), lane);
   for (const std::uint32_t write : failover->lost_confirmed) {
-    record_.mark(at, MarkKind::lost, "lost", fill(texts::lost_confirmed, {{"write", write}}), lane);
+    record_.mark(at, MarkKind::lost, "lost",
+                 fill(texts::lost_confirmed, {{"bid", bid_of(Topology::single_leader, write)}}),
+                 lane);
   }
   for (const std::uint32_t write : failover->lost_unconfirmed) {
-    record_.mark(at, MarkKind::lost, "gone", fill(texts::lost_unconfirmed, {{"write", write}}),
+    record_.mark(at, MarkKind::lost, "gone",
+                 fill(texts::lost_unconfirmed, {{"bid", bid_of(Topology::single_leader, write)}}),
                  lane);
   }
 }

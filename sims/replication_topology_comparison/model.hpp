@@ -61,6 +61,8 @@ class ReplicationTopologyComparison
   const Rules& rules() const { return rules_; }
   const Clusters& clusters() const { return protocol_; }
 
+  /// Of the write with that number.
+  std::string bid_of(Topology topology, std::size_t write) const;
   BidFate fate(Topology topology) const;
   /// Whether the client of the last write waits, and nothing is on its way.
   bool unanswered(Topology topology) const;
@@ -68,7 +70,8 @@ class ReplicationTopologyComparison
   const distributed::replication::Conflict* fresh_conflict() const;
 
   /// What is worth saying about a topology at present, in a few words; without a head nothing is.
-  News note(Topology topology) const;
+  /// The state names writes by their numbers; people know them by their bids.
+  News note(Topology topology, bool by_bids = false) const;
   /// What the rules bring about, a paragraph for each.
   std::vector<std::string> explanations() const;
 

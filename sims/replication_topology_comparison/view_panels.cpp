@@ -88,11 +88,16 @@ Bow message_way(const Places& places, NodeId from, NodeId to) {
 std::string tip_of(const Clusters& clusters, Topology topology, NodeId node, bool highlighted) {
   const Role role = clusters.of(topology).role(node);
   const bool up = clusters.up(node);
+  std::vector<std::string> bids{bid_text(clusters.of(topology).value(node))};
+  if (clusters.holds_several(topology, node)) {
+    bids.clear();
+    for (const auto& sibling : clusters.multi().siblings(node))
+      bids.push_back(bid_text(sibling.value));
+  }
   std::string text = fill(up ? texts::node_tip : texts::down_tip,
                           {{"node", node_name(node)},
                            {"role", texts::roles[static_cast<int>(role)].label},
-                           {"version", clusters.of(topology).version(node)},
-                           {"value", clusters.value(topology, node)}});
+                           {"bids", list_of(bids)}});
   if (highlighted) append(text, {"\n", up ? texts::click_to_stop : texts::click_to_start});
   return text;
 }
@@ -159,8 +164,9 @@ void draw_regions(const Canvas& canvas, const Box& box, const Places& places, bo
   draw_dashes(canvas,
               Way{{places.border, box.y + places.client_height + 4}, {places.border, y - 12}},
               canvas.theme().line, 1.25f, 4);
-  canvas.soft_text({box.x + 5, y}, whole_names ? texts::region_a : Text{"A"});
-  canvas.soft_text({box.right() - 5, y}, whole_names ? texts::region_b : Text{"B"}, Align::right);
+  canvas.soft_text({box.x + 5, y}, whole_names ? texts::region_a : texts::region_a_short);
+  canvas.soft_text({box.right() - 5, y}, whole_names ? texts::region_b : texts::region_b_short,
+                   Align::right);
 }
 
 // What a client was told of its last bid. A low one has no room for its name once it has bid.
@@ -195,7 +201,7 @@ void draw_client(const Canvas& canvas, const Places& places, std::size_t which, 
        deceived ? theme.red.text
        : last   ? theme.text
                 : theme.text_soft,
-       Align::centre});
+       Align::centre, client_width - 8});
 }
 
 // Below its node; below a leader there are arrows, so its bid stands beside it, on the outer side.
@@ -281,15 +287,20 @@ void draw_topology(Canvas& canvas, const Box& box, Topology topology, const Comp
   if (topology == Topology::leaderless) {
     const ImVec2 client = places.clients[0];
     const float aside = (client_width / 2 + 26) * (client.x > box.centre().x + 1 ? -1.f : 1.f);
-    draw_badge(canvas, {client.x + aside, client.y}, phrase({"W=", model.rules().w}), theme.orange);
+    const Box badge = draw_badge(canvas, {client.x + aside, client.y},
+                                 fill(texts::badge_w, {{"w", model.rules().w}}), theme.orange);
+    if (canvas.pointed_at(badge)) canvas.tooltip(fill(texts::legend_w, {{"w", model.rules().w}}));
   }
   draw_nodes(canvas, picture, model);
   for (const NodeId node : World::all)
     draw_bid(canvas, box, places, topology, node, model.clusters());
   if (!verdict.words.empty()) {
     const Box strip{box.x, box.bottom() - verdict_height - 1, box.width, verdict_height};
-    canvas.rounded(strip.middle(190, 18), verdict.hue.fill, verdict_height / 2);
-    canvas.text(strip.centre(), verdict.words, {TextSize::small, verdict.hue.ink, Align::centre});
+    const float needs = canvas.text_width(verdict.words, TextSize::small) + 16;
+    const Box pill = strip.middle(std::max(190.f, needs), 18);
+    canvas.rounded(pill, verdict.hue.fill, verdict_height / 2);
+    canvas.text(strip.centre(), verdict.words,
+                {TextSize::small, verdict.hue.ink, Align::centre, pill.width - 8});
   }
   draw_messages(canvas, picture, model);
 }
@@ -319,10 +330,17 @@ void draw_whole(Canvas& canvas, const Box& box, Topology topology, const Compari
     canvas.ink().AddRectFilled(box.low(), {box.right(), box.y + title_height}, theme.accent.fill, 8,
                                ImDrawFlags_RoundCornersTop);
   }
-  canvas.text({box.x + 8, y}, title_of(topology),
-              {TextSize::strong, highlighted ? theme.accent.ink : theme.text});
-  canvas.text({box.right() - 8, y + 1}, wait_of(topology, model),
-              {TextSize::small, highlighted ? theme.accent.ink : theme.text_soft, Align::right});
+  // Where both do not fit they shrink alike.
+  const std::string wait = wait_of(topology, model);
+  const float title = canvas.text_width(title_of(topology), TextSize::strong),
+              room = box.width - 20;
+  const float title_room = room * title / (title + canvas.text_width(wait, TextSize::small));
+  canvas.text(
+      {box.x + 8, y}, title_of(topology),
+      {TextSize::strong, highlighted ? theme.accent.ink : theme.text, Align::left, title_room});
+  canvas.text({box.right() - 8, y + 1}, wait,
+              {TextSize::small, highlighted ? theme.accent.ink : theme.text_soft, Align::right,
+               room - title_room});
   draw_topology(canvas, {box.x + 4, top, box.width - 8, box.bottom() - 3 - top}, topology, model);
 }
 
@@ -331,16 +349,20 @@ void draw_preview(const Canvas& canvas, const Box& box, Topology topology,
   const Verdict verdict = verdict_of(canvas.theme(), topology, model);
   const float y = box.centre().y;
   if (verdict.words.empty()) {
-    const bool tiny = box.width < 166;
+    const float title = canvas.text_width(title_of(topology), TextSize::strong);
+    const bool tiny = box.width < std::max(166.f, title + 58);
     if (!tiny)
       draw_small_nodes(canvas, {box.x + 5, box.y + 7, 44, box.height - 14}, topology, model);
-    canvas.text({box.x + (tiny ? 8.f : 55.f), y}, title_of(topology), {.size = TextSize::strong});
+    canvas.text({box.x + (tiny ? 8.f : 55.f), y}, title_of(topology),
+                {.size = TextSize::strong, .room = box.width - 12});
     return;
   }
   const Box strip{box.x + 3, y, box.width - 6, box.height / 2 - 3};
-  canvas.text({box.centre().x, y - 10}, title_of(topology), {TextSize::strong, 0, Align::centre});
+  canvas.text({box.centre().x, y - 10}, title_of(topology),
+              {TextSize::strong, 0, Align::centre, strip.width});
   canvas.rounded(strip, verdict.hue.fill, 6);
-  canvas.text(strip.centre(), verdict.words, {TextSize::small, verdict.hue.ink, Align::centre});
+  canvas.text(strip.centre(), verdict.words,
+              {TextSize::small, verdict.hue.ink, Align::centre, strip.width - 2});
 }
 
 void draw_panel(Canvas& canvas, const Box& box, Topology topology, const Comparison& model) {
@@ -395,10 +417,13 @@ void draw_panels(Canvas& canvas, const Box& area, const Comparison& model) {
     draw_panel(canvas, panel, topology, model);
   }
   if (!keyed) return;
-  draw_legend(canvas, {all.x, all.bottom() + 2, all.width, 22},
-              {{Sign::disc, theme.orange, texts::legend_write},
-               {Sign::tick, theme.green, texts::legend_ack, texts::legend_ack_short},
-               {Sign::disc, theme.purple, texts::legend_spread}});
+  std::vector<LegendEntry> entries{
+      {Sign::disc, theme.orange, texts::legend_write},
+      {Sign::tick, theme.green, texts::legend_ack, texts::legend_ack_short},
+      {Sign::disc, theme.purple, texts::legend_spread}};
+  if (wide)
+    entries.push_back({Sign::line, theme.orange, fill(texts::legend_w, {{"w", model.rules().w}})});
+  draw_legend(canvas, {all.x, all.bottom() + 2, all.width, 22}, entries);
 }
 
 }  // namespace microsims

@@ -17,38 +17,43 @@ namespace texts = replication_topology_comparison_texts;
 
 namespace {
 
-constexpr Unit ms_unit{"ms", 1, 1};
-constexpr Unit reads_unit{"%", 100, 1};
-
-std::string writes_named(const std::vector<std::uint32_t>& numbers) {
-  return fill(texts::writes, {{"count", numbers.size()},
-                              {"numbers", list_of_numbers({numbers.begin(), numbers.end()})}});
-}
+constexpr Unit ms_unit{milliseconds_unit.name, 1, 1};
+constexpr Unit reads_unit{share_unit.name, 100, 1};
 
 std::string who_leads(const Clusters& clusters, Topology topology, std::size_t w) {
-  if (topology == Topology::leaderless) return fill(texts::all_equal, {{"w", w}});
+  const Text title = title_of(topology);
+  if (topology == Topology::leaderless)
+    return fill(texts::all_equal, {{"topology", title}, {"w", w}});
   std::vector<int> leaders;
   for (const NodeId node : World::all) {
     const bool leads = clusters.of(topology).role(node) == distributed::replication::Role::leader &&
                        clusters.up(node);
-    if (leads) leaders.push_back(static_cast<int>(node));
+    if (leads) leaders.push_back(static_cast<int>(node) + 1);
   }
-  if (leaders.empty()) return texts::nobody_leads;
-  return fill(texts::who_leads, {{"nodes", node_names(leaders, true)}, {"count", leaders.size()}});
+  if (leaders.empty()) return fill(texts::nobody_leads, {{"topology", title}});
+  return fill(
+      texts::who_leads,
+      {{"topology", title}, {"numbers", list_of_numbers(leaders)}, {"count", leaders.size()}});
 }
 
-std::string last_write_in_words(const Figures& figures) {
-  std::string text = figures.latency_ms
-                         ? fill(texts::waited, {{"ms", number_text(*figures.latency_ms, 1)}})
-                         : std::string{texts::no_answer_yet};
-  text += figures.everywhere_ms
-              ? fill(texts::had_after, {{"ms", number_text(*figures.everywhere_ms, 1)}})
-              : fill(texts::have_it, {{"copies", figures.copies}, {"alive", figures.alive}});
-  if (figures.stale_share) {
-    text += fill(figures.everywhere_ms ? texts::missed : texts::misses,
-                 {{"percent", number_text(*figures.stale_share * 100, 1)}});
-  }
-  return text + ".";
+// Short sentences that each name the topology: the announcer picks those that have changed and have room.
+std::string last_write_in_words(Topology topology, const std::string& bid, const Figures& figures) {
+  const auto told = [&](Text sentence, std::optional<double> figure) {
+    const std::string number = number_text(figure.value_or(0), 1);
+    return " " + fill(sentence, {{"topology", title_of(topology)},
+                                 {"bid", bid},
+                                 {"ms", number},
+                                 {"percent", number},
+                                 {"copies", figures.copies},
+                                 {"alive", figures.alive}});
+  };
+  const auto everywhere = figures.everywhere_ms;
+  std::string text =
+      told(figures.latency_ms ? texts::told_waited : texts::told_no_answer_yet, figures.latency_ms);
+  text += told(everywhere ? texts::told_had_after : texts::told_have_it, everywhere);
+  if (figures.stale_share)
+    text += told(everywhere ? texts::told_missed : texts::told_misses, *figures.stale_share * 100);
+  return text;
 }
 
 std::string scorecard_in_words(Topology topology) {
@@ -96,7 +101,7 @@ std::vector<Fact> ReplicationTopologyComparison::card(Topology topology) const {
   }
   facts.insert(facts.begin(), {.id = "write",
                                .label = texts::last_write,
-                               .words = writes == 0 ? texts::none_yet : phrase({"v", writes})});
+                               .words = writes == 0 ? texts::none_yet : bid_of(topology, writes)});
   return facts;
 }
 
@@ -121,7 +126,7 @@ std::vector<Fact> ReplicationTopologyComparison::facts() const {
   return facts;
 }
 
-News ReplicationTopologyComparison::note(Topology topology) const {
+News ReplicationTopologyComparison::note(Topology topology, bool by_bids) const {
   const auto& writes = protocol_.of(topology).writes();
   const bool moving = protocol_.moving(topology);
   const bool waits = !writes.empty() && writes.back().acknowledged_at == never;
@@ -140,19 +145,27 @@ News ReplicationTopologyComparison::note(Topology topology) const {
     if (!conflict) return unanswered;
     if (rules_.policy == ConflictPolicy::crdt) return {Tone::plain, texts::conflict_merged};
     if (rules_.policy == ConflictPolicy::application) return {Tone::plain, texts::conflict_settled};
-    return {Tone::bad, fill(texts::conflict_one_lost, {{"write", conflict->loser()}})};
+    return {Tone::bad,
+            by_bids ? fill(texts::fate_conflict, {{"bid", bid_of(topology, conflict->loser())}})
+                    : fill(texts::state_conflict_one_lost, {{"write", conflict->loser()}})};
   }
   if (protocol_.failover_comes()) return {Tone::bad, texts::failover_comes};
   const auto& failover = protocol_.failover();
   if (!failover || !protocol_.up(failover->new_leader)) return unanswered;
   const NodeId leader = failover->new_leader + 1;
   const auto &lost = failover->lost_confirmed, &gone = failover->lost_unconfirmed;
-  if (!lost.empty())
-    return {Tone::bad,
-            fill(texts::now_leads_lost, {{"node", leader}, {"writes", writes_named(lost)}})};
-  if (!gone.empty())
-    return {Tone::plain,
-            fill(texts::now_leads_gone, {{"node", leader}, {"writes", writes_named(gone)}})};
+  if (const auto& missing = lost.empty() ? gone : lost; !missing.empty()) {
+    std::vector<std::string> bids;
+    for (const std::uint32_t write : missing) bids.push_back(bid_of(topology, write));
+    return {lost.empty() ? Tone::plain : Tone::bad,
+            fill(by_bids        ? texts::now_leads_bids_lost
+                 : lost.empty() ? texts::state_now_leads_gone
+                                : texts::state_now_leads_lost,
+                 {{"node", leader},
+                  {"count", missing.size()},
+                  {"bids", list_of(bids)},
+                  {"numbers", list_of_numbers({missing.begin(), missing.end()})}})};
+  }
   return waits && !moving
              ? unanswered
              : News{Tone::plain, fill(texts::now_leads_nothing_lost, {{"node", leader}})};
@@ -213,17 +226,17 @@ void ReplicationTopologyComparison::state(Json& json) const {
 std::string ReplicationTopologyComparison::describe() const {
   std::string text = fill(texts::panels, {{"topology", title_of(topology_)}});
   for (const NodeId node : World::all) {
-    if (!protocol_.up(node)) text += fill(texts::is_down, {{"node", node_name(node)}});
+    if (!protocol_.up(node)) append(text, {" ", fill(texts::is_down, {{"node", node_name(node)}})});
   }
   for (const Topology topology : all_topologies) {
-    append(text, {" ", title_of(topology), ": ", who_leads(protocol_, topology, rules_.w), " ",
-                  scorecard_in_words(topology)});
+    append(text,
+           {" ", who_leads(protocol_, topology, rules_.w), " ", scorecard_in_words(topology)});
     const auto figures = protocol_.of(topology).figures();
     if (!figures) continue;
-    text += fill(texts::last_write_said, {{"topology", title_of(topology)},
-                                          {"write", protocol_.of(topology).writes().size()},
-                                          {"words", last_write_in_words(*figures)}});
-    if (const News said = note(topology); !said.head.empty()) append(text, {" ", said.head, "."});
+    const std::string bid = bid_of(topology, protocol_.of(topology).writes().size());
+    text += last_write_in_words(topology, bid, *figures);
+    const std::string said = note(topology, true).head;
+    if (!said.empty()) append(text, {" ", fill(texts::note_said, {{"note", said}})});
   }
   return text;
 }
@@ -232,15 +245,16 @@ std::string ReplicationTopologyComparison::explored() const {
   std::string text;
   for (const Topology topology : all_topologies) {
     const std::vector<Fact> facts = measured(topology);
-    std::string words;
+    std::vector<std::string> clauses;
     for (std::size_t i = 0; i < std::size(texts::rows); ++i) {
       const Fact& fact = find_fact(facts, texts::rows[i].id);
       if (!fact.law) continue;
-      append(words, {words.empty() ? "" : "; ",
-                     fill(texts::rows_said[i],
-                          {{"value", law_text(fact)}, {"why", reasons(topology)[i]}})});
+      clauses.push_back(
+          fill(texts::rows_said[i], {{"value", law_text(fact)}, {"why", reasons(topology)[i]}}));
     }
-    text += fill(texts::predicted_said, {{"topology", title_of(topology)}, {"words", words}});
+    append(text, {fill(texts::predicted_said,
+                       {{"topology", title_of(topology)}, {"clauses", list_of(clauses)}}),
+                  " "});
   }
   for (const std::string& line : explanations()) append(text, {line, " "});
   text.pop_back();

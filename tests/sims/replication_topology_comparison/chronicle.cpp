@@ -57,7 +57,7 @@ TEST_CASE("A write of a single leader: its messages, its answer, its last copy",
   const Mark* answered = find(session->model().record(), "answered");
   REQUIRE(answered);
   CHECK(answered->at == 150ms);
-  CHECK(answered->words == "Single-Leader answered write 1");
+  CHECK(answered->words == "Single-Leader said “saved” to the bid of $100");
   CHECK(answered->lane == 0);
   CHECK(find(session->model().record(), "everywhere")->at == 765ms);
 }
@@ -98,16 +98,16 @@ TEST_CASE("A failover is noted with what it lost", "[replication-topology-compar
   REQUIRE(find(record, "elected"));
   CHECK(find(record, "elected")->at == 300ms + 150ms * 15);
   CHECK(find(record, "elected")->words == "Node 2 was elected");
-  CHECK(find(record, "lost")->words == "Write 1 was lost although its client was told it is done");
+  CHECK(find(record, "lost")->words == "The bid of $100 was lost although its client saw “saved”");
 }
 
 TEST_CASE("A conflict is noted where it is found, its end when the application has chosen",
           "[replication-topology-comparison]") {
   const auto last = play::open(played_comparison, "?seed=8&do=concurrent-writes@0&at=6");
   CHECK(find(last->model().record(), "conflict")->words ==
-        "Node 3 found writes 1 and 2 in conflict");
+        "Node 3 found the bids of $100 and $200 in conflict");
   CHECK(find(last->model().record(), "lost")->words ==
-        "Write 1 was lost: write 2 counts as the last");
+        "The bid of $100 was lost: $200 counts as the last");
   const auto ask = play::open(played_comparison,
                               "?conflicts=ask&seed=8&do=concurrent-writes@0,keep-first@3&at=6");
   CHECK(find(ask->model().record(), "settled")->at > 3000ms);  // the other leader hears of it
@@ -135,7 +135,7 @@ TEST_CASE("A dropped copy is sent again; the run does not rest before",
     CHECK(comparison(session).clusters().of(Topology::single_leader).version(node) == 1);
   }
   // The answer is not: the client never asks again.
-  CHECK(comparison(session).note(Topology::single_leader).head == "No answer to the last write");
+  CHECK(comparison(session).note(Topology::single_leader).head == "No answer to the last bid");
 }
 
 TEST_CASE("A write that comes twice is applied once", "[replication-topology-comparison]") {

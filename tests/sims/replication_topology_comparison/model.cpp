@@ -449,7 +449,7 @@ TEST_CASE("The words tell what happened and what to do next", "[replication-topo
   sim.advance(long_enough);
   CHECK_THAT(sim.prompt(), ContainsSubstring("saw “saved” after 10, 10 and"));
   CHECK(sim.hint().control == "concurrent-writes");
-  CHECK_THAT(sim.describe(), ContainsSubstring("write 1: the client waited 10 ms"));
+  CHECK_THAT(sim.describe(), ContainsSubstring("bid of $100: the client waited 10 ms"));
   CHECK_THAT(sim.describe(), ContainsSubstring("percent of reads missed it"));
 }
 
@@ -461,7 +461,7 @@ TEST_CASE("A card says why a figure is missing", "[replication-topology-comparis
   set(sim, "node-4", "false");
   press(sim, "simulate-write");
   const auto waiting = sim.card(single_leader);
-  CHECK(value_text(waiting[0]) == "v1");
+  CHECK(value_text(waiting[0]) == "$100");
   CHECK(value_text(waiting[1]) == "waiting");
   CHECK(waiting[2].label == "Nodes that have it");
   CHECK(value_text(waiting[2]) == "0 of 4");
