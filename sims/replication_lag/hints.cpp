@@ -206,7 +206,7 @@ Hint ReplicationLag::hint_after_write(const WriteRecord& own) const {
             .control = "read-from",
             .value = std::string{id(2)}};
   } else if (would_miss()) {
-    read.news = fill(texts::lacks_it, {{"node", from ? name(*from) : texts::one_of_them}});
+    read.news = from ? fill(texts::lacks_it, {{"node", name(*from)}}) : texts::next_lacks_it;
     read.promise = "stale-read";
   }
   return read;
@@ -233,7 +233,8 @@ Hint ReplicationLag::hint_after_miss(const WriteRecord& own) const {
   const bool again = next && next->bad();
   if (moving() && (again || (missed && !has_it))) return {.news = hint.news};
   if (!again) return hint;
-  return {.news = fill(texts::never_gets_it, {{"node", from ? name(*from) : texts::one_of_them}}),
+  return {.news = from ? fill(texts::never_gets_it, {{"node", name(*from)}})
+                       : texts::next_never_gets_it,
           .words = texts::choose_leader,
           .control = "read-from",
           .value = std::string{"leader"}};

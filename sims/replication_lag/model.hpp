@@ -61,9 +61,13 @@ class ReplicationLag : public ModelOfProtocol<ReplicationLag, ReplicaSet> {
   /// Whether only others have done anything: the phone is theirs then.
   bool shows_visitors() const;
 
+  /// What a comment says, and the letter by which one of a visitor is known on the shelves.
+  Text comment_words(std::uint32_t write) const;
+  static std::string initial_of(std::uint32_t write);
+
   /// What the client knows.
   News news() const;
-  /// "leader-1", which leads first, "replica-1", ...; "Replica 1"; "12 ms, 1 write behind"
+  /// "leader-1", which leads first, "replica-1", ...; "Replica 1"; "12 ms, 1 comment behind"
   static const char* id(NodeId node);
   std::string name(NodeId node) const;
   std::string lag_words(NodeId node) const;
@@ -102,7 +106,9 @@ class ReplicationLag : public ModelOfProtocol<ReplicationLag, ReplicaSet> {
   Control& action(const char* id, Text label, MarkKind kind, void (ReplicaSet::*what)());
   bool full() const;
   void declare_faults();
-  std::string wrote(const distributed::replication::WriteRecord& own) const;
+  /// As the picture has them: “Cute!”, “Aww” (C).
+  std::string comment_name(std::uint32_t write) const;
+  std::string comment_names(const std::vector<std::uint32_t>& writes) const;
   News news_of(const distributed::replication::WriteRecord& write) const;
   News news_of(const distributed::replication::NodeRead& read) const;
   void load_page(const distributed::replication::NodeRead& read);

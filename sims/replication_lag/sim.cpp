@@ -32,8 +32,8 @@ void draw_course(const Canvas& canvas, const Box& box, const ReplicationLag& mod
     const auto lags = lag_course(set.cluster(), node, from, set.now(), steps);
     const double most = *std::max_element(lags.begin(), lags.end());
     chart.y_max = std::max(chart.y_max, static_cast<float>(1100 * most));
-    constexpr const char* names[] = {"L", "1", "2", "3"};
-    chart.series.push_back({names[node], points_of(lags, 1000, 0, length / steps), hues[node]});
+    chart.series.push_back({node == 0 ? texts::leader_letter : number_text(node),
+                            points_of(lags, 1000, 0, length / steps), hues[node]});
   }
   draw_line_chart(canvas, box, chart);
 }

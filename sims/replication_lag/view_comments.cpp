@@ -13,19 +13,15 @@ namespace texts = replication_lag_texts;
 using Shown = ReplicationLag::Shown;
 
 // In places of a shelf: your comments are wide enough for their word, those of others have an initial.
-constexpr float own_places = 2.1f;
+constexpr float worded_pitch = 19.5f;  // the least at which they are
+float places_of_own(const Canvas& canvas) {
+  float places = 2.1f;
+  for (const Text words : texts::your_comments)
+    places = std::max(places, (canvas.text_width(words, TextSize::small) + 7) / worded_pitch);
+  return places;
+}
+
 constexpr float initial_width = 15;  // of a tile, in pixels
-
-std::string initial_of(std::uint32_t write) {
-  return std::string(1, static_cast<char>('A' + (write - 1) % 26));
-}
-
-Text words_of(const ReplicaSet& set, std::uint32_t write) {
-  const std::uint32_t number = write - 1;
-  if (!set.is_own(write)) return texts::their_comments[number % std::size(texts::their_comments)];
-  return texts::your_comments[(number - ReplicaSet::writes_before) %
-                              std::size(texts::your_comments)];
-}
 
 void draw_gap(const Canvas& canvas, const Box& box, ImU32 colour) {
   const ImVec2 corners[] = {box.low(), {box.right(), box.y}, box.high(), {box.x, box.bottom()}};
@@ -57,7 +53,7 @@ void draw_photo(const Canvas& canvas, const Box& box) {
   canvas.ink().AddTriangleFilled(at(-0.15f, 0.24f), at(0.15f, 0.24f), at(0, 0.44f), ground);
 }
 
-void draw_comment(const Canvas& canvas, const Box& row, const ReplicaSet& set,
+void draw_comment(const Canvas& canvas, const Box& row, const ReplicationLag& model,
                   const ReplicationLag::Comment& comment) {
   const Theme& theme = canvas.theme();
   const auto [write, how] = comment;
@@ -65,12 +61,13 @@ void draw_comment(const Canvas& canvas, const Box& row, const ReplicaSet& set,
     draw_gap(canvas, row, theme.red.text);
     return canvas.text(row.centre(), "?", {TextSize::strong, theme.red.text, Align::centre});
   }
-  if (how == Shown::lost || set.is_own(write)) {
-    return draw_datum(canvas, row, words_of(set, write),
+  if (how == Shown::lost || model.set().is_own(write)) {
+    return draw_datum(canvas, row, model.comment_words(write),
                       how == Shown::sending ? theme.orange : theme.blue, how == Shown::lost);
   }
-  draw_datum(canvas, {row.x, row.y, row.height, row.height}, initial_of(write), theme.plain);
-  canvas.text({row.x + row.height + 6, row.centre().y}, words_of(set, write), {TextSize::small});
+  draw_datum(canvas, {row.x, row.y, row.height, row.height}, model.initial_of(write), theme.plain);
+  canvas.text({row.x + row.height + 6, row.centre().y}, model.comment_words(write),
+              {.size = TextSize::small, .room = row.width - row.height - 6});
   if (how == Shown::saved && row.width >= 100) {
     draw_tick(canvas, {row.right() - 7, row.centre().y}, 4.5f, theme.green.text);
   }
@@ -97,7 +94,7 @@ void draw_phone(const Canvas& canvas, const Box& box, const ReplicationLag& mode
   }
   float y = top;
   for (std::size_t i = end - std::min(end, rows); i < end; ++i, y += pitch) {
-    draw_comment(canvas, {glass.x + 1, std::floor(y), glass.width - 2, pitch - 4}, model.set(),
+    draw_comment(canvas, {glass.x + 1, std::floor(y), glass.width - 2, pitch - 4}, model,
                  comments[i]);
   }
 
@@ -106,7 +103,7 @@ void draw_phone(const Canvas& canvas, const Box& box, const ReplicationLag& mode
   const Box foot{glass.x, glass.bottom() - pitch + 2, glass.width, pitch - 2};
   if (status != Shown::there && !waits) canvas.rounded(foot, hue.fill, foot.height / 2);
   canvas.text(foot.centre(), texts::phone_says[static_cast<int>(status)],
-              {TextSize::strong, waits ? theme.text_soft : hue.ink, Align::centre});
+              {TextSize::strong, waits ? theme.text_soft : hue.ink, Align::centre, foot.width - 4});
 }
 
 void draw_shelf(const Canvas& canvas, const Box& box, const ReplicationLag& model, NodeId node) {
@@ -114,7 +111,8 @@ void draw_shelf(const Canvas& canvas, const Box& box, const ReplicationLag& mode
   const ReplicaSet& set = model.set();
   const auto& cluster = set.cluster();
   // Where your words have no room, the oldest of a few comments give theirs up.
-  constexpr float worded_pitch = 19.5f, thin_places = 0.25f;
+  constexpr float thin_places = 0.25f;
+  const float own_places = places_of_own(canvas);
   constexpr std::size_t few = 8;
   std::size_t old = 0;
   const auto places = [&](std::size_t entry, std::uint32_t write) {
@@ -157,7 +155,7 @@ void draw_shelf(const Canvas& canvas, const Box& box, const ReplicationLag& mode
       i < old ? canvas.disc(place.centre(), 1.5f, colour) : canvas.rounded(place, colour, 0);
       continue;
     }
-    std::string words = own ? std::string{words_of(set, write)} : initial_of(write);
+    std::string words = own ? std::string{model.comment_words(write)} : model.initial_of(write);
     // All initials or none: a narrow I would fit where its neighbours do not.
     const float needs = own ? canvas.text_width(words, TextSize::small) + 4 : initial_width;
     if (needs > place.width) words.clear();

@@ -88,7 +88,7 @@ void draw_heading(const Canvas& canvas, ImVec2 at, float room, const Replication
     name = fill(texts::now_leads, {{"node", name}});
     if (canvas.text_width(name, TextSize::small) > room) name = texts::new_leader;
   }
-  canvas.text(at, name, {TextSize::small});
+  canvas.text(at, name, {.size = TextSize::small, .room = room});
   std::string words;
   ImU32 colour = theme.text_soft;
   if (!set.cluster().up(node) || set.cut_off() == node) {
@@ -148,7 +148,7 @@ void draw_site(Canvas& canvas, const Box& area, const ReplicationLag& model) {
         {.centre = places.machines[node],
          .radius = places.radius,
          .hue = leads ? theme.gold : theme.plain,
-         .label = node == 0 ? "L" : number_text(node),
+         .label = node == 0 ? texts::leader_letter : number_text(node),
          .crown = leads,
          .down = down,
          .crown_side = {0, -1.3f},

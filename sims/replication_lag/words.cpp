@@ -43,6 +43,34 @@ std::string ReplicationLag::name(NodeId node) const {
   return protocol_.leader() == 0 ? texts::leader : texts::old_leader;
 }
 
+Text ReplicationLag::comment_words(std::uint32_t write) const {
+  const std::uint32_t number = write - 1;
+  if (!protocol_.is_own(write))
+    return texts::their_comments[number % std::size(texts::their_comments)];
+  return texts::your_comments[(number - ReplicaSet::writes_before) %
+                              std::size(texts::your_comments)];
+}
+
+std::string ReplicationLag::initial_of(std::uint32_t write) {
+  return std::string(1, static_cast<char>('A' + (write - 1) % 26));
+}
+
+std::string ReplicationLag::comment_name(std::uint32_t write) const {
+  return fill(protocol_.is_own(write) ? texts::your_comment : texts::their_comment,
+              {{"words", comment_words(write)}, {"initial", initial_of(write)}});
+}
+
+std::string ReplicationLag::comment_names(const std::vector<std::uint32_t>& writes) const {
+  if (writes.size() > 3) {
+    return fill(texts::many_comments, {{"count", writes.size()},
+                                       {"first", comment_name(writes.front())},
+                                       {"last", comment_name(writes.back())}});
+  }
+  std::vector<std::string> names;
+  for (const std::uint32_t write : writes) names.push_back(comment_name(write));
+  return list_of(names);
+}
+
 std::vector<Lane> ReplicationLag::lanes() const {
   return {{texts::you}, {name(0)}, {name(1)}, {name(2)}, {name(3)}};
 }
@@ -59,16 +87,18 @@ void ReplicationLag::tell(Milliseconds at, const ReplicaSetEvent& event) {
     const auto out = protocol_.outcome(read);
     const auto bad = [&](const char* id, Text words, std::uint32_t missed) {
       record_.mark(at, MarkKind::conflict, id,
-                   fill(words, {{"node", node}, {"read", read.version}, {"write", missed}}), lane);
+                   fill(words, {{"node", node}, {"comment", comment_name(missed)}}), lane);
     };
     if (out.stale) return bad("stale-read", texts::event_stale, out.own);
     if (out.backwards) return bad("read-backwards", texts::event_backwards, out.seen);
     if (out.early) return bad("early-read", texts::event_early, out.sent);
     return record_.mark(at, how.kind, how.id,
-                        fill(how.words, {{"node", node}, {"read", read.version}}), lane);
+                        fill(how.words, {{"node", node}, {"last", comment_name(read.version)}}),
+                        lane);
   }
-  const std::string writes = version_list(event.write ? std::vector{event.write} : event.writes);
-  record_.mark(at, how.kind, how.id, fill(how.words, {{"node", node}, {"writes", writes}}), lane);
+  const std::string comments = comment_names(event.write ? std::vector{event.write} : event.writes);
+  record_.mark(at, how.kind, how.id, fill(how.words, {{"node", node}, {"comments", comments}}),
+               lane);
 }
 
 std::string ReplicationLag::lag_words(NodeId node) const {
@@ -110,12 +140,14 @@ std::string ReplicationLag::losses() const {
   // One node may have dropped what another still has.
   std::erase_if(back, [this](std::uint32_t write) { return is_in_a_log(write); });
   if (lost.empty() && back.empty()) return {};
-  if (lost == back) return fill(texts::lost_and_diverged, {{"writes", version_list(lost)}});
-  const std::string first =
-      lost.empty() ? "" : fill(texts::confirmed_but_lost, {{"writes", version_list(lost)}});
-  if (back.empty()) return first;
-  return phrase(
-      {first, first.empty() ? "" : "; ", fill(texts::diverged, {{"writes", version_list(back)}})});
+  const auto told_of = [this](Text words, const std::vector<std::uint32_t>& writes) {
+    return fill(words, {{"comments", comment_names(writes)}});
+  };
+  if (lost == back) return told_of(texts::lost_and_diverged, lost);
+  if (back.empty()) return told_of(texts::confirmed_but_lost, lost);
+  if (lost.empty()) return told_of(texts::diverged, back);
+  return fill(texts::two_losses, {{"lost", told_of(texts::confirmed_but_lost, lost)},
+                                  {"dropped", told_of(texts::diverged, back)}});
 }
 
 std::vector<Fact> ReplicationLag::facts() const {
@@ -126,7 +158,7 @@ std::vector<Fact> ReplicationLag::facts() const {
   const Fact behind{"furthestMs",
                     texts::furthest_behind,
                     to_milliseconds(protocol_.furthest_behind()),
-                    {"ms", 1, 0}};
+                    {milliseconds_unit.name, 1, 0}};
   const auto count = [](const char* id, Text label, double value) {
     return Fact{id, label, value, plain_number, {}, value > 0 ? Tone::bad : Tone::plain};
   };
@@ -189,10 +221,6 @@ News ReplicationLag::news() const {
   return news_of(reads.back());
 }
 
-std::string ReplicationLag::wrote(const WriteRecord& own) const {
-  return fill(texts::wrote, {{"write", own.number}, {"time", ms_text(ms(own.sent_at))}});
-}
-
 int ReplicationLag::holders(const WriteRecord& write) const {
   int holders = 0;
   for (NodeId node = 0; node < nodes; ++node) {
@@ -203,22 +231,20 @@ int ReplicationLag::holders(const WriteRecord& write) const {
 
 News ReplicationLag::news_of(const WriteRecord& write) const {
   const Time known = write.acknowledged_at;
-  const std::string when = known == never ? std::string{} : ms_text(ms(known));
+  const auto words = [&](Text sentence) {
+    return fill(sentence, {{"comment", comment_name(write.number)},
+                           {"sent", ms_text(ms(write.sent_at))},
+                           {"time", known == never ? "" : ms_text(ms(known))},
+                           {"copies", holders(write)},
+                           {"all", nodes}});
+  };
   if (known == never) {
-    if (write.lost)
-      return {Tone::bad, texts::write_is_gone, fill(texts::gone_untold, {{"wrote", wrote(write)}})};
-    return {
-        Tone::plain, write.confirmed ? texts::done_comes : texts::not_confirmed,
-        fill(texts::had_by, {{"wrote", wrote(write)}, {"copies", holders(write)}, {"all", nodes}})};
+    if (write.lost) return {Tone::bad, texts::write_is_gone, words(texts::gone_untold)};
+    return {Tone::plain, write.confirmed ? texts::done_comes : texts::not_confirmed,
+            words(texts::had_by)};
   }
-  if (write.lost) {
-    return {Tone::bad, texts::write_is_lost,
-            fill(texts::lost_though_told, {{"wrote", wrote(write)}, {"time", when}})};
-  }
-  return {
-      Tone::good, texts::confirmed,
-      fill(texts::told_at,
-           {{"wrote", wrote(write)}, {"time", when}, {"copies", holders(write)}, {"all", nodes}})};
+  if (write.lost) return {Tone::bad, texts::write_is_lost, words(texts::lost_though_told)};
+  return {Tone::good, texts::confirmed, words(texts::told_at)};
 }
 
 News ReplicationLag::news_of(const NodeRead& read) const {
@@ -230,18 +256,23 @@ News ReplicationLag::news_of(const NodeRead& read) const {
     return {Tone::bad, texts::no_answer, fill(why, {{"node", node}})};
   }
   const auto out = protocol_.outcome(read);
-  const std::string answer =
-      fill(texts::answered,
-           {{"node", node}, {"read", read.version}, {"time", ms_text(ms(read.answered_at))}});
-  const auto beside = [&](const std::string& before) { return phrase({before, "; ", answer}); };
   const auto& writes = protocol_.cluster().writes();
+  const std::string last = comment_name(read.version), time = ms_text(ms(read.answered_at));
+  const auto without = [&](Text sentence, std::uint32_t missed) {
+    return fill(sentence, {{"comment", comment_name(missed)},
+                           {"sent", ms_text(ms(writes[missed - 1].sent_at))},
+                           {"node", node},
+                           {"last", last},
+                           {"time", time}});
+  };
   if (out.stale) {
-    const WriteRecord& own = writes[out.own - 1];
-    return {Tone::bad, own.lost ? texts::write_is_lost : texts::stale_read, beside(wrote(own))};
+    return {Tone::bad, writes[out.own - 1].lost ? texts::write_is_lost : texts::stale_read,
+            without(texts::answered_without, out.own)};
   }
-  if (out.backwards)
-    return {Tone::bad, texts::back_in_time, beside(fill(texts::had_read, {{"seen", out.seen}}))};
-  if (out.early) return {Tone::bad, texts::early_read, beside(wrote(writes[out.sent - 1]))};
+  if (out.backwards) return {Tone::bad, texts::back_in_time, without(texts::had_read, out.seen)};
+  if (out.early) return {Tone::bad, texts::early_read, without(texts::answered_without, out.sent)};
+  const std::string answer =
+      fill(texts::answered, {{"node", node}, {"last", last}, {"time", time}});
   if (out.sees_last) return {Tone::good, texts::sees_write, answer};
   return {Tone::plain, texts::was_answered, answer};
 }
@@ -249,20 +280,25 @@ News ReplicationLag::news_of(const NodeRead& read) const {
 std::string ReplicationLag::describe() const {
   const News now = news();
   const SingleLeader& cluster = protocol_.cluster();
-  std::string text = fill(texts::situation, {{"head", now.head},
-                                             {"words", now.words},
-                                             {"mode", mode_ids[static_cast<int>(settings_.mode)]}});
-  append(text, {cluster.degraded() ? texts::after_timeout : "", ". "});
+  const bool gave_up = cluster.degraded() && settings_.mode == ReplicationMode::semi_synchronous;
+  std::string text = phrase(
+      {fill(texts::situation, {{"head", now.head}, {"words", now.words}}), " ",
+       gave_up ? texts::told_after_timeout : texts::modes_told[static_cast<int>(settings_.mode)],
+       " "});
   for (NodeId node = 0; node < nodes; ++node) {
     const bool leads_now = node == protocol_.leader() && node > 0 && cluster.up(node);
-    const std::string called = phrase({name(node), leads_now ? texts::now_leader : "",
-                                       protocol_.cut_off() == node ? texts::cut_off : ""});
-    text += fill(texts::position, {{"node", called},
-                                   {"position", cluster.log(node).size()},
-                                   {"applied", cluster.applied(node)},
-                                   {"lag", lag_words(node)}});
+    const std::string called =
+        leads_now ? fill(texts::now_leads, {{"node", name(node)}}) : name(node);
+    append(text, {fill(texts::position, {{"node", called},
+                                         {"position", cluster.log(node).size()},
+                                         {"applied", cluster.applied(node)},
+                                         {"lag", lag_words(node)}}),
+                  " "});
   }
-  if (const std::string lost = losses(); !lost.empty()) append(text, {lost, ". "});
+  if (const auto cut = protocol_.cut_off())
+    append(text, {fill(texts::told_cut_off, {{"node", name(*cut)}}), " "});
+  if (const std::string lost = losses(); !lost.empty())
+    append(text, {fill(texts::losses_told, {{"losses", lost}}), " "});
   std::vector<Fact> facts = this->facts();
   if (protocol_.failovers() == 0) {
     std::erase_if(facts, [](const Fact& fact) { return fact.id == "lostWrites"; });
@@ -272,7 +308,7 @@ std::string ReplicationLag::describe() const {
 
 std::vector<Fact> ReplicationLag::averages() const {
   const LagStudy& study = this->study();
-  constexpr Unit ms{"ms", 1000, 0}, writes{stage_texts::unit_writes, 1, 1};
+  constexpr Unit ms{milliseconds_unit.name, 1000, 0}, writes{stage_texts::unit_writes, 1, 1};
   const Fact lost{"meanLoss", texts::mean_loss, study.mean_loss, writes, study.mean_loss_law};
   if (!study.steady) return {lost};
   const SessionTrial &plain = study.trials[0], &waits = study.trials[3];
@@ -285,7 +321,7 @@ std::vector<Fact> ReplicationLag::averages() const {
 std::string ReplicationLag::explored() const {
   return fill(texts::replicas_are_busy,
               {{"share", percent_text(utilisation(protocol_.settings().load()))}}) +
-         facts_in_words(averages());
+         " " + facts_in_words(averages());
 }
 
 }  // namespace microsims

@@ -68,7 +68,7 @@ test('after a stale read the phone is red, and the summary says what was written
   const before = await painted(page, LIGHT.red);
   await advance(page, 0.1);
   expect(await painted(page, LIGHT.red)).toBeGreaterThan(before + 3000);
-  expect(await described(page)).toContain('Stale read: You wrote v3 at 0\u00a0ms; Replica 2 answered v2 at 20\u00a0ms');
+  expect(await described(page)).toContain('Stale read: You sent “Cute!” at 0\u00a0ms; Replica 2 sent the page up to “Name?” (B) at 20\u00a0ms');
   expect((await state(page)).reads).toMatchObject([{ version: 2, from: 'replica-2', ownLatest: 3, stale: true }]);
 });
 
@@ -84,7 +84,7 @@ test('a comment is blue on each machine whose readers see it', async ({ page }) 
 test('a crash loses a confirmed write, which comes back when a click restarts the old leader', async ({ page }) => {
   await open(page, '?paused=1&seed=1&do=write@0,crash-leader@1,write@2&at=4');
   expect(await state(page)).toMatchObject({ leader: 'replica-1', lost: [3] });
-  expect(await described(page)).toContain('Confirmed but lost: v3');
+  expect(await described(page)).toContain('Called “Saved”, but lost: “Cute!”');
   await toggleBy(page, 'mouse', 'leader-1');
   await expect.poll(async () => (await state(page)).nodes[0]!.up).toBe(true);
   await advance(page, 30);

@@ -103,7 +103,8 @@ TEST_CASE("A read older than what this client wrote is stale and says so", "[rep
   const ReplicationLag& lag = model(*session);
   CHECK(lag.news().tone == Tone::bad);
   CHECK(lag.news().head == "Stale read");
-  CHECK(lag.news().words == "You wrote v3 at 0\u00a0ms; Replica 2 answered v2 at 20\u00a0ms");
+  CHECK(lag.news().words ==
+        "You sent “Cute!” at 0\u00a0ms; Replica 2 sent the page up to “Name?” (B) at 20\u00a0ms");
   CHECK_THAT(lag.describe(), ContainsSubstring(lag.news().words));
   CHECK_THAT(
       state(lag),
@@ -143,13 +144,13 @@ TEST_CASE("A read goes where it is told to, and of the leader it is fresh", "[re
   }
 }
 
-TEST_CASE("Each replica's lag is told in milliseconds and in writes", "[replication-lag]") {
+TEST_CASE("Each replica's lag is told in milliseconds and in comments", "[replication-lag]") {
   ReplicationLag lag{1};
   press(lag, "write");
   lag.advance(0.5);
   press(lag, "write");
   lag.advance(0.75);  // 25 ms
-  CHECK(lag.lag_words(1) == "20\u00a0ms, 2 writes behind");
+  CHECK(lag.lag_words(1) == "20\u00a0ms, 2 comments behind");
   CHECK(lag.lag_words(0) == "leads");
   lag.advance(long_enough);
   CHECK(lag.lag_words(1) == "in step now");
@@ -163,8 +164,8 @@ TEST_CASE("After a crash the replica with the least lag leads; lost and diverged
   press(lag, "crash-leader");
   CHECK_THAT(state(lag), ContainsSubstring(R"("leader":"replica-1")"));
   CHECK_THAT(state(lag), ContainsSubstring(R"("lost":[3],"diverged":[])"));
-  CHECK(lag.news().head == "Your write is lost");
-  CHECK(lag.losses() == "Confirmed but lost: v3");
+  CHECK(lag.news().head == "Your comment is lost");
+  CHECK(lag.losses() == "Called “Saved”, but lost: “Cute!”");
   CHECK(count_events(lag, "promoted") == 1);
   CHECK(count_events(lag, "lost") == 1);
   press(lag, "write");
@@ -172,7 +173,7 @@ TEST_CASE("After a crash the replica with the least lag leads; lost and diverged
   play::set(lag, "leader-1", "true");
   lag.advance(long_enough);
   CHECK_THAT(state(lag), ContainsSubstring(R"("lost":[3],"diverged":[3])"));
-  CHECK(lag.losses() == "Lost, and dropped from a log: v3");
+  CHECK(lag.losses() == "Lost, and dropped from a log: “Cute!”");
   CHECK_FALSE(lag.moving());
 }
 
@@ -263,7 +264,7 @@ TEST_CASE("A remedy of the client holds in the run too", "[replication-lag]") {
     return model(*session).news();
   };
   CHECK(news("none").tone == Tone::bad);
-  CHECK(news("leader-after-write").words == "Leader answered v3 at 20\u00a0ms");
+  CHECK(news("leader-after-write").words == "Leader sent the page up to “Cute!” at 20\u00a0ms");
   CHECK(news("leader").tone == Tone::good);
   CHECK(news("wait-for-position").tone == Tone::good);
 }
@@ -324,7 +325,7 @@ TEST_CASE(
   CHECK(session.model().moment() == "only-leader-has-it");
   CHECK(session.hint().control == "crash-leader");
   press(session, "crash-leader");
-  CHECK(model(session).news().head == "Your write is lost");
+  CHECK(model(session).news().head == "Your comment is lost");
 }
 
 TEST_CASE("Semi-synchronous, the clock holds while some have the write, and a crash keeps it",
@@ -336,21 +337,21 @@ TEST_CASE("Semi-synchronous, the clock holds while some have the write, and a cr
   for (int i = 0; i < 400 && session.running(); ++i) session.tick(0.25);
   CHECK(session.at_moment());
   CHECK(session.model().moment() == "some-have-it");
-  CHECK_THAT(model(session).news().words, ContainsSubstring("3 of 4 nodes have it"));
+  CHECK_THAT(model(session).news().words, ContainsSubstring("3 of 4 machines have it"));
   press(session, "crash-leader");
   REQUIRE_FALSE(session.advance(long_enough));
   CHECK(model(session).set().lost().empty());
   // What lies on a node that is down does not count.
-  CHECK_THAT(model(session).news().words, ContainsSubstring("3 of 4 nodes have it"));
+  CHECK_THAT(model(session).news().words, ContainsSubstring("3 of 4 machines have it"));
 }
 
-TEST_CASE("While “done” travels, that is said", "[replication-lag]") {
+TEST_CASE("While “Saved” travels, that is said", "[replication-lag]") {
   microsims::Session session{sim, 1};
   press(session, "write");
   REQUIRE_FALSE(session.advance(0.1));
-  CHECK(model(session).news().head == "Not confirmed yet");
+  CHECK(model(session).news().head == "Not “Saved” yet");
   REQUIRE_FALSE(session.advance(0.3));
-  CHECK(model(session).news().head == "“Done” is on its way to you");
+  CHECK(model(session).news().head == "“Saved” is on its way to you");
 }
 
 TEST_CASE("A read of what was not confirmed yet is not called fresh", "[replication-lag]") {
@@ -362,8 +363,8 @@ TEST_CASE("A read of what was not confirmed yet is not called fresh", "[replicat
     REQUIRE_FALSE(played.advance(0.6));
     const auto news = model(played).news();
     CHECK(news.tone == Tone::bad);
-    CHECK(news.head == "You asked before your write was confirmed");
-    CHECK_THAT(news.words, ContainsSubstring("Replica 2 answered v2"));
+    CHECK(news.head == "You reloaded before your phone said “Saved”");
+    CHECK_THAT(news.words, ContainsSubstring("Replica 2 sent the page up to “Name?”"));
   }
 }
 
@@ -375,7 +376,7 @@ TEST_CASE("What is lost, and what has diverged, is only named where there is any
                                   "leader-1=true@1&at=20");
   const ReplicationLag& lag = model(*session);
   CHECK(lag.set().lost().empty());
-  CHECK(lag.losses() == "Dropped from a log: v3");
+  CHECK(lag.losses() == "Dropped from a log: “Cute!”");
 }
 
 TEST_CASE("Picture, timeline and space-time view have one clock, in slow motion and in time-lapse",
@@ -427,7 +428,7 @@ TEST_CASE("What a crashed leader had sent is refused, and not called dropped whi
   // Replicas 2 and 3 had it for a moment.
   CHECK(lag.set().diverged() == std::vector<std::uint32_t>{3});
   CHECK(lag.hint().words == "Click Old leader to restart it.");
-  CHECK(lag.losses() == "Confirmed but lost: v3");
+  CHECK(lag.losses() == "Called “Saved”, but lost: “Cute!”");
   std::string refused;
   for (const Message& message : lag.record().messages()) {
     if (message.fate == Delivery::refused) append(refused, {message.from, "-", message.to, " "});
@@ -491,7 +492,7 @@ TEST_CASE("An old leader that still has a lost write is not in step", "[replicat
   CHECK_THAT(lag.hint().news, ContainsSubstring("no copy reached the new leader"));
   lag.advance(long_enough);
   play::set(lag, "leader-1", "true");
-  CHECK(lag.lag_words(0) == "has 1 lost write");
+  CHECK(lag.lag_words(0) == "has 1 lost comment");
   lag.advance(long_enough);
   CHECK(lag.lag_words(0) == "in step now");
   CHECK(lag.hint().control == "mode");

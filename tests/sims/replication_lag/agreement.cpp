@@ -1,0 +1,28 @@
+// What is said agrees with the picture, over random play.
+
+#include <regex>
+
+#include "../wander.hpp"
+#include "replication_lag/model.hpp"
+
+using namespace microsims;
+
+TEST_CASE("Events and description name comments as the picture does", "[replication-lag]") {
+  const std::regex version{R"(\bv\d|“done”)"};
+  int stale = 0;
+  play::wander<ReplicationLag>("replication-lag", 20, [&](const ReplicationLag& lag) {
+    CHECK_FALSE(std::regex_search(lag.describe(), version));
+    const auto& marks = lag.record().marks();
+    if (marks.empty()) return;
+    CHECK_FALSE(std::regex_search(marks.back().words, version));
+    if (marks.back().id != "stale-read") return;
+    ++stale;
+    // "Your comment is gone"
+    const auto comments = lag.page().comments;
+    CHECK(std::any_of(comments.begin(), comments.end(), [](const ReplicationLag::Comment& comment) {
+      return comment.how == ReplicationLag::Shown::gone ||
+             comment.how == ReplicationLag::Shown::lost;
+    }));
+  });
+  CHECK(stale > 0);
+}
