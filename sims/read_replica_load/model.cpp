@@ -161,8 +161,15 @@ bool ReadReplicaLoad::turns_away(bool writers) const {
     const auto load = load_of(options_, node);
     const bool serves = writers ? node == 0 && load.writes > 0 : load.reads > 0;
     if (serves && is_swamped(node)) return true;
-    // The leader takes no write while the log of a replica is full.
-    if (writers && 4 * line(node).log >= 3 * options_.log_limit) return true;
+  }
+  return writers && holds_writes_back();
+}
+
+// The leader takes no write while the log of a replica is full.
+bool ReadReplicaLoad::holds_writes_back() const {
+  if (nothing_measured() || test_.trouble() == Trouble::none) return false;
+  for (std::uint32_t node = 0; node <= options_.replicas; ++node) {
+    if (4 * line(node).log >= 3 * options_.log_limit) return true;
   }
   return false;
 }
@@ -181,17 +188,17 @@ double ReadReplicaLoad::limit() const {
 void ReadReplicaLoad::compare_routings() {
   trials_.clear();
   Options options = options_;
-  std::string means;
+  std::vector<std::string> means;
   const auto measured = seconds(requests_of_trial / options.traffic.mean_rate);
   for (int routing = 0; routing < routings; ++routing) {
     options.routing = static_cast<Routing>(routing);
     const Tally tally = try_out(options, Generator{seed_}, measured / 8, measured);
     trials_.push_back({tally.mean_ms(), tally.latencies.quantile(0.99)});
-    append(means,
-           {routing == 0 ? "" : ", ", routing_label(routing), " ", number_text(tally.mean_ms())});
+    means.push_back(fill(texts::routing_and_mean, {{"routing", routing_label(routing)},
+                                                   {"mean", number_text(tally.mean_ms())}}));
   }
   record_.mark(now(), MarkKind::settled, "compared",
-               fill(texts::event_compared, {{"means", means}}));
+               fill(texts::event_compared, {{"means", list_of(means)}}));
 }
 
 // Each number of replicas under the load that is the most it can bear by law.

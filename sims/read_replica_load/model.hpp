@@ -50,6 +50,8 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   }
   /// Whether people who write, or people who read, get errors.
   bool turns_away(bool writers) const;
+  /// Whether the leader refuses writes for which it may have time, because a replica is too far behind.
+  bool holds_writes_back() const;
 
   /// Requests a second at the present mix that these many replicas can bear if none is slow; the same
   /// times the leader alone; and what that comes to with ever more of them.

@@ -38,7 +38,7 @@ void draw_worth(const Canvas& canvas, const Box& box, const ReadReplicaLoad& mod
   const std::string title =
       fill(in_theory ? texts::could_do : texts::can_do,
            {{"count", model.nodes()}, {"times", number_text(model.speedup(replicas), 1)}});
-  canvas.text({box.x, box.y + 9}, title, {.size = TextSize::strong});
+  canvas.text({box.x, box.y + 9}, title, {.size = TextSize::strong, .room = box.width});
   const std::string rate = fill(box.width < 500 ? texts::together_short : texts::together,
                                 {{"rate", number_text(together, 0)}});
   if (canvas.text_width(title, TextSize::strong) + canvas.text_width(rate, TextSize::small) + 6 <
@@ -104,12 +104,13 @@ void draw_people(const Canvas& canvas, const Box& box, const ReadReplicaLoad& mo
                                    {photo.right() - 3, photo.bottom()}, theme.green.fill);
     glass = {photo.right(), glass.y, glass.right() - photo.right(), glass.height};
   }
-  canvas.text(glass.centre(),
-              fails   ? texts::screen_error
-              : stale ? texts::screen_stale
-              : write ? texts::screen_writes
-                      : texts::screen_reads,
-              {TextSize::small, fails || stale ? theme.red.text : theme.text, Align::centre});
+  canvas.text(
+      glass.centre(),
+      fails   ? texts::screen_error
+      : stale ? texts::screen_stale
+      : write ? texts::screen_writes
+              : texts::screen_reads,
+      {TextSize::small, fails || stale ? theme.red.text : theme.text, Align::centre, glass.width});
 }
 
 // What waits for a machine is piled on it; the pile grows with the root of its number.
@@ -156,25 +157,36 @@ void draw_server(const Canvas& canvas, const Rack& rack, int pile_rows,
 
   const std::string name = ReadReplicaLoad::node_name(static_cast<int>(node));
   const float foot = at.y + rack.radius;
+  const auto fits = [&](std::string_view words) {
+    return canvas.text_width(words, TextSize::small) + 6 <= rack.pitch;
+  };
+  const bool crowded = !fits(ReadReplicaLoad::node_name(model.nodes() - 1));
   canvas.text({at.x, foot + 11},
-              node > 0 && rack.pitch < 66 ? fill(texts::replica_short, {{"number", node}}) : name,
-              {.size = TextSize::small, .align = Align::centre});
+              node > 0 && crowded ? fill(texts::replica_short, {{"number", node}}) : name,
+              {.size = TextSize::small, .align = Align::centre, .room = rack.pitch});
+  const bool held_back = node == 0 && model.holds_writes_back();
   if (!model.nothing_measured()) {
     const std::string busy = percent_text(figures.busy(), 0);
+    std::string words = fill(texts::busy_held_back, {{"share", busy}});
+    if (!held_back || !fits(words)) {
+      words = fits(fill(texts::busy, {{"share", percent_text(1, 0)}}))
+                  ? fill(texts::busy, {{"share", busy}})
+                  : busy;
+    }
     canvas.text(
-        {at.x, foot + name_line + 8}, rack.pitch < 80 ? busy : fill(texts::busy, {{"share", busy}}),
+        {at.x, foot + name_line + 8}, words,
         {TextSize::small, full ? theme.red.text : theme.text_soft, Align::centre, rack.pitch - 1});
   }
   if (!canvas.pointed_at(at, rack.radius)) return;
   const auto predicted = model.predicted_busy(static_cast<int>(node));
-  const std::string law =
-      predicted ? fill(texts::node_predicted, {{"busy", percent_text(*predicted)}}) : std::string{};
-  canvas.tooltip(fill(texts::node_tip, {{"node", name},
-                                        {"busy", percent_text(figures.busy())},
-                                        {"predicted", law},
-                                        {"reads", percent_text(figures.reading)},
-                                        {"writes", percent_text(figures.writing)},
-                                        {"line", waiting.all()}}));
+  const std::string tip = fill(predicted ? texts::node_tip_with_law : texts::node_tip,
+                               {{"node", name},
+                                {"busy", percent_text(figures.busy())},
+                                {"predicted", percent_text(predicted.value_or(0))},
+                                {"reads", percent_text(figures.reading)},
+                                {"writes", percent_text(figures.writing)},
+                                {"line", waiting.all()}});
+  canvas.tooltip(held_back ? phrase({tip, "\n", texts::held_back_tip}) : tip);
 }
 
 // Where the next request is on a way, 0 to 1; ways take turns.
@@ -252,7 +264,8 @@ void draw_site(const Canvas& canvas, const Box& area, const ReadReplicaLoad& mod
   draw_legend(canvas, {inner.x, area.bottom() - 25, inner.width, 22},
               {{Sign::square, theme.orange, texts::key_writes, texts::key_writes_short},
                {Sign::square, theme.blue, texts::key_reads, texts::key_reads_short},
-               {Sign::square, theme.green, texts::key_capacity}});
+               {Sign::square, theme.green,
+                inner.width < 500 ? texts::key_capacity : texts::key_gains, texts::key_capacity}});
   for (std::uint32_t i = 0; i < streams.size() && model.test().under_load(); ++i) {
     draw_pulse(canvas, streams[i].way, share_on_way(model, i), *streams[i].hue);
   }

@@ -17,7 +17,7 @@ namespace texts = read_replica_load_texts;
 
 namespace {
 
-constexpr Unit per_second{"/s", 1, 0}, times{"×", 1, 2};
+constexpr Unit per_second{texts::per_second, 1, 0}, times{texts::unit_times, 1, 2};
 
 std::optional<double> in_ms(std::optional<double> seconds) {
   return seconds ? std::optional{1e3 * *seconds} : std::nullopt;
@@ -157,28 +157,31 @@ std::string ReadReplicaLoad::describe() const {
                                              {"share", percent(options_.read_share)},
                                              {"count", options_.replicas}});
   const bool flows = test_.under_load();
-  text +=
-      nothing_measured()
+  const auto add = [&text](std::string_view sentence) { append(text, {" ", sentence}); };
+  add(nothing_measured()
           ? std::string{law_holds() ? texts::no_load : texts::no_load_no_law}
-          : fill(
-                flows ? texts::measured_so_far : texts::measured_all,
-                {{"time", seconds_text(distributed::simulation::to_seconds(test_.measured()), 0)}});
+          : fill(flows ? texts::measured_so_far : texts::measured_all,
+                 {{"time",
+                   seconds_text(distributed::simulation::to_seconds(test_.measured()), 0)}}));
   for (std::uint32_t node = 0; node < test_.database().nodes(); ++node) {
-    const std::string name = node == 0 ? texts::the_leader : node_name(static_cast<int>(node));
+    const std::string name = node_name(static_cast<int>(node));
     if (nothing_measured()) {
       const auto busy = predicted_busy(static_cast<int>(node));
-      if (busy) text += fill(texts::will_be_busy, {{"node", name}, {"share", percent(*busy)}});
+      if (busy)
+        add(fill(node == 0 ? texts::leader_will_be_busy : texts::will_be_busy,
+                 {{"node", name}, {"share", percent(*busy)}}));
       continue;
     }
     const auto at = test_.figures(node);
-    text += fill(texts::is_busy, {{"node", name},
-                                  {"share", percent(at.busy())},
-                                  {"writing", percent(at.writing)},
-                                  {"line", test_.waiting(node).all()}});
+    add(fill(node == 0 ? texts::leader_is_busy : texts::is_busy,
+             {{"node", name},
+              {"share", percent(at.busy())},
+              {"writing", percent(at.writing)},
+              {"line", test_.waiting(node).all()}}));
   }
   append(text, {" ", facts_in_words(table()), " ", told({"ceiling"})});
-  if (troubled_by(Trouble::storm)) text += flows ? texts::in_a_storm : texts::was_in_a_storm;
-  if (troubled_by(Trouble::refusing)) text += flows ? texts::lines_full : texts::lines_were_full;
+  if (troubled_by(Trouble::storm)) add(flows ? texts::in_a_storm : texts::was_in_a_storm);
+  if (troubled_by(Trouble::refusing)) add(flows ? texts::lines_full : texts::lines_were_full);
   return text;
 }
 
@@ -200,9 +203,9 @@ std::string ReadReplicaLoad::explored() const {
   if (guess_) append(text, {" ", guess_told()});
   int routing = 0;
   for (const Trial& trial : trials_) {
-    text += fill(texts::trial_told, {{"routing", routing_label(routing++).view()},
-                                     {"mean", number_text(trial.mean)},
-                                     {"most", number_text(trial.p99)}});
+    append(text, {" ", fill(texts::trial_told, {{"routing", routing_label(routing++).view()},
+                                                {"mean", number_text(trial.mean)},
+                                                {"most", number_text(trial.p99)}})});
   }
   return text;
 }
@@ -265,11 +268,12 @@ Hint ReadReplicaLoad::hint() const {
       return {.news = fill(texts::writes_too_many, {{"writes", number_text(writes, 0)}}),
               .ending = true};
     }
-    Hint hint =
-        relief(hopeless ? fill(texts::writes_fill, {{"writes", number_text(writes, 0)}}) : news,
-               retries_  ? 0.2
-               : bursts_ ? 0.45
-                         : 0.9);
+    Hint hint = relief(hopeless ? fill(texts::writes_fill,
+                                       {{"writes", number_text(writes, 0)}, {"most", service_rate}})
+                                : news,
+                       retries_  ? 0.2
+                       : bursts_ ? 0.45
+                                 : 0.9);
     hint.ending = hopeless;
     return hint;
   }

@@ -1,0 +1,31 @@
+// What is said agrees with the picture, over random play.
+
+#include "../keys.hpp"
+#include "../wander.hpp"
+#include "read_replica_load/model.hpp"
+#include "read_replica_load/texts.hpp"
+
+using namespace microsims;
+
+TEST_CASE("Too many writes are told, also where the leader has time and holds them back",
+          "[read-replica-load]") {
+  const play::ShowKeys keys{*find_sim("read-replica-load")};
+  int filled = 0;
+  play::wander<ReadReplicaLoad>("read-replica-load", 6, [&](const ReadReplicaLoad& sim) {
+    const auto& options = sim.options();
+    if (sim.holds_writes_back()) CHECK(options.replicas > 0);
+    if (!play::says(sim.hint().news, read_replica_load_texts::writes_fill)) return;
+    ++filled;
+    CHECK(options.traffic.mean_rate * (1 - options.read_share) >= ReadReplicaLoad::service_rate);
+  });
+  CHECK(filled > 0);
+
+  ReadReplicaLoad sim{1};
+  play::set(sim, "read-share", "49");
+  play::set(sim, "replicas", "1");
+  play::press(sim, "measure");
+  sim.advance(10);
+  REQUIRE(sim.turns_away(true));
+  REQUIRE(sim.test().figures(0).busy() < 0.9);
+  CHECK(sim.holds_writes_back());
+}
