@@ -18,16 +18,16 @@ using distributed::growth::Setup;
 
 constexpr float line_of_words = 16;
 
-// Name, value and promise. Where there is no room for the promise, pointing tells it.
-void draw_gauge(const Canvas& canvas, const Box& box, const GrowADatabase& model,
-                const Fact& fact) {
+// Name, value and promise. Pointing tells what it measures, and the promise for which there may be no room.
+void draw_gauge(const Canvas& canvas, const Box& box, const GrowADatabase& model, const Fact& fact,
+                Text tip) {
   const Theme& theme = canvas.theme();
   const std::string_view id = fact.id;
   // The cost is known at once; all else has to be measured.
   const bool old = model.measuring() && id != "costPerHour", bad = fact.tone == Tone::bad && !old;
-  const float x = box.centre().x;
+  const float x = box.centre().x, room = box.width - 4;
   canvas.framed(box, theme.card, bad ? theme.red.text : theme.card_edge, 6, bad ? 2 : 1);
-  canvas.soft_text({x, box.y + 10}, fact.label, Align::centre);
+  canvas.soft_text({x, box.y + 10}, fact.label, Align::centre, room);
   // Writes at risk are those of a stretch of time, which does not depend on how many there are.
   canvas.text(
       {x, box.y + 27},
@@ -39,29 +39,34 @@ void draw_gauge(const Canvas& canvas, const Box& box, const GrowADatabase& model
        bad   ? theme.red.text
        : old ? theme.text_soft
              : theme.text,
-       Align::centre});
-  const std::string goal =
-      id == "p99Ms" && bad && model.is_rising() ? texts::rising : goal_text(model, id);
+       Align::centre, room});
+  const bool rises = id == "p99Ms" && bad && model.is_rising();
+  const std::string limit = rises ? texts::rising : goal_text(model, id);
+  const bool is_goal = !rises && (id != "costPerHour" || model.budget() > 0);
+  const std::string goal = is_goal ? fill(texts::goal, {{"limit", limit}}) : limit;
   if (box.height > 50) {
-    canvas.soft_text({x, box.y + 44}, goal, Align::centre);
-  } else if (canvas.pointed_at(box)) {
-    canvas.tooltip(goal);
+    canvas.soft_text({x, box.y + 44},
+                     canvas.text_width(goal, TextSize::small) <= room ? goal : limit, Align::centre,
+                     room);
   }
+  if (canvas.pointed_at(box)) canvas.tooltip(phrase({tip, "\n", goal}));
 }
 
 // A phone has room for the cost and two others: those that are broken come before the rest.
 void draw_gauges(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
   constexpr float gap = 4;
   std::vector<Fact> facts = model.facts();
+  std::vector<Text> tips{std::begin(texts::gauge_tips), std::end(texts::gauge_tips)};
   while (box.width < 540 && facts.size() > 3) {
     auto spare = facts.end() - 2;
     while (spare != facts.begin() && spare->tone == Tone::bad) --spare;
+    tips.erase(tips.begin() + (spare - facts.begin()));
     facts.erase(spare);
   }
   const float pitch = (box.width + gap) / static_cast<float>(facts.size());
   float x = box.x;
-  for (const Fact& fact : facts) {
-    draw_gauge(canvas, {x, box.y, pitch - gap, box.height}, model, fact);
+  for (std::size_t i = 0; i < facts.size(); ++i) {
+    draw_gauge(canvas, {x, box.y, pitch - gap, box.height}, model, facts[i], tips[i]);
     x += pitch;
   }
 }
@@ -69,13 +74,15 @@ void draw_gauges(const Canvas& canvas, const Box& box, const GrowADatabase& mode
 // Each remedy that was applied, with how much of it there is.
 std::string equipment_of(const Setup& setup) {
   std::string list = fill(texts::has_cores, {{"count", setup.cores}});
-  if (setup.replicas > 0)
-    append(list, {", ", fill(texts::has_replicas, {{"count", setup.replicas}})});
-  if (setup.shards > 1) append(list, {", ", fill(texts::has_shards, {{"count", setup.shards}})});
+  const auto add = [&list](std::string_view next) {
+    list = fill(stage_texts::list, {{"before", list}, {"next", next}});
+  };
+  if (setup.replicas > 0) add(fill(texts::has_replicas, {{"count", setup.replicas}}));
+  if (setup.shards > 1) add(fill(texts::has_shards, {{"count", setup.shards}}));
   for (const Remedy remedy : all_remedies) {
     if (is_counted(remedy) || amount_of(setup, remedy) == 0) continue;
-    append(list, {", ", texts::remedies[static_cast<int>(remedy)].label});
-    if (remedy == Remedy::quorum && setup.replicas == 0) list += texts::has_idle_quorum;
+    const bool idle = remedy == Remedy::quorum && setup.replicas == 0;
+    add(idle ? texts::has_idle_quorum : texts::remedies[static_cast<int>(remedy)].label);
   }
   return fill(texts::shop_has, {{"list", list}});
 }

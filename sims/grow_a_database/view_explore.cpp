@@ -64,7 +64,7 @@ std::string goal_text(const GrowADatabase& model, std::string_view gauge) {
   if (gauge == "atRisk") return at_most(stretch_text(goals.at_risk_seconds));
   if (gauge != "costPerHour") return {};
   if (model.budget() == 0) return texts::no_goal;
-  return at_most(phrase({number_text(model.budget(), 2), " $"}));
+  return at_most(fill(texts::dollars, {{"amount", number_text(model.budget(), 2)}}));
 }
 
 void draw_map(const Canvas& canvas, const Box& box, const GrowADatabase& model) {

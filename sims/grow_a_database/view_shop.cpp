@@ -35,10 +35,10 @@ void draw_you(const Canvas& canvas, const Box& box, const GrowADatabase::Line& l
               : line.slow  ? texts::screen_slow
               : line.stale ? texts::screen_stale
                            : texts::screen_ordered,
-              {TextSize::small, hue.ink, Align::centre});
+              {TextSize::small, hue.ink, Align::centre, button.width});
   const float room = button.y - glass.y - 20, size = std::min(room - 8, 0.42f * glass.width);
   canvas.text({glass.centre().x, button.y - 11}, texts::screen_product,
-              {TextSize::small, 0, Align::centre});
+              {TextSize::small, 0, Align::centre, glass.width});
   if (size < 12) return;
   const Box mug{glass.centre().x - 0.6f * size, glass.y + (room - size) / 2, 0.9f * size, size};
   const ImU32 colour = refused || line.slow ? theme.track : theme.teal.fill;
@@ -88,9 +88,10 @@ ImVec2 draw_customers(const Canvas& canvas, const Box& box, int rows, const Grow
   const std::string away = fill(
       texts::turned_away, {{"share", percent_text(line.refused, line.refused < 0.01 ? 1 : 0)}});
   const std::string rate = number_text(model.database().demand().requests, 0);
+  const std::string arriving = fill(texts::arriving, {{"requests", rate}});
+  const bool tight = told && canvas.text_width(arriving + away, TextSize::small) + 12 > box.width;
   canvas.soft_text({box.x, y},
-                   fill(told && box.width < 300 ? texts::arriving_short : texts::arriving,
-                        {{"requests", rate}}));
+                   tight ? fill(texts::arriving_short, {{"requests", rate}}) : arriving);
   if (told) canvas.text({box.right(), y}, away, {TextSize::small, theme.red.text, Align::right});
   return place(0);
 }
@@ -139,23 +140,28 @@ void draw_machine(const Canvas& canvas, ImVec2 at, float radius, const GrowAData
                               : refused >= 1
                                   ? fill(texts::refuses, {{"count", number_text(refused, 0)}})
                                   : "";
-  canvas.tooltip(
+  const std::string tip =
       fill(texts::machine_tip,
            {{"role", database.is_far(machine) ? fill(texts::far_machine, {{"role", role}}) : role},
             {"shard", machine / (1 + setup.replicas) + 1},
-            {"share", percent_text(database.busy(machine), 0)},
-            {"refused", trouble.empty() ? "" : phrase({"\n", trouble})}}));
+            {"share", percent_text(database.busy(machine), 0)}});
+  canvas.tooltip(phrase({tip, trouble.empty() ? "" : "\n", trouble}));
 }
+
+struct Round {
+  ImVec2 centre;
+  float radius;
+};
 
 // Machines as large as the box allows, the copies of a shard side by side. More cores are a larger
 // machine. Returns where each is, and last the cache.
-std::vector<ImVec2> draw_machines(const Canvas& canvas, Box box, const GrowADatabase& model) {
+std::vector<Round> draw_machines(const Canvas& canvas, Box box, const GrowADatabase& model) {
   const Theme& theme = canvas.theme();
   const Setup& setup = model.database().setup();
   const ImVec2 cache{box.x + 23, box.centre().y};
   if (setup.cache) {
     draw_vessel(canvas, cache, 23, {}, theme.teal.text);
-    canvas.text(cache, texts::cache, {TextSize::small, 0, Align::centre});
+    canvas.text(cache, texts::cache, {TextSize::small, 0, Align::centre, 44});
     box = {box.x + 50, box.y, box.width - 50, box.height};
   }
   const std::uint32_t copies = 1 + setup.replicas, count = setup.machines();
@@ -170,7 +176,7 @@ std::vector<ImVec2> draw_machines(const Canvas& canvas, Box box, const GrowAData
   const float size = count > 2 || setup.cores > 8 ? 0.45f : setup.cores > 4 ? 0.43f : 0.35f;
   const float radius = pitch * canvas.glide("size", size, 0.5f);
   const auto rows = static_cast<float>((count + across - 1) / across);
-  std::vector<ImVec2> places;
+  std::vector<Round> places;
   for (std::uint32_t i = 0; i < count; ++i) {
     const ImVec2 at{box.centre().x + pitch * (static_cast<float>(i % across) -
                                               static_cast<float>(across - 1) / 2),
@@ -181,22 +187,20 @@ std::vector<ImVec2> draw_machines(const Canvas& canvas, Box box, const GrowAData
       canvas.rounded(shard.shrunk(0.5f), theme.track, pitch / 2 - 0.5f);
     }
     draw_machine(canvas, at, radius, model, i);
-    places.push_back(at);
+    places.push_back({at, radius});
   }
-  places.push_back(cache);
+  places.push_back({cache, 23});
   return places;
 }
 
-// The key to the works in the machines, beside them. Each work keeps its line.
-void draw_works(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
-  const auto& load = model.load();
+// The key to the works in the machines, beside them.
+void draw_works(const Canvas& canvas, const Box& box) {
   const float pitch = std::min(18.f, box.height / works);
   for (std::size_t work = 0; work < works; ++work) {
-    if (load.shares[work] <= 0.01 * load.busy()) continue;
     // In the order of the layers, which begin at the bottom.
     const float y = box.centre().y + pitch * (2 - static_cast<float>(work));
     canvas.rounded({box.x, y - 5, 10, 10}, hue_of_work(canvas.theme(), work).fill, 2);
-    canvas.soft_text({box.x + 14, y}, texts::short_names[work]);
+    canvas.soft_text({box.x + 14, y}, texts::short_names[work], Align::left, box.width - 14);
   }
 }
 
@@ -225,13 +229,15 @@ void draw_shop(const Canvas& canvas, const Box& box, const GrowADatabase& model)
   }
   const Setup& setup = model.database().setup();
   const bool alone = setup.machines() == 1 && !setup.cache;
-  constexpr float key_width = 92;
+  float key_width = 92;
+  for (const Text name : texts::short_names)
+    key_width = std::max(key_width, canvas.text_width(name, TextSize::small) + 14);
+  key_width = std::min(key_width, std::max(92.f, machines.width / 2));
   if (machines.height >= 80 && (alone || machines.width >= 220)) {
     // It stands clear of the way from the line to the machines.
     machines.width -= key_width;
     draw_works(canvas,
-               {wide ? machines.right() + 2 : machines.x, machines.y, key_width, machines.height},
-               model);
+               {wide ? machines.right() + 2 : machines.x, machines.y, key_width, machines.height});
     if (!wide) machines.x += key_width;
   }
   if (alone) {
@@ -240,16 +246,21 @@ void draw_shop(const Canvas& canvas, const Box& box, const GrowADatabase& model)
   }
   draw_you(canvas, you, line);
   const ImVec2 head = draw_customers(canvas, queue, wide ? 3 : 2, model, line);
-  const std::vector<ImVec2> places = draw_machines(canvas, machines, model);
-  if (!model.moving()) return;
-  // A few of the last requests, on their way from the head of the line to the machine that has them.
+  const std::vector<Round> places = draw_machines(canvas, machines, model);
+  if (!model.moving() || canvas.reduced_motion()) return;
+  // A few of the last requests, on their way from the head of the line to the rim of the machine that has them.
+  // They have no tails, which would not step aside for words.
   const auto& database = model.database();
   for (const auto& request : database.recent()) {
     if (request.refused || request.at % 8 != 0) continue;
     const auto share =
         static_cast<float>(database.now() - request.at) / static_cast<float>(milliseconds(4000));
-    draw_pulse(canvas, Way{head, request.cached ? places.back() : places[request.machine]}, share,
-               hue_of_work(canvas.theme(), static_cast<std::size_t>(request.work)));
+    if (share <= 0 || share >= 1) continue;
+    const Round& to = request.cached ? places.back() : places[request.machine];
+    const Way way = way_between(head, 0, to.centre, to.radius);
+    const Hue& hue = hue_of_work(canvas.theme(), static_cast<std::size_t>(request.work));
+    if (const auto at = take_room(canvas, way.at(share), way))
+      canvas.disc(*at, 5, hue.fill, hue.edge, 1.5f);
   }
 }
 

@@ -14,7 +14,7 @@ namespace texts = grow_a_database_texts;
 
 namespace {
 
-constexpr Unit per_hour{"$", 1, 2};
+constexpr Unit per_hour{texts::unit_dollars, 1, 2};
 
 std::string amount(double count) {
   return count >= 1e6 ? fill(texts::million, {{"count", number_text(count / 1e6, 1)}})
@@ -31,6 +31,10 @@ Tone tone(bool kept) {
 }
 
 }  // namespace
+
+std::string closed(std::string_view words) {
+  return fill(texts::as_sentence, {{"words", words}});
+}
 
 std::string stretch_text(double seconds) {
   return seconds >= 3600 ? fill(texts::hours, {{"count", number_text(seconds / 3600, 0)}})
@@ -75,13 +79,13 @@ std::vector<Fact> GrowADatabase::comparison(const std::optional<Solution>& solut
   find_fact(facts, "atRisk").words =
       fill(texts::last, {{"time", stretch_text(solution->gauges.at_risk_seconds)}});
   const auto outcome = [](bool survives) { return survives ? texts::survives : texts::breaks; };
-  const auto add = [&](const char* id, std::string words) {
-    facts.push_back({.id = id, .label = {}, .words = std::move(words)});
+  const auto add = [&](const char* id, Text label, std::string words) {
+    facts.push_back({.id = id, .label = label, .words = std::move(words)});
   };
-  add("machines", phrase({setup.machines(), " × ", setup.cores}));
-  add("capacity", number_text(100 * std::floor(solution->bears / 100), 0));
-  add("machineDies", outcome(solution->survives_machine));
-  add("regionCut", outcome(solution->survives_region));
+  add("machines", texts::row_machines, phrase({setup.machines(), " × ", setup.cores}));
+  add("capacity", texts::row_capacity, number_text(100 * std::floor(solution->bears / 100), 0));
+  add("machineDies", texts::row_machine_dies, outcome(solution->survives_machine));
+  add("regionCut", texts::row_region_cut, outcome(solution->survives_region));
   return facts;
 }
 
@@ -92,9 +96,9 @@ std::string GrowADatabase::traffic() const {
 
 // What happened, and what went with it.
 std::string GrowADatabase::event_words() const {
-  const std::string happened = texts::happened[static_cast<int>(*event_)];
-  if (lost_seconds_ < 1) return happened;
-  return phrase({happened, fill(texts::with_writes, {{"time", stretch_text(lost_seconds_)}})});
+  if (lost_seconds_ < 1) return texts::happened[static_cast<int>(*event_)];
+  return fill(event_ == Event::machine ? texts::machine_took_writes : texts::region_took_writes,
+              {{"time", stretch_text(lost_seconds_)}});
 }
 
 std::string GrowADatabase::price_words() const {
@@ -206,7 +210,8 @@ std::vector<std::string> GrowADatabase::claims() const {
   Setup indexed = setup_;
   indexed.index = true;
   const auto in_ms = [](double microseconds) {
-    return phrase({number_text(microseconds / 1000, 2), " ms"});
+    return value_text(
+        {.id = "", .label = {}, .value = microseconds / 1000, .unit = milliseconds_unit});
   };
   return {
       fill(texts::claim_replicas,
@@ -237,19 +242,24 @@ std::string GrowADatabase::remedies_of(const Setup& setup) const {
 
 std::string GrowADatabase::describe() const {
   const News now = news();
+  // As the gauges show them.
+  const auto gauges =
+      pick(comparison(present_), {"p99Ms", "answeredShare", "staleShare", "atRisk", "costPerHour"});
   return phrase(
-      {now.head, ". ", now.words, now.words.empty() ? "" : ". ",
+      {closed(now.head), " ", now.words.empty() ? "" : closed(now.words) + " ",
        fill(texts::machines_said, {{"machines", database_.machines()}, {"cores", setup_.cores}}),
-       fill(texts::applied_said, {{"remedies", remedies_of(setup_)}}), facts_in_words(facts())});
+       " ", fill(texts::applied_said, {{"remedies", remedies_of(setup_)}}), " ",
+       facts_in_words(gauges)});
 }
 
 std::string GrowADatabase::explored() const {
   const Courses courses = this->courses();
   std::string text =
       fill(texts::courses_said, {{"real", percent_text(courses.real.back() / 100, 0)},
-                                 {"other", percent_text(courses.other.back() / 100, 0)}});
+                                 {"other", percent_text(courses.other.back() / 100, 0)}}) +
+      " ";
   const auto say = [&](Text name, const std::optional<Solution>& solution) {
-    if (solution) text += phrase({name, ". ", facts_in_words(comparison(solution)), " "});
+    if (solution) text += phrase({closed(name), " ", facts_in_words(comparison(solution)), " "});
   };
   say(texts::solution_names[0], present_);
   say(texts::solution_names[1], kept_);
