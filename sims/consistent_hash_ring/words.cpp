@@ -5,6 +5,7 @@
 #include "consistent_hash_ring/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 
+#include "stage/model/sentences.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -180,9 +181,9 @@ std::string ConsistentHashRing::describe() const {
   }
   append(text, {" ",
                 nodes().size() <= nodes_to_teach
-                    ? fill(texts::owns_list, {{"list", list_of(parts)}})
+                    ? as_sentence(list_of(parts))
                     : fill(texts::owns_between, {{"fewest", fewest}, {"most", most}}),
-                " ", fill(texts::counter_told, {{"counter", counter()}})});
+                " ", as_sentence(counter())});
   const std::string change = last_change_in_words();
   if (!change.empty()) append(text, {" ", change});
   if (followed_ > 0) append(text, {" ", way_in_words(*followed())});

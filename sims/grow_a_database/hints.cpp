@@ -4,6 +4,7 @@
 
 #include "grow_a_database/model.hpp"
 #include "grow_a_database/text_lists.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -14,7 +15,7 @@ namespace {
 
 // News have no full stop of their own.
 std::string both(std::string_view first, std::string_view second) {
-  return phrase({closed(first), " ", second});
+  return joined(as_sentence(first), second);
 }
 
 }  // namespace
@@ -97,10 +98,10 @@ Hint GrowADatabase::way_out() const {
 
 std::string GrowADatabase::while_measuring() const {
   if (challenge_ != Challenge::none && steps_.size() == 1) {
-    return closed(texts::challenge_words[static_cast<int>(challenge_)]);
+    return as_sentence(texts::challenge_words[static_cast<int>(challenge_)]);
   }
   if (has_tried_) return texts::watch_change;
-  if (event_) return closed(texts::happened[static_cast<int>(*event_)]);
+  if (event_) return as_sentence(texts::happened[static_cast<int>(*event_)]);
   return was_repaired_ ? texts::watch_repaired
                        : fill(texts::watch, {{"requests", demand_.requests}});
 }
@@ -142,7 +143,7 @@ Hint GrowADatabase::mending() const {
 Hint GrowADatabase::going_on() const {
   if (has_chosen_ && changes(remedy_, false)) return step(remedy_, false, remedy_words());
   if (budget() > 0) {
-    Hint hint{.news = both(news().head, closed(news().words)), .ending = true};
+    Hint hint{.news = both(news().head, as_sentence(news().words)), .ending = true};
     if (all_solved()) return hint;
     hint.words = texts::press_next_challenge;
     hint.control = "next-challenge";

@@ -26,9 +26,6 @@ namespace microsims {
 /// A stretch of time from milliseconds to hours: "3 ms", "2 h".
 std::string stretch_text(double seconds);
 
-/// With a full stop, which news and events lack.
-std::string closed(std::string_view words);
-
 class GrowADatabase : public ModelOf<GrowADatabase> {
  public:
   using Demand = distributed::growth::Demand;

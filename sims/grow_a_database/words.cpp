@@ -6,6 +6,7 @@
 #include "grow_a_database/model.hpp"
 #include "grow_a_database/text_lists.hpp"
 #include "growth/claims.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -31,10 +32,6 @@ Tone tone(bool kept) {
 }
 
 }  // namespace
-
-std::string closed(std::string_view words) {
-  return fill(texts::as_sentence, {{"words", words}});
-}
 
 std::string stretch_text(double seconds) {
   return seconds >= 3600 ? fill(texts::hours, {{"count", number_text(seconds / 3600, 0)}})
@@ -246,7 +243,7 @@ std::string GrowADatabase::describe() const {
   const auto gauges =
       pick(comparison(present_), {"p99Ms", "answeredShare", "staleShare", "atRisk", "costPerHour"});
   return phrase(
-      {closed(now.head), " ", now.words.empty() ? "" : closed(now.words) + " ",
+      {as_sentence(now.head), " ", now.words.empty() ? "" : as_sentence(now.words) + " ",
        fill(texts::machines_said, {{"machines", database_.machines()}, {"cores", setup_.cores}}),
        " ", fill(texts::applied_said, {{"remedies", remedies_of(setup_)}}), " ",
        facts_in_words(gauges)});
@@ -259,7 +256,8 @@ std::string GrowADatabase::explored() const {
                                  {"other", percent_text(courses.other.back() / 100, 0)}}) +
       " ";
   const auto say = [&](Text name, const std::optional<Solution>& solution) {
-    if (solution) text += phrase({closed(name), " ", facts_in_words(comparison(solution)), " "});
+    if (solution)
+      text += phrase({as_sentence(name), " ", facts_in_words(comparison(solution)), " "});
   };
   say(texts::solution_names[0], present_);
   say(texts::solution_names[1], kept_);

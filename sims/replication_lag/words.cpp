@@ -5,6 +5,7 @@
 
 #include "replication_lag/model.hpp"
 #include "replication_lag/text_lists.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -297,8 +298,7 @@ std::string ReplicationLag::describe() const {
   }
   if (const auto cut = protocol_.cut_off())
     append(text, {fill(texts::told_cut_off, {{"node", name(*cut)}}), " "});
-  if (const std::string lost = losses(); !lost.empty())
-    append(text, {fill(texts::losses_told, {{"losses", lost}}), " "});
+  if (const std::string lost = losses(); !lost.empty()) append(text, {as_sentence(lost), " "});
   std::vector<Fact> facts = this->facts();
   if (protocol_.failovers() == 0) {
     std::erase_if(facts, [](const Fact& fact) { return fact.id == "lostWrites"; });

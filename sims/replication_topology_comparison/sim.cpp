@@ -9,6 +9,7 @@
 #include "stage/draw/charts.hpp"
 #include "stage/draw/facts.hpp"
 #include "stage/draw/view.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -62,8 +63,7 @@ void tell_laws(const Canvas& canvas, const Box&, const Comparison& model) {
   std::vector<Fact> facts = model.measured(topology);
   for (std::size_t i = 0; i < std::size(texts::rows); ++i) {
     find_fact(facts, texts::rows[i].id).label =
-        fill(texts::row_with_reason,
-             {{"row", texts::rows[i].label}, {"reason", model.reasons(topology)[i]}});
+        labelled(texts::rows[i].label, model.reasons(topology)[i]);
   }
   table = table_of({title_of(topology), facts});
 }

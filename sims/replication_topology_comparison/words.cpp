@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "replication_topology_comparison/model.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -236,7 +237,7 @@ std::string ReplicationTopologyComparison::describe() const {
     const std::string bid = bid_of(topology, protocol_.of(topology).writes().size());
     text += last_write_in_words(topology, bid, *figures);
     const std::string said = note(topology, true).head;
-    if (!said.empty()) append(text, {" ", fill(texts::note_said, {{"note", said}})});
+    if (!said.empty()) text = joined(text, as_sentence(said));
   }
   return text;
 }

@@ -6,6 +6,7 @@
 #include "partition/query.hpp"
 #include "sharding_strategies/model.hpp"
 #include "sharding_strategies/text_lists.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -66,7 +67,7 @@ std::string ShardingStrategies::news() const {
   if (scheme_.strategy == Strategy::directory && change.moved == least) {
     return fill(texts::least_moved, {{"outcome", seen()}});
   }
-  return fill(texts::as_sentence, {{"words", seen()}});
+  return as_sentence(seen());
 }
 
 std::string ShardingStrategies::news_of_new_rows() const {

@@ -9,6 +9,7 @@
 #include "partition/query.hpp"
 #include "sharding_strategies/model.hpp"
 #include "sharding_strategies/text_lists.hpp"
+#include "stage/model/sentences.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -351,8 +352,7 @@ std::string ShardingStrategies::describe() const {
   std::string text =
       fill(texts::told, {{"rows", table().users().size()}, {"shards", shards()}, {"rule", rule()}});
   const std::string rows = list_of_numbers({counts.begin() + 1, counts.begin() + 1 + shards()});
-  append(text, {" ", fill(texts::told_counts, {{"counts", rows}}), " ",
-                fill(texts::as_sentence, {{"words", counter()}})});
+  append(text, {" ", fill(texts::told_counts, {{"counts", rows}}), " ", as_sentence(counter())});
   const ShardedTable::Change& change = table().change();
   if (change.kind == Kind::joined || change.kind == Kind::left) {
     text += comparison_told(0);
@@ -362,7 +362,7 @@ std::string ShardingStrategies::describe() const {
   append(text, {" ", verdict().words});
   if (!asked_) return text;
   const std::string query = fill(texts::query_told, {{"answer", answer()}});
-  return phrase({text, " ", fill(texts::as_sentence, {{"words", query}})});
+  return joined(text, as_sentence(query));
 }
 
 std::string ShardingStrategies::explored() const {
