@@ -10,17 +10,18 @@ import { aboutSim } from './about.mjs';
 import { isNamed, marked, named, withNames } from './builds.mjs';
 import { bundle, HOSTS_BROWSERS } from './bundle.mjs';
 import { conformance } from './conformance.mjs';
-import { FIRST, LATER, laterOf } from './divide.mjs';
+import { FIRST, LANGUAGE, LATER, laterOf } from './divide.mjs';
 import { openEngine, writtenOut } from './engine.mjs';
 import { json, put, root, text } from './files.mjs';
 import { firstScreen } from './first-screen.mjs';
+import { tablesInside, TRANSLATED, writeLanguages } from './languages.mjs';
 import { licences } from './licences.mjs';
 import { writeSite } from './pages.mjs';
 import { neighboursOf, stopsOf } from './path.mjs';
 import { heightOnPaper } from './pictures.mjs';
 import { addPreviews } from './previews.mjs';
 import { publicAddress } from './site.mjs';
-import { brotli, BUDGETS, editorSizes, sizes } from './sizes.mjs';
+import { brotli, BUDGETS, editorSizes, languageSizes, sizes } from './sizes.mjs';
 import { fill } from './template.mjs';
 import { termsOf } from './words.mjs';
 import { workbenchFiles, WRITE_A_NODE } from './workbench.mjs';
@@ -104,6 +105,8 @@ for (const name of readdirSync(join(root, 'dist/sims/shared'))) {
   if (isNamed(name) && !(name in shared)) rmSync(join(root, 'dist/sims/shared', name));
 }
 
+const firstWords = writeLanguages(drawing, build, (id) => [parts[`${FIRST}.wasm`], parts[`${id}.wasm`]]);
+
 // A page recognises a famous run by its short link, which people may have stored.
 for (const { id, about } of sims) {
   for (const run of about.runs ?? []) {
@@ -112,7 +115,7 @@ for (const { id, about } of sims) {
   }
 }
 for (const sim of sims) {
-  const { id, title, height, about, page, firstWords } = sim;
+  const { id, title, height, about, page, early, earlyWords } = sim;
   const folder = `dist/sims/${id}`;
   const runs = (about.runs ?? []).map((run) => fill('run.html', { ...run, remedy: run.then ?? '' })).join('');
   const values = {
@@ -123,19 +126,21 @@ for (const sim of sims) {
     runs,
     terms: termsOf(id, about),
     guide: insideData(about.guide),
+    earlyWords: insideData(earlyWords),
   };
   const edits = id === WRITE_A_NODE;
   const ownStyle = edits ? '\n    <link rel="stylesheet" href="../shared/workbench.css">' : '';
   const neighbours = neighboursOf(sims, id);
   const next = neighbours.next ?? stopsOf(sims)[0];
   const onward = { nextAddress: `../${next.id}/main.html`, nextTitle: next.title, nextQuestion: next.question };
-  const main = withNames(fill('sim.html', { ...values, ...onward, firstWords, ownStyle, page: page(true) }), names);
+  const main = withNames(fill('sim.html', { ...values, ...onward, ...early, ownStyle, page: page(true) }), names);
   put(`${folder}/main.html`, main);
   put(
     `${folder}/offline.html`,
     fill('offline.html', {
       ...values,
       page: page(false),
+      languages: insideData(tablesInside(id)),
       style: edits ? style + workbench.files['workbench.css'] : style,
       licences: edits ? allLicences : licenceText,
       ownModule: edits ? workbench.moduleInside : '',
@@ -178,9 +183,13 @@ for (const largest of new Set(minify ? [packed, (id) => packed(id) + packed(late
   }
 }
 if (minify) {
-  const { table, fits } = editorSizes(byName(workbench.files));
-  console.log(table);
-  if (!fits) process.exitCode = 1;
+  const paths = TRANSLATED.flatMap((tag) => sims.map(({ id }) => `${tag}/first/${id}`));
+  const [longest] = paths.sort((a, b) => brotli(firstWords.get(b)) - brotli(firstWords.get(a)));
+  const ofLanguage = { [`${LANGUAGE}.wasm`]: parts[`${LANGUAGE}.wasm`], ...(longest && { [`${longest}.json`]: firstWords.get(longest) }) };
+  for (const { table, fits } of [languageSizes(byName(ofLanguage)), editorSizes(byName(workbench.files))]) {
+    console.log(table);
+    if (!fits) process.exitCode = 1;
+  }
 }
 
 /** Prints the mistake of an author without a stack trace. */
@@ -200,7 +209,7 @@ function orSay(work) {
 function partsIn(folder) {
   if (existsSync(folder)) return new Map(readdirSync(folder).map((file) => [parse(file).name, readFileSync(join(folder, file))]));
   const empty = Buffer.from('\0asm\x01\0\0\0', 'latin1');
-  const others = [LATER, ...sims.flatMap(({ id }) => [id, laterOf(id)])];
+  const others = [LANGUAGE, LATER, ...sims.flatMap(({ id }) => [id, laterOf(id)])];
   return new Map([[FIRST, readFileSync(join(folder, '../microsims.wasm'))], ...others.map((name) => [name, empty])]);
 }
 

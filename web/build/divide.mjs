@@ -2,6 +2,7 @@
 //
 //   microsims        what most sims need for their first picture
 //   SIM              what that sim also needs for its first picture
+//   language         what first pictures also need in other languages; the rest has these functions too
 //   more, SIM-more   the rest: for all sims, and for that sim
 //
 //   node web/build/divide.mjs microsims FOLDER     writes the parts of microsims.js and microsims.wasm into FOLDER
@@ -20,6 +21,7 @@ import { nameIn, parsed, quoted, relocationsIn, textOf, write } from './wat.mjs'
 
 export const FIRST = 'microsims';
 export const LATER = 'more';
+export const LANGUAGE = 'language';
 export const laterOf = (id) => `${id}-${LATER}`;
 
 // A function goes into a part that all sims load only if at most this many sims do without it; otherwise it is copied
@@ -30,7 +32,7 @@ const FEW = 1 / 4; // of all sims
 
 /**
  * The functions of each part, by their index in the module. A function can be in several parts.
- * @param {Map<string, { first: Set<number>, all: Set<number> }>} uses  of each sim
+ * @param {Map<string, { first: Set<number>, all: Set<number>, translated?: Set<number> }>} uses  of each sim
  * @param {import('./wat.mjs').Func[]} functions
  * @param {Set<number>} usedByScript
  * @param {Pointers} pointers
@@ -79,6 +81,8 @@ export function partsFor(uses, functions, usedByScript, { classes, mentions } = 
     const shared = areMost(first) || usedByScript.has(index);
     for (const part of shared ? [FIRST] : [...first, ...(areMost(later) ? [LATER] : later.map(laterOf))]) parts.get(part).add(index);
   }
+  const translated = ids.flatMap((id) => [...(uses.get(id).translated ?? [])].filter((index) => !parts.get(FIRST).has(index) && !parts.get(id).has(index)));
+  if (translated.length) parts.set(LANGUAGE, new Set(translated));
   return parts;
 
   /** Without any other sign: the sims that already have the most of what a function calls. */

@@ -2,6 +2,9 @@
 
 import { bundle } from './bundle.mjs';
 import { openLink } from './engine.mjs';
+import { json } from './files.mjs';
+import { useLanguage, WITH_TRIAL } from './languages.mjs';
+import { tableIn } from './tables.mjs';
 import { escapeHtml, fill } from './template.mjs';
 import { workbenchHtml, WRITE_A_NODE } from './workbench.mjs';
 
@@ -21,12 +24,32 @@ function tag(name, attributes, ...children) {
   return { html: `<${name}${written.join('')}>${name === 'input' ? '' : `${content}</${name}>`}` };
 }
 
+const ownWords = (language) =>
+  Object.fromEntries(Object.keys(json('web/page/early.texts.json')).map((key) => [key, tableIn('shared', language)[`page.${key}`]]));
+
+/** What can be read in the file, as a list for each language; web/page/language.ts exchanges the words. */
+function earlyWords(engine, id) {
+  const listIn = (language) => {
+    useLanguage(engine, id, language);
+    openLink(engine, id, '');
+    const { news, words, first, controls } = JSON.parse(engine.page());
+    const labels = controls.filter(({ id }) => first.includes(id)).flatMap(({ label, valueText = '', optionLabels = [] }) => [label, valueText, ...optionLabels]);
+    const editor = id === WRITE_A_NODE ? [tableIn('editor', language).editor] : [];
+    return [tableIn(id, language).title, news, words, ...labels, ...editor, ...Object.values(ownWords(language))];
+  };
+  const [english, ...others] = ['en', ...WITH_TRIAL].map(listIn);
+  useLanguage(engine, id, 'en');
+  const differs = (_, i) => english.indexOf(english[i]) === i && others.some((list) => list[i] !== english[i]);
+  return Object.fromEntries([english, ...others].map((list, i) => [['en', ...WITH_TRIAL][i], list.filter(differs)]));
+}
+
 /**
  * The `height` of the page, its sentence, and its HTML, with or without the link back to the lesson.
  * @param {import('../module/engine').Engine} engine
- * @returns {{ height: number, firstWords: string, page: (withLink: boolean) => string }}
+ * @returns {{ height: number, early: object, earlyWords: Record<string, string[]>, page: (withLink: boolean) => string }}
  */
 export function firstScreen(engine, { id, title, about }) {
+  const lists = earlyWords(engine, id);
   openLink(engine, id, '');
   /** @type {import('../module/engine').Page} */
   const { news, words, control: named, first, controls, panes } = JSON.parse(engine.page());
@@ -41,7 +64,9 @@ export function firstScreen(engine, { id, title, about }) {
   const hasSettings = controls.some(({ id, place }) => place === 'panel' && id !== 'explore' && !first.includes(id));
   const labels = [hasSettings && 'Settings', ...['diagram', 'explore'].map((name) => controls.find(({ id }) => id === name)?.label)];
   const tabs = tag('div', { class: 'tabs' }, ...labels.filter(Boolean).map((label) => tag('span', { class: 'disclosure' }, label))).html;
+  const own = ownWords('en');
   const values = {
+    ...own,
     title,
     news,
     words,
@@ -55,10 +80,11 @@ export function firstScreen(engine, { id, title, about }) {
     tabsAbove: below ? '' : tabs,
     tabsBelow: below ? tabs : '',
   };
-  const back = '<a class="back" href="." aria-label="Back to the lesson plan">Lesson plan</a>';
+  const back = tag('a', { class: 'back', href: '.', 'aria-label': own.lesson_plan_label }, own.lesson_plan).html;
   return {
     height: FIRST_SCREEN + (below && below + TABS),
-    firstWords: `${news} ${words}`.trim(),
+    early: { ...own, news, words },
+    earlyWords: lists,
     page: (withLink) => fill('first-screen.html', { ...values, back: withLink ? back : '' }).trimEnd(),
   };
 }

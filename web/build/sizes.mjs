@@ -8,6 +8,9 @@ export const BUDGETS = { first: 110, all: 190 };
 /** What Write a Node may load on top of that, for its editor and its interpreter. */
 const EDITOR_BUDGET = 360;
 
+/** What another language than English may add before the first picture. */
+const LANGUAGE_BUDGET = 8;
+
 export const brotli = (bytes) =>
   brotliCompressSync(bytes, {
     params: {
@@ -38,10 +41,13 @@ export function sizes({ first, later = {}, inside = {}, apart = {} }, budgets) {
   return { table, fits: soon.fits && all.fits };
 }
 
-/** The same for the files that only Write a Node loads. */
-export function editorSizes(files) {
+/** The same for the files that only Write a Node loads, and for those of a first picture in another language. */
+export const editorSizes = (files) => further(files, 'editor and interpreter', EDITOR_BUDGET);
+export const languageSizes = (files) => further(files, 'another language, first picture', LANGUAGE_BUDGET);
+
+function further(files, name, budget) {
   const rows = measured(files);
-  const all = summed('editor and interpreter', rows, EDITOR_BUDGET);
+  const all = summed(name, rows, budget);
   return { table: [...rows.map(line), all.line].join('\n'), fits: all.fits };
 }
 

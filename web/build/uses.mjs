@@ -2,6 +2,7 @@
 // with a module in which each function records that it ran.
 
 import { aboutSim } from './about.mjs';
+import { firstTable } from './languages.mjs';
 import { parsed } from './wat.mjs';
 import { windowsOf } from './window.mjs';
 
@@ -29,11 +30,12 @@ export function noting(wat) {
 }
 
 /**
- * `uses`: for each sim the functions for its `first` picture, and `all` that it needs, by their index.
+ * `uses`: for each sim the functions for its `first` picture, for that picture `translated`, and `all` that it needs,
+ * by their index.
  * `taken`: the slots of the table whose functions the script calls.
  * @param {string} script
  * @param {Uint8Array} wasm  from noting()
- * @returns {Promise<{ uses: Map<string, { first: Set<number>, all: Set<number> }>, taken: Set<number> }>}
+ * @returns {Promise<{ uses: Map<string, { first: Set<number>, translated: Set<number>, all: Set<number> }>, taken: Set<number> }>}
  */
 export async function usesOf(script, wasm) {
   const module = await WebAssembly.compile(wasm);
@@ -59,7 +61,8 @@ export async function usesOf(script, wasm) {
   };
   const taken = new Set();
   const uses = new Map();
-  for (const id of JSON.parse((await page()).engine.simIds())) {
+  const lister = await page();
+  for (const id of JSON.parse(lister.engine.simIds())) {
     const { engine, open, turn, ran } = await page();
     engine.simIds();
     for (const width of WIDTHS) for (const height of HEIGHTS) open(id, { width, height, dark: height > 300, contrast: height > 300 });
@@ -67,6 +70,10 @@ export async function usesOf(script, wasm) {
     for (const settings of settingsOf(JSON.parse(engine.controls()))) open(id, { settings });
     openPrograms(engine, turn, () => open(id));
     const first = ran();
+    engine.useFirstTexts(`${firstTable(lister.engine, id, 'long').replaceAll('⟧', '字⟧')}@decimal\0,\0@thousands\0.\0`);
+    for (const width of WIDTHS) open(id, { width, dark: width > 700 });
+    const translated = ran();
+    // The first round is in the other language.
     for (const width of WIDTHS.slice(0, 2)) {
       open(id, { width });
       play(engine, turn, width);
@@ -81,7 +88,7 @@ export async function usesOf(script, wasm) {
     }
     engine.visit(id, 1);
     engine.comeBack();
-    uses.set(id, { first, all: ran() });
+    uses.set(id, { first, translated, all: ran() });
   }
   return { uses, taken };
 }

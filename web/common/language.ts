@@ -23,9 +23,9 @@ export const locale = (): string => (language() in TRIALS ? 'en' : language());
 /** Tags and names, for a menu. */
 export const languages = (): { tag: string; name: string }[] => Object.entries(LANGUAGES).map(([tag, { name }]) => ({ tag, name }));
 
-/** The page's language and its fallbacks, without English. */
+/** The page's language and its fallbacks, as far as they have tables. */
 export function fallbacks(tag = language()): string[] {
-  return tag === 'en' ? [] : [tag, ...fallbacks(KNOWN[tag]?.fallback ?? 'en')];
+  return tag === 'en' || tag === 'rtl' ? [] : [tag, ...fallbacks(KNOWN[tag]?.fallback ?? 'en')];
 }
 
 /** The known language that comes closest to a tag: "de-AT" is "de". */

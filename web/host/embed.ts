@@ -53,7 +53,12 @@ if (globalThis.customElements && !customElements.get('micro-sim')) {
   addEventListener('click', play);
   addEventListener('beforeprint', standIn);
   addEventListener('afterprint', standIn);
-  const followAll = () => sims().forEach((sim) => followTheme(sim, false));
+  const followAll = () => {
+    for (const sim of sims()) {
+      followTheme(sim, false);
+      if (sim instanceof Sim) sim.followLanguage();
+    }
+  };
   const begin = () => {
     const switches = new MutationObserver(followAll);
     for (const place of [document.documentElement, document.body]) switches.observe(place, { attributes: true });

@@ -10,6 +10,7 @@ import { advice, whyAbsent } from './absence';
 import { element } from '../common/element';
 import { lacksEndTag } from './end-tag';
 import { addressOf, dress, elements, heard, settingsIn, settingsOf, show, tell } from './frames';
+import { languageOf } from '../common/language';
 import { AROUND, WIDE } from './paper';
 import type { FrameMessage, MicroSimElement, OwnGuide } from '../microsim';
 import { say } from './say';
@@ -20,10 +21,10 @@ declare const HEIGHTS: Record<string, number>;
 /** Attributes that any element may have: they are not parameters of a sim. */
 const COMMON = /^(id|class|style|title|slot|part|hidden|inert|lang|dir|role|tabindex|settings|(data|aria)-.*)$/;
 /** Parameters that belong to the beginning of a run: a change begins a new run. */
-const BEGINNING = /^(name|link-version|seed|do|at|play|guide|fuzz|paused|timeline|theme|scale|renderer)$/;
+const BEGINNING = /^(name|link-version|seed|do|at|play|guide|fuzz|paused|timeline|theme|scale|renderer|lang)$/;
 
 /** Parameters that a link takes from the element if it does not have them itself. */
-const LOOKS = ['only', 'timeline', 'theme', 'scale', 'renderer'];
+const LOOKS = ['only', 'timeline', 'theme', 'scale', 'renderer', 'lang'];
 
 const STYLES = `:host{display:block;width:-moz-available;width:-webkit-fill-available}
 :host([hidden]),[hidden]{display:none!important}
@@ -43,6 +44,12 @@ function homeOf(sim: Element): URL {
     : document.querySelector<HTMLScriptElement>('script[src*="/shared/embed"]')?.src;
   if (said === undefined && address) return new URL('..', address);
   return new URL((said ?? '/sims/').replace(/[^/]$/, '$&/'), document.baseURI);
+}
+
+/** The language of the text in which an element stands. */
+function languageAround(sim: Element): string {
+  const { host } = sim.getRootNode() as ShadowRoot;
+  return sim.closest('[lang]:not([lang=auto])')?.getAttribute('lang') ?? (host ? languageAround(host) : '');
 }
 
 /** The file that the setting `guide` names, unless it only switches the sim's guide on or off. */
@@ -177,7 +184,16 @@ export class Sim extends (globalThis.HTMLElement ?? Object) implements MicroSimE
   #wanted(): URLSearchParams {
     const wanted = settingsIn(this.getAttribute('settings') ?? '');
     for (const { name, value } of this.attributes) if (!COMMON.test(name)) wanted.set(name, name === 'name' ? value.toLowerCase() : value);
+    const given = this.lang || wanted.get('lang');
+    const language = given && languageOf(given === 'auto' ? languageAround(this) : given);
+    if (language) wanted.set('lang', language);
+    else wanted.delete('lang');
     return wanted;
+  }
+
+  /** Call it when the language of the page may have changed. */
+  followLanguage(): void {
+    if (this.lang === 'auto' && this.#wanted().get('lang') !== this.#told.get('lang')) this.#follow();
   }
 
   /** Sends the running sim the settings that have changed. If one of them needs a new run, the sim begins anew. */

@@ -113,17 +113,49 @@ void choose_defaults(const std::string& names) {
   session->choose_defaults(names);
 }
 
-/// Replaces the sentences. `table` has keys and sentences in turn, each ended by a zero byte.
+/// Replaces the sentences. `table` has keys and sentences in turn, each ended by a zero byte. A
+/// refused sentence stays English; the first refusal is returned.
 std::string use_texts(const std::string& table) {
   auto next = std::make_unique<Wording>(session->sim());
+  std::optional<Refusal> first;
   for (std::string_view rest = table; !rest.empty();) {
     const std::string_view key = take_until(rest, '\0');
-    if (const auto refusal = next->set(key, take_until(rest, '\0'))) return text_of(*refusal);
+    const auto refusal = next->set(key, take_until(rest, '\0'));
+    if (!first) first = refusal;
   }
   wording = std::move(next);
   use_wording(wording.get());
   session->reword();
-  return answer({});
+  changed();
+  return first ? text_of(*first) : std::string{};
+}
+
+/// For the build: the address of each sentence of the sim, by its key.
+std::string text_addresses() {
+  const Wording all{session->sim()};
+  Json json;
+  json.object([&] {
+    for (const auto& [key, english] : all.english()) {
+      json.member(key, static_cast<int>(reinterpret_cast<std::uintptr_t>(english)));
+    }
+  });
+  return json.text();
+}
+
+/// As use_texts, but before the sim starts, and with addresses in place of the keys of sentences.
+void use_first_texts(const std::string& table) {
+  wording = std::make_unique<Wording>();
+  for (std::string_view rest = table; !rest.empty();) {
+    const std::string_view key = take_until(rest, '\0'), sentence = take_until(rest, '\0');
+    if (key.starts_with('@')) {
+      (void)wording->set(key, sentence);  // use_texts reports a refusal
+      continue;
+    }
+    std::uintptr_t address = 0;
+    for (const char digit : key) address = 10 * address + static_cast<std::uintptr_t>(digit - '0');
+    wording->replace(reinterpret_cast<const char*>(address), sentence);
+  }
+  use_wording(wording.get());
 }
 
 void open_canvas() {
@@ -475,6 +507,8 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("beginWith", &begin_with);
   function("chooseDefaults", &choose_defaults);
   function("useTexts", &use_texts);
+  function("useFirstTexts", &use_first_texts);
+  function("textAddresses", &text_addresses);
   function("openWindow", &open_canvas);
   function("point", &point);
   function("version", &version);

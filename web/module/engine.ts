@@ -20,6 +20,10 @@ export interface Engine {
   chooseDefaults(names: string): void;
   /** Replaces the sentences: keys and sentences in turn, each ended by a zero. */
   useTexts(table: string): string;
+  /** Before start(), with addresses as keys: it needs only the first parts of the module, and the part "language". */
+  useFirstTexts(table: string): void;
+  /** JSON: the address of each English sentence, by its key. */
+  textAddresses(): string;
   /** Begins to draw, on the Surface from loading.ts. */
   openWindow(): void;
   /** The pointer, in CSS pixels of the pane. */

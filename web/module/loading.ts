@@ -3,7 +3,7 @@
 import type { DrawLetter } from '../page/letters';
 import type { Engine } from './engine';
 import { meta } from './meta';
-import { addressOf, compiledPart, fetchPart, FIRST } from './module';
+import { addressOf, compiledPart, fetchPart, FIRST, LANGUAGE } from './module';
 import { Parts } from './parts';
 import english from './texts.json';
 import { fill } from '../common/fill.mjs';
@@ -71,6 +71,7 @@ export interface Loaded {
   engine: Engine;
   loadRest: () => Promise<unknown>;
   loadOther: (sim: string) => void;
+  loadLanguage: () => Promise<unknown>;
 }
 
 /**
@@ -118,7 +119,8 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
   const loadOther = (sim: string) => {
     if (!moduleInside()) for (const part of [sim, `${sim}-more`]) parts.load(part);
   };
-  return { engine, loadRest, loadOther };
+  const loadLanguage = async () => parts.add(LANGUAGE, await compiled(LANGUAGE));
+  return { engine, loadRest, loadOther, loadLanguage };
 }
 
 /** The whole module as base64, which only the offline page contains. */

@@ -14,6 +14,9 @@ declare global {
  */
 export const FIRST = 'microsims';
 
+/** What the first picture also needs in another language than English. */
+export const LANGUAGE = 'language';
+
 /** All parts are in one folder. */
 export const addressOf = (part: string): string => meta('microsim-module').replace(/microsims(?=\.[^/]*$)/, part);
 

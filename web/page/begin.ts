@@ -2,9 +2,12 @@
 // picture needs. loading.ts continues from here, and finds the reason if something fails.
 
 import { showEarly } from './early';
+import { isTranslated, translateEarly } from './language';
 import { meta } from '../module/meta';
-import { compiledPart, FIRST } from '../module/module';
+import { compiledPart, FIRST, LANGUAGE } from '../module/module';
 
-if (window.WebAssembly) for (const part of [FIRST, meta('microsim')]) compiledPart(part).catch(() => {});
+const parts = [FIRST, meta('microsim'), ...(isTranslated() ? [LANGUAGE] : [])];
+if (window.WebAssembly) for (const part of parts) compiledPart(part).catch(() => {});
+translateEarly(); // the title and the first sentence, while the style sheet loads
 if (document.readyState === 'loading') document.addEventListener('readystatechange', showEarly, { once: true });
 else showEarly();

@@ -4,6 +4,8 @@
 import { ownParameters } from '../common/address';
 import { part } from '../common/element';
 import { embedded } from './host-page';
+import { translateEarly } from './language';
+import { pageIn } from '../common/language';
 import type { Value } from '../microsim';
 import { enlarge, scaleIn } from './scale';
 import { leadBack } from './way-back';
@@ -37,7 +39,9 @@ export function showEarly(): void {
   enlarge(scaleIn(given.get('scale') ?? '') ?? 0);
   document.querySelector('.unstyled')?.remove();
   moveIntoMain();
+  translateEarly();
   const back = document.querySelector<HTMLAnchorElement>('a.back');
+  if (pageIn('index.html') !== 'index.html') back?.setAttribute('href', pageIn('index.html'));
   if (back && !embedded) leadBack(back);
   part('.below').style.minHeight = `calc(${part('.below').dataset.height}px * var(--scale))`;
   // These addresses have other words and buttons than the HTML.

@@ -13,6 +13,7 @@ import type { Guide } from './guide';
 import { askForHeight } from './height';
 import { embedded, leaveBackToHost, offerOfHost, tellHost } from './host-page';
 import { shareKeys } from './keys';
+import { loadAllWords, useFirstWords } from './language';
 import { allowLoadingAgain, loadAgain, loadEngine, LoadingError } from '../module/loading';
 import { listenToHost, tellWatcher } from './messages';
 import { meta, nameHere } from '../module/meta';
@@ -23,10 +24,12 @@ import { remember } from '../common/played';
 import { say } from './say';
 import { Screen } from './screen';
 import { followTheme, followVisibility, followWishes, passTime, showTheme, whenIdle } from './surroundings';
+import { faultsOfWords } from '../common/words';
 import type { Workbench } from '../node/workbench';
 
 /** False in the offline pages of sims without an editor, so that they need not contain it. */
 declare const MAY_EDIT: boolean;
+declare const BUILD: string;
 
 // While a script or a drag sends many commands, the page follows them this often.
 const FOLLOW_MS = 100;
@@ -76,16 +79,18 @@ open().catch((error: LoadingError) => {
 });
 
 async function open(): Promise<void> {
-  const { engine, loadRest: loadModule, loadOther } = await loading;
+  const { engine, loadRest: loadModule, loadOther, loadLanguage } = await loading;
   let workbench: Workbench | undefined;
   const loadWorkbench = async () => {
     if (MAY_EDIT && document.querySelector('.workbench')) workbench ??= await (await import('../node/workbench').catch(lacksScript)).loadWorkbench(engine);
   };
-  const loadRest = () => Promise.all([loadModule(), loadWorkbench()]);
-  if (!parameters.begins || screen.missing) await loadRest();
+  const loadRest = async () => (await Promise.all([loadAllWords(), loadModule(), loadWorkbench()]))[0];
+  const isEarly = parameters.begins && !screen.missing && (await useFirstWords(engine, BUILD, loadLanguage));
+  const useWords = isEarly ? undefined : await loadRest();
 
   const refusal = engine.start(contract.id, parameters.seed);
   if (refusal) throw new Error(refusal);
+  let refusedWords = useWords?.(engine);
   if (!parameters.timeline) engine.leaveTimelineOut();
   parameters.beginWith(engine, workbench?.parameters);
   parameters.play(engine);
@@ -115,7 +120,8 @@ async function open(): Promise<void> {
     });
     changed = () => {};
     import('./around').catch(() => {}); // loads meanwhile; an error is reported below
-    await loadRest();
+    const useRest = await loadRest();
+    refusedWords ??= useRest(engine);
     stands = false;
     show();
   }
@@ -130,6 +136,9 @@ async function open(): Promise<void> {
   if (warning) showNotice([more.length ? say('more_warnings', { warning, count: more.length }) : warning]);
   for (const each of parameters.warnings) console.warn(each);
   if (parameters.remark) console.info(parameters.remark);
+  // For a translator, or an author who has not copied all files.
+  const faults = [...faultsOfWords(), refusedWords ?? ''].filter(Boolean);
+  if (faults.length) showNotice(faults);
 
   workbench?.open(contract, said, () => acted());
   const around = new Around(contract, engine, screen, parameters);
