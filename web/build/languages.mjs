@@ -33,7 +33,7 @@ const joined = (entries) => entries.map(([key, sentence]) => `${key}\0${sentence
 export function useLanguage(engine, id, tag) {
   engine.start(id, 1);
   const refusal = engine.useTexts(tag === 'en' ? '' : joined(sentencesOf(id, tag)));
-  if (refusal) throw new Error(`languages/${tag}, ${id}: ${JSON.parse(refusal).reason}`);
+  if (refusal) throw new Error(`languages/${tag}, ${id}: ${JSON.parse(refusal).reason}. Run tools/translate.`);
 }
 
 /**
