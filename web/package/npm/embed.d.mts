@@ -7,6 +7,8 @@ export interface MicroSimAttributes {
   /** "quorum-calculator" */
   name: string;
   seed?: number | string;
+  /** 'auto' follows the page; or a tag such as 'de'. */
+  lang?: string;
   theme?: 'auto' | 'light' | 'dark';
   [parameter: string]: unknown;
 }
