@@ -33,6 +33,7 @@ export function windowsOf(script, paint = ignore) {
       surface: () => ({
         sizeOf: (pane) => (pane === 0 || allPanes ? size : [0, 0, 1]),
         pointed: ignore,
+        letter: (_code, em) => em, // an empty letter
         paint: (_, picture) => paint(picture),
       }),
       instantiateWasm: (imports, done) => {

@@ -13,7 +13,7 @@ import { addressOf, dress, elements, heard, settingsIn, settingsOf, show, tell }
 import { languageOf } from '../common/language';
 import { AROUND, WIDE } from './paper';
 import type { FrameMessage, MicroSimElement, OwnGuide } from '../microsim';
-import { say } from './say';
+import { say, speakAs } from './say';
 
 /** The heights of the sims with nothing opened below, by their names. */
 declare const HEIGHTS: Record<string, number>;
@@ -218,6 +218,7 @@ export class Sim extends (globalThis.HTMLElement ?? Object) implements MicroSimE
     } catch {
       return this.#complain(advice()); // this page has no address itself
     }
+    speakAs(settings.lang, homeOf(this));
     const frame = this.#frame;
     frame.title = this.title || name.replace(/-/g, ' ');
     frame.style.height = `${(HEIGHTS[name] ?? 520) * +(settings.scale ?? 1)}px`;

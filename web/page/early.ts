@@ -4,7 +4,8 @@
 import { ownParameters } from '../common/address';
 import { part } from '../common/element';
 import { embedded } from './host-page';
-import { translateEarly } from './language';
+import { early_back } from './early.texts.json';
+import { earlyWords, translateEarly } from './language';
 import { pageIn } from '../common/language';
 import type { Value } from '../microsim';
 import { enlarge, scaleIn } from './scale';
@@ -42,7 +43,7 @@ export function showEarly(): void {
   translateEarly();
   const back = document.querySelector<HTMLAnchorElement>('a.back');
   if (pageIn('index.html') !== 'index.html') back?.setAttribute('href', pageIn('index.html'));
-  if (back && !embedded) leadBack(back);
+  if (back && !embedded) leadBack(back, earlyWords()(early_back));
   part('.below').style.minHeight = `calc(${part('.below').dataset.height}px * var(--scale))`;
   // These addresses have other words and buttons than the HTML.
   const isElsewhere = guided || !!given.get('do') || given.has('at');

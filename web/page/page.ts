@@ -24,7 +24,7 @@ import { remember } from '../common/played';
 import { say } from './say';
 import { Screen } from './screen';
 import { followTheme, followVisibility, followWishes, passTime, showTheme, whenIdle } from './surroundings';
-import { faultsOfWords } from '../common/words';
+import { faultsOfWords, loadWords } from '../common/words';
 import type { Workbench } from '../node/workbench';
 
 /** False in the offline pages of sims without an editor, so that they need not contain it. */
@@ -65,7 +65,8 @@ leaveBackToHost();
 followAddress(said);
 const settled = contract.ready.catch(() => {});
 (parameters.reshapes ? settled : Promise.resolve()).then(() => askForHeight(contract, main, () => onPaper()));
-open().catch((error: LoadingError) => {
+open().catch(async (error: LoadingError) => {
+  await loadWords('shared');
   isLoaded();
   root.classList.add('in-words');
   for (const promise of document.querySelectorAll('.say, .foot, .below, .tabs')) (promise as HTMLElement).style.display = 'none';

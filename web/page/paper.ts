@@ -3,6 +3,7 @@
 import { mended } from '../common/address';
 import { element, part } from '../common/element';
 import type { Engine } from '../module/engine';
+import { language } from '../common/language';
 import { Parameters } from './parameters';
 
 const PAPER_WIDTH = 700; // what A4 and Letter leave between their margins
@@ -44,6 +45,8 @@ export function drawOthers(engine: Engine, load: (sim: string) => void): void {
     const parameters = new Parameters(mended(address));
     const sim = address.pathname.split('/').at(-2)!;
     if (!JSON.parse(engine.simIds()).includes(sim)) return;
+    // This module has the English of other sims, and only its own sim's translation.
+    if (language() !== 'en' || /&lang=(?!en$)/.test(parameters.looks)) return;
     load(sim);
     engine.visit(sim, parameters.seed);
     if (!parameters.timeline) engine.leaveTimelineOut();

@@ -13,6 +13,7 @@ import { LONGEST_SENT } from '../common/address';
 import type { Engine } from '../module/engine';
 import { meta } from '../module/meta';
 import type { Control } from '../microsim';
+import { embedded } from './host-page';
 import { LARGEST_SCALE, scaleIn } from './scale';
 import { RENDERERS, type Renderer } from './screen';
 import { THEMES, type Theme } from './surroundings';
@@ -70,7 +71,9 @@ export class Parameters {
       RENDERERS.find((renderer) => renderer === text),
     );
     const tags = ['auto', ...languages().map(({ tag }) => tag)].join(', ');
-    this.lang = this.read('lang', '', 'bad_lang', (text) => (text === 'auto' ? text : languageOf(text)), { tags });
+    // Learning platforms add their own language to the address of a frame, whichever that is.
+    const unknown = (text: string) => (embedded && /^[a-z]{2,3}([-_]\w+)*$/i.test(text) ? 'en' : undefined);
+    this.lang = this.read('lang', '', 'bad_lang', (text) => (text === 'auto' ? text : (languageOf(text) ?? unknown(text))), { tags });
   }
 
   /** A sentence for each value that could not be used. */

@@ -17,12 +17,12 @@ function cameFrom(): string {
   return isSim ? '' : referrer;
 }
 
-export function leadBack(link: HTMLAnchorElement): void {
+export function leadBack(link: HTMLAnchorElement, back: string): void {
   const from = cameFrom();
   if (!from.startsWith(`${location.origin}/`) || from.replace(/index\.html$/, '') === link.href) return;
   link.href = from;
-  link.textContent = '← Back';
-  link.ariaLabel = 'Back';
+  link.textContent = `← ${back}`;
+  link.ariaLabel = back;
   // The browser's own Back also finds the place in that page. A window with a name may have shown other pages since.
   const { length } = history;
   const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
