@@ -4,7 +4,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { put, root } from './files.mjs';
-import { LANGUAGES, SIM_IDS, tableIn, translationOf } from './tables.mjs';
+import { LANGUAGES, SIM_IDS, tableIn, usableOf } from './tables.mjs';
 
 const FOLDER = 'dist/sims/shared/languages';
 
@@ -15,8 +15,8 @@ export const WITH_TRIAL = [...TRANSLATED, 'long'];
 
 const tablesOf = (id) => ['shared', id, `lessons/${id}`, ...(id === 'write-a-node' ? ['editor'] : [])];
 
-/** A page fetches the fallback's file too, so a language's own file stays as its translator wrote it. */
-const fileOf = (table, tag) => (TRANSLATED.includes(tag) ? translationOf(table, tag) : tableIn(table, tag));
+/** A page fetches the fallback's file too, so a language's own file has only its own sentences. */
+const fileOf = (table, tag) => (TRANSLATED.includes(tag) ? usableOf(table, tag) : tableIn(table, tag));
 
 /** The sentences that the module says, by their keys. */
 const sentencesOf = (id, tag) => [
@@ -33,7 +33,7 @@ const joined = (entries) => entries.map(([key, sentence]) => `${key}\0${sentence
 export function useLanguage(engine, id, tag) {
   engine.start(id, 1);
   const refusal = engine.useTexts(tag === 'en' ? '' : joined(sentencesOf(id, tag)));
-  if (refusal) throw new Error(`languages/${tag}, ${id}: ${JSON.parse(refusal).reason}. Run tools/translate.`);
+  if (refusal) throw new Error(`languages/${tag}, ${id}: ${JSON.parse(refusal).reason}`);
 }
 
 /**

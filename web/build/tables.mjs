@@ -4,6 +4,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { json, root, text } from './files.mjs';
 import { chapterTable, siteTable } from './site-words.mjs';
+import { faultOf } from './translations.mjs';
 
 /** @typedef {Record<string, string>} Table */
 
@@ -82,13 +83,19 @@ function* wordsIn(value, path = '') {
 /** The file of a table in a language; empty if there is none. */
 export const translationOf = (table, tag) => (exists(`languages/${tag}/${table}.json`) ? readTable(`languages/${tag}/${table}.json`) : {});
 
+/** The same without the sentences that do not fit today's English: `tools/translate` lists them, and a test fails. */
+export function usableOf(table, tag) {
+  const english = englishOf(table);
+  return Object.fromEntries(Object.entries(translationOf(table, tag)).filter(([key, sentence]) => key in english && !faultOf(sentence, english[key])));
+}
+
 /**
  * A table with every key: what a language lacks comes from its fallback.
  * @returns {Table}
  */
 export function tableIn(table, tag) {
   if (tag === 'en') return englishOf(table);
-  const own = tag === 'long' ? lengthened(englishOf(table)) : translationOf(table, tag);
+  const own = tag === 'long' ? lengthened(englishOf(table)) : usableOf(table, tag);
   const rest = Object.entries(tableIn(table, LANGUAGES[tag]?.fallback ?? 'en'));
   return Object.fromEntries(rest.map(([key, sentence]) => [key, (key[0] === '@' ? own[key] : own[key] || undefined) ?? sentence]));
 }
