@@ -151,7 +151,7 @@ for (const sim of sims) {
   );
 }
 
-await writeSite(sims, { drawing, names, minify, module: { script: engine, wasm } });
+await writeSite(sims, { names, minify, buildFolder });
 await addPreviews(join(root, 'dist'), stopsOf(sims), { site, buildFolder });
 
 // Only a minified build is measured: compressing the other one would take a minute.

@@ -2,6 +2,7 @@
 // a question is a paragraph that begins in bold, followed by a sim and a folded answer.
 
 import { text } from './files.mjs';
+import { headingId } from './template.mjs';
 
 /**
  * @typedef {{ key: string, english: string, links: Record<string, string> }} Piece
@@ -17,9 +18,6 @@ import { text } from './files.mjs';
  */
 
 const FILE = 'examples/book/docs/index.md';
-
-/** The id of a heading, which links of others may name. @param {string} words */
-export const headingId = (words) => words.toLowerCase().replace(/[^a-z0-9]+/g, '-');
 
 /** @returns {Block[]} */
 export const chapterBlocks = () => blocksOf(text(FILE).trim().split(/\n\s*\n/), '');

@@ -1,36 +1,55 @@
-// The chapter. Its text is that of the example book, where a question is a paragraph that begins in bold, followed
-// by a sim and a folded answer. Here the three get guesses to choose from, and the parts get a list.
+// The chapter as a page. Its text is that of the example book; here its questions get guesses to choose from, and its
+// parts a list.
 
-import { text } from './files.mjs';
-import { html } from './markdown.mjs';
-import { escapeHtml, fill } from './template.mjs';
+import { chapterBlocks } from './chapter-text.mjs';
+import { inline } from './markdown.mjs';
+import { tableIn } from './tables.mjs';
+import { escapeHtml } from './template.mjs';
 import { marker } from './words.mjs';
 
-const HEADING = /<h2 id="(.+?)">(.+?)<\/h2>/g;
-const QUESTION = /<p><strong>([^<]+)<\/strong>((?:(?!<\/p>).)*)<\/p>\s*<p>(<micro-sim id="(\w+)"[^>]*><\/micro-sim>)<\/p>\s*(?=<details[^>]*?(?: data-guesses="([^"]+)")?>)/gs;
+/** @type {(sims: import('./path.mjs').Sim[], edition: import('./edition.mjs').Edition) => string} */
+export function chapter(sims, edition) {
+  const table = tableIn('chapter', edition.tag);
+  const plain = ({ key, english }) => table[key] ?? english;
+  const words = (piece) => {
+    const links = Object.entries(piece.links).map(([number, attributes]) => [number, (linked) => `<a ${attributes}>${linked}</a>`]);
+    return inline(edition.linked('chapter', piece.key, plain(piece), Object.fromEntries(links)));
+  };
+  const each = (name, pieces) => pieces.map((piece) => `<${name}>${words(piece)}</${name}>`).join('\n');
+  const frame = ({ tag, title }) => tag.replace(/(?<= title=")[^"]*/, () => escapeHtml(plain(title)));
 
-/** @param {import('./path.mjs').Sim[]} sims */
-export function chapter(sims) {
-  const words = text('examples/book/docs/index.md');
-  const page = html(words).replace(QUESTION, (_, question, task, sim, id, guesses) =>
-    fill('question.html', { question, task, sim, guesses: guessesOf(id, guesses) }),
-  );
-  const headings = [...page.matchAll(HEADING)];
-  let number = 0;
-  const placed = () => `<a class="place" href="#parts">Part ${++number} of ${headings.length}</a>`;
-  return fill('chapter.html', {
-    title: /^# (.*)/.exec(words)[1],
-    count: headings.length,
-    parts: headings.map(([, id, title]) => `<li><a href="#${id}">${title}</a></li>`).join('\n'),
-    text: marker(sims.flatMap(({ controls }) => controls))(page).replace(HEADING, (_, id, title) => `<h2 id="${id}">${placed()} ${title}</h2>`),
+  const blocks = chapterBlocks();
+  const parts = blocks.filter(({ level }) => level === 2);
+  const WRITERS = {
+    heading(block) {
+      const { level, id } = block;
+      const place = edition.html('chapter.part', { number: parts.indexOf(block) + 1, count: parts.length });
+      return `<h${level} id="${id}">${level === 2 ? `<a class="place" href="#parts">${place}</a> ` : ''}${words(block.words)}</h${level}>`;
+    },
+    paragraph: (block) => each('p', [block.words]),
+    list: ({ items }) => `<ul>\n${each('li', items)}\n</ul>`,
+    table: ({ rows: [head, ...rows] }) =>
+      `<div class="table"><table>\n<thead><tr>${each('th', head)}</tr></thead>\n<tbody>${rows.map((row) => `<tr>${each('td', row)}</tr>`).join('\n')}</tbody></table></div>`,
+    sim: ({ sim }) => `<p>${frame(sim)}</p>`,
+    question({ question, task, guesses, sim, answer }) {
+      const choice = ({ value, right, label }) =>
+        `<label><input type="radio" name="${sim.id}" value="${escapeHtml(value)}"${right ? ' data-right' : ''}> ${escapeHtml(plain(label))}</label>`;
+      return edition.fill('question.html', {
+        question: words(question),
+        task: task ? words(task) : '',
+        guesses: guesses.map(choice).join('\n'),
+        sim: frame(sim),
+        answer: written(answer),
+      });
+    },
+  };
+  const written = (some) => some.map((block) => WRITERS[block.kind](block)).join('\n');
+
+  return edition.fill('chapter.html', {
+    title: plain(blocks[0].words),
+    count: parts.length,
+    parts: parts.map((part) => `<li><a href="#${part.id}">${words(part.words)}</a></li>`).join('\n'),
+    text: marker(sims.flatMap(({ controls }) => controls), edition)(written(blocks)),
+    words: edition.forScript('chapter'),
   });
 }
-
-/** "Yes!|No": the right guess ends with "!". */
-const guessesOf = (id, guesses = '') =>
-  (guesses.match(/[^|]+/g) ?? [])
-    .map((guess) => {
-      const words = escapeHtml(guess.replace(/!$/, ''));
-      return `<label><input type="radio" name="${id}" value="${words}"${guess.endsWith('!') ? ' data-right' : ''}> ${words}</label>`;
-    })
-    .join('\n');

@@ -2,64 +2,63 @@
 
 import { json } from './files.mjs';
 import { stopsOf } from './path.mjs';
-import { addressOf, runOf, sceneHtml, stills } from './scenes.mjs';
-import { escapeHtml, fill } from './template.mjs';
+import { addressOf, runOf, sceneHtml } from './scenes.mjs';
+import { slug } from './site-words.mjs';
+import { escapeHtml } from './template.mjs';
 
 const FILE = 'shell-html/concepts.json';
 
 /**
  * @typedef {import('./path.mjs').Sim} Sim
- * @typedef {import('./scenes.mjs').Shot & { term: string, means: string, caption?: string }} Concept
+ * @typedef {import('./edition.mjs').Edition} Edition
+ * @typedef {import('./scenes.mjs').Shot & { term: string, english: string, heading: string, means: string, caption?: string }} Concept
  *   `caption`: for a run whose own sentence cannot stand alone
  */
 
-/** @type {(entry: { term: string }) => string} */
-const idOf = ({ term }) => term.toLowerCase().replaceAll(' ', '-');
-
 /** @type {(sim: string) => string[]} */
-export const conceptIdsOf = (sim) => json(FILE).filter((entry) => entry.sim === sim).map(idOf);
+export const conceptIdsOf = (sim) => json(FILE).filter((entry) => entry.sim === sim).map(({ term }) => slug(term));
 
 /**
  * A term of the glossary has its meaning from there, so that a sim and this page say the same.
- * @type {(sims: Sim[]) => Concept[]}
+ * @type {(sims: Sim[], edition: Edition) => Concept[]}
  */
-export function conceptsOf(sims) {
-  const glossary = json('sims/glossary.json');
-  return json(FILE).map((entry) => {
-    const means = entry.means ?? glossary.find(({ term }) => term === entry.term)?.means;
+export const conceptsOf = (sims, edition) =>
+  json(FILE).map((entry) => {
+    const id = slug(entry.term);
+    const known = edition.glossary.find(({ english }) => english === entry.term);
+    const [term, heading, means, caption] = ['term', 'heading', 'means', 'caption'].map((name) => edition.words[`concept.${id}.${name}`] ?? known?.[name]);
     if (!means) throw new Error(`${FILE}: “${entry.term}” is not in sims/glossary.json, so it needs "means"`);
-    return { ...entry, id: idOf(entry), means, run: runOf(sims, entry, FILE) };
+    return { ...entry, id, term, english: entry.term, heading, means, caption, folder: edition.folder, run: runOf(sims, entry, FILE) };
   });
-}
 
 /**
- * Links in the order of the alphabet, as items of a list.
- * @type {(concepts: Concept[], folder: string) => string}
+ * Links in the order of the language's alphabet, as items of a list.
+ * @type {(concepts: Concept[], folder: string, edition: Edition) => string}
  */
-export const conceptLinks = (concepts, folder) =>
+export const conceptLinks = (concepts, folder, { locale }) =>
   [...concepts]
-    .sort((a, b) => a.id.localeCompare(b.id, 'en'))
+    .sort((a, b) => a.term.localeCompare(b.term, locale))
     .map(({ id, term }) => `<li><a href="${folder}${id}.html">${escapeHtml(term)}</a></li>`)
     .join('\n');
 
-/** @type {(engine: import('./scenes.mjs').Engine, sims: Sim[]) => import('./scenes.mjs').File[]} */
-export function conceptPages(engine, sims) {
-  const [concepts, stops] = [conceptsOf(sims), stopsOf(sims)];
-  return concepts.flatMap((concept) => {
-    const { id, term, means, sim, run } = concept;
+/** @type {(sims: Sim[], edition: Edition) => [path: string, html: string][]} */
+export function conceptPages(sims, edition) {
+  const [concepts, stops] = [conceptsOf(sims, edition), stopsOf(sims, edition)];
+  return concepts.map((concept) => {
+    const { id, term, english, heading, means, sim, run } = concept;
     const { title, question } = stops.find((stop) => stop.id === sim);
-    const pictures = stills(engine, concept);
-    const page = fill('concept.html', {
-      term: term[0].toUpperCase() + term.slice(1),
+    const original = edition.markdown('all.english_term', { term: `<span lang="en" translate="no">${escapeHtml(english)}</span>` });
+    const page = edition.fill('concept.html', {
+      heading,
+      original: term.toLowerCase() === english.toLowerCase() ? '' : ` <small>${original}</small>`,
       means,
       sim,
-      title,
-      question,
+      invitation: edition.html('concept.try', { question }, { sim: `../sims/${sim}/main.html` }),
       caption: concept.caption ?? run.sentence,
       address: addressOf(concept),
-      scene: sceneHtml(concept, { alt: `${title}: ${run.name}`, up: '../' }),
-      others: conceptLinks(concepts.filter((other) => other !== concept), ''),
+      scene: sceneHtml(concept, { alt: edition.say('concept.picture', { title, run: run.name }), up: '../' }),
+      others: conceptLinks(concepts.filter((other) => other !== concept), '', edition),
     });
-    return [[`concepts/${id}.html`, page], ...pictures];
+    return [`concepts/${id}.html`, page];
   });
 }

@@ -1,5 +1,8 @@
 // The module of the pages outside of a browser: everything works there except the window.
 
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root, text } from './files.mjs';
 import { installInterpreter } from './interpreter.mjs';
 
 /** Takes the text of microsims.js and the bytes of microsims.wasm. */
@@ -15,6 +18,10 @@ export async function openEngine(script, wasm) {
   await installInterpreter(engine);
   return engine;
 }
+
+/** The engine that CMake has built in a folder. @param {string} buildFolder */
+export const engineIn = (buildFolder) =>
+  openEngine(text(`${buildFolder}/web/microsims.js`), readFileSync(join(root, buildFolder, 'web/microsims.wasm')));
 
 /** Begins a sim as the page with that address does. */
 export function openLink(engine, id, query) {

@@ -4,16 +4,26 @@ import { conceptLinks, conceptsOf } from './concepts.mjs';
 import { incidentCards } from './incidents.mjs';
 import { partsOf } from './path.mjs';
 import { sceneHtml } from './scenes.mjs';
-import { fill } from './template.mjs';
 
-/** @param {import('./path.mjs').Sim[]} sims */
-export function gallery(sims) {
-  const concepts = conceptsOf(sims);
+const EXAMPLE = { chapter: 'chapter.html', lesson: 'sims/replication-lag/index.html', incident: '#begin' };
+
+/** @type {(sims: import('./path.mjs').Sim[], edition: import('./edition.mjs').Edition) => string} */
+export function gallery(sims, edition) {
+  const concepts = conceptsOf(sims, edition);
   const card = ({ id, title, question, about }, shows) => {
     const first = concepts.find(({ sim }) => sim === id);
     const scene = first ? sceneHtml(first) : '';
-    return fill('card.html', { id, title, question, scene, minutes: about.minutes.typical, kind: id === shows ? ' shown' : '' });
+    return edition.fill('card.html', { id, title, question, scene, minutes: about.minutes.typical, kind: id === shows ? ' shown' : '' });
   };
-  const parts = partsOf(sims).map((part) => fill('part.html', { ...part, cards: part.sims.map((sim) => card(sim, part.shows)).join('') }));
-  return fill('gallery.html', { incidents: incidentCards(sims), parts: parts.join(''), concepts: conceptLinks(concepts, 'concepts/') });
+  const parts = partsOf(sims, edition).map((part) => edition.fill('part.html', { ...part, cards: part.sims.map((sim) => card(sim, part.shows)).join('') }));
+  return edition.fill('gallery.html', {
+    incidents: incidentCards(sims, edition),
+    story: edition.html('gallery.story', {}, { chapter: 'chapter.html' }),
+    parts: parts.join(''),
+    concepts: conceptLinks(concepts, 'concepts/', edition),
+    teachers: edition.html('gallery.teachers', {}, { embed: 'sims/quorum-calculator/index.html#embed' }),
+    example: edition.html('gallery.example', {}, EXAMPLE),
+    about: edition.html('gallery.about', {}, edition.statements('sims/shared/')),
+    words: edition.forScript('gallery'),
+  });
 }

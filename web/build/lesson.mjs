@@ -1,12 +1,15 @@
 // The lesson of a sim, one text in Markdown: as index.md for books of MkDocs, and as index.html for every
-// other site.
+// other site. Only the latter exists in other languages.
 
+import { ENGLISH, together } from './edition.mjs';
 import { text } from './files.mjs';
 import { bullets, folded, html, numbered } from './markdown.mjs';
 import { parameterTables } from './parameters.mjs';
 import { publicAddress } from './site.mjs';
-import { escapeHtml, fill } from './template.mjs';
+import { escapeHtml, headingId } from './template.mjs';
 import { marker } from './words.mjs';
+
+/** @typedef {import('./edition.mjs').Edition} Edition */
 
 /** How long all activities of a lesson take, in minutes. */
 export const durationOf = ({ activities }) => activities.reduce((sum, { minutes }) => sum + minutes, 0);
@@ -35,30 +38,31 @@ ${frame(sim, 'main.html')}
 [For students](students.html){ .md-button }
 [Sheet to print](sheet.html){ .md-button }
 
-${summary(about)}
+${summary(about, ENGLISH)}
 
-${embedding(sim)}
+${embedding(sim, ENGLISH)}
 
 <style>
 ${text('shell-html/strip.css').replace(/\/\*[\s\S]*?\*\/\s*/g, '').replace(/\n\n/g, '\n')}</style>
 
-${lesson(sim, about)}
-${neighbourLinks(sim, 'index.html')}
+${lesson(sim, about, ENGLISH)}
+${neighbourLinks(sim, 'index.html', ENGLISH)}
 `;
 }
 
 /** index.html for sites without Markdown. */
-export function lessonHtml(sim, about) {
+export function lessonHtml(sim, about, edition = ENGLISH) {
   const { id, title, height } = sim;
-  return fill('lesson.html', {
+  return edition.fill('lesson.html', {
     id,
     title,
     sentence: about.sentence,
     frame: height + 2,
-    summary: html(summary(about)),
-    embedding: html(embedding(sim)),
-    lesson: html(lesson(sim, about)),
-    neighbours: neighbourLinks(sim, 'index.html'),
+    summary: html(summary(about, edition)),
+    embedding: html(embedding(sim, edition)),
+    lesson: html(lesson(sim, about, edition)),
+    neighbours: neighbourLinks(sim, 'index.html', edition),
+    words: edition.forScript('lesson'),
   });
 }
 
@@ -67,134 +71,135 @@ export function lessonHtml(sim, about) {
  * refuse a Markdown link to a sim that an author has deleted.
  * @param {import('./path.mjs').Neighbours} sim
  * @param {string} page
+ * @param {Edition} edition
  */
-export function neighbourLinks({ previous, next }, page) {
-  const link = (stop, rel, label) =>
-    stop
-      ? `<p><a rel="${rel}" href="../${stop.id}/${page}">${label}: ${escapeHtml(stop.title)}</a><br>${escapeHtml(stop.question)}</p>`
-      : '';
-  return `<nav class="neighbours" aria-label="Lessons">${link(previous, 'prev', 'Previous lesson')}${link(next, 'next', 'Next lesson')}</nav>`;
+export function neighbourLinks({ previous, next }, page, edition) {
+  const link = (stop, rel, key) =>
+    stop ? `<p><a rel="${rel}" href="../${stop.id}/${page}">${edition.html(key, { title: stop.title })}</a><br>${escapeHtml(stop.question)}</p>` : '';
+  const label = escapeHtml(edition.say('lesson.lessons'));
+  return `<nav class="neighbours" aria-label="${label}">${link(previous, 'prev', 'lesson.previous')}${link(next, 'next', 'lesson.next')}</nav>`;
 }
 
 const frame = ({ title, height }, address) =>
-  `<iframe class="microsim" src="${address}" title="${title}" height="${height + 2}px" width="100%" scrolling="no"></iframe>`;
+  `<iframe class="microsim" src="${address}" title="${escapeHtml(title)}" height="${height + 2}px" width="100%" scrolling="no"></iframe>`;
 
-function summary(about) {
-  return `**${durationOf(about)} minutes** · ${about.difficulty} · ${about.gradeLevel.join(', ')}`;
+function summary(about, edition) {
+  const audience = about.gradeLevel.map((level) => edition.words[`lesson.audience.${level}`] ?? level);
+  const list = new Intl.ListFormat(edition.locale, { type: 'conjunction', style: 'narrow' }).format(audience);
+  return `**${edition.say('lesson.minutes', { minutes: durationOf(about) })}** · ${edition.say(`lesson.difficulty.${about.difficulty}`)} · ${list}`;
 }
 
 /** Keeps formulas in one line: W + R > N. */
 export const unbroken = (text) => text.replace(/(?<=\b\w) ([=+<>≤≥×]) (?=\w)/g, '\u00a0$1\u00a0');
 
-function lesson(sim, about) {
-  const text = unbroken(`## Description
+/** @param {Edition} edition */
+function lesson(sim, about, edition) {
+  const say = (name, values, links) => edition.markdown(`lesson.${name}`, values, links);
+  // A heading has the same id in every language.
+  const heading = (name) => say(name) + (edition.isEnglish ? '' : ` {#${headingId(ENGLISH.say(`lesson.${name}`))}}`);
+  const cited = (words) => (edition.isEnglish ? words : `<span lang="en">${words}</span>`);
+
+  /** Each activity begins with its own link, so nothing depends on the activity before. */
+  const activity = ({ title, minutes, text, answer, begin = '' }, i) =>
+    [
+      say('activity', { number: i + 1, title, minutes }),
+      together([say('activity_begin', {}, { sim: beside(begin) }), text]),
+      folded(say('activity_answer'), answer, 'answer'),
+    ].join('\n\n');
+
+  const seeing = (words, part) => together([words, showsIt(part) && say('see_it', {}, { sim: beside(played(part.begin)) })]);
+
+  const plan = `## ${heading('description')}
 
 ${about.description}
 
-### How to Use
+### ${heading('how_to_use')}
 
 ${numbered(about.howToUse)}
 
-## Famous Runs
+## ${heading('runs')}
 
-Each link plays a run up to the moment that its sentence describes. The pictures show the same run.
+${say('runs_intro')}
 
-${about.runs.map(famousRun).join('\n\n')}
+${about.runs.map((run) => famousRun(run, edition)).join('\n\n')}
 
-## Lesson Plan
+## ${heading('plan')}
 
-### Learning Objectives
+### ${heading('objectives')}
 
-After this lesson students can:
+${say('objectives_intro')}
 
 ${bullets(about.learningObjectives)}
 
-### Target Audience
+### ${heading('audience')}
 
 ${about.targetAudience}
 
-### Prerequisites
+### ${heading('prerequisites')}
 
 ${bullets(about.prerequisites)}
 
-### Activities
+### ${heading('activities')}
 
-${durationOf(about)} minutes in all. “Begin” opens the sim in its own window, with the settings for the activity.
-[The page for students](students.html) and [the sheet to print](sheet.html) have the tasks without the answers.
+${say('activities_intro', { minutes: durationOf(about) }, { students: 'students.html', sheet: 'sheet.html' })}
 
 ${about.activities.map(activity).join('\n\n')}
 
-### Misconceptions
+### ${heading('misconceptions')}
 
-${about.misconceptions.map((m) => `**“${m.misconception}”** ${m.correction}${seeing(m)}`).join('\n\n')}
+${about.misconceptions.map((m) => seeing(say('misconception', m), m)).join('\n\n')}
 
-### Assessment
+### ${heading('assessment')}
 
-${about.assessment.map((a, i) => `**${i + 1}.** ${a.question}\n\n${folded('Answer', a.answer + seeing(a), 'answer')}`).join('\n\n')}
+${about.assessment.map((a, i) => `**${i + 1}.** ${a.question}\n\n${folded(say('answer'), seeing(a.answer, a), 'answer')}`).join('\n\n')}
 
-## Parameters of the Address
+`;
+  const appendix = `## ${heading('parameters')}
 
-The address of the sim can set what it begins with, as in \`main.html?theme=dark&seed=7\`. The same ids name the
-controls in attributes, in \`only\` and in scripts. An address presses a button with \`do=ID@SECOND\`.
+${say('parameters_intro')}
 
-${parameterTables(sim.controls)}
+${parameterTables(sim.controls, edition)}
 
-## Licence
+## ${heading('licence')}
 
-The MIT licence: use, change and share the sim and this lesson, also in paid courses, and
-keep [the licences](../shared/licences.html) with it. [How accessible it is](../shared/conformance.html).
+${say('licence_text', {}, edition.statements('../shared/'))}
 
-## References
+## ${heading('references')}
 
-${numbered(about.references.map((r) => `[${r.title}](${r.url}) - ${r.date} - ${r.where} - ${r.relevance}`))}
-`);
-  const [lesson, ...references] = text.split(/^(?=## Parameters)/m);
-  return [marker(sim.controls)(lesson), ...references].join('');
+${numbered(about.references.map((r) => `[${cited(r.title)}](${r.url}) - ${cited(`${r.date} - ${r.where}`)} - ${r.relevance}`))}
+`;
+  return marker(sim.controls, edition)(unbroken(plan)) + unbroken(appendix);
 }
 
 /** With its pictures, if there are any: `strip` comes from strips.mjs. */
-function famousRun({ name, sentence, link, strip = [] }, i) {
-  const told = `${beside(name, `${link}&play=1`)}: ${sentence}`;
+function famousRun({ name, sentence, link, strip = [] }, edition) {
+  const told = edition.markdown('lesson.run', { name: beside(`${link}&play=1`)(escapeHtml(name)), sentence });
   if (!strip.length) return told;
   const pictures = strip.map(
-    ({ words, alt, width, height }, j) =>
-      `<figure><img src="${pictureOf(i, j)}" width="${width}" height="${height}" alt="${escapeHtml(alt)}" loading="lazy"><figcaption>${words}</figcaption></figure>`,
+    ({ file, words, alt, width, height }) =>
+      `<figure><img src="${file}" width="${width}" height="${height}" alt="${escapeHtml(alt)}" loading="lazy"><figcaption>${words}</figcaption></figure>`,
   );
-  const label = escapeHtml(`${name}, in pictures`);
+  const label = escapeHtml(edition.say('lesson.run_pictures', { name }));
   return `${told}\n\n<div class="strip" tabindex="0" role="region" aria-label="${label}">\n${pictures.join('\n')}\n</div>`;
 }
 
-/** The file of a picture, beside the lesson. */
-export const pictureOf = (run, place) => `runs/${run + 1}-${place + 1}.png`;
+/** Whether a link shows what the text says. If `play` has commands before its first finding, it would show an untouched sim. */
+const showsIt = ({ begin, play }) => begin !== undefined && (/[?&]do=/.test(begin) || play?.[0][0] === 'find');
 
-/** Each activity begins with its own link, so nothing depends on the activity before. */
-function activity({ title, minutes, text, answer, begin = '' }, i) {
-  const heading = `**${i + 1}. ${title}** (${minutes} minutes)`;
-  return `${heading}\n\n${beside('Begin', begin)}. ${text}\n\n${folded('What students find', answer, 'answer')}`;
-}
+/** A run is played from its beginning. */
+const played = (query) => query + (/[?&]at=/.test(query) ? '&play=1' : '');
 
-/**
- * The link that shows what the text says, if there is one; a run is played from its beginning. If `play` has
- * commands before its first finding, the link alone would show an untouched sim, so there is none.
- */
-function seeing({ begin, play }) {
-  const shows = /[?&]do=/.test(begin) || play?.[0][0] === 'find';
-  return begin !== undefined && shows ? ` ${beside('See it', begin + (/[?&]at=/.test(begin) ? '&play=1' : ''))}.` : '';
-}
+/** Writes a link to the sim in a separate window, so that the lesson stays visible. */
+const beside = (query) => (words) => `<a href="main.html${escapeHtml(query)}" target="sim-beside">${words}</a>`;
 
-/** A link to the sim in a separate window, so that the lesson stays visible. */
-const beside = (words, query) => `<a href="main.html${escapeHtml(query)}" target="sim-beside">${escapeHtml(words)}</a>`;
-
-function embedding(sim) {
+function embedding(sim, edition) {
   const sims = `${publicAddress() ?? 'https://YOUR-SITE/'}sims/`;
-  return `**Copy this iframe to your website:**
+  return `**${edition.say('lesson.embed_copy')}**
 
 \`\`\`html
-${frame(sim, `${sims}${sim.id}/main.html`)}
+${frame(sim, `${sims}${sim.id}/main.html${edition.isEnglish ? '' : `?lang=${edition.tag}`}`)}
 <script src="${sims}shared/embed.js" defer></script>
 \`\`\`
 
-Put the address of your own copy of the folder \`sims\` in place of \`${sims}\`. The script gives every sim of
-a page the height that it needs, also when Experiments is opened, and makes it as light or dark as the page.
-If your site allows only frames, leave out the script: the sim then scrolls inside its frame.`;
+${edition.say('lesson.embed_how', { address: sims })}`;
 }

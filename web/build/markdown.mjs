@@ -1,8 +1,8 @@
 // Markdown in a form that every renderer reads alike: folded text is already HTML, because some renderers do
 // not read Markdown inside an HTML block.
 
-import { marked } from 'marked';
-import { escapeHtml } from './template.mjs';
+import { Marked, Renderer } from 'marked';
+import { escapeHtml, headingId } from './template.mjs';
 
 export const bullets = (lines) => lines.map((line) => `- ${line}`).join('\n');
 export const numbered = (lines) => lines.map((line, i) => `${i + 1}. ${line}`).join('\n');
@@ -17,17 +17,30 @@ export function table(headings, rows) {
 export const folded = (summary, text, kind = 'more') =>
   `<details class="${kind}">\n<summary>${escapeHtml(summary)}</summary>\n${html(text).trim()}\n</details>`;
 
-/** Turns a text into HTML; links can lead to its headings by their words. */
-export function html(text) {
-  return marked.parse(text, { renderer: RENDERER, async: false });
-}
+/** Turns a text into HTML; links can lead to its headings by their words, or by the id in "## Aufgaben {#activities}". */
+export const html = (text) => MARKDOWN.parse(text);
 
-const RENDERER = new marked.Renderer();
-RENDERER.heading = function ({ tokens, text, depth }) {
-  const id = text.toLowerCase().replace(/[^a-z0-9]+/g, '-');
-  return `<h${depth} id="${id}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
-};
-RENDERER.table = function (token) {
-  // A wide table scrolls in its own box, not the page.
-  return `<div class="table">${marked.Renderer.prototype.table.call(this, token)}</div>\n`;
-};
+/** As `html`, for words within a paragraph. */
+export const inline = (text) => MARKDOWN.parseInline(text);
+
+const OWN_ID = / \{#([\w-]+)\}$/;
+
+const MARKDOWN = new Marked({
+  renderer: {
+    heading({ tokens, text, depth }) {
+      const id = OWN_ID.exec(text)?.[1] ?? headingId(text);
+      return `<h${depth} id="${id}">${this.parser.parseInline(tokens).replace(OWN_ID, '')}</h${depth}>\n`;
+    },
+    table(token) {
+      // A wide table scrolls in its own box, not the page.
+      return `<div class="table">${Renderer.prototype.table.call(this, token)}</div>\n`;
+    },
+  },
+  tokenizer: {
+    // CommonMark wants a space outside the stars if there is punctuation inside, and Chinese has no spaces.
+    emStrong(source) {
+      const [raw, stars, text] = /^(\*\*?)([^*\s](?:[^*]*[^*\s])?)\1(?!\*)/.exec(source) ?? [];
+      return raw ? { type: stars === '*' ? 'em' : 'strong', raw, text, tokens: this.lexer.inlineTokens(text) } : false;
+    },
+  },
+});

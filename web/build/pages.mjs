@@ -1,51 +1,109 @@
-// Writes the pages around the sims: lessons, gallery, concepts and chapter, with their pictures.
+// Writes the pages around the sims in every language: lessons, gallery, concepts and chapter, with their pictures.
 
-import { readdirSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withNames } from './builds.mjs';
 import { bundle } from './bundle.mjs';
 import { chapter } from './chapter.mjs';
 import { conceptPages } from './concepts.mjs';
+import { drawAll } from './drawers.mjs';
+import { drawnOf } from './drawing.mjs';
+import { Edition } from './edition.mjs';
+import { engineIn, openLink } from './engine.mjs';
 import { put, root, text } from './files.mjs';
 import { gallery } from './gallery.mjs';
-import { incidentPictures } from './incidents.mjs';
-import { lessonHtml, lessonPage, pictureOf } from './lesson.mjs';
+import { useLanguage } from './languages.mjs';
+import { lessonHtml, lessonPage } from './lesson.mjs';
 import { metadata } from './metadata.mjs';
+import { fileIn, inLanguage } from './page-language.mjs';
 import { neighboursOf } from './path.mjs';
-import { pictures } from './pictures.mjs';
 import { scoreOf } from './score.mjs';
-import { strip } from './strips.mjs';
+import { captionsOfStrip } from './strips.mjs';
 import { sheetHtml, studentsHtml } from './students.mjs';
+import { LANGUAGES } from './tables.mjs';
 
-/** Call it when every main.html is written. `names` has the names of the shared files. */
-export async function writeSite(sims, { drawing, names, minify }) {
-  for (const sim of sims) {
-    const { id, about } = sim;
-    const folder = `dist/sims/${id}`;
-    const data = `${JSON.stringify(metadata(sim, about), null, 2)}\n`;
-    put(`${folder}/metadata.json`, data);
-    const { light, dark } = pictures(drawing, id, about.moment);
-    put(`${folder}/${id}.png`, light);
-    put(`${folder}/${id}-dark.png`, dark);
-    const told = { ...about, runs: (about.runs ?? []).map((run) => ({ ...run, strip: strip(drawing, id, run.link) })) };
-    const drawn = new Map(told.runs.flatMap(({ strip }, i) => strip.map(({ png }, j) => [pictureOf(i, j), png])));
-    for (const [name, png] of drawn) put(`${folder}/${name}`, png);
-    for (const name of drawn.size ? readdirSync(join(root, folder, 'runs')) : []) {
-      if (!drawn.has(`runs/${name}`)) rmSync(join(root, folder, 'runs', name)); // from an earlier build
-    }
-    const { score } = scoreOf(id, { main: text(`${folder}/main.html`), metadata: data, index: lessonPage(sim, told, 0), picture: light });
-    const placed = { ...sim, ...neighboursOf(sims, id) };
-    put(`${folder}/index.md`, lessonPage(placed, told, score));
-    put(`${folder}/index.html`, withNames(lessonHtml(placed, told), names));
-    put(`${folder}/students.html`, withNames(studentsHtml(placed, told), names));
-    put(`${folder}/sheet.html`, withNames(sheetHtml(placed, told), names));
-  }
+/**
+ * @typedef {import('./path.mjs').Sim} Sim
+ * @typedef {import('../module/engine').Engine} Engine
+ * @typedef {{ sims: Sim[], names: Record<string, string>, minify: boolean, buildFolder: string }} Site
+ *   `names`: of the shared files
+ */
+
+/** The Site of the last build, from which reword.mjs writes pages again. */
+export const LAST_BUILD = 'build/site/site.json';
+
+/** Call it when every main.html is written. @type {(sims: Sim[], settings: Omit<Site, 'sims'>) => Promise<void>} */
+export async function writeSite(sims, settings) {
+  const site = JSON.parse(JSON.stringify({ sims, ...settings }));
+  const { minify, buildFolder } = site;
   put('dist/.nojekyll', ''); // GitHub Pages then serves the files as they are
   for (const name of ['gallery', 'chapter']) {
     put(`dist/${name}.css`, await bundle(`shell-html/${name}.css`, { minify }));
     put(`dist/${name}.js`, await bundle(`web/site/${name}.ts`, { minify }));
   }
-  for (const [path, content] of [...incidentPictures(drawing, sims), ...conceptPages(drawing, sims)]) put(`dist/${path}`, content);
-  put('dist/index.html', gallery(sims));
-  put('dist/chapter.html', withNames(chapter(sims), names));
+  await drawAll(site.sims, buildFolder);
+  const engine = await engineIn(buildFolder);
+  for (const tag of Object.keys(LANGUAGES)) await writePages(engine, site, tag);
+  put(LAST_BUILD, JSON.stringify(site));
+}
+
+/** @type {(engine: Engine, site: Site, tag: string) => Promise<void>} */
+export async function writePages(engine, site, tag) {
+  for (const [path, content] of await pagesIn(engine, site, tag)) put(`dist/${path}`, content);
+}
+
+/**
+ * The pages of a language by their paths. A language whose pictures are not drawn yet has the English ones.
+ * @type {(engine: Engine, site: Site, tag: string) => Promise<[path: string, content: string][]>}
+ */
+export async function pagesIn(engine, site, tag) {
+  const pictures = site.sims.every(({ id }) => drawnOf(id, tag)) ? tag : 'en';
+  const edition = new Edition(tag, pictures);
+  const sims = site.sims.map((sim) => asTold(engine, edition.translate(sim), edition, drawnOf(sim.id, pictures).strips));
+  const lessons = sims.map((sim) => ({ ...sim, ...neighboursOf(sims, sim.id, edition) }));
+  const pages = [
+    ['index.html', gallery(sims, edition)],
+    ['chapter.html', chapter(sims, edition)],
+    ...conceptPages(sims, edition),
+    ...lessons.flatMap((sim) =>
+      Object.entries({ index: lessonHtml, students: studentsHtml, sheet: sheetHtml }).map(([name, write]) => [
+        `sims/${sim.id}/${name}.html`,
+        write(sim, sim.about, edition),
+      ]),
+    ),
+  ];
+  const script = await bundle('web/site/language.ts', { minify: site.minify });
+  return [
+    ...pages.map(([path, html]) => [fileIn(path, tag), inLanguage(withNames(html, site.names), { path, edition, script })]),
+    ...(edition.isEnglish ? lessons.flatMap(forCourseTools) : []),
+  ];
+}
+
+/** A sim with the words that only the engine knows: the names of its controls, and the captions of its strips. */
+function asTold(engine, sim, edition, strips) {
+  useLanguage(engine, sim.id, edition.tag);
+  openLink(engine, sim.id, '');
+  const named = JSON.parse(engine.controls());
+  const controls = sim.controls.map((control) => {
+    const { label, optionLabels } = named.find(({ id }) => id === control.id);
+    return { ...control, label, optionLabels };
+  });
+  const runs = sim.about.runs.map((run, i) => {
+    const captions = captionsOfStrip(engine, sim.id, run.link, edition);
+    return { ...run, strip: strips[i].map((frame) => ({ ...frame, ...captions[frame.moment] })) };
+  });
+  return { ...sim, controls, about: { ...sim.about, runs } };
+}
+
+/** metadata.json and index.md */
+function forCourseTools(sim) {
+  const { id, about } = sim;
+  const folder = `sims/${id}`;
+  const data = `${JSON.stringify(metadata(sim, about), null, 2)}\n`;
+  const picture = readFileSync(join(root, 'dist', folder, `${id}.png`));
+  const { score } = scoreOf(id, { main: text(`dist/${folder}/main.html`), metadata: data, index: lessonPage(sim, about, 0), picture });
+  return [
+    [`${folder}/metadata.json`, data],
+    [`${folder}/index.md`, lessonPage(sim, about, score)],
+  ];
 }

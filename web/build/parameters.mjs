@@ -1,48 +1,59 @@
 // Every control of a sim with its id, and the other parameters of its address, as tables for its lesson.
 
 import { folded, table } from './markdown.mjs';
+import { LANGUAGES } from './tables.mjs';
 
-const CONTROL_HEADINGS = ['Id', 'Control', 'Values', 'Default'];
-const HEADINGS = ['Parameter', 'What it sets', 'Values', 'Without it'];
+const FLAG = ['1', '0'];
 
+/** What is missing here is a sentence of shell-html/texts.json: "parameters.NAME.values" or ".without". */
 export const OF_EVERY_SIM = [
-  ['`seed`', 'the random numbers: the same seed gives the same run', 'a whole number', '`1`'],
-  ['`theme`', 'light or dark', '`auto`, `light`, `dark`', '`auto`'],
-  ['`guide`', 'whether the guide stands in place of the sim’s sentence', '`1`, `0`', '`0`'],
-  ['`timeline`', 'whether the timeline is shown', '`1`, `0`', '`1`'],
-  ['`paused`', 'whether the clock waits until a person presses Play', '`1`, `0`', '`0`'],
-  ['`scale`', 'how large everything is drawn; outside a frame the sim fits its window', 'a number from 1 to 2', '`1` in a frame'],
-  ['`only`', 'which controls a person sees: the first ones that a beginner needs, or the named ones; links can use all', '`first`, `add-node,reset`', 'all'],
-  ['`renderer`', '`none` shows the sim in words, without its picture; the other values draw it', '`auto`, `webgl`, `software`, `none`', '`auto`'],
-  ['`do` and `at`', 'a run: its commands with their times in seconds, and the second at which it stops', '“Links and picture” in the sim makes such links', 'nothing is done'],
-  ['`link-version`', 'the version of a link; the links that a sim makes have it', '`2`', 'a run has the defaults of 0.3.0'],
-  ['`play`', 'whether that run plays from its beginning', '`1`, `0`', '`0`'],
+  { names: ['seed'], without: ['1'] },
+  { names: ['lang'], values: Object.keys(LANGUAGES) },
+  { names: ['theme'], values: ['auto', 'light', 'dark'], without: ['auto'] },
+  { names: ['guide'], values: FLAG, without: ['0'] },
+  { names: ['timeline'], values: FLAG, without: ['1'] },
+  { names: ['paused'], values: FLAG, without: ['0'] },
+  { names: ['scale'] },
+  { names: ['only'], values: ['first', 'add-node,reset'] },
+  { names: ['renderer'], values: ['auto', 'webgl', 'software', 'none'], without: ['auto'] },
+  { names: ['do', 'at'] },
+  { names: ['link-version'], values: ['2'] },
+  { names: ['play'], values: FLAG, without: ['0'] },
 ];
 
 /** The places whose controls have a folded table of their own. */
-const FOLDED = { explore: 'Controls of Experiments', timeline: 'Controls of the timeline' };
+const FOLDED = { explore: 'controls.of_experiments', timeline: 'controls.of_timeline' };
+
+const code = (values) => values.map((value) => `\`${value}\``).join(', ');
 
 /**
  * Markdown: the controls of the main view, then, folded, the other controls and the parameters of every sim.
  * @param {import('../microsim').Control[]} controls
+ * @param {import('./edition.mjs').Edition} edition
  */
-export function parameterTables(controls) {
-  const row = (control) => [`\`${control.id}\``, control.label, valuesOf(control), (control.value ?? '') === '' ? '–' : `\`${control.value}\``];
-  const tableOf = (some) => table(CONTROL_HEADINGS, some.map(row));
+export function parameterTables(controls, edition) {
+  const say = (key) => edition.say(key);
+  const row = (control) => [code([control.id]), control.label, valuesOf(control, edition), (control.value ?? '') === '' ? '–' : code([control.value])];
+  const tableOf = (some) => table(['controls.id', 'controls.control', 'controls.values', 'controls.default'].map(say), some.map(row));
+  const parameters = OF_EVERY_SIM.map((parameter) => {
+    const key = `parameters.${parameter.names[0]}`;
+    return [code(parameter.names), say(key), ...['values', 'without'].map((cell) => (parameter[cell] ? code(parameter[cell]) : say(`${key}.${cell}`)))];
+  });
   return [
     tableOf(controls.filter(({ place }) => !(place in FOLDED))),
     ...Object.entries(FOLDED).flatMap(([place, summary]) => {
       const there = controls.filter((control) => control.place === place);
-      return there.length ? [folded(summary, tableOf(there))] : [];
+      return there.length ? [folded(say(summary), tableOf(there))] : [];
     }),
-    folded('Parameters that every sim has', table(HEADINGS, OF_EVERY_SIM)),
+    folded(say('parameters.of_every_sim'), table(['parameters.parameter', 'parameters.sets', 'controls.values', 'parameters.without'].map(say), parameters)),
   ].join('\n\n');
 }
 
-function valuesOf({ kind, min, max, step, options }) {
-  if (kind === 'button') return 'a button';
-  if (options?.length === 0 || (kind === 'slider' && min === max)) return 'they depend on the moment';
-  if (kind === 'toggle') return '`true`, `false`';
-  if (kind === 'choice') return options.map((option) => `\`${option}\``).join(', ');
-  return `${min} to ${max}${step === 1 ? '' : ` in steps of ${step}`}`;
+function valuesOf({ kind, min, max, step, options }, edition) {
+  if (kind === 'button') return edition.say('controls.button');
+  if (options?.length === 0 || (kind === 'slider' && min === max)) return edition.say('controls.changing');
+  if (kind === 'toggle') return code(['true', 'false']);
+  if (kind === 'choice') return code(options);
+  // As texts: an address has "0.5" in every language.
+  return edition.say(step === 1 ? 'controls.range' : 'controls.range_in_steps', { min: `${min}`, max: `${max}`, step: `${step}` });
 }

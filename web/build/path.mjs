@@ -1,6 +1,8 @@
 // The order in which to meet the sims, and the question that each one answers: shell-html/path.json.
 
+import { ENGLISH } from './edition.mjs';
 import { json } from './files.mjs';
+import { slug } from './site-words.mjs';
 
 /**
  * @typedef {{ id: string, title: string, controls: object[], about: { sentence: string, minutes: { typical: number }, runs: import('./scenes.mjs').Run[] } }} Sim
@@ -13,24 +15,29 @@ import { json } from './files.mjs';
  * @param {Sim[]} sims
  * @returns {{ title: string, question: string, shows?: string, sims: Stop[] }[]}
  */
-export function partsOf(sims) {
-  const path = json('shell-html/path.json');
+export function partsOf(sims, edition = ENGLISH) {
+  const path = json('shell-html/path.json').map((part) => ({
+    ...part,
+    title: edition.say(`part.${slug(part.title)}.title`),
+    question: edition.say(`part.${slug(part.title)}.question`),
+    sims: part.sims.map(({ id }) => ({ id, question: edition.shared[`path.${id}`] })),
+  }));
   const placed = path.flatMap((part) => part.sims.map(({ id }) => id));
   const others = sims.filter(({ id }) => !placed.includes(id)).map(({ id, about }) => ({ id, question: about.sentence }));
-  if (others.length) path.push({ title: 'And more', question: 'Sims that are not on the path yet.', sims: others });
+  if (others.length) path.push({ title: edition.say('gallery.more_title'), question: edition.say('gallery.more_question'), sims: others });
   return path.map((part) => ({ ...part, sims: part.sims.map(({ id, question }) => ({ ...simOf(sims, id), question })) }));
 }
 
 /** @param {Sim[]} sims */
-export const stopsOf = (sims) => partsOf(sims).flatMap((part) => part.sims);
+export const stopsOf = (sims, edition = ENGLISH) => partsOf(sims, edition).flatMap((part) => part.sims);
 
 /**
  * @param {Sim[]} sims
  * @param {string} id
  * @returns {Neighbours}
  */
-export function neighboursOf(sims, id) {
-  const stops = stopsOf(sims);
+export function neighboursOf(sims, id, edition = ENGLISH) {
+  const stops = stopsOf(sims, edition);
   const place = stops.findIndex((stop) => stop.id === id);
   return { previous: stops[place - 1], next: stops[place + 1] };
 }

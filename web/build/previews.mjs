@@ -4,6 +4,8 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { conceptIdsOf } from './concepts.mjs';
+import { fileIn } from './page-language.mjs';
+import { LANGUAGES } from './tables.mjs';
 import { escapeHtml } from './template.mjs';
 
 /**
@@ -23,6 +25,9 @@ const previewsOf = (stops) => [
   })),
 ];
 
+/** Translated pages have their own title and description, and the English image. */
+const inAllLanguages = (page) => (page.endsWith('/main.html') ? [page] : Object.keys(LANGUAGES).map((tag) => fileIn(page, tag)));
+
 /**
  * Adds previews to the finished pages in `folder`. Without a `site` it removes the images of an earlier build.
  * @param {string} folder
@@ -38,7 +43,7 @@ export async function addPreviews(folder, stops, { site, buildFolder }) {
   const paint = painter(buildFolder);
   for (const { image, id, title, question, pages } of previewsOf(stops)) {
     writeFileSync(join(folder, image), paint({ title, question, picture: readFileSync(join(folder, `sims/${id}/${id}.png`)) }));
-    for (const page of pages) {
+    for (const page of pages.flatMap(inAllLanguages)) {
       const html = readFileSync(join(folder, page), 'utf8');
       // No og:url: a site would link to it, and so drop the settings of a shared link.
       const tags = Object.entries({

@@ -15,9 +15,10 @@ const PER_SECOND = 10; // web/site/films.ts knows how long a film lasts
 
 /**
  * @typedef {import('../module/engine').Engine} Engine
- * @typedef {{ name: string, sentence: string, link: string }} Run
- * @typedef {{ id: string, sim: string, run: Run, at?: number, rows?: number[] }} Shot
- *   `at`: the second that is shown, by default the run's last; `rows`: where the scene is cut, from its top
+ * @typedef {{ name: string, key?: string, sentence: string, link: string }} Run  `key`: the English name of a translated run
+ * @typedef {{ id: string, sim: string, run: Run, folder: string, at?: number, rows?: number[] }} Shot
+ *   `folder`: of the language; `at`: the second that is shown, by default the run's last; `rows`: where the scene is cut,
+ *   from its top
  * @typedef {[path: string, content: Buffer | string]} File
  */
 
@@ -29,7 +30,7 @@ const PER_SECOND = 10; // web/site/films.ts knows how long a film lasts
  * @returns {Run}
  */
 export function runOf(sims, { sim, run }, file) {
-  const found = sims.find(({ id }) => id === sim)?.about.runs.find(({ name }) => name === run);
+  const found = sims.find(({ id }) => id === sim)?.about.runs.find(({ name, key = name }) => key === run);
   if (!found) throw new Error(`${file} names the run “${run}” of ${sim}, but there is no such run`);
   return found;
 }
@@ -41,8 +42,8 @@ export const addressOf = ({ sim, run }) => `sims/${sim}/main.html${run.link}&pla
  * The HTML that shows a still, in a page that is `up` from the gallery.
  * @param {Shot} shot
  */
-export const sceneHtml = ({ id, rows: [top, bottom] = [0, HEIGHT] }, { alt = '', up = '' } = {}) =>
-  fill('scene.html', { path: `${up}pictures/${id}`, width: WIDTH, height: bottom - top, alt }).trim();
+export const sceneHtml = ({ id, folder, rows: [top, bottom] = [0, HEIGHT] }, { alt = '', up = '' } = {}) =>
+  fill('scene.html', { path: `${up}pictures/${folder}${id}`, width: WIDTH, height: bottom - top, alt }).trim();
 
 /** @type {(engine: Engine, shot: Shot) => File[]} */
 export const stills = (engine, shot) => inBothThemes(engine, shot, '', (draw) => smallPngs([draw(shot.at ?? engine.end(), 2)], 64)[0]);
@@ -56,7 +57,7 @@ export function films(engine, shot, [from, to]) {
   return inBothThemes(engine, shot, '-film', (draw) => animatedPng(times.map((second) => draw(second, 1)), PER_SECOND, 18));
 }
 
-function inBothThemes(engine, { id, sim, run, rows: [top, bottom] = [0, HEIGHT] }, kind, make) {
+function inBothThemes(engine, { id, sim, run, folder, rows: [top, bottom] = [0, HEIGHT] }, kind, make) {
   openLink(engine, sim, run.link);
   engine.set('explore', false);
   return [false, true].map((dark) => {
@@ -66,6 +67,6 @@ function inBothThemes(engine, { id, sim, run, rows: [top, bottom] = [0, HEIGHT] 
       const [first, last] = [top, bottom].map((row) => (ABOVE + row) * pixelRatio);
       return { width, height: last - first, data: data.slice(4 * width * first, 4 * width * last) };
     };
-    return [`pictures/${id}${dark ? '-dark' : ''}${kind}.png`, make(draw)];
+    return [`pictures/${folder}${id}${dark ? '-dark' : ''}${kind}.png`, make(draw)];
   });
 }

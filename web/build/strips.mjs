@@ -1,6 +1,7 @@
 // A famous run as a strip of four to six pictures with a sentence each, for readers and for paper. The
 // moments and the sentences come from the run's own history: its commands and its events.
 
+import { together } from './edition.mjs';
 import { openLink } from './engine.mjs';
 import { smallPngs } from './png.mjs';
 import { escapeHtml } from './template.mjs';
@@ -24,40 +25,62 @@ const LONGEST_ALT = 160;
  * @typedef {import('../microsim').Entry} Entry
  * @typedef {{ at: number, entries: Entry[], from: number }} Scene
  *   the entries since `from`, and the time `at` of the picture; -1: before the first command
- * @typedef {{ words: string, alt: string, width: number, height: number, png: Buffer }} Still
+ * @typedef {{ moment: number, width: number, height: number }} Frame  the picture of the moment with that number
+ * @typedef {{ words: string, alt: string }} Caption  `words` are HTML
  */
 
-/**
- * The pictures for the run of a link; `words` are HTML. If the link opens Experiments, that comes last.
- * @returns {Still[]}
- */
-export function strip(engine, id, link) {
+/** Takes the engine to each moment of a link's run in turn. If the link opens Experiments, that comes last. */
+function* momentsOf(engine, id, link) {
   openLink(engine, id, link);
   const exploring = engine.explored() !== '';
   engine.set('explore', false);
-  const scenes = scenesOf(JSON.parse(engine.history()), engine.now(), exploring ? MOST - 1 : MOST);
-  const stills = [];
-  let before = [];
-  for (const { at, entries } of scenes) {
-    engine.seek(Math.max(0, at));
-    if (at < 0) engine.press('time-back');
-    const now = sentencesOf(engine.describe());
-    const news = now.filter((sentence) => !before.includes(sentence));
-    before = now;
-    const picture = shown(engine);
-    if (!entries.length && stills.length && picture.data.equals(stills.at(-1).picture.data)) continue;
-    const words = entries.length ? entriesInWords(entries) : escapeHtml(at < 0 ? 'The beginning.' : meanwhile(engine, news));
-    stills.push({ words, alt: fitting(news.length ? news : now, LONGEST_ALT), picture });
+  for (const scene of scenesOf(JSON.parse(engine.history()), engine.now(), exploring ? MOST - 1 : MOST)) {
+    engine.seek(Math.max(0, scene.at));
+    if (scene.at < 0) engine.press('time-back');
+    yield scene;
   }
   if (exploring) {
     engine.set('explore', true);
     const question = questionOf(engine);
     engine.set('question', question?.id ?? 'all');
-    const words = question?.words ?? fitting(sentencesOf(engine.explored()), LONGEST_TEXT);
-    stills.push({ words: escapeHtml(words), alt: 'The charts of Experiments.', picture: shown(engine, true) });
+    yield { exploring, question };
+  }
+}
+
+/**
+ * A moment at which nothing has happened or moved gets no picture.
+ * @returns {(Frame & { png: Buffer })[]}
+ */
+export function picturesOfStrip(engine, id, link) {
+  const stills = [];
+  let moment = 0;
+  for (const { entries, exploring } of momentsOf(engine, id, link)) {
+    const picture = shown(engine, exploring);
+    if (exploring || entries.length || !stills.at(-1)?.picture.data.equals(picture.data)) stills.push({ moment, picture });
+    ++moment;
   }
   const pngs = smallPngs(stills.map(({ picture }) => picture));
-  return stills.map(({ words, alt, picture: { width, height } }, i) => ({ words, alt, width, height, png: pngs[i] }));
+  return stills.map(({ moment, picture: { width, height } }, i) => ({ moment, width, height, png: pngs[i] }));
+}
+
+/**
+ * The words of each moment. The engine must speak the edition's language.
+ * @param {import('./edition.mjs').Edition} edition
+ * @returns {Caption[]}
+ */
+export function captionsOfStrip(engine, id, link, edition) {
+  let before = [];
+  return Array.from(momentsOf(engine, id, link), ({ at, entries, exploring, question }) => {
+    if (exploring) {
+      return { words: escapeHtml(question?.words ?? fitting(sentencesOf(engine.explored()), LONGEST_TEXT)), alt: edition.say('strip.charts') };
+    }
+    const now = sentencesOf(engine.describe());
+    const news = now.filter((sentence) => !before.includes(sentence));
+    before = now;
+    const alt = fitting(news.length ? news : now, LONGEST_ALT);
+    if (entries.length) return { words: entriesInWords(entries, JSON.parse(engine.controls()), edition), alt };
+    return { words: escapeHtml(at < 0 ? edition.say('strip.beginning') : meanwhile(engine, news, edition)), alt };
+  });
 }
 
 /** The question of Experiments whose own controls the run has used last, if there is one. */
@@ -116,36 +139,40 @@ function divideLongest(scenes) {
 const rounded = (seconds) => Math.round(1000 * seconds) / 1000;
 
 /** All commands, and the last events that are short enough together. */
-function entriesInWords(entries) {
+function entriesInWords(entries, controls, edition) {
   const events = entries.filter(({ kind }) => kind === 'event');
   while (events.length > 1 && events.reduce((sum, { words }) => sum + words.length, 0) > LONGEST_TEXT) events.shift();
   const told = entries.filter((entry) => entry.kind === 'command' || events.includes(entry));
-  return [...new Set(told.map((entry) => (entry.kind === 'command' ? deedInWords(entry) : `${escapeHtml(entry.words)}.`)))].join(' ');
+  return together([...new Set(told.map((entry) => entryInWords(entry, controls, edition)))]);
 }
 
-/** In the words of an activity. */
-function deedInWords({ id, value, words }) {
+/** A command is told in the words of an activity. */
+function entryInWords({ kind, id, value, words }, controls, edition) {
   const name = (label) => `<strong translate="no">${escapeHtml(label)}</strong>`;
-  if (value === undefined) return `Press ${name(words)}.`;
-  if (['drop', 'delay', 'duplicate'].includes(id)) return `${escapeHtml(words)}.`;
-  const [, label, to] = /^(.*): (.*)$/.exec(words);
-  return typeof value === 'boolean' ? `Switch ${to} ${name(label)}.` : `Set ${name(label)} to ${escapeHtml(to)}.`;
+  const asEvent = edition.markdown('strip.event', { event: escapeHtml(words) });
+  if (kind === 'event' || ['drop', 'delay', 'duplicate'].includes(id)) return asEvent;
+  if (value === undefined) return edition.markdown('strip.press', { control: name(words) });
+  // The history has label and value side by side: "Lag: 40 ms".
+  const { label } = controls.find((control) => control.id === id);
+  if (!words.startsWith(label)) return asEvent;
+  if (typeof value === 'boolean') return edition.markdown(value ? 'strip.switch_on' : 'strip.switch_off', { control: name(label) });
+  return edition.markdown('strip.set', { control: name(label), value: escapeHtml(words.slice(label.length).replace(/^\s*[:：]\s*/, '')) });
 }
 
 /** For a moment without entries in the history. */
-function meanwhile(engine, news) {
+function meanwhile(engine, news, edition) {
   const [shortest] = [...news].sort((a, b) => a.length - b.length);
   const { count } = JSON.parse(engine.messages(0));
-  return shortest ?? (count ? `Messages under way: ${count}.` : 'A moment later.');
+  return shortest ?? edition.say(count ? 'strip.messages' : 'strip.later', { count });
 }
 
-const sentencesOf = (text) => text.split(/(?<=[.?…]) (?=[A-Z0-9])/);
+const sentencesOf = (text) => text.split(/(?<=[.?…]) (?=[\p{Lu}\p{Lo}\d¿¡])|(?<=[。？！])(?![”）]|$) ?/u);
 
 /** The first sentences that are short enough together, but at least one. */
 function fitting([first, ...more], longest) {
   let text = first;
   for (const sentence of more) {
-    if (text.length + sentence.length < longest) text += ` ${sentence}`;
+    if (text.length + sentence.length < longest) text = together([text, sentence]);
   }
   return text;
 }

@@ -1,4 +1,5 @@
-// Fills the templates of shell-html/: {{name}} becomes escaped text, {{{name}}} is inserted unchanged.
+// Fills the templates of shell-html/: {{name}} becomes escaped text, {{{name}}} is inserted unchanged, and
+// {{@key}} is a sentence of shell-html/texts.json.
 
 import { text } from './files.mjs';
 
@@ -6,14 +7,22 @@ const ESCAPES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
 export const escapeHtml = (plain) => String(plain).replace(/[&<>"]/g, (c) => ESCAPES[c]);
 
-/** The template with that name, filled in. Throws if a value is missing. */
-export function fill(template, values) {
+/** The id of a heading, which links of others may name. @param {string} words */
+export const headingId = (words) => words.toLowerCase().replace(/[^a-z0-9]+/g, '-');
+
+/**
+ * The template with that name, filled in. Throws if a value is missing.
+ * @param {string} template
+ * @param {Record<string, unknown>} values
+ * @param {(key: string) => string} [say]
+ */
+export function fill(template, values, say) {
   const textOf = (name) => {
     if (!(name in values)) throw new Error(`shell-html/${template}: there is no value for {{${name}}}`);
     return values[name];
   };
   return text(`shell-html/${template}`).replace(
-    /\{\{\{(\w+)\}\}\}|\{\{(\w+)\}\}/g,
-    (_, raw, plain) => (raw ? textOf(raw) : escapeHtml(textOf(plain))),
+    /\{\{\{(\w+)\}\}\}|\{\{(\w+)\}\}|\{\{@([\w.]+)\}\}/g,
+    (_, raw, plain, key) => (raw ? textOf(raw) : escapeHtml(key ? say(key) : textOf(plain))),
   );
 }

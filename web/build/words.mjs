@@ -2,19 +2,22 @@
 // translating the names of things that a sim draws.
 
 import { existsSync } from 'node:fs';
+import { ENGLISH, together } from './edition.mjs';
 import { json, root } from './files.mjs';
 import { escapeHtml } from './template.mjs';
 
-const GLOSSARY = json('sims/glossary.json');
-
 const plain = (form) => form.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&');
 /** A form with a lower-case initial also stands for the form with a capital. */
-const spelt = (form) => plain(form).replace(/^[a-z]/, (letter) => `[${letter}${letter.toUpperCase()}]`);
-const anyOf = (forms) => [...forms].sort((a, b) => b.length - a.length).join('|');
-const formsOf = ({ term, also }) => [term, ...also].map(spelt);
+const spelt = (form) => plain(form).replace(/^\p{Ll}/u, (letter) => `[${letter}${letter.toUpperCase()}]`);
 
-const TERMS = anyOf(GLOSSARY.flatMap(formsOf));
-const entryOf = (found) => GLOSSARY.find((entry) => new RegExp(`^(?:${anyOf(formsOf(entry))})$`).test(found));
+// Some scripts have no spaces between words: a word of theirs may begin and end anywhere.
+const UNSPACED = '[\\p{sc=Han}\\p{sc=Hiragana}\\p{sc=Katakana}\\p{sc=Thai}]';
+const IN_WORD = `(?!${UNSPACED})[\\p{L}\\d_-]`;
+const EDGE = `(?:(?<!${IN_WORD})|(?!${IN_WORD}))`;
+
+/** Any of these words as a whole, the longest first. */
+const anyOf = (words, write = spelt) => `${EDGE}(?:${[...words].sort((a, b) => b.length - a.length).map(write).join('|') || '(?!)'})${EDGE}`;
+const formsOf = ({ term, also }) => [term, ...also];
 
 // Code, links, headings, table rows and tags are not changed; nor is the text of a summary, which a click opens.
 const LEFT = '```[^]*?```|`[^`]*`|<(?:summary|code|pre|a|h\\d|strong translate)\\b[^]*?</(?:summary|code|pre|a|h\\d|strong)>|<[^>]*>|\\[[^\\]]*\\]\\([^)]*\\)|^[#|].*$';
@@ -23,15 +26,16 @@ const LEFT = '```[^]*?```|`[^`]*`|<(?:summary|code|pre|a|h\\d|strong translate)\
  * Returns a function that marks the words of a text, Markdown or HTML, and remembers which terms it has explained.
  * `controls` are those of the sims in the text.
  */
-export function marker(controls) {
+export function marker(controls, edition = ENGLISH) {
+  const { glossary } = edition;
   const labels = controls.flatMap(({ label, optionLabels = [] }) => [label, ...optionLabels]);
   // A single word may mean something else, unless it is bold like a name.
-  const names = anyOf(new Set(labels.filter((label) => /^[A-Z]\S* /.test(label)).map(plain)));
+  const names = anyOf(new Set(labels.filter((label) => /^\p{Lu}\S* /u.test(label))), plain);
   const isName = (words) => labels.some((label) => label.toLowerCase().includes(words.toLowerCase()));
-  const pattern = new RegExp(
-    `(?<left>${LEFT})|\\*\\*(?<bold>[^*]+)\\*\\*|(?<![\\w-])(?:(?<name>${names || '(?!)'})|(?<term>${TERMS}))(?![\\w-])`,
-    'gm',
-  );
+  const pattern = new RegExp(`(?<left>${LEFT})|\\*\\*(?<bold>[^*]+)\\*\\*|(?<name>${names})|(?<term>${anyOf(glossary.flatMap(formsOf))})`, 'gmu');
+  const entryOf = (found) => glossary.find((entry) => new RegExp(`^(?:${formsOf(entry).map(spelt).join('|')})$`, 'u').test(found));
+  const meaning = ({ term, english, means }) =>
+    together([means, term.toLowerCase() !== english.toLowerCase() && edition.say('all.english_term', { term: english })]);
   const explained = new Set();
   return (words) =>
     words.replace(pattern, (whole, ...rest) => {
@@ -42,7 +46,7 @@ export function marker(controls) {
       const entry = entryOf(term);
       if (explained.has(entry)) return whole;
       explained.add(entry);
-      return `<dfn tabindex="0" title="${escapeHtml(entry.means)}">${term}</dfn>`;
+      return `<dfn tabindex="0" title="${escapeHtml(meaning(entry))}">${term}</dfn>`;
     });
 }
 
@@ -53,7 +57,7 @@ export function marker(controls) {
 export function termsOf(id, about) {
   const own = `sims/${id.replaceAll('-', '_')}/texts.json`;
   const said = JSON.stringify({ ...about, references: [] }) + (existsSync(`${root}/${own}`) ? Object.values(json(own)).join(' ') : '');
-  return GLOSSARY.filter((entry) => new RegExp(`(?<![\\w-])(?:${anyOf(formsOf(entry))})(?![\\w-])`).test(said))
+  return ENGLISH.glossary.filter((entry) => new RegExp(anyOf(formsOf(entry)), 'u').test(said))
     .map(({ term, means }) => `<dt>${escapeHtml(term)}</dt><dd>${escapeHtml(means)}</dd>`)
     .join('');
 }

@@ -39,7 +39,7 @@ const pathsIn = (object) =>
 
 const types = text('web/microsim.d.ts');
 const ops = matches(types, /\| \{ op: ('[^;}]+)/g).flatMap((union) => matches(union, /'(.+?)'/g));
-const parameters = OF_EVERY_SIM.flatMap(([cell]) => matches(cell, /`(.+?)`/g));
+const parameters = OF_EVERY_SIM.flatMap(({ names }) => names);
 const lacking = [
   ...unknown(ops, (list) => list.messages.map(({ op }) => op)).map((op) => `the message “${op}”`),
   ...unknown(parameters, (list) => Object.keys(list.parameters)).map((name) => `the parameter “${name}”`),

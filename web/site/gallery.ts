@@ -3,6 +3,7 @@
 import { element } from '../common/element';
 import { forget, played } from '../common/played';
 import { playFilms } from './films';
+import { say } from './say';
 
 const note = document.getElementById('played')!;
 
@@ -12,10 +13,9 @@ function show(): void {
   const cards = [...document.querySelectorAll<HTMLElement>('[data-sim]')].filter(({ dataset }) =>
     ids.includes(dataset.sim!),
   );
-  for (const card of cards) card.querySelector('.more a')!.before(element('span', { className: 'done' }, '✓ played'));
+  for (const card of cards) card.querySelector('.more a')!.before(element('span', { className: 'done' }, say('gallery.script.played')));
   note.hidden = !cards.length;
-  note.querySelector('span')!.textContent =
-    `You have played ${cards.length} of ${document.querySelectorAll('[data-sim]').length} sims. Only this browser knows.`;
+  note.querySelector('span')!.textContent = say('gallery.script.progress', { played: cards.length, all: document.querySelectorAll('[data-sim]').length });
 }
 
 note.querySelector('button')!.addEventListener('click', () => {

@@ -1,8 +1,7 @@
 // The questions of the chapter: a guess opens the answer, which says whether it was right.
 
 import { keep, kept } from './reading';
-
-const CLOSED = 'Guess first, or show the answer';
+import { say } from './say';
 
 const choices = [...document.querySelectorAll<HTMLInputElement>('.try input')];
 const answerTo = (choice: Element) => choice.closest('.try')!.nextElementSibling as HTMLDetailsElement;
@@ -10,7 +9,8 @@ const answerTo = (choice: Element) => choice.closest('.try')!.nextElementSibling
 function reveal(choice: HTMLInputElement): void {
   const answer = answerTo(choice);
   choice.checked = answer.open = true;
-  answer.querySelector('summary')!.textContent = `You guessed “${choice.value}”. ${'right' in choice.dataset ? 'Right.' : 'Not quite.'}`;
+  const guess = choice.parentElement!.textContent!.trim(); // the value is the same in every language
+  answer.querySelector('summary')!.textContent = say('right' in choice.dataset ? 'chapter.script.right' : 'chapter.script.wrong', { guess });
 }
 
 /** Shows the questions as this browser remembers them. */
@@ -18,7 +18,7 @@ export function showGuesses(): void {
   for (const choice of choices) {
     const answer = answerTo(choice);
     choice.checked = answer.open = false;
-    answer.querySelector('summary')!.textContent = CLOSED;
+    answer.querySelector('summary')!.textContent = say('chapter.script.closed');
   }
   const { guesses } = kept();
   choices.filter(({ name, value }) => guesses?.[name] === value).forEach(reveal);

@@ -5,6 +5,7 @@
 import { keptPlace } from '../common/bookmark';
 import { copyFrom } from '../common/copy';
 import { element } from '../common/element';
+import { say } from './say';
 
 const main = document.querySelector('main')!;
 
@@ -19,19 +20,19 @@ if (written && location.protocol.startsWith('http')) {
 }
 
 for (const code of main.querySelectorAll('pre')) {
-  const copy = element('button', { type: 'button' }, 'Copy');
+  const copy = element('button', { type: 'button' }, say('lesson.script.copy'));
   copy.addEventListener('click', async () => {
-    copy.textContent = (await copyFrom(code)) ? 'Copied' : 'Selected: copy it with Ctrl+C';
+    copy.textContent = say((await copyFrom(code)) ? 'lesson.script.copied' : 'lesson.script.selected');
   });
   code.after(copy);
 }
 
 const answers = [...main.querySelectorAll<HTMLDetailsElement>('details.answer')];
-const open = element('button', { type: 'button' }, 'Show all answers');
+const open = element('button', { type: 'button' }, say('lesson.script.show_answers'));
 open.addEventListener('click', () => {
   const closed = answers.some((answer) => !answer.open);
   for (const answer of answers) answer.open = closed;
-  open.textContent = closed ? 'Hide all answers' : 'Show all answers';
+  open.textContent = say(closed ? 'lesson.script.hide_answers' : 'lesson.script.show_answers');
 });
 if (answers.length) document.getElementById('activities')?.after(open);
 
@@ -43,7 +44,7 @@ addEventListener('hashchange', unfold);
 unfold();
 
 const sim = main.querySelector<HTMLIFrameElement>('iframe[name=sim]')!;
-if (keptPlace(location.pathname.split('/').at(-2)!)) sim.src = 'main.html#guide=1';
+if (keptPlace(location.pathname.split('/').at(-2)!)) sim.src += '#guide=1';
 
 // Some servers redirect "main.html?w=2" to "main" and drop the settings. Links then go directly where the frame arrived.
 const skipRedirect = () => {

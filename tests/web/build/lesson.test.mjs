@@ -30,8 +30,8 @@ test('a famous run has its sentence, and a link that plays it up to its moment',
 });
 
 test('a famous run also has pictures, in a box that the keyboard can scroll and that needs no styles from its host', () => {
-  const still = { words: 'Press <strong translate="no">Write</strong>.', alt: 'W > 1', width: 400, height: 300 };
-  const about = { ...ABOUT, runs: [{ ...ABOUT.runs[0], strip: [still, { ...still, words: 'Done.' }] }] };
+  const still = { file: 'runs/1-1.png', words: 'Press <strong translate="no">Write</strong>.', alt: 'W > 1', width: 400, height: 300 };
+  const about = { ...ABOUT, runs: [{ ...ABOUT.runs[0], strip: [still, { ...still, file: 'runs/1-2.png', words: 'Done.' }] }] };
   for (const text of [lessonPage(SIM, about, 87), lessonHtml(SIM, about)]) {
     assert.match(text, /<div class="strip" tabindex="0" role="region" aria-label="Run a, in pictures">/);
     assert.ok(text.includes(
