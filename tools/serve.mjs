@@ -6,7 +6,8 @@
 //
 // Any site may embed the pages, even one that is isolated from others. Sim pages are sent with their strict
 // policy as a header, so that a violation shows up during development. Browsers cache files with a hash in
-// their names for ever; for all others they ask again each time, and are told when nothing has changed.
+// their names for ever; for all others they ask again each time, and are told when nothing has changed. A change
+// under languages/ shows after a reload.
 
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
@@ -15,6 +16,7 @@ import { dirname, extname, join, normalize, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { isNamed } from '../web/build/builds.mjs';
+import { upToDate } from '../web/build/translating.mjs';
 
 const folder = join(dirname(fileURLToPath(import.meta.url)), '../dist');
 
@@ -37,7 +39,7 @@ const { port, bind, check } = options();
 const server = createServer((request, response) => {
   answer(request, response).catch((error) => {
     console.error(`${request.method} ${request.url}: ${error.message}`);
-    if (!response.headersSent) response.writeHead(500);
+    if (!response.headersSent) response.writeHead(500, { 'Content-Type': 'text/plain; charset=utf-8' }).write(`${error.message}\n`);
     response.end();
   });
 });
@@ -64,7 +66,8 @@ async function answer(request, response) {
     response.writeHead(405, { Allow: 'GET, HEAD' }).end('This server answers only GET and HEAD.\n');
     return;
   }
-  const path = filePath(request.url);
+  const asked = filePath(request.url);
+  const path = asked && (await upToDate(asked));
   const found = path && (await stat(path).catch(() => undefined));
   if (found?.isDirectory()) {
     await answerFolder(path, request, response);

@@ -3,17 +3,18 @@
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { draw, stampOfTools } from './drawing.mjs';
+import { draw, wordsOfEngine } from './drawing.mjs';
+import { Edition } from './edition.mjs';
 import { engineIn } from './engine.mjs';
+import { withLetters } from './letters.mjs';
 import { LANGUAGES } from './tables.mjs';
 
 const MOST_THREADS = 4; // each compiles the module
 
-/** @type {(sims: import('./path.mjs').Sim[], buildFolder: string) => Promise<void>} */
-export async function drawAll(sims, buildFolder) {
-  const tools = stampOfTools(buildFolder);
-  const jobs = Object.keys(LANGUAGES).flatMap((tag) => sims.map(({ id }) => ({ id, tag, tools })));
-  const work = { sims, buildFolder, jobs, taken: new Int32Array(new SharedArrayBuffer(4)) };
+/** @param {import('./pages.mjs').Site} site */
+export async function drawAll(site) {
+  const jobs = Object.keys(LANGUAGES).flatMap((tag) => site.sims.map(({ id }) => ({ id, tag })));
+  const work = { site, jobs, taken: new Int32Array(new SharedArrayBuffer(4)) };
   const threads = Array.from({ length: Math.min(MOST_THREADS, availableParallelism()) }, () => new Worker(new URL(import.meta.url), { workerData: work }));
   try {
     await Promise.all(threads.map((thread) => once(thread, 'exit')));
@@ -23,8 +24,12 @@ export async function drawAll(sims, buildFolder) {
 }
 
 if (!isMainThread && workerData?.jobs) {
-  const { sims, buildFolder, jobs, taken } = workerData;
-  const engine = await engineIn(buildFolder);
+  const { site, jobs, taken } = workerData;
+  const engine = await withLetters(await engineIn(site.buildFolder));
   const next = () => jobs[Atomics.add(taken, 0, 1)];
-  for (let job = next(); job; job = next()) draw(engine, sims, job);
+  for (let job = next(); job; job = next()) {
+    const edition = new Edition(job.tag);
+    draw(engine, site, job.id, edition);
+    wordsOfEngine(engine, site, job.id, edition);
+  }
 }

@@ -1,69 +1,89 @@
-// Draws what the pages show of one sim in one language, unless that is already there.
+// What the pages need from the engine for one sim in one language: its pictures, and its words. Both take long to
+// make, so build/site/ records them with a hash of all that they depend on.
 
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { conceptsOf } from './concepts.mjs';
-import { Edition, ENGLISH } from './edition.mjs';
+import { ENGLISH } from './edition.mjs';
+import { openLink } from './engine.mjs';
 import { json, put, root, text } from './files.mjs';
 import { incidentsOf } from './incidents.mjs';
 import { useLanguage } from './languages.mjs';
 import { pictures } from './pictures.mjs';
 import { films, stills } from './scenes.mjs';
-import { picturesOfStrip } from './strips.mjs';
+import { captionsOfStrip, picturesOfStrip } from './strips.mjs';
 import { tableIn } from './tables.mjs';
 
 /**
- * @typedef {{ stamp: string, files: string[], strips: import('./strips.mjs').Frame[][] }} Drawn
- *   `stamp`: a hash of all that the pictures depend on; `strips`: of each famous run
+ * @typedef {import('../module/engine').Engine} Engine
+ * @typedef {{ sims: import('./path.mjs').Sim[], tools: string }} Site  `tools`: from stampOfTools()
+ * @typedef {import('./edition.mjs').Edition} Edition
  */
 
-const recordOf = (id, tag) => `build/site/${tag}/${id}.json`;
+const SCRIPTS = ['drawing', 'engine', 'interpreter', 'languages', 'letters', 'meter', 'pictures', 'png', 'scenes', 'strips'];
 
-/** What the last build has drawn. @type {(id: string, tag: string) => Drawn | undefined} */
-export const drawnOf = (id, tag) => (existsSync(join(root, recordOf(id, tag))) ? json(recordOf(id, tag)) : undefined);
-
+const exists = (path) => existsSync(join(root, path));
 const hashOf = (contents) => contents.reduce((sum, content) => sum.update(content), createHash('sha256')).digest('hex');
+const fileOf = (id, tag, kind) => `build/site/${tag}/${id}-${kind}.json`;
+const recorded = (file) => (exists(file) ? json(file) : undefined);
 
 /** A hash of the module, and of the scripts that draw with it. @param {string} buildFolder */
 export function stampOfTools(buildFolder) {
-  const scripts = ['drawing', 'engine', 'interpreter', 'meter', 'pictures', 'png', 'scenes', 'strips'].map((name) => `web/build/${name}.mjs`);
-  const programs = readdirSync(join(root, 'web/node'), { recursive: true }).filter((path) => /\.[jt]s$/.test(path)).map((path) => `web/node/${path}`);
-  return hashOf([readFileSync(join(root, buildFolder, 'web/microsims.wasm')), ...[...scripts, ...programs.sort(), 'package-lock.json'].map(text)]);
+  const programs = readdirSync(join(root, 'web/node'), { recursive: true }).filter((path) => /\.[jt]s$/.test(path));
+  const files = [...SCRIPTS.map((name) => `web/build/${name}.mjs`), ...programs.sort().map((path) => `web/node/${path}`), 'web/page/letters.ts', 'package-lock.json'];
+  return hashOf([readFileSync(join(root, buildFolder, 'web/microsims.wasm')), ...files.map(text)]);
+}
+
+function stampOf({ tools }, { id, about }, { tag, shared }, more) {
+  const ofStage = Object.entries(shared).filter(([key]) => /^(@|stage\.)/.test(key));
+  return hashOf([tools, JSON.stringify([tableIn(id, tag), ofStage, about.runs.map(({ link }) => link), more])]);
 }
 
 /**
- * @param {import('../module/engine').Engine} engine
- * @param {import('./path.mjs').Sim[]} sims
- * @param {{ id: string, tag: string, tools: string }} job  `tools`: their stamp
+ * The controls with their names, and the captions of each famous run.
+ * @type {(engine: Engine, site: Site, id: string, edition: Edition) =>
+ *   { controls: import('../microsim').Control[], captions: import('./strips.mjs').Caption[][] }}
  */
-export function draw(engine, sims, { id, tag, tools }) {
-  const { about } = sims.find((sim) => sim.id === id);
-  const [incidents, concepts] = [incidentsOf, conceptsOf].map((shotsOf) => shotsOf(sims, ENGLISH).filter(({ sim }) => sim === id));
-  const stamp = hashOf([
-    tools,
-    JSON.stringify([
-      tableIn(id, tag),
-      Object.entries(tableIn('shared', tag)).filter(([key]) => /^(@|stage\.)/.test(key)),
-      about.moment,
-      about.runs.map(({ link }) => link),
-      [...incidents, ...concepts].map((shot) => [shot.id, shot.run.link, shot.at, shot.rows, shot.film]),
-    ]),
-  ]);
-  const before = drawnOf(id, tag);
-  if (before?.stamp === stamp && before.files.every((path) => existsSync(join(root, 'dist', path)))) return;
+export function wordsOfEngine(engine, site, id, edition) {
+  const sim = site.sims.find((each) => each.id === id);
+  const file = fileOf(id, edition.tag, 'words');
+  const stamp = stampOf(site, sim, edition, Object.entries(edition.words).filter(([key]) => key.startsWith('strip.')));
+  if (recorded(file)?.stamp !== stamp) {
+    useLanguage(engine, id, edition.tag);
+    openLink(engine, id, '');
+    const controls = JSON.parse(engine.controls());
+    put(file, JSON.stringify({ stamp, controls, captions: sim.about.runs.map(({ link }) => captionsOfStrip(engine, id, link, edition)) }));
+  }
+  return recorded(file);
+}
 
-  const { folder } = new Edition(tag);
+/**
+ * The strip of each famous run, if it was drawn in that language.
+ * @type {(id: string, tag: string) => (import('./strips.mjs').Frame & { file: string })[][] | undefined}
+ */
+export const drawnStrips = (id, tag) => recorded(fileOf(id, tag, 'pictures'))?.strips;
+
+/** Writes the pictures into dist/, unless they are there. @type {(engine: Engine, site: Site, id: string, edition: Edition) => void} */
+export function draw(engine, site, id, edition) {
+  const { tag, folder } = edition;
+  const sim = site.sims.find((each) => each.id === id);
+  const [incidents, concepts] = [incidentsOf, conceptsOf].map((shotsOf) => shotsOf(site.sims, ENGLISH).filter((shot) => shot.sim === id));
+  const shots = [...incidents, ...concepts];
+  const stamp = stampOf(site, sim, edition, [sim.about.moment, shots.map((shot) => [shot.id, shot.run.link, shot.at, shot.rows, shot.film])]);
+  const before = recorded(fileOf(id, tag, 'pictures'));
+  if (before?.stamp === stamp && before.files.every((path) => exists(`dist/${path}`))) return;
+
   useLanguage(engine, id, tag);
   const files = new Map([
-    ...[...incidents, ...concepts].flatMap((shot) => stills(engine, { ...shot, folder })),
+    ...shots.flatMap((shot) => stills(engine, { ...shot, folder })),
     ...incidents.flatMap((shot) => films(engine, { ...shot, folder }, shot.film)),
   ]);
-  if (tag === 'en') {
-    const { light, dark } = pictures(engine, id, about.moment);
+  if (edition.isEnglish) {
+    const { light, dark } = pictures(engine, id, sim.about.moment);
     files.set(`sims/${id}/${id}.png`, light).set(`sims/${id}/${id}-dark.png`, dark);
   }
-  const strips = about.runs.map(({ link }, i) =>
+  const strips = sim.about.runs.map(({ link }, i) =>
     picturesOfStrip(engine, id, link).map(({ png, ...frame }, j) => {
       const file = `runs/${folder}${i + 1}-${j + 1}.png`;
       files.set(`sims/${id}/${file}`, png);
@@ -73,5 +93,5 @@ export function draw(engine, sims, { id, tag, tools }) {
   for (const [path, content] of files) put(`dist/${path}`, content);
   // A concept that has moved to another sim keeps its picture's name, so only strips are removed.
   for (const path of before?.files ?? []) if (path.startsWith('sims/') && !files.has(path)) rmSync(join(root, 'dist', path), { force: true });
-  put(recordOf(id, tag), JSON.stringify({ stamp, files: [...files.keys()], strips }));
+  put(fileOf(id, tag, 'pictures'), JSON.stringify({ stamp, files: [...files.keys()], strips }));
 }

@@ -1,50 +1,47 @@
 // Writes the pages around the sims in every language: lessons, gallery, concepts and chapter, with their pictures.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withNames } from './builds.mjs';
 import { bundle } from './bundle.mjs';
 import { chapter } from './chapter.mjs';
 import { conceptPages } from './concepts.mjs';
 import { drawAll } from './drawers.mjs';
-import { drawnOf } from './drawing.mjs';
+import { drawnStrips, stampOfTools, wordsOfEngine } from './drawing.mjs';
 import { Edition } from './edition.mjs';
-import { engineIn, openLink } from './engine.mjs';
+import { engineIn } from './engine.mjs';
 import { put, root, text } from './files.mjs';
 import { gallery } from './gallery.mjs';
-import { useLanguage } from './languages.mjs';
 import { lessonHtml, lessonPage } from './lesson.mjs';
 import { metadata } from './metadata.mjs';
 import { fileIn, inLanguage } from './page-language.mjs';
 import { neighboursOf } from './path.mjs';
 import { scoreOf } from './score.mjs';
-import { captionsOfStrip } from './strips.mjs';
 import { sheetHtml, studentsHtml } from './students.mjs';
 import { LANGUAGES } from './tables.mjs';
+import { LAST_BUILD } from './translating.mjs';
 
 /**
  * @typedef {import('./path.mjs').Sim} Sim
  * @typedef {import('../module/engine').Engine} Engine
- * @typedef {{ sims: Sim[], names: Record<string, string>, minify: boolean, buildFolder: string }} Site
- *   `names`: of the shared files
+ * @typedef {{ sims: Sim[], names: Record<string, string>, minify: boolean, buildFolder: string, tools: string }} Site
+ *   `names`: of the shared files; `tools`: a hash of what draws the pictures
  */
 
-/** The Site of the last build, from which reword.mjs writes pages again. */
-export const LAST_BUILD = 'build/site/site.json';
-
-/** Call it when every main.html is written. @type {(sims: Sim[], settings: Omit<Site, 'sims'>) => Promise<void>} */
+/** Call it when every main.html is written. @type {(sims: Sim[], settings: Omit<Site, 'sims' | 'tools'>) => Promise<void>} */
 export async function writeSite(sims, settings) {
-  const site = JSON.parse(JSON.stringify({ sims, ...settings }));
-  const { minify, buildFolder } = site;
+  const { minify, buildFolder } = settings;
+  const described = sims.map(({ id, title, height, version, controls, about }) => ({ id, title, height, version, controls, about }));
+  const site = { ...settings, sims: described, tools: stampOfTools(buildFolder) };
   put('dist/.nojekyll', ''); // GitHub Pages then serves the files as they are
   for (const name of ['gallery', 'chapter']) {
     put(`dist/${name}.css`, await bundle(`shell-html/${name}.css`, { minify }));
     put(`dist/${name}.js`, await bundle(`web/site/${name}.ts`, { minify }));
   }
-  await drawAll(site.sims, buildFolder);
+  await drawAll(site);
   const engine = await engineIn(buildFolder);
   for (const tag of Object.keys(LANGUAGES)) await writePages(engine, site, tag);
-  put(LAST_BUILD, JSON.stringify(site));
+  writeFileSync(join(root, LAST_BUILD), JSON.stringify(site));
 }
 
 /** @type {(engine: Engine, site: Site, tag: string) => Promise<void>} */
@@ -57,9 +54,9 @@ export async function writePages(engine, site, tag) {
  * @type {(engine: Engine, site: Site, tag: string) => Promise<[path: string, content: string][]>}
  */
 export async function pagesIn(engine, site, tag) {
-  const pictures = site.sims.every(({ id }) => drawnOf(id, tag)) ? tag : 'en';
+  const pictures = site.sims.every(({ id }) => drawnStrips(id, tag)) ? tag : 'en';
   const edition = new Edition(tag, pictures);
-  const sims = site.sims.map((sim) => asTold(engine, edition.translate(sim), edition, drawnOf(sim.id, pictures).strips));
+  const sims = site.sims.map((sim) => asTold(edition.translate(sim), wordsOfEngine(engine, site, sim.id, edition), drawnStrips(sim.id, pictures)));
   const lessons = sims.map((sim) => ({ ...sim, ...neighboursOf(sims, sim.id, edition) }));
   const pages = [
     ['index.html', gallery(sims, edition)],
@@ -80,18 +77,12 @@ export async function pagesIn(engine, site, tag) {
 }
 
 /** A sim with the words that only the engine knows: the names of its controls, and the captions of its strips. */
-function asTold(engine, sim, edition, strips) {
-  useLanguage(engine, sim.id, edition.tag);
-  openLink(engine, sim.id, '');
-  const named = JSON.parse(engine.controls());
+function asTold(sim, { controls: named, captions }, strips) {
   const controls = sim.controls.map((control) => {
     const { label, optionLabels } = named.find(({ id }) => id === control.id);
     return { ...control, label, optionLabels };
   });
-  const runs = sim.about.runs.map((run, i) => {
-    const captions = captionsOfStrip(engine, sim.id, run.link, edition);
-    return { ...run, strip: strips[i].map((frame) => ({ ...frame, ...captions[frame.moment] })) };
-  });
+  const runs = sim.about.runs.map((run, i) => ({ ...run, strip: strips[i].map((frame) => ({ ...frame, ...captions[i][frame.moment] })) }));
   return { ...sim, controls, about: { ...sim.about, runs } };
 }
 

@@ -5,10 +5,11 @@
 
 import { engineIn } from './engine.mjs';
 import { json } from './files.mjs';
+import { LAST_BUILD } from './translating.mjs';
 
 try {
   // Importing reads tables too, and these may have mistakes.
-  const { LAST_BUILD, writePages } = await import('./pages.mjs');
+  const { writePages } = await import('./pages.mjs');
   const site = json(LAST_BUILD);
   await writePages(await engineIn(site.buildFolder), site, process.argv[2]);
 } catch (error) {

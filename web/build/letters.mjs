@@ -1,0 +1,18 @@
+// Draws the letters that the module's typeface lacks, as web/page/letters.ts has a browser draw them. Only their pixels
+// come into dist/, never the font.
+
+import { createCanvas, GlobalFonts } from '@napi-rs/canvas';
+import { imported } from './interpreter.mjs';
+
+const FONT = process.env.CHINESE_FONT || '/usr/share/fonts/truetype/wqy/wqy-microhei.ttc';
+
+/** @type {(engine: import('../module/engine').Engine) => Promise<import('../module/engine').Engine>} */
+export async function withLetters(engine) {
+  if (!GlobalFonts.registerFromPath(FONT, 'Chinese')) {
+    throw new Error(`${FONT} is no font. Run tools/setup, or give the path of a font with Chinese letters in CHINESE_FONT.`);
+  }
+  /** @type {typeof import('../page/letters')} */
+  const { lettersOf } = await imported('web/page/letters.ts');
+  const letter = lettersOf(createCanvas(1, 1).getContext('2d'), 'Chinese, sans-serif');
+  return Object.assign(engine, { surface: () => ({ letter }) });
+}
