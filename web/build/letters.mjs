@@ -2,7 +2,7 @@
 // come into dist/, never the font.
 
 import { createCanvas, GlobalFonts } from '@napi-rs/canvas';
-import { imported } from './interpreter.mjs';
+import { bundle } from './bundle.mjs';
 
 const FONT = process.env.CHINESE_FONT || '/usr/share/fonts/truetype/wqy/wqy-microhei.ttc';
 
@@ -11,8 +11,9 @@ export async function withLetters(engine) {
   if (!GlobalFonts.registerFromPath(FONT, 'Chinese')) {
     throw new Error(`${FONT} is no font. Run tools/setup, or give the path of a font with Chinese letters in CHINESE_FONT.`);
   }
+  const script = await bundle('web/page/letters.ts', { minify: false, format: 'esm' });
   /** @type {typeof import('../page/letters')} */
-  const { lettersOf } = await imported('web/page/letters.ts');
+  const { lettersOf } = await import(`data:text/javascript,${encodeURIComponent(script)}`);
   const letter = lettersOf(createCanvas(1, 1).getContext('2d'), 'Chinese, sans-serif');
   return Object.assign(engine, { surface: () => ({ letter }) });
 }
