@@ -32,6 +32,12 @@ test('the first code of its page for authors works under a path, without the fil
   assert.equal(await sim.evaluate(() => microsim.version), version);
 });
 
+test('it has the tables that sims fetch, and the lessons in other languages', () => {
+  for (const file of ['shared/languages/de/shared.json', 'shared/languages/zh/cap-theorem.json', 'cap-theorem/index.es.html']) {
+    assert.ok(existsSync(join(folder, 'sims', file)), file);
+  }
+});
+
 test('its page for authors opens from the disk, and so does a sim that it links to', async () => {
   const page = await pageOf(folder);
   await page.goto(`file://${folder}/put-it-into-your-book.html`);

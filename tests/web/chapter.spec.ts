@@ -23,7 +23,7 @@ test('the chapter opens where one left it, unless the address names a place', as
   await page.goto('/chapter.html');
   await page.getByText(/parts of this chapter/).click();
   await page.getByRole('link', { name: 'Long live the leader' }).click();
-  await expect(page.locator('[aria-current]')).toHaveText('Long live the leader');
+  await expect(page.locator('#parts [aria-current]')).toHaveText('Long live the leader');
   expect(await page.locator('progress').evaluate((bar: HTMLProgressElement) => bar.value)).toBeGreaterThan(0.5);
   await page.goto('/');
   await page.getByRole('link', { name: 'Chapter', exact: true }).click();
@@ -32,7 +32,7 @@ test('the chapter opens where one left it, unless the address names a place', as
   await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
 
   await page.locator('#now-break-it').scrollIntoViewIfNeeded();
-  await expect(page.locator('[aria-current]')).toHaveText(/own database|break it/);
+  await expect(page.locator('#parts [aria-current]')).toHaveText(/own database|break it/);
   await page.goto('/');
   await page.goto('/chapter.html#what-is-done-worth-');
   await expect(page.locator('#what-is-done-worth-')).toBeInViewport();
