@@ -4,7 +4,8 @@
 export interface Pen {
   canvas: { width: number; height: number };
   font: string;
-  scale(x: number, y: number): void;
+  setTransform(a: number, b: number, c: number, d: number, e: number, f: number): void;
+  clearRect(x: number, y: number, width: number, height: number): void;
   fillText(text: string, x: number, y: number): void;
   measureText(text: string): { width: number };
   getImageData(x: number, y: number, width: number, height: number): { data: ArrayLike<number> };
@@ -22,11 +23,12 @@ export const lettersOf =
   (code, em, bold, cell, width) => {
     const letter = String.fromCharCode(code);
     const height = cell.length / width;
-    Object.assign(pen.canvas, { width, height }); // this also clears it
+    if (width > pen.canvas.width || width > pen.canvas.height) Object.assign(pen.canvas, { width, height: width });
     pen.font = `${bold ? 600 : 400} ${em}px ${family}`;
-    pen.scale(width / height, 1);
+    pen.setTransform(width / height, 0, 0, 1, 0, 0);
+    pen.clearRect(0, 0, height, height);
     pen.fillText(letter, height / 4, height * 0.75);
     const { data } = pen.getImageData(0, 0, width, height);
-    cell.set(cell.map((_, i) => data[4 * i + 3]!));
+    for (let i = 0; i < cell.length; ++i) cell[i] = data[4 * i + 3]!;
     return pen.measureText(letter).width;
   };

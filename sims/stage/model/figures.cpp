@@ -26,7 +26,8 @@ std::string local_number(std::string_view number, const Wording& wording) {
                         number.back() != '.' && (whole.size() == 1 || whole[0] != '0');
   // Where a point separates thousands, "12.345" is a result. Sims show at most two decimals of it.
   const bool is_result = wording.thousands() == "." && fraction.size() == 3 && whole.size() > 1;
-  if (!is_plain || is_result) return std::string{number};
+  const bool is_hash = whole.size() > 9;
+  if (!is_plain || is_result || is_hash) return std::string{number};
   std::string text;
   for (std::size_t i = 0; i < whole.size(); ++i) {
     if (i > 0 && whole.size() > 4 && (whole.size() - i) % 3 == 0) text += wording.thousands();
