@@ -65,7 +65,7 @@ for (const tag of TAGS.filter((each) => each !== 'en')) {
 
 /** What a person reads or hears of a page, without what is marked as another language or as code. */
 function wordsIn(page) {
-  const told = page.replace(/<(script|pre|code)\b.*?<\/\1>|<(span|a) [^>]*(?<!href)lang="(?!long).*?<\/\2>|<summary aria-label[^>]*>.*?</gs, '');
+  const told = page.replace(/<(script|pre|code)\b.*?<\/\1>|<(span|a) [^>]*(?<!href)lang="(?!long).*?<\/\2>|<summary aria-label.*?<\/summary>/gs, '');
   const attributes = all(told, / (?:title|alt|aria-label|data-before|name="description" content)="([^"]*)"/g);
   return [...told.replace(/<\/?(a|b|em|strong|span|dfn)\b[^>]*>/g, '').split(/<[^>]*>/), ...attributes].map((words) => words.replace(/&#?\w+;/g, ''));
 }
