@@ -55,7 +55,7 @@ test('an unknown language is refused with the known ones', async ({ page }) => {
 test('help, links, guide and warnings take their words from tables, and fit into 320 px', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await openSim(page, '?lang=long&guide=1&theme=pink');
-  await expect(page.locator('.notice p')).toContainText('⟦');
+  await expect(page.locator('.notice p', { hasText: 'theme=pink' })).toContainText('⟦');
   await expect(page.locator('#guide .task')).toBeVisible();
   await expect(page.locator('#guide div > p').first()).toContainText('⟦');
   expect(await unmarked(page, '#guide')).toEqual([]);
@@ -70,7 +70,7 @@ test('help, links, guide and warnings take their words from tables, and fit into
 
 test('the sim’s own reason for ignoring a setting is translated too', async ({ page }) => {
   await openSim(page, '?lang=long&w=2&n=99');
-  await expect(page.locator('.notice p')).toContainText(/⟦.*n=99.*⟦/);
+  await expect(page.locator('.notice p', { hasText: 'n=99' })).toContainText(/⟦.*n=99.*⟦/);
   expect(await state(page)).toMatchObject({ n: 5, w: 2 });
 });
 

@@ -14,7 +14,7 @@ import { Row, type Actions } from './widgets';
 import { say } from './say';
 
 /** The least width of a slot that holds a button and a second control, in pixels. */
-const ROOM_FOR_TWO = 270;
+const ROOM_FOR_TWO = 300;
 
 export class Board {
   readonly timeline: Timeline;
