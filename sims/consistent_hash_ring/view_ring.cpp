@@ -12,7 +12,7 @@
 namespace microsims {
 namespace {
 
-constexpr float turn = 6.28318531f, key_radius = 12, key_pitch = 28, letter_pitch = 14;
+constexpr float turn = 6.28318531f, key_radius = 12, key_pitch = 28;
 
 // Of a point of the ring, or of the way between two of them.
 float angle_of(std::uint32_t point) {
@@ -80,11 +80,21 @@ RingPicture::RingPicture(Canvas& canvas, const Model& model, ImVec2 centre, floa
   key_orbit_ = inner_ - key_radius - (outer_radius < 125 ? 3.f : 7.f);
   const auto keys = static_cast<float>(model.keys().size());
   named_keys_ = keys <= 12 || (keys <= 16 && keys * key_pitch <= turn * key_orbit_);
-  const int room = static_cast<int>((key_orbit_ - 44) / letter_pitch);
+  // From the ninth node on a label has two signs.
+  letter_ = {0, 0.7f * canvas.line_height(TextSize::small)};
+  for (const auto& node : model.nodes()) {
+    letter_.x = std::max(letter_.x, canvas.text_width(node_label(node.id), TextSize::small));
+  }
+  if (const auto& node = model.leaving()) {
+    letter_.x = std::max(letter_.x, canvas.text_width(node_label(node->id), TextSize::small));
+  }
+  const auto has_room = [&](int letters) {
+    return letter_orbit(letters - 1) >= 37 && keys * letter_angle(letters - 1) <= 0.95f * turn;
+  };
   // Some of the copies would be taken for all of them.
-  letters_ = room >= model.replicas() ? model.replicas() : std::clamp(room, 0, 1);
+  letters_ = has_room(model.replicas()) ? model.replicas() : has_room(1) ? 1 : 0;
   if (!named_keys_ || !named_nodes_) letters_ = 0;
-  const float free = key_orbit_ - 22 - letter_pitch * static_cast<float>(letters_);
+  const float free = letter_orbit(letters_) - 1;
   dial_ = std::min(52.f, named_keys_ ? free : radius_ * 0.36f);
   place_nodes();
   place_keys();
@@ -92,6 +102,16 @@ RingPicture::RingPicture(Canvas& canvas, const Model& model, ImVec2 centre, floa
 
 ImVec2 RingPicture::at(float angle, float radius) const {
   return {centre_.x + std::sin(angle) * radius, centre_.y - std::cos(angle) * radius};
+}
+
+// Where the letter of that copy stands; the first copy has the number 0.
+float RingPicture::letter_orbit(int copy) const {
+  return key_orbit_ - 21 - std::max(14.f, letter_.x + 2) * static_cast<float>(copy);
+}
+
+// Two letters that are this far apart on that orbit cannot touch.
+float RingPicture::letter_angle(int copy) const {
+  return std::hypot(letter_.x, letter_.y) / letter_orbit(copy);
 }
 
 void RingPicture::place_nodes() {
@@ -120,7 +140,9 @@ void RingPicture::place_keys() {
   if (!named_keys_) return;
   std::vector<float*> angles;
   for (PlacedKey& key : keys_) angles.push_back(&key.angle);
-  spread_out(angles, key_pitch / key_orbit_);
+  // The letters stand further inside, where the same angle leaves less room.
+  spread_out(angles,
+             std::max(key_pitch / key_orbit_, letters_ > 0 ? letter_angle(letters_ - 1) : 0));
 }
 
 Focus RingPicture::pointed_at() const {
@@ -323,8 +345,13 @@ void RingPicture::draw_key(std::size_t i, bool away) const {
   const auto copies = model_.moving() ? std::vector{model_.holder(key)} : model_.copies_of(key);
   for (int copy = 0; copy < std::min(letters_, static_cast<int>(copies.size())); ++copy) {
     const NodeId node = copies[static_cast<std::size_t>(copy)];
-    canvas_.text(at(angle, radius - 21 - letter_pitch * static_cast<float>(copy)), node_label(node),
-                 {TextSize::small, hues_[node].text, Align::centre});
+    const ImVec2 place = at(angle, letter_orbit(copy));
+    const std::string label = node_label(node);
+    const float width = canvas_.text_width(label, TextSize::small);
+    // In a small ring the words about what is looked at reach as far as the letters.
+    const Box box{place.x - width / 2, place.y - letter_.y / 2, width, letter_.y};
+    if (letters_ == 1 && focus_.on_something() && !canvas_.is_free(box)) continue;
+    canvas_.text(place, label, {TextSize::small, hues_[node].text, Align::centre});
   }
 }
 

@@ -54,6 +54,8 @@ class RingPicture {
   };
 
   ImVec2 at(float angle, float radius) const;
+  float letter_orbit(int copy) const;
+  float letter_angle(int copy) const;
   void place_nodes();
   void place_keys();
   float gone(const Model::Key& key) const;
@@ -76,6 +78,7 @@ class RingPicture {
   float node_radius_, node_orbit_, key_orbit_;
   float band_, radius_, inner_, outer_;  // of the arcs
   int letters_;            // of the nodes that keep a key: as many as there is room for
+  ImVec2 letter_;          // the size of the widest of them
   float dial_;             // of the signs in the middle
   std::vector<Hue> hues_;  // of nodes, by number, as far as they step back
   std::vector<PlacedNode> nodes_;
