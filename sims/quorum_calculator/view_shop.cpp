@@ -1,6 +1,7 @@
 #include "quorum_calculator/view_shop.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "quorum_calculator/texts.hpp"
 #include "stage/draw/cluster.hpp"
@@ -167,20 +168,30 @@ void draw_display(const Canvas& canvas, const Box& box, Text name, const Display
                right - left - canvas.text_width(shown.price, size) - 4});
 }
 
-// The copies that nobody waits for stop before their nodes, until they are let go.
+// The copies that nobody waits for stop before their nodes, until they are let go. Those that
+// wait for the same node lie on a pile, and the top one shows the price.
 void draw_copies(const Canvas& canvas, const Shop& shop, const QuorumCalculator& model) {
   const Store& store = model.store();
   const float stop = shop.stacked ? 0.5f : 0.74f;
+  const auto waits = [&](const auto& copy) {
+    const auto share = store.way_of_copy(copy);
+    return share && (*share == 0.5f || canvas.reduced_motion());
+  };
+  std::map<distributed::NodeId, int> piles;
+  for (const auto& copy : store.in_flight()) {
+    if (waits(copy)) ++piles[copy.to];
+  }
   for (const auto& copy : store.in_flight()) {
     const auto share = store.way_of_copy(copy);
     if (!share) continue;
     const Bow way = shop.way(false, static_cast<int>(copy.to));
     const float along = stop * ease_in_out(2 * *share) + (1 - stop) * ease_in_out(2 * *share - 1);
-    const bool stands = *share == 0.5f || canvas.reduced_motion();
+    const bool stands = waits(copy);
+    const float above = stands ? static_cast<float>(--piles[copy.to]) : 0;
     const ImVec2 at = way.at(stands ? stop : along);
-    const Box box{at.x - 15, at.y - 9, 30, 18};
+    const Box box{at.x - 15 + 4 * above, at.y - 9 - 4 * above, 30, 18};
     if (stands) {
-      draw_datum(canvas, box, price_of(store.latest()), canvas.theme().orange);
+      draw_datum(canvas, box, above == 0 ? price_of(store.latest()) : "", canvas.theme().orange);
     } else {
       draw_pulse(canvas, way, along, canvas.theme().orange);
     }

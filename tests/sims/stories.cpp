@@ -231,8 +231,6 @@ TEST_CASE("No message covers another or a word, and no word covers another", "[a
 TEST_CASE("Nothing covers a word or a message, whatever is pressed",
           "[all-sims][story][at-random]") {
   for (const Sim* sim : tested_sims()) {
-    // A known fault: after a message was duplicated, two prices can cover each other.
-    if (sim->id == "quorum-calculator" && !std::getenv("RANDOM_STORIES")) continue;
     Overlaps overlaps;
     play_at_random(*sim, [&](const Session& session) { overlaps.look(session); });
   }
