@@ -26,14 +26,15 @@ void draw_course(const Canvas& canvas, const Box& box, const ReplicationLag& mod
   const Time from = std::max(set.origin(), set.now() - distributed::simulation::milliseconds(600));
   const auto length = static_cast<float>(std::max(1.0, model.ms(set.now()) - model.ms(from)));
   const Hue hues[] = {theme.red, theme.teal, theme.orange, theme.purple};
+  std::string names[ReplicationLag::nodes];  // a series only refers to its name
   LineChart chart{{}, length, 50, texts::course_x, texts::lag_y};
   for (NodeId node = ReplicationLag::nodes; node-- > 0;) {
     if (node == set.leader()) continue;
     const auto lags = lag_course(set.cluster(), node, from, set.now(), steps);
     const double most = *std::max_element(lags.begin(), lags.end());
     chart.y_max = std::max(chart.y_max, static_cast<float>(1100 * most));
-    chart.series.push_back({node == 0 ? texts::leader_letter : number_text(node),
-                            points_of(lags, 1000, 0, length / steps), hues[node]});
+    names[node] = node == 0 ? texts::leader_letter : number_text(node);
+    chart.series.push_back({names[node], points_of(lags, 1000, 0, length / steps), hues[node]});
   }
   draw_line_chart(canvas, box, chart);
 }

@@ -26,8 +26,6 @@ const std::map<std::string_view, std::string_view> untranslated_words = {
     {"consistent-hash-ring", "node"},
     {"sharding-strategies", "Name"},
     {"write-a-node", "Please,echo,add,read,write,cas,generate,broadcast"},
-    // A defect: the chart of the lag's course names its series by views of temporary strings.
-    {"replication-lag", "half-a-character"},
 };
 
 // Each letter of a sentence is marked by itself, as a Cyrillic one. Brackets around a sentence would

@@ -56,7 +56,7 @@ async function pageOf(id) {
   const pictures = [];
   const open = windowsOf(script, noteIn(pictures));
   const page = await open(async (imports) => {
-    const parts = new Parts(imports, () => ['more', `${id}-more`, ...ids.flatMap((each) => [each, `${each}-more`])]);
+    const parts = new Parts(imports, () => ['more', `${id}-more`, `${id}-language`, ...ids.flatMap((each) => [each, `${each}-more`])]);
     const instance = await parts.begin(moduleOf('microsims'));
     await parts.add(id, moduleOf(id));
     return instance;

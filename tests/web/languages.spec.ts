@@ -34,7 +34,7 @@ test.describe('in a German browser', () => {
   test('the menu changes the language, keeps the moment, and is remembered', async ({ page }) => {
     await openSim(page, '?w=2&do=simulate-write@0&at=1');
     const link = await page.evaluate(() => microsim.link('moment'));
-    await page.getByRole('button', { name: table('de', 'shared')['page.links']! }).click();
+    await page.getByRole('button', { name: table('de', 'shared')['controls.share']! }).click();
     await Promise.all([page.waitForURL(/lang=es/), page.locator('select:has([value=es])').selectOption('es')]);
     await untilReady(page);
     expect((await page.evaluate(() => microsim.link('moment'))).replace('&lang=es', '')).toBe(link);
@@ -65,16 +65,16 @@ test('English fetches no table, and no language fetches a font', async ({ page }
   let asked: string[] = [];
   page.on('request', (request) => asked.push(request.url().replace(/.*\/shared\//, '')));
   await openSim(page);
-  expect(asked.filter((name) => name.startsWith('language'))).toEqual([]);
+  expect(asked.filter((name) => name.includes('language'))).toEqual([]);
   const english = asked;
   asked = [];
   await openSim(page, '?lang=zh');
   const more = asked.filter((name) => !english.includes(name) && !name.includes('main.html'));
-  expect(more.filter((name) => !/^language\.\w+\.wasm$|^languages\/zh\/.*json$/.test(name))).toEqual([]);
+  expect(more.filter((name) => !/^[\w-]*language\.\w+\.wasm$|^languages\/zh\/.*json$/.test(name))).toEqual([]);
 });
 
 test('the first picture needs neither the tables nor the rest of the module', async ({ page }) => {
-  await page.route(/more\.\w+\.wasm$|\/languages\/\w+\/[\w-]+\.json$/, () => {});
+  await page.route(/(more|-language)\.\w+\.wasm$|\/languages\/\w+\/[\w-]+\.json$/, () => {});
   for (const [i, id] of SIMS.entries()) {
     await page.goto(`/sims/${id}/main.html?lang=${TRANSLATED[i % TRANSLATED.length]}`, { waitUntil: 'domcontentloaded' });
     await expect(page.locator('.loading'), id).toHaveCount(0);

@@ -10,7 +10,7 @@ import { aboutSim } from './about.mjs';
 import { isNamed, marked, named, withNames } from './builds.mjs';
 import { bundle, HOSTS_BROWSERS } from './bundle.mjs';
 import { conformance } from './conformance.mjs';
-import { FIRST, LANGUAGE, LATER, laterOf } from './divide.mjs';
+import { FIRST, LANGUAGE, LATER, laterOf, translatedOf } from './divide.mjs';
 import { openEngine, writtenOut } from './engine.mjs';
 import { json, put, root, text } from './files.mjs';
 import { firstScreen } from './first-screen.mjs';
@@ -46,7 +46,8 @@ const drawing = await openEngine(engine, wasm);
 for (const sim of sims) Object.assign(sim, firstScreen(drawing, sim));
 const heights = Object.fromEntries(sims.map(({ id, height }) => [id, height]));
 const workbench = await workbenchFiles(minify);
-const define = { BUILD: build, MAY_EDIT: true };
+const [HELP_CSS, STEPS_CSS] = await Promise.all(['help', 'steps'].map((name) => bundle(`web/page/${name}.css`, { minify })));
+const define = { BUILD: build, MAY_EDIT: true, HELP_CSS, STEPS_CSS };
 // Modules that a page loads later, or not at all.
 const later = {
   guide: 'web/page/guide.ts',
@@ -59,7 +60,7 @@ const apart = {};
 const addresses = { workbench: `./${named('workbench.js', workbench.files['workbench.js'])}` };
 // The manual comes before around.ts, which loads it by its address.
 for (const [name, path] of Object.entries(later)) {
-  const code = (apart[`${name}.js`] = await bundle(path, { minify, format: 'esm', apart: addresses }));
+  const code = (apart[`${name}.js`] = await bundle(path, { minify, format: 'esm', define, apart: addresses }));
   addresses[name] = `./${named(`${name}.js`, code)}`;
 }
 const [begin, page, wholePage, wholeWithEditor, embed, style, lessonScript, readingStyle] = await Promise.all([
@@ -209,7 +210,7 @@ function orSay(work) {
 function partsIn(folder) {
   if (existsSync(folder)) return new Map(readdirSync(folder).map((file) => [parse(file).name, readFileSync(join(folder, file))]));
   const empty = Buffer.from('\0asm\x01\0\0\0', 'latin1');
-  const others = [LANGUAGE, LATER, ...sims.flatMap(({ id }) => [id, laterOf(id)])];
+  const others = [LANGUAGE, LATER, ...sims.flatMap(({ id }) => [id, laterOf(id), translatedOf(id)])];
   return new Map([[FIRST, readFileSync(join(folder, '../microsims.wasm'))], ...others.map((name) => [name, empty])]);
 }
 

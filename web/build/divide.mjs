@@ -2,8 +2,9 @@
 //
 //   microsims        what most sims need for their first picture
 //   SIM              what that sim also needs for its first picture
-//   language         what first pictures also need in other languages; the rest has these functions too
 //   more, SIM-more   the rest: for all sims, and for that sim
+//   language         what first pictures also need in other languages than English
+//   SIM-language     the rest of what only these need
 //
 //   node web/build/divide.mjs microsims FOLDER     writes the parts of microsims.js and microsims.wasm into FOLDER
 //
@@ -23,6 +24,7 @@ export const FIRST = 'microsims';
 export const LATER = 'more';
 export const LANGUAGE = 'language';
 export const laterOf = (id) => `${id}-${LATER}`;
+export const translatedOf = (id) => `${id}-${LANGUAGE}`;
 
 // A function goes into a part that all sims load only if at most this many sims do without it; otherwise it is copied
 // into the parts of those that need it. So a new sim adds nothing to the first part.
@@ -32,7 +34,7 @@ const FEW = 1 / 4; // of all sims
 
 /**
  * The functions of each part, by their index in the module. A function can be in several parts.
- * @param {Map<string, { first: Set<number>, all: Set<number>, translated?: Set<number> }>} uses  of each sim
+ * @param {Map<string, import('./uses.mjs').Uses>} uses  of each sim
  * @param {import('./wat.mjs').Func[]} functions
  * @param {Set<number>} usedByScript
  * @param {Pointers} pointers
@@ -44,15 +46,22 @@ export function partsFor(uses, functions, usedByScript, { classes, mentions } = 
   const calls = callsIn(functions);
   const areMost = (sims) => sims.length >= Math.max(MANY, ids.length - WITHOUT);
   const areFew = (sims) => sims.length <= Math.max(1, ids.length * FEW);
+  // English never calls these, so what leads to them does not count.
+  const inEnglish = new Set([...usedByScript, ...ids.flatMap((id) => [...uses.get(id).all])]);
+  const foreignIn = (id) => [...(uses.get(id).translated?.all ?? [])].filter((index) => !inEnglish.has(index));
+  // One that only a few sims use while they play may have been reached by chance, with longer words.
+  const isCommon = (index) => areMost(ids.filter((id) => uses.get(id).translated.all.has(index)));
+  const foreign = new Set(ids.flatMap((id) => foreignIn(id).filter((index) => uses.get(id).translated.tables.has(index) || isCommon(index))));
+  const behindForeign = reachedFrom(foreign);
   // A sim needs what it was seen to use, and all that this could call.
   const needs = new Map(ids.map((id) => [id, new Set()]));
   const need = (id, index) => {
-    if (needs.get(id).has(index)) return;
+    if (needs.get(id).has(index) || foreign.has(index)) return;
     needs.get(id).add(index);
     for (const next of calls[index]) need(id, next);
   };
   const neededBy = (index) => ids.filter((id) => needs.get(id).has(index));
-  for (const id of ids) for (const index of [...uses.get(id).all, ...usedByScript]) need(id, index);
+  for (const id of ids) for (const index of [...uses.get(id).all, ...(uses.get(id).translated?.all ?? []), ...usedByScript]) need(id, index);
   // A class belongs to the sims that use most of its virtual functions. They may call the others, too.
   for (const virtuals of classes) {
     const used = (id) => virtuals.filter((index) => uses.get(id).all.has(index)).length;
@@ -69,7 +78,7 @@ export function partsFor(uses, functions, usedByScript, { classes, mentions } = 
   const hasCaller = new Set(calls.flat());
   const unseen = [...functions.keys()].sort((a, b) => hasCaller.has(a) - hasCaller.has(b));
   for (const index of unseen) {
-    if (neededBy(index).length) continue;
+    if (neededBy(index).length || behindForeign.has(index)) continue;
     const possible = mentions.get(index)?.flatMap(neededBy) ?? [];
     const likely = whose(index).filter((id) => !possible.length || possible.includes(id));
     for (const id of [likely, possible].find((some) => some.length) ?? nearest(index)) need(id, index);
@@ -81,14 +90,24 @@ export function partsFor(uses, functions, usedByScript, { classes, mentions } = 
     const shared = areMost(first) || usedByScript.has(index);
     for (const part of shared ? [FIRST] : [...first, ...(areMost(later) ? [LATER] : later.map(laterOf))]) parts.get(part).add(index);
   }
-  const translated = ids.flatMap((id) => [...(uses.get(id).translated ?? [])].filter((index) => !parts.get(FIRST).has(index) && !parts.get(id).has(index)));
-  if (translated.length) parts.set(LANGUAGE, new Set(translated));
+  if (!foreign.size) return parts;
+  const lacking = (functions, ...loaded) => [...functions].filter((index) => !loaded.some((part) => parts.get(part).has(index)));
+  parts.set(LANGUAGE, new Set(ids.flatMap((id) => lacking(uses.get(id).translated.first, FIRST, id))));
+  for (const id of ids) {
+    const reached = reachedFrom([...foreignIn(id), ...[...needs.get(id)].flatMap((index) => calls[index])]);
+    parts.set(translatedOf(id), new Set(lacking(reached, FIRST, id, LATER, laterOf(id))));
+  }
   return parts;
+
+  function reachedFrom(indices) {
+    const called = new Set(indices);
+    for (const from of called) for (const to of calls[from]) called.add(to);
+    return called;
+  }
 
   /** Without any other sign: the sims that already have the most of what a function calls. */
   function nearest(index) {
-    const called = new Set([index]);
-    for (const from of called) for (const to of calls[from]) called.add(to);
+    const called = reachedFrom([index]);
     const known = ids.map((id) => [...called].filter((each) => needs.get(id).has(each)).length);
     return ids.filter((_, i) => known[i] === Math.max(...known));
   }

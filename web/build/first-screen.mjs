@@ -3,7 +3,7 @@
 import { bundle } from './bundle.mjs';
 import { openLink } from './engine.mjs';
 import { json } from './files.mjs';
-import { useLanguage, WITH_TRIAL } from './languages.mjs';
+import { TRANSLATED, useLanguage } from './languages.mjs';
 import { tableIn } from './tables.mjs';
 import { escapeHtml, fill } from './template.mjs';
 import { workbenchHtml, WRITE_A_NODE } from './workbench.mjs';
@@ -37,10 +37,10 @@ function earlyWords(engine, id) {
     const editor = id === WRITE_A_NODE ? [tableIn('editor', language).editor] : [];
     return [tableIn(id, language).title, news, words, ...labels, ...editor, ...Object.values(ownWords(language))];
   };
-  const [english, ...others] = ['en', ...WITH_TRIAL].map(listIn);
+  const [english, ...others] = ['en', ...TRANSLATED].map(listIn);
   useLanguage(engine, id, 'en');
   const differs = (_, i) => english.indexOf(english[i]) === i && others.some((list) => list[i] !== english[i]);
-  return Object.fromEntries([english, ...others].map((list, i) => [['en', ...WITH_TRIAL][i], list.filter(differs)]));
+  return Object.fromEntries([english, ...others].map((list, i) => [['en', ...TRANSLATED][i], list.filter(differs)]));
 }
 
 /**

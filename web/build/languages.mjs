@@ -26,13 +26,16 @@ const sentencesOf = (id, tag) => [
 
 const joined = (entries) => entries.map(([key, sentence]) => `${key}\0${sentence}\0`).join('');
 
+/** The argument of `useTexts`. */
+export const wholeTable = (id, tag) => (tag === 'en' ? '' : joined(sentencesOf(id, tag)));
+
 /**
  * Has the engine speak a language in that sim, from now on.
  * @param {import('../module/engine').Engine} engine
  */
 export function useLanguage(engine, id, tag) {
   engine.start(id, 1);
-  const refusal = engine.useTexts(tag === 'en' ? '' : joined(sentencesOf(id, tag)));
+  const refusal = engine.useTexts(wholeTable(id, tag));
   if (refusal) throw new Error(`languages/${tag}, ${id}: ${JSON.parse(refusal).reason}`);
 }
 

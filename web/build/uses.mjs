@@ -2,7 +2,7 @@
 // with a module in which each function records that it ran.
 
 import { aboutSim } from './about.mjs';
-import { firstTable } from './languages.mjs';
+import { firstTable, wholeTable } from './languages.mjs';
 import { parsed } from './wat.mjs';
 import { windowsOf } from './window.mjs';
 
@@ -30,12 +30,17 @@ export function noting(wat) {
 }
 
 /**
- * `uses`: for each sim the functions for its `first` picture, for that picture `translated`, and `all` that it needs,
- * by their index.
+ * The functions, by their index, that a sim needs in English: for its `first` picture, and `all`. And in another
+ * language: for its first picture, to take the `tables`, and all.
+ * @typedef {{ first: Set<number>, all: Set<number>, translated?: Record<'first' | 'tables' | 'all', Set<number>> }} Uses
+ */
+
+/**
+ * `uses`: those of each sim.
  * `taken`: the slots of the table whose functions the script calls.
  * @param {string} script
  * @param {Uint8Array} wasm  from noting()
- * @returns {Promise<{ uses: Map<string, { first: Set<number>, translated: Set<number>, all: Set<number> }>, taken: Set<number> }>}
+ * @returns {Promise<{ uses: Map<string, Uses>, taken: Set<number> }>}
  */
 export async function usesOf(script, wasm) {
   const module = await WebAssembly.compile(wasm);
@@ -57,7 +62,7 @@ export async function usesOf(script, wasm) {
       const bits = new Uint8Array(memory.buffer, 0, BYTES);
       return new Set(Array.from({ length: 8 * BYTES }, (_, i) => i).filter((i) => bits[i >> 3] & (1 << (i & 7))));
     };
-    return { ...window, ran };
+    return { ...window, ran, forget: () => new Uint8Array(memory.buffer, 0, BYTES).fill(0) };
   };
   const taken = new Set();
   const uses = new Map();
@@ -70,10 +75,6 @@ export async function usesOf(script, wasm) {
     for (const settings of settingsOf(JSON.parse(engine.controls()))) open(id, { settings });
     openPrograms(engine, turn, () => open(id));
     const first = ran();
-    engine.useFirstTexts(`${firstTable(lister.engine, id, 'long').replaceAll('⟧', '字⟧')}@decimal\0,\0@thousands\0.\0`);
-    for (const width of WIDTHS) open(id, { width, dark: width > 700 });
-    const translated = ran();
-    // The first round is in the other language.
     for (const width of WIDTHS.slice(0, 2)) {
       open(id, { width });
       play(engine, turn, width);
@@ -88,9 +89,23 @@ export async function usesOf(script, wasm) {
     }
     engine.visit(id, 1);
     engine.comeBack();
-    uses.set(id, { first, translated, all: ran() });
+    uses.set(id, { first, all: ran(), translated: translatedUses(await page(), lister.engine, id) });
   }
   return { uses, taken };
+}
+
+/** The same in a made-up language that has all that English lacks: accents, Chinese, and other signs in numbers. */
+function translatedUses({ engine, open, turn, ran, forget }, lister, id) {
+  const foreign = (table) => `${table.replaceAll('⟧', 'ä字。⟧')}@decimal\0,\0@thousands\0.\0`;
+  engine.useFirstTexts(foreign(firstTable(lister, id, 'long')));
+  for (const width of WIDTHS) open(id, { width, dark: width > 700 });
+  const first = ran();
+  forget();
+  engine.textAddresses();
+  for (const table of ['x\0', '@plural\0x\0stage.node_name\0{x}\0', foreign(wholeTable(id, 'long'))]) engine.useTexts(table);
+  const tables = ran();
+  play(engine, turn, WIDTHS[0]);
+  return { first, tables, all: new Set([...first, ...ran()]) };
 }
 
 /**
@@ -172,10 +187,6 @@ export function play(engine, turn, width) {
   engine.passTime(0.25);
   engine.pause();
   engine.resume();
-  for (const table of ['x\0', '@plural\0n = 1\0stage.node_name\0{number|a|b}\0', '']) {
-    engine.useTexts(table);
-    look();
-  }
 }
 
 /** In a sim with a program: addresses that bring one. */

@@ -6,6 +6,7 @@ import { meta } from './meta';
 import { addressOf, compiledPart, fetchPart, FIRST, LANGUAGE } from './module';
 import { Parts } from './parts';
 import english from './texts.json';
+import { fallbacks } from '../common/language';
 import { fill } from '../common/fill.mjs';
 import { wordsOf } from '../common/words';
 
@@ -87,7 +88,7 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
   }
   const [first, own] = await Promise.all([compiled(FIRST), compiled(sim)]);
   if (createMicroSims.build !== BUILD) throw ofOtherBuild();
-  const later = ['more', `${sim}-more`];
+  const later = ['more', `${sim}-more`, ...(fallbacks().length ? [`${sim}-${LANGUAGE}`] : [])];
   let engine: Engine | undefined;
   let parts: Parts;
   engine = await new Promise<Engine>((resolve, reject) => {
@@ -101,7 +102,7 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
       // Synchronously: waiting for an instance would take one turn of the event loop for each part.
       instantiateWasm: (imports, done) => {
         parts = new Parts(imports, function* () {
-          yield* later;
+          yield* [...later, `${sim}-${LANGUAGE}`];
           for (const id of JSON.parse(engine!.simIds()) as string[]) yield* [id, `${id}-more`];
         });
         const start = (instance: WebAssembly.Instance) => {

@@ -19,6 +19,8 @@ import { Sentence } from '../controls/sentence';
 import type { Story } from './story';
 import type { Actions } from '../controls/widgets';
 
+export { drawOthers, heightOnPaper, printAsPicture } from './paper';
+
 export class Around {
   /** The control that a guide asks for, in place of the sim's own sentence. */
   guided: () => Named | undefined = () => undefined;

@@ -4,12 +4,9 @@
 import { ownParameters } from '../common/address';
 import { part } from '../common/element';
 import { embedded } from './host-page';
-import { early_back } from './early.texts.json';
-import { earlyWords, translateEarly } from './language';
-import { pageIn } from '../common/language';
+import { translateEarly } from './language';
 import type { Value } from '../microsim';
 import { enlarge, scaleIn } from './scale';
-import { leadBack } from './way-back';
 
 type Command = [id: string, value: Value | undefined];
 
@@ -41,9 +38,6 @@ export function showEarly(): void {
   document.querySelector('.unstyled')?.remove();
   moveIntoMain();
   translateEarly();
-  const back = document.querySelector<HTMLAnchorElement>('a.back');
-  if (pageIn('index.html') !== 'index.html') back?.setAttribute('href', pageIn('index.html'));
-  if (back && !embedded) leadBack(back, earlyWords()(early_back));
   part('.below').style.minHeight = `calc(${part('.below').dataset.height}px * var(--scale))`;
   // These addresses have other words and buttons than the HTML.
   const isElsewhere = guided || !!given.get('do') || given.has('at');

@@ -10,6 +10,7 @@ import type { Engine, Named } from '../module/engine';
 import { fill } from '../common/fill.mjs';
 import { isNear, numberIn } from './guess';
 import { readGuide, type GuideFile, type Prediction, type Step, type Word } from './guide-file';
+import { addStyles } from './styles';
 import { tableOf } from '../reader/happened';
 import { tellHost } from './host-page';
 import type { Entry, MicroSim, OwnGuide } from '../microsim';
@@ -17,6 +18,8 @@ import { lessonWords } from './lesson';
 import { leave } from './notice';
 import english from './guide.texts.json';
 import { locale, wordsOf } from '../common/words';
+
+declare const STEPS_CSS: string;
 
 const say = wordsOf('page', english);
 
@@ -43,6 +46,7 @@ const PAUSE_MS = 250;
 
 /** Adds the sim's guide to `place`, or the author's `own`. If that cannot be used, a notice in its place says why. */
 export async function openGuide(sim: MicroSim, engine: Engine, place: HTMLElement, own?: Promise<OwnGuide>): Promise<Guide | undefined> {
+  addStyles(STEPS_CSS);
   let content: GuideFile;
   let bookmark = sim.id;
   if (own) {

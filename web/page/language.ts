@@ -34,7 +34,8 @@ export function isTranslated(): boolean {
 /** The words that stand in the file, in the page's language. The build lists them in the same order for each language. */
 export function earlyWords(): (english: string) => string {
   const lists: Record<string, string[]> = JSON.parse(document.getElementById('early-words')?.textContent ?? '{}');
-  return (english) => lists[language()]?.[lists.en!.indexOf(english)] || english;
+  const list = language() === 'long' ? lists.en?.map((words) => `⟦${words}⟧`) : lists[language()];
+  return (english) => list?.[lists.en!.indexOf(english)] || english;
 }
 
 /** Puts what has been parsed of the page into its language. */

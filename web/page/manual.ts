@@ -15,6 +15,10 @@ import { say as sayOfControls } from '../controls/say';
 import { termsOfSim } from './terms';
 import english from './manual.texts.json';
 import { chooseLanguage, language, languages, wordsOf } from '../common/words';
+import { addStyles } from './styles';
+
+declare const HELP_CSS: string;
+addStyles(HELP_CSS);
 
 const say = wordsOf('page', english);
 

@@ -18,7 +18,6 @@ import { allowLoadingAgain, loadAgain, loadEngine, LoadingError } from '../modul
 import { listenToHost, tellWatcher } from './messages';
 import { meta, nameHere } from '../module/meta';
 import { showNotice } from './notice';
-import { drawOthers, heightOnPaper, printAsPicture } from './paper';
 import { Parameters } from './parameters';
 import { remember } from '../common/played';
 import { say } from './say';
@@ -126,7 +125,7 @@ async function open(): Promise<void> {
     stands = false;
     show();
   }
-  const { Around } = await import('./around').catch(lacksScript);
+  const { Around, drawOthers, heightOnPaper, printAsPicture } = await import('./around').catch(lacksScript);
   isLoaded();
   allowLoadingAgain();
 
@@ -147,7 +146,7 @@ async function open(): Promise<void> {
   if (!screen.missing) printAsPicture(engine, main);
   const closed = onPaper();
   onPaper = () => (document.querySelector('#messages:not([hidden]), #experiments:not([hidden])') ? heightOnPaper(engine) : closed);
-  drawOthers(engine, loadOther);
+  drawOthers(engine, loadOther, (search) => new Parameters(search));
 
   let guide: Guide | undefined;
   let commanded = true;

@@ -4,7 +4,7 @@ import { mended } from '../common/address';
 import { element, part } from '../common/element';
 import type { Engine } from '../module/engine';
 import { language } from '../common/language';
-import { Parameters } from './parameters';
+import type { Parameters } from './parameters';
 
 const PAPER_WIDTH = 700; // what A4 and Letter leave between their margins
 const PIXEL_RATIO = 2;
@@ -39,10 +39,10 @@ export interface PaperRequest {
 /**
  * Answers such requests. They are events, because a host page that is being printed cannot wait for messages.
  */
-export function drawOthers(engine: Engine, load: (sim: string) => void): void {
+export function drawOthers(engine: Engine, load: (sim: string) => void, read: (search: string) => Parameters): void {
   addEventListener('microsim-paper', ({ detail }: CustomEventInit<PaperRequest>) => {
     const address = new URL(detail!.address);
-    const parameters = new Parameters(mended(address));
+    const parameters = read(mended(address));
     const sim = address.pathname.split('/').at(-2)!;
     if (!JSON.parse(engine.simIds()).includes(sim)) return;
     // This module has the English of other sims, and only its own sim's translation.
