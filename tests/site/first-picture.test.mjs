@@ -9,6 +9,7 @@ import { test } from 'node:test';
 import { aboutSim } from '../../web/build/about.mjs';
 import { bundle } from '../../web/build/bundle.mjs';
 import { openLink } from '../../web/build/engine.mjs';
+import { TRANSLATED, useLanguage } from '../../web/build/languages.mjs';
 import { play } from '../../web/build/uses.mjs';
 import { windowsOf } from '../../web/build/window.mjs';
 
@@ -51,14 +52,14 @@ const noteIn = (pictures) => ({ data, width, height }) =>
   pictures.push(`${width} ${height} ${createHash('sha1').update(data).digest('hex')}`);
 
 /** A page with only the parts for its first picture. */
-async function pageOf(id) {
+async function pageOf(id, ...more) {
   asked = [];
   const pictures = [];
   const open = windowsOf(script, noteIn(pictures));
   const page = await open(async (imports) => {
     const parts = new Parts(imports, () => ['more', `${id}-more`, `${id}-language`, ...ids.flatMap((each) => [each, `${each}-more`])]);
     const instance = await parts.begin(moduleOf('microsims'));
-    await parts.add(id, moduleOf(id));
+    for (const part of [id, ...more]) parts.add(part, moduleOf(part));
     return instance;
   });
   return { pictures, ...page };
@@ -139,6 +140,16 @@ for (const id of ids) {
       if (known.length) open(id, { settings: known });
     }
     assert.deepEqual(asked, []);
+  });
+
+  test(`${id}: the first parts and the first words make its first picture in each language`, async () => {
+    for (const tag of TRANSLATED) {
+      const [ours, whole] = [await pageOf(id, 'language'), await wholePage()];
+      ours.engine.useFirstTexts(JSON.parse(readFileSync(`dist/sims/shared/languages/${tag}/first/${id}.json`, 'utf8')).table);
+      useLanguage(whole.engine, id, tag);
+      for (const width of [400, 700, 1200]) for (const { open } of [ours, whole]) open(id, { width });
+      assert.deepEqual([tag, asked, ours.pictures], [tag, [], whole.pictures]);
+    }
   });
 
   test(`${id}: later parts are loaded when they are called, and do the same`, async () => {

@@ -46,8 +46,8 @@ const drawing = await openEngine(engine, wasm);
 for (const sim of sims) Object.assign(sim, firstScreen(drawing, sim));
 const heights = Object.fromEntries(sims.map(({ id, height }) => [id, height]));
 const workbench = await workbenchFiles(minify);
-const [HELP_CSS, STEPS_CSS] = await Promise.all(['help', 'steps'].map((name) => bundle(`web/page/${name}.css`, { minify })));
-const define = { BUILD: build, MAY_EDIT: true, HELP_CSS, STEPS_CSS };
+const [AROUND_CSS, HELP_CSS, STEPS_CSS] = await Promise.all(['around', 'help', 'steps'].map((name) => bundle(`web/page/${name}.css`, { minify })));
+const define = { BUILD: build, MAY_EDIT: true, AROUND_CSS, HELP_CSS, STEPS_CSS };
 // Modules that a page loads later, or not at all.
 const later = {
   guide: 'web/page/guide.ts',

@@ -8,6 +8,9 @@ import { LANGUAGES, SIM_IDS, tableIn, usableOf } from './tables.mjs';
 
 const FOLDER = 'dist/sims/shared/languages';
 
+// Longer sentences stand above the scene, and main.html has the first of them. A test compares the first pictures.
+const LONGEST_LABEL = 56;
+
 export const TRANSLATED = Object.keys(LANGUAGES).filter((tag) => tag !== 'en');
 
 /** With the made-up language that developers try layouts with. */
@@ -64,7 +67,7 @@ export function writeLanguages(engine, build, firstParts) {
   }
   const first = new Map();
   for (const id of SIM_IDS) {
-    const isEarly = (english) => firstParts(id).some((part) => part.includes(english));
+    const isEarly = (english) => english.length <= LONGEST_LABEL && firstParts(id).some((part) => part.includes(english));
     for (const tag of WITH_TRIAL) first.set(`${tag}/first/${id}`, JSON.stringify({ build, table: firstTable(engine, id, tag, isEarly) }));
   }
   for (const [path, content] of first) put(`${FOLDER}/${path}.json`, content);

@@ -16,8 +16,12 @@ import { Reader } from '../reader/reader';
 import { say } from '../controls/say';
 import type { Screen } from './screen';
 import { Sentence } from '../controls/sentence';
+import { addStyles } from './styles';
 import type { Story } from './story';
 import type { Actions } from '../controls/widgets';
+
+declare const AROUND_CSS: string;
+addStyles(AROUND_CSS);
 
 export { drawOthers, heightOnPaper, printAsPicture } from './paper';
 
