@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { gzipSync } from 'node:zlib';
 import { PNG } from 'pngjs';
 import { Edition } from '../../web/build/edition.mjs';
 import { json } from '../../web/build/files.mjs';
@@ -30,6 +31,15 @@ for (const tag of TAGS) {
       assert.deepEqual(all(page, /<link rel="alternate" hreflang="(.+?)"/g), [...TAGS, 'x-default'], path);
       assert.deepEqual(all(/<details class="languages".*?<\/details>/.exec(page)[0], / hreflang="(.+?)"/g), TAGS, path);
       assert.equal(page.includes('<p class="translated">'), tag !== 'en', path);
+    }
+  });
+
+  test(`${tag}: the gallery with the stills and films of all incidents has at most 250 KB`, () => {
+    const texts = [fileIn('index.html', tag), 'gallery.css', 'gallery.js'].map((path) => gzipSync(read(path)));
+    for (const theme of ['', '-dark']) {
+      const names = json('shell-html/incidents.json').flatMap(({ id }) => [id + theme, `${id}${theme}-film`]);
+      const { length } = Buffer.concat([...texts, ...names.map((name) => readFileSync(`dist/pictures/${new Edition(tag).folder}${name}.png`))]);
+      assert.ok(length <= 250_000, `${length} bytes`);
     }
   });
 }

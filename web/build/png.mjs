@@ -68,8 +68,8 @@ function packed(places, width) {
   const height = places.length / width;
   const rows = Buffer.alloc(height * (1 + width)); // each begins with 0: no filter
   for (let y = 0; y < height; ++y) rows.set(places.subarray(y * width, (y + 1) * width), y * (1 + width) + 1);
-  // Level 9 takes eight times as long to save another twentieth.
-  return deflateSync(rows, { level: 7 });
+  // Level 7 makes a film a fifth larger; level 9 takes twice as long to save another fiftieth.
+  return deflateSync(rows, { level: 8 });
 }
 
 function numbers(...values) {
