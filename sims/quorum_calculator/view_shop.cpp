@@ -177,7 +177,7 @@ void draw_copies(const Canvas& canvas, const Shop& shop, const QuorumCalculator&
     const auto share = store.way_of_copy(copy);
     return share && (*share == 0.5f || canvas.reduced_motion());
   };
-  std::map<distributed::NodeId, int> piles;
+  std::map<distributed::simulation::NodeId, int> piles;
   for (const auto& copy : store.in_flight()) {
     if (waits(copy)) ++piles[copy.to];
   }
