@@ -260,9 +260,8 @@ TEST_CASE("In another language a run has the same links, and the same states but
     const auto played = [&] {
       std::vector<std::pair<std::string, std::string>> places;
       play_in_any_language(*sim, 2, [&](const Session& session) {
-        std::string link;
-        (void)session.moment_query(link);
-        places.emplace_back(link + " " + session.settings_query(), play::state(session.model()));
+        places.emplace_back(play::link_to(session) + " " + session.settings_query(),
+                            play::state(session.model()));
       });
       return places;
     };

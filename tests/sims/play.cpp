@@ -28,6 +28,18 @@ const Control& control_of(const Model& model, std::string_view id) {
 
 }  // namespace
 
+std::string link_to(const Session& session) {
+  std::string query;
+  if (const auto refusal = session.moment_query(query)) FAIL(refusal->reason);
+  return "?" + query;
+}
+
+std::string history(const Session& session) {
+  Json json;
+  session.history(json);
+  return json.text();
+}
+
 bool enabled(const Model& model, std::string_view control) {
   return control_of(model, control).is_enabled();
 }
@@ -63,6 +75,11 @@ Ids events(const Model& model) {
 std::size_t count_events(const Model& model, std::string_view id) {
   const Ids ids = events(model);
   return static_cast<std::size_t>(std::count(ids.begin(), ids.end(), id));
+}
+
+bool can_follow(const Session& session, const Hint& hint) {
+  const Control* next = session.model().controls().find(hint.control);
+  return next && (hint.value || next->kind == ControlKind::button);
 }
 
 void follow(const Model& model, const Hint& hint) {

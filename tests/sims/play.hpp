@@ -27,6 +27,16 @@ microsims::Sim sim_of_model(std::string_view id) {
   return sim;
 }
 
+template <typename M>
+const M& model_of(const microsims::Session& session) {
+  return dynamic_cast<const M&>(session.model());
+}
+
+/// To this moment of the run, with its "?". A run that is too long for a link fails the test.
+std::string link_to(const microsims::Session& session);
+/// As JSON.
+std::string history(const microsims::Session& session);
+
 inline std::vector<std::string> lane_names(const microsims::Model& model) {
   std::vector<std::string> names;
   for (const auto& lane : model.lanes()) names.push_back(lane.name);
@@ -57,6 +67,8 @@ void press(microsims::Session& session, std::string_view id);
 void set(const microsims::Model& model, std::string_view id, std::string_view text);
 void set(microsims::Session& session, std::string_view id, std::string_view text);
 
+/// Whether the hint names a control of the model, and says what to do with it.
+bool can_follow(const microsims::Session& session, const microsims::Hint& hint);
 /// Presses or sets what the hint names.
 void follow(const microsims::Model& model, const microsims::Hint& hint);
 void follow(microsims::Session& session, const microsims::Hint& hint);

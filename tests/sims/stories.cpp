@@ -14,7 +14,7 @@
 #include "play.hpp"
 #include "random/distributions.hpp"
 #include "sanitized.hpp"
-#include "stage/draw/scene.hpp"
+#include "stage/draw/watched.hpp"
 #include "stage/model/wording.hpp"
 #include "tested_sims.hpp"
 #include "unfounded.hpp"
@@ -34,12 +34,6 @@ struct Shown {
   bool works = false;      // it stands as long as a computation takes
 };
 
-std::string link_to(const Session& session) {
-  std::string query;
-  (void)session.moment_query(query);
-  return "?" + query;
-}
-
 /// Follows the hints as a patient person does: a step is taken when the clock waits, or after its sentence
 /// has been read. Calls `look` in every frame.
 std::vector<Shown> story_of(const Sim& sim, std::uint32_t seed,
@@ -54,7 +48,7 @@ std::vector<Shown> story_of(const Sim& sim, std::uint32_t seed,
     if (story.empty() ||
         without_numbers(story.back().hint.text()) != without_numbers(hint.text())) {
       if (!story.empty()) story.back().by_itself = by_itself;
-      story.push_back({.hint = hint, .link = link_to(session), .works = session.working()});
+      story.push_back({.hint = hint, .link = play::link_to(session), .works = session.working()});
       idle = 0;
     }
     const auto& messages = session.record().messages();
@@ -112,8 +106,7 @@ void play_at_random(const Sim& sim, const std::function<void(const Session&)>& l
       const Hint hint = session.hint();
       const bool follows = session.model().controls().find(hint.control) &&
                            distributed::uniform_below(chance, 2) == 0;
-      const bool is_clear =
-          follows && (hint.value || session.find(hint.control)->kind == ControlKind::button);
+      const bool is_clear = follows && play::can_follow(session, hint);
       is_clear ? play::follow(session, hint) : play::use_any(session, chance);
       look(session);
       for (int i = 0; i < 4 && session.model().moving(); ++i) {
@@ -122,16 +115,6 @@ void play_at_random(const Sim& sim, const std::function<void(const Session&)>& l
       }
     }
   }
-}
-
-/// The words and messages of the scene, and where they stand.
-std::vector<Canvas::Taken> taken_in_scene(const Session& session, ImVec2 size) {
-  static Ink ink;
-  Scene scene{session};
-  ink.follow(1);
-  ink.begin(size);
-  scene.draw(scene_pane, {0, 0, size.x, size.y}, {.size = size}, ink);
-  return scene.taken();
 }
 
 /// Each pair of words or messages that cover each other, once.
@@ -146,7 +129,7 @@ class Overlaps {
         if (!taken[earlier].box.shrunk(0.5f).overlaps(taken[later].box)) continue;
         const std::string pair = name(taken[later]) + " covers " + name(taken[earlier]);
         if (!found_.insert(without_numbers(pair)).second) continue;
-        FAIL_CHECK(session.sim().id << ": " << pair << " at '" << link_to(session)
+        FAIL_CHECK(session.sim().id << ": " << pair << " at '" << play::link_to(session)
                                     << "' width=" << size.x << " height=" << size.y);
       }
     }
@@ -203,7 +186,7 @@ TEST_CASE("A bet is open before its answer is seen, and the answer comes", "[all
     story_of(*sim, 1, [&](const Session& session) {
       const auto bet = session.model().bet();
       if (!bet) return;
-      INFO(sim->id << ": " << bet->question << " at " << link_to(session));
+      INFO(sim->id << ": " << bet->question << " at " << play::link_to(session));
       REQUIRE(bet->question.size() <= 60);
       REQUIRE(bet->choices.size() >= 2);
       REQUIRE(bet->choices.size() <= 6);
@@ -246,7 +229,7 @@ TEST_CASE("Names and numbers of the sentence are those of the state, whatever is
         append(scene, {taken.words, "\n"});
       const std::string fault = play::unfounded(session, scene);
       if (fault.empty() || !found.insert(without_numbers(fault)).second) return;
-      FAIL_CHECK(sim->id << ": " << fault << " at '" << link_to(session) << "'");
+      FAIL_CHECK(sim->id << ": " << fault << " at '" << play::link_to(session) << "'");
     });
   }
 }

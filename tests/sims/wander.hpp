@@ -1,5 +1,5 @@
 #pragma once
-// Random play that also follows hints, so that it reaches the sentences of the guided path.
+// Random play of one sim. A check that fails says which link leads there.
 //
 //   play::wander<ReplicationLag>("replication-lag", 20, [](const ReplicationLag& lag) { CHECK(...); });
 
@@ -10,28 +10,42 @@
 
 namespace play {
 
-/// Calls `look` after each use of a control, and again when some time has passed.
+template <typename M, typename Look>
+void look_at(const microsims::Session& session, Look& look) {
+  INFO(link_to(session) << "\n" << session.model().hint().text());
+  look(model_of<M>(session));
+}
+
+/// Uses any controls in quick succession. Calls `look` at the beginning, and a moment after each.
+template <typename M, typename Look>
+void fiddle(const microsims::Sim& sim, std::uint32_t seeds, int steps, Look look) {
+  for (std::uint32_t seed = 0; seed < seeds; ++seed) {
+    microsims::Session session{sim, seed};
+    distributed::Generator chance{seed};
+    look_at<M>(session, look);
+    for (int step = 0; step < steps; ++step) {
+      use_any(session, chance);
+      REQUIRE_FALSE(session.advance(0.3 * (step % 5)));
+      look_at<M>(session, look);
+    }
+  }
+}
+
+/// Also follows hints, so that it reaches the sentences of the guided path. Calls `look` after each use
+/// of a control, and again when some time has passed.
 template <typename M, typename Look>
 void wander(std::string_view id, std::uint32_t seeds, Look look) {
   for (std::uint32_t seed = 0; seed < seeds; ++seed) {
     microsims::Session session{*microsims::find_sim(id), seed};
     distributed::Generator chance{seed};
-    const auto look_now = [&] {
-      std::string link;
-      (void)session.moment_query(link);
-      INFO("?" << link << "\n" << session.model().hint().text());
-      look(static_cast<const M&>(session.model()));
-    };
     for (int step = 0; step < 14; ++step) {
       const microsims::Hint hint = session.model().hint();
-      const microsims::Control* next = session.model().controls().find(hint.control);
-      const bool can_follow = next && (hint.value || next->kind == microsims::ControlKind::button);
-      can_follow&& distributed::uniform_below(chance, 3) > 0 ? follow(session, hint)
-                                                             : use_any(session, chance);
-      look_now();
+      const bool follows = can_follow(session, hint) && distributed::uniform_below(chance, 3) > 0;
+      follows ? follow(session, hint) : use_any(session, chance);
+      look_at<M>(session, look);
       constexpr double waits[] = {0.16, 0.6, 6, 6};
       REQUIRE_FALSE(session.advance(waits[distributed::uniform_below(chance, 4)]));
-      look_now();
+      look_at<M>(session, look);
     }
   }
 }

@@ -5,8 +5,8 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "../keys.hpp"
-#include "../play.hpp"
 #include "../stage/draw/watched.hpp"
+#include "../wander.hpp"
 #include "cap_theorem/texts.hpp"
 #include "stage/model/session.hpp"
 #include "stage/model/text.hpp"
@@ -24,10 +24,6 @@ using play::state;
 namespace {
 
 const Sim sim = play::sim_of_model<CapTheorem>("cap-theorem");
-
-const CapTheorem& model(const microsims::Session& session) {
-  return static_cast<const CapTheorem&>(session.model());
-}
 
 // Cut, write here, read there: the three steps of the proof.
 void prove(CapTheorem& cap) {
@@ -201,7 +197,7 @@ TEST_CASE("A network that is cut only in part can leave everybody a majority", "
 
 TEST_CASE("Each class of PACELC can be had", "[cap]") {
   const auto letters = [](const char* settings) {
-    return std::string{model(*play::open(sim, settings)).study().pacelc()};
+    return std::string{play::model_of<CapTheorem>(*play::open(sim, settings)).study().pacelc()};
   };
   CHECK(letters("?choice=ap") == "PA/EL");
   CHECK(letters("?choice=cp") == "PC/EC");
@@ -233,7 +229,7 @@ TEST_CASE("The first two minutes: no answer, an old value, and what the choice c
   Session session{sim, 1};
   const auto follow = [&](std::string_view control) {
     play::follow_next_hint(session, control);
-    return model(session).news().head;
+    return play::model_of<CapTheorem>(session).news().head;
   };
   follow("write-a");
   CHECK(session.at_moment());
@@ -241,7 +237,7 @@ TEST_CASE("The first two minutes: no answer, an old value, and what the choice c
   follow("cut");
   follow("write-a");
   CHECK(follow("read-b") == "Error");
-  CHECK(model(session).reply(1).head == "Error");
+  CHECK(play::model_of<CapTheorem>(session).reply(1).head == "Error");
   CHECK_THAT(session.hint().news, ContainsSubstring("consistent during a partition (CP)"));
   follow("choice");
   CHECK(follow("read-b") == "An old balance");
@@ -277,28 +273,21 @@ TEST_CASE("A balance stays orange until the other site has heard of it", "[cap]"
 TEST_CASE("What is said is about the network and the choice of now", "[cap]") {
   const play::ShowKeys keys{*find_sim(sim.id)};
   int corners[3] = {};
-  for (std::uint32_t seed = 0; seed < 60; ++seed) {
-    Session session{sim, seed};
-    distributed::Generator chance{seed};
-    for (int i = 0; i < 15; ++i) {
-      play::use_any(session, chance);
-      session.advance(0.3 * (i % 5));
-      const CapTheorem& cap = model(session);
-      const auto& sites = cap.sites();
-      const std::string& head = cap.news().head;
-      INFO("seed " << seed << ": " << head << ". " << cap.news().words);
-      if (says(head, sentence::cut_head)) REQUIRE(cap.is_cut());
-      if (says(head, sentence::healed_head)) REQUIRE_FALSE(cap.is_cut());
-      const std::size_t asked = sites.requests().size() - sites.first_measured();
-      if (says(cap.news().words, sentence::refused) || says(cap.news().words, sentence::goes_on)) {
-        REQUIRE(cap.is_cut());
-        REQUIRE(cap.news().words.ends_with(" 3 nodes are needed, 2 answer"));
-      }
-      if (cap.has_read()) REQUIRE(asked > 0);
-      if (!cap.consistent()) REQUIRE(cap.has_read());
-      if (!cap.available()) REQUIRE(cap.measured());
-      ++corners[!cap.consistent() ? 0 : !cap.available() ? 1 : 2];
+  play::fiddle<CapTheorem>(sim, 60, 15, [&](const CapTheorem& cap) {
+    const auto& sites = cap.sites();
+    const std::string& head = cap.news().head;
+    INFO(head << ". " << cap.news().words);
+    if (says(head, sentence::cut_head)) REQUIRE(cap.is_cut());
+    if (says(head, sentence::healed_head)) REQUIRE_FALSE(cap.is_cut());
+    const std::size_t asked = sites.requests().size() - sites.first_measured();
+    if (says(cap.news().words, sentence::refused) || says(cap.news().words, sentence::goes_on)) {
+      REQUIRE(cap.is_cut());
+      REQUIRE(cap.news().words.ends_with(" 3 nodes are needed, 2 answer"));
     }
-  }
+    if (cap.has_read()) REQUIRE(asked > 0);
+    if (!cap.consistent()) REQUIRE(cap.has_read());
+    if (!cap.available()) REQUIRE(cap.measured());
+    ++corners[!cap.consistent() ? 0 : !cap.available() ? 1 : 2];
+  });
   for (const int times : corners) CHECK(times > 10);
 }

@@ -121,7 +121,7 @@ TEST_CASE("Whose Write Came Last: after a rest in a link a write is shown at its
        {std::pair{2400, "60"}, {2500, "60"}, {2600, "60"}, {5000, "120"}}) {
     CHECK(time_text(record, Milliseconds{run}) == phrase({shown, "\u00a0ms"}));
   }
-  CHECK(static_cast<const ClocksAndOrder&>(session->model()).event(4).at ==
+  CHECK(play::model_of<ClocksAndOrder>(*session).event(4).at ==
         distributed::simulation::milliseconds(60));
 }
 

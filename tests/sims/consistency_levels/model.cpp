@@ -5,9 +5,8 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "../keys.hpp"
-#include "../play.hpp"
+#include "../wander.hpp"
 #include "consistency_levels/texts.hpp"
-#include "random/distributions.hpp"
 #include "stage/model/text.hpp"
 
 using namespace microsims;
@@ -20,10 +19,6 @@ using play::state;
 namespace {
 
 const Sim sim = play::sim_of_model<ConsistencyLevels>("consistency-levels");
-
-const ConsistencyLevels& model(const microsims::Session& session) {
-  return static_cast<const ConsistencyLevels&>(session.model());
-}
 
 }  // namespace
 
@@ -44,7 +39,7 @@ TEST_CASE("The main view has the five controls of the page contract", "[consiste
 TEST_CASE("A read of another node before the write gets there is not linearizable, and why",
           "[consistency-levels]") {
   const auto session = play::open(sim, "?seed=1&do=write@0,client=b@1,node=3@1,read@1&at=2");
-  const ConsistencyLevels& levels = model(*session);
+  const ConsistencyLevels& levels = play::model_of<ConsistencyLevels>(*session);
   CHECK(ConsistencyLevels::verdict(levels.live()) == "Sequential, but not Linearizable");
   CHECK(levels.live().witness == "Ben read 0 after Ann had written 1");
   CHECK(levels.live().places == std::vector<std::size_t>{0, 1});
@@ -63,7 +58,7 @@ TEST_CASE("What a level promises holds, what it does not may break", "[consisten
     const auto session =
         play::open(sim, phrase({"?level=", level, "&seed=1&do=write@0,client=", client, "@", at,
                                 ",node=3@", at, ",read@", at, "&at=30"}));
-    return model(*session).live();
+    return play::model_of<ConsistencyLevels>(*session).live();
   };
   // Its own write: only a client that asks for no promise misses it.
   CHECK_FALSE(judged("eventual", "a").is(rung("read-your-writes")));
@@ -85,7 +80,7 @@ TEST_CASE("An answer without its question: sessions see it, causal clients do no
                      "&seed=1&do=write@0,delay=m4@3,delay=m4@3.1,client=b@4,node=2@4,read@4,",
                      "second-register=true@4.5,write@4.5,client=c@9,node=3@9,read@9,",
                      "second-register=false@9.5,read@9.5&at=10"}));
-    return model(*session).live();
+    return play::model_of<ConsistencyLevels>(*session).live();
   };
   CHECK(judged("session").is(rung("pram")));
   CHECK_FALSE(judged("session").is(rung("causal")));
@@ -94,7 +89,9 @@ TEST_CASE("An answer without its question: sessions see it, causal clients do no
 
 TEST_CASE("The cost is measured: how long it took, and whether it would answer during a cut",
           "[consistency-levels]") {
-  const auto facts = [](const char* query) { return model(*play::open(sim, query)).facts(); };
+  const auto facts = [](const char* query) {
+    return play::model_of<ConsistencyLevels>(*play::open(sim, query)).facts();
+  };
   const auto eventual = facts("?seed=1&do=write@0&at=9"),
              strong = facts("?level=strong&seed=1&do=write@0&at=9");
   CHECK(find_fact(eventual, "latency").value == 10);
@@ -106,7 +103,7 @@ TEST_CASE("The cost is measured: how long it took, and whether it would answer d
 TEST_CASE("During a cut Node 3 answers at weak levels, and at strong ones when it is mended",
           "[consistency-levels]") {
   const auto session = play::open(sim, "?level=strong&node=3&cut=true&seed=1&do=read@0&at=30");
-  const ConsistencyLevels& levels = model(*session);
+  const ConsistencyLevels& levels = play::model_of<ConsistencyLevels>(*session);
   CHECK_FALSE(levels.moving());
   CHECK_FALSE(levels.controls().find("read")->is_enabled());
   CHECK(levels.hint().control == "cut");
@@ -210,7 +207,9 @@ TEST_CASE(
     "The first two minutes: my own write is missing, a session sees it, strong shows it to all",
     "[consistency-levels]") {
   Session session{sim, 1};
-  const auto& levels = [&]() -> const ConsistencyLevels& { return model(session); };
+  const auto& levels = [&]() -> const ConsistencyLevels& {
+    return play::model_of<ConsistencyLevels>(session);
+  };
   const auto follow = [&](std::string_view control) { play::follow_next_hint(session, control); };
   const auto last = [&] { return levels().store().calls().back(); };
   follow("write");
@@ -249,7 +248,8 @@ TEST_CASE("The clock waits once where a write is missed and once for each level 
       if (session.at_moment()) {
         ++held;
         // It goes on waiting while a node is chosen.
-        play::set(session, "node", model(session).node() == 2 ? "1" : "3");
+        play::set(session, "node",
+                  play::model_of<ConsistencyLevels>(session).node() == 2 ? "1" : "3");
         CHECK(session.at_moment());
       }
       session.tick(10);
@@ -262,7 +262,7 @@ TEST_CASE("The clock waits once where a write is missed and once for each level 
 
 TEST_CASE("A level is judged by what ran under it", "[consistency-levels]") {
   const auto session = play::open(sim, "?seed=1&do=write@0,node=3@1,read@1,level=session@2&at=2");
-  const ConsistencyLevels& levels = model(*session);
+  const ConsistencyLevels& levels = play::model_of<ConsistencyLevels>(*session);
   CHECK(levels.live().history.empty());
   CHECK(ConsistencyLevels::verdict(levels.live()) == "Nothing to judge yet");
   CHECK(levels.store().latest(0) == 0);
@@ -296,32 +296,25 @@ TEST_CASE("What is said of the draft is about what it is now", "[consistency-lev
 TEST_CASE("Whatever is done, the words for screen readers are what the ladder says",
           "[consistency-levels]") {
   int said[4] = {};
-  for (std::uint32_t seed = 0; seed < 150; ++seed) {
-    Session session{sim, seed};
-    distributed::Generator chance{seed};
-    for (int i = 0; i < 40; ++i) {
-      play::use_any(session, chance);
-      session.advance(0.3 * (i % 5));
-      const ConsistencyLevels& levels = model(session);
-      const Judged& live = levels.live();
-      const News news = levels.news();
-      INFO("seed " << seed << ": " << news.head << ". " << news.words);
-      const bool question = news.head == sentence::question.view();
-      REQUIRE(question == !live.has_read());
-      REQUIRE((news.tone == Tone::good) == (live.has_read() && live.holds == all_rungs));
-      if (news.head == sentence::no.view()) REQUIRE_FALSE(live.is(rung("read-your-writes")));
-      if (news.head == sentence::yes.view()) REQUIRE(live.is(rung("read-your-writes")));
-      REQUIRE(live.witness.empty() == (live.holds == all_rungs));
-      REQUIRE(live.places.empty() == live.witness.empty());
-      REQUIRE(levels.draft().witness.empty() == (levels.draft().holds == all_rungs));
-      for (const Judged* judged : {&live, &levels.draft()}) {
-        REQUIRE_FALSE(judged->witness.starts_with(':'));
-        if (judged->broken > 0) REQUIRE_FALSE(judged->is(judged->broken - 1));
-        if (!judged->has_read()) REQUIRE(judged->holds == all_rungs);
-      }
-      ++said[question ? 0 : news.tone == Tone::good ? 1 : news.head == sentence::no.view() ? 2 : 3];
+  play::fiddle<ConsistencyLevels>(sim, 150, 40, [&](const ConsistencyLevels& levels) {
+    const Judged& live = levels.live();
+    const News news = levels.news();
+    INFO(news.head << ". " << news.words);
+    const bool question = news.head == sentence::question.view();
+    REQUIRE(question == !live.has_read());
+    REQUIRE((news.tone == Tone::good) == (live.has_read() && live.holds == all_rungs));
+    if (news.head == sentence::no.view()) REQUIRE_FALSE(live.is(rung("read-your-writes")));
+    if (news.head == sentence::yes.view()) REQUIRE(live.is(rung("read-your-writes")));
+    REQUIRE(live.witness.empty() == (live.holds == all_rungs));
+    REQUIRE(live.places.empty() == live.witness.empty());
+    REQUIRE(levels.draft().witness.empty() == (levels.draft().holds == all_rungs));
+    for (const Judged* judged : {&live, &levels.draft()}) {
+      REQUIRE_FALSE(judged->witness.starts_with(':'));
+      if (judged->broken > 0) REQUIRE_FALSE(judged->is(judged->broken - 1));
+      if (!judged->has_read()) REQUIRE(judged->holds == all_rungs);
     }
-  }
+    ++said[question ? 0 : news.tone == Tone::good ? 1 : news.head == sentence::no.view() ? 2 : 3];
+  });
   for (const int times : said) CHECK(times > 10);
 }
 
@@ -337,7 +330,7 @@ TEST_CASE("Whatever is done, the sentence agrees with the phone and the nodes",
       i % 3 == 0 ? play::use_any(session, chance)
                  : void(session.press(i % 3 == 1 ? "write" : "read"));
       session.advance(0.3);
-      const ConsistencyLevels& levels = model(session);
+      const ConsistencyLevels& levels = play::model_of<ConsistencyLevels>(session);
       const Hint hint = levels.hint();
       const auto phone = levels.phone(levels.client());
       INFO("seed " << seed << ": " << hint.news << " beside " << phone.status);

@@ -34,7 +34,7 @@ TEST_CASE("Every part of the ring tells whose it is, and a click on a key follow
           "[consistent-hash-ring]") {
   Session session{*find_sim("consistent-hash-ring"), 1};
   Watched watched{session};
-  const auto& sim = static_cast<const ConsistentHashRing&>(session.model());
+  const auto& sim = play::model_of<ConsistentHashRing>(session);
   const ImVec2 centre = watched.scene.place_of("follow-key")->centre();
   // Clockwise from the top, as the page has the ring.
   const auto place = [&](double degrees, double radius) {

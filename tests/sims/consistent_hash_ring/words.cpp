@@ -140,7 +140,7 @@ TEST_CASE("No hint is too long for its place, and each is true of the ring",
     Session session{play::sim_of_model<ConsistentHashRing>("consistent-hash-ring"), seed};
     distributed::Generator chance{seed};
     for (int i = 0; i < 20; ++i) {
-      const auto& sim = static_cast<const ConsistentHashRing&>(session.model());
+      const auto& sim = play::model_of<ConsistentHashRing>(session);
       const Hint hint = sim.hint();
       INFO(hint.text());
       CHECK(hint.text().size() <= 130);

@@ -24,7 +24,7 @@ std::vector<const Mark*> marks(const Session& session, std::string_view id) {
 
 TEST_CASE("The marks of a run: noticed, rounds, who heard, half, all", "[gossip-protocol-spread]") {
   const auto session = play::open(played_gossip, "?seed=7&do=start@0&at=60");
-  const auto& spread = static_cast<const Gossip&>(session->model()).spread();
+  const auto& spread = play::model_of<Gossip>(*session).spread();
   REQUIRE(marks(*session, "noticed").size() == 1);
   CHECK(marks(*session, "noticed")[0]->at == 900ms);
   CHECK_THAT(marks(*session, "noticed")[0]->words,
@@ -51,9 +51,9 @@ TEST_CASE("A node that hears is marked as the news arrives, and lit up in the sa
   for (const Mark* mark : marks(*session, "heard")) {
     REQUIRE_FALSE(session->seek(seconds_of(mark->at)));
     const auto node = static_cast<std::uint32_t>(mark->lane);
-    CHECK(static_cast<const Gossip&>(session->model()).shown(node) != Gossip::Status::unknown);
+    CHECK(play::model_of<Gossip>(*session).shown(node) != Gossip::Status::unknown);
     REQUIRE_FALSE(session->seek(seconds_of(mark->at - 1ms)));
-    CHECK(static_cast<const Gossip&>(session->model()).shown(node) == Gossip::Status::unknown);
+    CHECK(play::model_of<Gossip>(*session).shown(node) == Gossip::Status::unknown);
     session->go_to_end();
   }
 }
@@ -69,7 +69,7 @@ TEST_CASE("In a large group only the steps of the whole are marked", "[gossip-pr
 TEST_CASE("The famous runs show what their sentences say", "[gossip-protocol-spread]") {
   const auto at = [](std::string_view link) { return play::open(played_gossip, link); };
   const auto spread_of = [](const Session& session) -> const auto& {
-    return static_cast<const Gossip&>(session.model()).spread();
+    return play::model_of<Gossip>(session).spread();
   };
   const auto nine = at("?fanout=1&seed=85&do=start@0&at=14.8");
   CHECK_THAT(nine->model().describe(), ContainsSubstring("Round 9 — Nodes informed: 11 / 11."));

@@ -16,10 +16,6 @@ using Gossip = GossipProtocolSpread;
 
 namespace {
 
-const Gossip& model_of(const Session& session) {
-  return static_cast<const Gossip&>(session.model());
-}
-
 // In its first round by hand, after some seconds of it.
 std::unique_ptr<Session> in_first_round(const std::string& settings, double seconds) {
   auto session =
@@ -41,7 +37,7 @@ std::string id_of(const Message& message) {
 }
 
 Status status(const Session& session, int node) {
-  return model_of(session).spread().status(static_cast<std::uint32_t>(node));
+  return play::model_of<Gossip>(session).spread().status(static_cast<std::uint32_t>(node));
 }
 
 const Message& now_of(const Session& session, const Message& message) {
@@ -63,7 +59,7 @@ TEST_CASE("The node that notices asks Node 4 in vain", "[gossip-protocol-spread]
   auto session = play::open(played_gossip, "?seed=3&auto=false&do=start@0&at=0.2");
   const auto probes = messages(*session, Gossip::probe);
   REQUIRE(probes.size() == 1);
-  CHECK(probes[0].from == static_cast<int>(model_of(*session).first()));
+  CHECK(probes[0].from == static_cast<int>(play::model_of<Gossip>(*session).first()));
   CHECK(probes[0].to == 3);
   CHECK(probes[0].travels());
   CHECK(probes[0].due - probes[0].sent == 450ms);
@@ -93,8 +89,8 @@ TEST_CASE("With pull questions are answered, with news by those who know",
   const auto answers = messages(*session, Gossip::answer);
   CHECK(questions.size() == 40);
   CHECK(news.size() + answers.size() == 40);
-  CHECK(news.size() == model_of(*session).spread().informed() - 1);
-  const int first = static_cast<int>(model_of(*session).first());
+  CHECK(news.size() == play::model_of<Gossip>(*session).spread().informed() - 1);
+  const int first = static_cast<int>(play::model_of<Gossip>(*session).first());
   for (const Message& message : news) CHECK(message.from == first);
   for (const Message& message : answers) CHECK(message.from != first);
 }
@@ -111,7 +107,8 @@ TEST_CASE("What chance loses never arrives, brings nothing, and is not answered"
           "[gossip-protocol-spread]") {
   auto session = in_first_round("exchange=push-pull&loss=50&fanout=4", 2);
   std::size_t lost = 0;
-  for (const Contact& contact : model_of(*session).spread().contacts()) lost += contact.lost;
+  for (const Contact& contact : play::model_of<Gossip>(*session).spread().contacts())
+    lost += contact.lost;
   std::size_t ended = 0;
   for (const Message& message : session->model().record().messages()) {
     if (message.fate != Delivery::lost || message.kind == Gossip::probe) continue;
@@ -127,7 +124,7 @@ TEST_CASE("A message that chance will lose, or whose round is over, cannot be di
           "[gossip-protocol-spread]") {
   auto session = in_first_round("loss=80&fanout=4&seed=4", 0.2);
   bool refused = false;
-  const auto& contacts = model_of(*session).spread().contacts();
+  const auto& contacts = play::model_of<Gossip>(*session).spread().contacts();
   const auto news = messages(*session, Gossip::news);
   for (std::size_t i = 0; i < news.size(); ++i) {
     for (const Contact& contact : contacts) {
@@ -153,11 +150,11 @@ TEST_CASE("A dropped message has brought nothing, and the run goes on without it
       if (seconds == 0.7 && exchange == std::string_view{"push"}) continue;
       if (seconds == 0.3 && exchange == std::string_view{"pull"}) continue;
       const Message message = useful(*session);
-      const std::uint32_t informed = model_of(*session).spread().informed();
+      const std::uint32_t informed = play::model_of<Gossip>(*session).spread().informed();
       // Others may have told the same node.
       bool by_others = false;
       std::uint32_t useful_contacts = 0;
-      for (const Contact& contact : model_of(*session).spread().contacts()) {
+      for (const Contact& contact : play::model_of<Gossip>(*session).spread().contacts()) {
         const auto to = static_cast<std::uint32_t>(message.to);
         const bool learns =
             contact.to == to || (contact.from == to && exchange != std::string_view{"push"});
@@ -166,12 +163,13 @@ TEST_CASE("A dropped message has brought nothing, and the run goes on without it
       by_others = useful_contacts > 1;
       set(*session, "drop", id_of(message));
       CHECK(now_of(*session, message).fate == Delivery::dropped);
-      CHECK(model_of(*session).spread().informed() == informed - (by_others ? 0 : 1));
+      CHECK(play::model_of<Gossip>(*session).spread().informed() == informed - (by_others ? 0 : 1));
       CHECK(status(*session, message.to) == (by_others ? Status::fresh : Status::unknown));
-      CHECK(model_of(*session).spread().history().back() == model_of(*session).spread().informed());
+      CHECK(play::model_of<Gossip>(*session).spread().history().back() ==
+            play::model_of<Gossip>(*session).spread().informed());
       set(*session, "auto", "true");
       CHECK_FALSE(session->advance(600));
-      CHECK(model_of(*session).spread().complete());
+      CHECK(play::model_of<Gossip>(*session).spread().complete());
     }
   }
 }
@@ -186,7 +184,7 @@ TEST_CASE("A dropped question is not answered", "[gossip-protocol-spread]") {
   CHECK(questions.size() == 10);
   CHECK(messages(*session, Gossip::news).empty());
   CHECK(messages(*session, Gossip::answer).empty());
-  CHECK(model_of(*session).spread().informed() == 1);
+  CHECK(play::model_of<Gossip>(*session).spread().informed() == 1);
 }
 
 TEST_CASE("Delayed news counts a round later, when it arrives", "[gossip-protocol-spread]") {
@@ -194,17 +192,17 @@ TEST_CASE("Delayed news counts a round later, when it arrives", "[gossip-protoco
   const Message message = useful(*session);
   set(*session, "delay", id_of(message));
   CHECK(now_of(*session, message).due == message.due + 1500ms);
-  CHECK(model_of(*session).spread().informed() == 1);
+  CHECK(play::model_of<Gossip>(*session).spread().informed() == 1);
   CHECK(status(*session, message.to) == Status::unknown);
   set(*session, "auto", "true");
   CHECK_FALSE(session->advance(1.4));
-  CHECK(model_of(*session).spread().round() == 2);
-  const std::uint32_t by_round = model_of(*session).spread().informed();
+  CHECK(play::model_of<Gossip>(*session).spread().round() == 2);
+  const std::uint32_t by_round = play::model_of<Gossip>(*session).spread().informed();
   CHECK_FALSE(session->advance(0.5));
   CHECK(now_of(*session, message).fate == Delivery::arrived);
   CHECK(status(*session, message.to) == Status::fresh);
-  CHECK(model_of(*session).spread().informed() == by_round + 1);
-  CHECK(model_of(*session).spread().history()[1] == 1);
+  CHECK(play::model_of<Gossip>(*session).spread().informed() == by_round + 1);
+  CHECK(play::model_of<Gossip>(*session).spread().history()[1] == 1);
 }
 
 TEST_CASE("A delayed message arrives while the group waits for Next Round",
@@ -213,7 +211,7 @@ TEST_CASE("A delayed message arrives while the group waits for Next Round",
   const Message message = useful(*session);
   set(*session, "delay", id_of(message));
   CHECK_FALSE(session->advance(60));
-  CHECK(model_of(*session).spread().round() == 1);
+  CHECK(play::model_of<Gossip>(*session).spread().round() == 1);
   CHECK(status(*session, message.to) == Status::fresh);
   CHECK_FALSE(session->model().moving());
 }
@@ -247,7 +245,7 @@ TEST_CASE("A copy brings the news when the original is dropped", "[gossip-protoc
   set(*session, "drop", id_of(message));
   CHECK(status(*session, message.to) == Status::unknown);
   CHECK_FALSE(session->advance(2));
-  CHECK(model_of(*session).spread().round() == 1);
+  CHECK(play::model_of<Gossip>(*session).spread().round() == 1);
   CHECK(status(*session, message.to) == Status::fresh);
 }
 

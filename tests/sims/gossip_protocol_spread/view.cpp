@@ -19,10 +19,6 @@ const Sim& sim() {
   return *find_sim("gossip-protocol-spread");
 }
 
-const GossipProtocolSpread& gossip(const Session& session) {
-  return static_cast<const GossipProtocolSpread&>(session.model());
-}
-
 }  // namespace
 
 TEST_CASE("A click on a node lets that one fail, before a run and after it",
@@ -35,15 +31,15 @@ TEST_CASE("A click on a node lets that one fail, before a run and after it",
     }
   };
   click(2);
-  CHECK(gossip(session).down_number() == 2);
+  CHECK(play::model_of<GossipProtocolSpread>(session).down_number() == 2);
   press(session, "start");
   REQUIRE_FALSE(session.advance(0.5));
   click(3);  // while it runs nothing else fails
-  CHECK(gossip(session).down_number() == 2);
+  CHECK(play::model_of<GossipProtocolSpread>(session).down_number() == 2);
   REQUIRE_FALSE(session.advance(play::long_enough));
   click(3);
-  CHECK(gossip(session).down_number() == 3);
-  CHECK_FALSE(gossip(session).started());
+  CHECK(play::model_of<GossipProtocolSpread>(session).down_number() == 3);
+  CHECK_FALSE(play::model_of<GossipProtocolSpread>(session).started());
 }
 
 TEST_CASE("On a phone no message runs over the key below the nodes", "[gossip-protocol-spread]") {

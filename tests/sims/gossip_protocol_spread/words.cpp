@@ -79,7 +79,7 @@ TEST_CASE("Neither the bet nor time to read holds up a round", "[gossip-protocol
   press(session, "start");
   session.let_bets_wait();
   for (int frame = 0; frame < 184; ++frame) session.tick(0.05);
-  const auto& sim = static_cast<const Gossip&>(session.model());
+  const auto& sim = play::model_of<Gossip>(session);
   CHECK(sim.spread().round() == 6);  // after 9.2 s
   CHECK(sim.bet()->answer == 5);
 }

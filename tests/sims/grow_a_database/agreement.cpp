@@ -1,26 +1,22 @@
 // What is said agrees with the picture, and can be read in it.
 
+#include "../stage/draw/watched.hpp"
 #include "../wander.hpp"
 #include "grow_a_database/model.hpp"
-#include "stage/draw/scene.hpp"
 
 using namespace microsims;
 
 TEST_CASE("Grow a Database: requests keep clear of the name in the machine", "[grow-a-database]") {
   const auto session = play::open(*find_sim("grow-a-database"), "?do=grow@0,grow@3&at=3");
   constexpr ImVec2 phone{366, 300};
-  Ink ink;
   int requests = 0;
   for (int frame = 0; frame < 28; ++frame) {
     REQUIRE_FALSE(session->advance(0.1));
-    Scene scene{*session};
-    ink.follow(1);
-    ink.begin(phone);
-    scene.draw(scene_pane, {0, 0, phone.x, phone.y}, {.size = phone}, ink);
-    for (const auto& request : scene.taken()) {
+    const auto taken = taken_in_scene(*session, phone);
+    for (const auto& request : taken) {
       if (!request.words.empty()) continue;
       ++requests;
-      for (const auto& name : scene.taken()) {
+      for (const auto& name : taken) {
         if (name.words == "searches") CHECK_FALSE(name.box.shrunk(-3).overlaps(request.box));
       }
     }

@@ -131,7 +131,7 @@ TEST_CASE("Rings fill in haste, and ballots fly slowly and are counted as they l
           "[leader-election]") {
   const auto session = play::open(sim, "?seed=1&do=stale-candidate@0&at=0.5");
   CHECK(session->model().haste() > 1);
-  LeaderElection model{static_cast<const LeaderElection&>(session->model())};
+  LeaderElection model{play::model_of<LeaderElection>(*session)};
   model.advance(1.05);
   REQUIRE(model.front_runner() == 2);
   CHECK(model.haste() < 0.5);
@@ -299,7 +299,7 @@ TEST_CASE("Pre-votes keep a flapping node from unseating the leader", "[leader-e
   for (const char* pre_votes : {"false", "true"}) {
     const auto session =
         play::open(sim, phrase({"?pre-vote=", pre_votes, "&do=flapping-node@0&at=60"}));
-    const auto& model = static_cast<const LeaderElection&>(session->model());
+    const auto& model = play::model_of<LeaderElection>(*session);
     CHECK((count_events(model, "elected") == 0) == (pre_votes[0] == 't'));
   }
 }

@@ -13,12 +13,6 @@ namespace {
 
 const Sim sim = play::sim_of_model<QuorumCalculator>("quorum-calculator");
 
-std::string history(const Session& session) {
-  Json json;
-  session.history(json);
-  return json.text();
-}
-
 }  // namespace
 
 TEST_CASE("One replica is down, two are", "[quorum-calculator]") {
@@ -31,7 +25,7 @@ TEST_CASE("One replica is down, two are", "[quorum-calculator]") {
 
 TEST_CASE("A write and a read are marked when they are answered", "[quorum-calculator]") {
   const auto session = play::open(sim, "?do=simulate-write@0,simulate-read@3&at=6");
-  CHECK_THAT(history(*session),
+  CHECK_THAT(play::history(*session),
              ContainsSubstring(R"("id":"write-acknowledged","words":"Nodes )") &&
                  ContainsSubstring(R"("id":"fresh-read","words":"The till shows $5")"));
 }
@@ -43,7 +37,7 @@ TEST_CASE("A write without enough acknowledgements is told to have failed", "[qu
   CHECK_THAT(model.describe(),
              ContainsSubstring("The write failed: 1 of 2 nodes confirmed $5 in time."));
   CHECK_THAT(model.prompt(), ContainsSubstring("nothing takes back what has arrived"));
-  CHECK_THAT(history(*session),
+  CHECK_THAT(play::history(*session),
              ContainsSubstring("The write of $5 failed: 1 of 2 nodes confirmed it"));
 }
 
@@ -53,7 +47,7 @@ TEST_CASE("A read without enough answers is told to have failed", "[quorum-calcu
   const Model& model = session->model();
   CHECK_THAT(play::state(model), ContainsSubstring(R"("outcome":"read-failed","lastRead":null)"));
   CHECK_THAT(model.describe(), ContainsSubstring("and 0 of 2 answered."));
-  CHECK_THAT(history(*session), ContainsSubstring("The read failed: 0 of 2 nodes answered"));
+  CHECK_THAT(play::history(*session), ContainsSubstring("The read failed: 0 of 2 nodes answered"));
 }
 
 TEST_CASE("A stale read is marked as a conflict", "[quorum-calculator]") {
@@ -153,7 +147,7 @@ TEST_CASE("What is proposed can be done with the nodes that are up", "[quorum-ca
 TEST_CASE("A read is fresh by luck only if it could have missed the write", "[quorum-calculator]") {
   const auto needs_luck = [](const char* query) {
     const auto session = play::open(sim, query);
-    const auto& model = static_cast<const QuorumCalculator&>(session->model());
+    const auto& model = play::model_of<QuorumCalculator>(*session);
     CHECK(model.hint().news.ends_with("only by luck.") == model.needs_luck());
     return model.needs_luck();
   };
@@ -173,12 +167,12 @@ TEST_CASE("A read is fresh by luck only if it could have missed the write", "[qu
 TEST_CASE("Another N is another store: its nodes are up, and it says so", "[quorum-calculator]") {
   const auto session = play::open(
       sim, "?do=simulate-write@0,node-1-down=true@0.1,node-5-down=true@3,preset-dynamo@4&at=4");
-  const auto& model = static_cast<const QuorumCalculator&>(session->model());
+  const auto& model = play::model_of<QuorumCalculator>(*session);
   CHECK(model.down() == 0);
   CHECK(model.hint().news == "3 nodes are another store: coffee costs $4 again.");
   CHECK(model.record().forgotten() == model.record().messages().back().number);
   const auto begun = play::open(sim, "?node-1-down=true&n=4");
-  CHECK(static_cast<const QuorumCalculator&>(begun->model()).down() == 1);
+  CHECK(play::model_of<QuorumCalculator>(*begun).down() == 1);
 }
 
 TEST_CASE("After a stale read under an earlier W, the next step is a write",

@@ -151,7 +151,7 @@ TEST_CASE("How Copies Heal: whatever is done, words and phone name the photo tha
     Session session{*find_sim("replica-repair"), seed};
     distributed::Generator chance{seed};
     const auto sim = [&]() -> const ReplicaRepair& {
-      return static_cast<const ReplicaRepair&>(session.model());
+      return play::model_of<ReplicaRepair>(session);
     };
     for (int i = 0; i < 30; ++i) {
       const Hint hint = sim().hint();

@@ -22,10 +22,6 @@ namespace {
 
 const Sim sim = play::sim_of_model<ReplicationLag>("replication-lag");
 
-const ReplicationLag& model(const microsims::Session& session) {
-  return static_cast<const ReplicationLag&>(session.model());
-}
-
 }  // namespace
 
 TEST_CASE("There are a leader and three replicas with their log positions", "[replication-lag]") {
@@ -94,13 +90,14 @@ TEST_CASE("What the client waits in each mode is what the law says", "[replicati
 TEST_CASE("Writes that only others have lost are bad news too", "[replication-lag]") {
   const auto session =
       play::open(sim, "?rate=120&do=others-write@0,cut-leader=true@5,cut-leader=false@7.15&at=12");
-  CHECK(model(*session).news().tone == Tone::bad);
-  CHECK(model(*session).news().words == model(*session).losses());
+  CHECK(play::model_of<ReplicationLag>(*session).news().tone == Tone::bad);
+  CHECK(play::model_of<ReplicationLag>(*session).news().words ==
+        play::model_of<ReplicationLag>(*session).losses());
 }
 
 TEST_CASE("A read older than what this client wrote is stale and says so", "[replication-lag]") {
   const auto session = play::open(sim, "?seed=1&do=write@0,read@0.5&at=1");
-  const ReplicationLag& lag = model(*session);
+  const ReplicationLag& lag = play::model_of<ReplicationLag>(*session);
   CHECK(lag.news().tone == Tone::bad);
   CHECK(lag.news().head == "Stale read");
   CHECK(lag.news().words ==
@@ -115,7 +112,7 @@ TEST_CASE("A read older than what this client wrote is stale and says so", "[rep
 TEST_CASE("The answer of a stale read is seen to be one while it is on its way",
           "[replication-lag]") {
   const auto session = play::open(sim, "?seed=1&do=write@0,read@0.5&at=0.9");
-  const ReplicationLag& lag = model(*session);
+  const ReplicationLag& lag = play::model_of<ReplicationLag>(*session);
   int bad = 0;
   for (const Message& message : lag.record().messages()) bad += lag.is_bad_answer(message);
   CHECK(bad == 1);
@@ -204,7 +201,7 @@ TEST_CASE("A semi-synchronous leader waits 10 s for one acknowledgement, then go
   const auto session = play::open(sim,
                                   "?mode=semi-synchronous&seed=1&do=replica-1=false@0,"
                                   "replica-2=false@0,replica-3=false@0,write@0,write@20&at=30");
-  const ReplicationLag& lag = model(*session);
+  const ReplicationLag& lag = play::model_of<ReplicationLag>(*session);
   CHECK(lag.set().cluster().writes()[2].latency() == 10'010'000);
   CHECK(lag.set().cluster().writes()[3].latency() == 10'000);
   CHECK_THAT(state(lag), ContainsSubstring("\"degraded\":true"));
@@ -220,7 +217,7 @@ TEST_CASE(
     "[replication-lag]") {
   const auto waited = [](const char* settings) {
     const auto session = play::open(sim, phrase({settings, "&do=write@0&at=40"}));
-    return figure(model(*session), "writeLatency");
+    return figure(play::model_of<ReplicationLag>(*session), "writeLatency");
   };
   CHECK(waited("?mode=semi-synchronous&far-replica=true") == 50);
   CHECK(waited("?mode=semi-synchronous&far-replica=true&acks=3") == 330);
@@ -261,7 +258,7 @@ TEST_CASE("A remedy of the client holds in the run too", "[replication-lag]") {
   const auto news = [](const char* remedy) {
     const auto session =
         play::open(sim, phrase({"?remedy=", remedy, "&seed=1&do=write@0,read@0.5&at=9"}));
-    return model(*session).news();
+    return play::model_of<ReplicationLag>(*session).news();
   };
   CHECK(news("none").tone == Tone::bad);
   CHECK(news("leader-after-write").words == "Leader sent the page up to “Cute!” at 20\u00a0ms");
@@ -300,8 +297,8 @@ TEST_CASE("The hints lead to a stale read, a lost write, and to what keeps it",
   CHECK(followed ==
         "write read read write crash-leader leader-1 mode write crash-leader read mode replica-1 "
         "write read ");
-  CHECK(count_events(model(session), "stale-read") == 1);
-  CHECK(model(session).set().lost() == std::vector<std::uint32_t>{4});
+  CHECK(count_events(play::model_of<ReplicationLag>(session), "stale-read") == 1);
+  CHECK(play::model_of<ReplicationLag>(session).set().lost() == std::vector<std::uint32_t>{4});
 }
 
 TEST_CASE(
@@ -319,13 +316,13 @@ TEST_CASE(
   CHECK(session.hint().control == "read");
   press(session, "read");
   for (int i = 0; i < 400 && session.running(); ++i) session.tick(0.25);
-  CHECK(model(session).news().head == "Stale read");
+  CHECK(play::model_of<ReplicationLag>(session).news().head == "Stale read");
   write();
   CHECK(session.at_moment());
   CHECK(session.model().moment() == "only-leader-has-it");
   CHECK(session.hint().control == "crash-leader");
   press(session, "crash-leader");
-  CHECK(model(session).news().head == "Your comment is lost");
+  CHECK(play::model_of<ReplicationLag>(session).news().head == "Your comment is lost");
 }
 
 TEST_CASE("Semi-synchronous, the clock holds while some have the write, and a crash keeps it",
@@ -337,21 +334,23 @@ TEST_CASE("Semi-synchronous, the clock holds while some have the write, and a cr
   for (int i = 0; i < 400 && session.running(); ++i) session.tick(0.25);
   CHECK(session.at_moment());
   CHECK(session.model().moment() == "some-have-it");
-  CHECK_THAT(model(session).news().words, ContainsSubstring("3 of 4 machines have it"));
+  CHECK_THAT(play::model_of<ReplicationLag>(session).news().words,
+             ContainsSubstring("3 of 4 machines have it"));
   press(session, "crash-leader");
   REQUIRE_FALSE(session.advance(long_enough));
-  CHECK(model(session).set().lost().empty());
+  CHECK(play::model_of<ReplicationLag>(session).set().lost().empty());
   // What lies on a node that is down does not count.
-  CHECK_THAT(model(session).news().words, ContainsSubstring("3 of 4 machines have it"));
+  CHECK_THAT(play::model_of<ReplicationLag>(session).news().words,
+             ContainsSubstring("3 of 4 machines have it"));
 }
 
 TEST_CASE("While “Saved” travels, that is said", "[replication-lag]") {
   microsims::Session session{sim, 1};
   press(session, "write");
   REQUIRE_FALSE(session.advance(0.1));
-  CHECK(model(session).news().head == "Not “Saved” yet");
+  CHECK(play::model_of<ReplicationLag>(session).news().head == "Not “Saved” yet");
   REQUIRE_FALSE(session.advance(0.3));
-  CHECK(model(session).news().head == "“Saved” is on its way to you");
+  CHECK(play::model_of<ReplicationLag>(session).news().head == "“Saved” is on its way to you");
 }
 
 TEST_CASE("A read of what was not confirmed yet is not called fresh", "[replication-lag]") {
@@ -361,7 +360,7 @@ TEST_CASE("A read of what was not confirmed yet is not called fresh", "[replicat
     REQUIRE_FALSE(played.advance(std::atof(at)));
     press(played, "read");
     REQUIRE_FALSE(played.advance(0.6));
-    const auto news = model(played).news();
+    const auto news = play::model_of<ReplicationLag>(played).news();
     CHECK(news.tone == Tone::bad);
     CHECK(news.head == "You reloaded before your phone said “Saved”");
     CHECK_THAT(news.words, ContainsSubstring("Replica 2 sent the page up to “Name?”"));
@@ -374,7 +373,7 @@ TEST_CASE("What is lost, and what has diverged, is only named where there is any
   const auto session = play::open(sim,
                                   "?mode=synchronous&seed=1&do=write@0,crash-leader@0.5,"
                                   "leader-1=true@1&at=20");
-  const ReplicationLag& lag = model(*session);
+  const ReplicationLag& lag = play::model_of<ReplicationLag>(*session);
   CHECK(lag.set().lost().empty());
   CHECK(lag.losses() == "Dropped from a log: “Cute!”");
 }
@@ -466,7 +465,7 @@ TEST_CASE("Synchronous is proposed once", "[replication-lag][hints]") {
 
 TEST_CASE("A dropped log entry is sent again", "[replication-lag]") {
   const auto session = play::open(sim, "?seed=1&do=write@0,drop=m2@0.5&at=60");
-  CHECK(model(*session).set().cluster().version(1) == 3);
+  CHECK(play::model_of<ReplicationLag>(*session).set().cluster().version(1) == 3);
   CHECK_FALSE(session->model().moving());
 }
 

@@ -20,7 +20,7 @@ const Mark* find(const Record& record, std::string_view id) {
 }
 
 const Comparison& comparison(const std::unique_ptr<Session>& session) {
-  return static_cast<const Comparison&>(session->model());
+  return play::model_of<Comparison>(*session);
 }
 
 std::size_t entries_of_write_1(const Comparison& model, NodeId node) {

@@ -9,7 +9,7 @@ using namespace microsims;
 namespace {
 
 std::string note(const Session& session, Topology topology) {
-  return static_cast<const ReplicationTopologyComparison&>(session.model()).note(topology).head;
+  return play::model_of<ReplicationTopologyComparison>(session).note(topology).head;
 }
 
 }  // namespace

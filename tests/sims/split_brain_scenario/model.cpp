@@ -441,7 +441,7 @@ TEST_CASE("A dropped vote leaves the cluster without a leader until the network 
           "[split-brain-scenario]") {
   const auto session =
       play::open(played_split_brain, "?promotion=majority&seed=1&do=partition@0,drop=m3@11&at=30");
-  const auto& model = static_cast<const SplitBrainScenario&>(session->model());
+  const auto& model = play::model_of<SplitBrainScenario>(*session);
   CHECK(leaders(model).empty());
   CHECK(model.writes()[0].fate == Fate::refused);
   CHECK(model.writes()[1].fate == Fate::refused);
@@ -466,7 +466,7 @@ TEST_CASE("A dropped write gets no answer, and the prompt says so", "[split-brai
 TEST_CASE("While a write is late, the partition cannot heal", "[split-brain-scenario]") {
   const auto session =
       play::open(played_split_brain, "?seed=1&do=partition@0,delay=m3@12,delay=m3@13&at=13");
-  const auto& model = static_cast<const SplitBrainScenario&>(session->model());
+  const auto& model = play::model_of<SplitBrainScenario>(*session);
   REQUIRE_FALSE(session->advance(2));
   CHECK(model.writes()[0].fate == Fate::under_way);
   CHECK_FALSE(enabled(model, "heal"));

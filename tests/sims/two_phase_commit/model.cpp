@@ -161,7 +161,7 @@ TEST_CASE("Two-phase commit: whatever fails, no two nodes end a transfer differe
     distributed::Generator chance{seed};
     for (int i = 0; i < 40; ++i) {
       play::use_any(session, chance);
-      const auto& sim = dynamic_cast<const TwoPhaseCommit&>(session.model());
+      const auto& sim = play::model_of<TwoPhaseCommit>(session);
       if (std::get<bool>(sim.controls().find("abort-alone")->value())) break;
       session.advance(0.4);
       const auto& nodes = sim.nodes();

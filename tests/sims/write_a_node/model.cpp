@@ -18,16 +18,6 @@ std::unique_ptr<Session> open_node(std::string_view query) {
   return play::open(*find_sim("write-a-node"), query);
 }
 
-const WriteANode& model_of(const Session& session) {
-  return static_cast<const WriteANode&>(session.model());
-}
-
-std::string link_of(const Session& session) {
-  std::string query;
-  REQUIRE_FALSE(session.moment_query(query));
-  return query;
-}
-
 void search(Session& session) {
   play::press(session, "find");
   REQUIRE_FALSE(session.advance(0));
@@ -57,7 +47,7 @@ TEST_CASE("Run has its verdict at once, and messages come as time passes", "[wri
   CHECK(play::state(session->model()).find("\"verdict\":{\"ok\":true") != std::string::npos);
   const std::size_t early = session->record().messages().size();
   REQUIRE_FALSE(session->advance(play::long_enough));
-  const Run& run = *model_of(*session).run_shown();
+  const Run& run = *play::model_of<WriteANode>(*session).run_shown();
   const auto shown = std::ranges::count_if(run.messages, [](const auto& m) { return !m.setup; });
   CHECK(early < 5);
   CHECK(std::ssize(session->record().messages()) == shown);
@@ -69,7 +59,7 @@ TEST_CASE("Each starting program passes its first run", "[write-a-node]") {
   for (const Named& challenge : challenges) {
     INFO(challenge.id);
     const auto session = open_node(phrase({"?seed=1&do=run@0&challenge=", challenge.id}));
-    CHECK(model_of(*session).run_shown()->verdict.passed());
+    CHECK(play::model_of<WriteANode>(*session).run_shown()->verdict.passed());
   }
 }
 
@@ -82,14 +72,14 @@ TEST_CASE("Each starting program but Echo's is broken by a search", "[write-a-no
     INFO(challenge);
     const auto session = open_node(phrase({"?challenge=", challenge}));
     search(*session);
-    const WriteANode& model = model_of(*session);
+    const WriteANode& model = play::model_of<WriteANode>(*session);
     CHECK(model.run_shown()->verdict.kind == kind);
     CHECK(model.run_shown()->faults.empty() != fault);
     CHECK(model.fails_at() == session->now());
     CHECK_FALSE(model.solved());
     CHECK(session->hint().control.empty());
-    CHECK(play::all_of(open_node(link_of(*session))->model()) == play::all_of(model));
-    CHECK(link_of(*session).find("find") == std::string::npos);
+    CHECK(play::all_of(open_node(play::link_to(*session))->model()) == play::all_of(model));
+    CHECK(play::link_to(*session).find("find") == std::string::npos);
   }
 }
 
@@ -99,21 +89,21 @@ TEST_CASE("A search that finds nothing leads to the next challenge, and the last
     INFO(challenges[i].id);
     const auto session = open_node(phrase({"?program=solution&challenge=", challenges[i].id}));
     search(*session);
-    REQUIRE(model_of(*session).solved());
-    CHECK(model_of(*session).solved()->runs > 200);
+    REQUIRE(play::model_of<WriteANode>(*session).solved());
+    CHECK(play::model_of<WriteANode>(*session).solved()->runs > 200);
     CHECK(session->hint().ending == (i + 1 == std::size(challenges)));
     if (i + 1 == std::size(challenges)) break;
     CHECK(session->hint().value == Value{challenges[i + 1].id});
     play::follow(*session, session->hint());
-    CHECK_FALSE(model_of(*session).solved());
-    CHECK(model_of(*session).source().kind == Source::Kind::start);
+    CHECK_FALSE(play::model_of<WriteANode>(*session).solved());
+    CHECK(play::model_of<WriteANode>(*session).source().kind == Source::Kind::start);
   }
 }
 
 TEST_CASE("One node and one operation solve nothing", "[write-a-node]") {
   const auto session = open_node("?challenge=counter&nodes=1&operations=1");
   search(*session);
-  CHECK(model_of(*session).fails_at());
+  CHECK(play::model_of<WriteANode>(*session).fails_at());
 }
 
 TEST_CASE("A search works in slices, also while paused, and any command ends it",
@@ -122,8 +112,8 @@ TEST_CASE("A search works in slices, also while paused, and any command ends it"
   session->pause();
   play::press(*session, "find");
   for (int i = 0; i < 5; ++i) session->tick(0.016);
-  REQUIRE(model_of(*session).search());
-  CHECK(model_of(*session).search()->tried() == 5);
+  REQUIRE(play::model_of<WriteANode>(*session).search());
+  CHECK(play::model_of<WriteANode>(*session).search()->tried() == 5);
   CHECK(play::state(session->model()).find("\"running\":true") != std::string::npos);
   play::set(*session, "nodes", "4");
   CHECK_FALSE(session->working());
@@ -134,14 +124,14 @@ TEST_CASE("A search works in slices, also while paused, and any command ends it"
 
 TEST_CASE("Reset and the next challenge undo what a search has set", "[write-a-node]") {
   const auto session = open_node("?seed=7&lose=true");
-  const std::string loaded = link_of(*session);
+  const std::string loaded = play::link_to(*session);
   search(*session);
-  CHECK(model_of(*session).setup().restart);
+  CHECK(play::model_of<WriteANode>(*session).setup().restart);
   play::press(*session, "reset");
-  CHECK(link_of(*session) == loaded);
+  CHECK(play::link_to(*session) == loaded);
   search(*session);
   play::set(*session, "challenge", "broadcast");
-  const Setup& setup = model_of(*session).setup();
+  const Setup& setup = play::model_of<WriteANode>(*session).setup();
   CHECK((setup.lose && !setup.restart && setup.operations == 12));
 }
 
@@ -152,8 +142,8 @@ TEST_CASE("The wall clock plays a run to its end, then shows where it failed", "
   CHECK(session->now() == 0ms);
   const double wall = watch(*session);
   CHECK((wall > 3 && wall < 9));
-  CHECK(session->now() == model_of(*session).fails_at());
-  CHECK(session->end() == Microseconds{model_of(*session).run_shown()->ended_at});
+  CHECK(session->now() == play::model_of<WriteANode>(*session).fails_at());
+  CHECK(session->end() == Microseconds{play::model_of<WriteANode>(*session).run_shown()->ended_at});
   session->resume();
   watch(*session);
   CHECK(session->at_end());
@@ -187,11 +177,11 @@ TEST_CASE("A dropped message changes the verdict, and not the past", "[write-a-n
   CHECK(session->words_of(message).find(": {\"type\":") != std::string::npos);
   const double before = seconds_of(session->now()) - 0.001;
   play::set(*session, "drop", phrase({"m", message.number}));
-  CHECK(model_of(*session).run_shown()->verdict.kind == Verdict::lost_message);
+  CHECK(play::model_of<WriteANode>(*session).run_shown()->verdict.kind == Verdict::lost_message);
   REQUIRE_FALSE(session->advance(play::long_enough));
   CHECK(session->record().find(message.number)->fate == Delivery::dropped);
   REQUIRE_FALSE(session->seek(before));
-  CHECK(model_of(*session).run_shown()->verdict.passed());
+  CHECK(play::model_of<WriteANode>(*session).run_shown()->verdict.passed());
 }
 
 TEST_CASE("A delayed message and a copy arrive later", "[write-a-node]") {
@@ -214,15 +204,16 @@ TEST_CASE("Another program starts over with the same seed and settings, and is i
   const std::uint32_t seed = session->seed();
   Workshop& workshop = *session->workshop();
   REQUIRE_FALSE(workshop.set_program(*session, "", false));
-  CHECK(model_of(*session).fails_at());
+  CHECK(play::model_of<WriteANode>(*session).fails_at());
   REQUIRE_FALSE(workshop.set_program(*session, "solution", false));
-  CHECK((session->end() == 0ms && session->seed() == seed && model_of(*session).setup().restart));
+  CHECK((session->end() == 0ms && session->seed() == seed &&
+         play::model_of<WriteANode>(*session).setup().restart));
   play::press(*session, "run");
-  CHECK(model_of(*session).run_shown()->verdict.passed());
+  CHECK(play::model_of<WriteANode>(*session).run_shown()->verdict.passed());
 
   REQUIRE_FALSE(workshop.set_program(*session, "a & b\n", false));
   play::press(*session, "reset");
-  for (const std::string& query : {link_of(*session), session->settings_query()}) {
+  for (const std::string& query : {play::link_to(*session), session->settings_query()}) {
     CHECK(query.find("program=") == query.rfind("program="));
     const auto linked = open_node(query);
     CHECK(linked->workshop()->program(linked->model()) == "a & b\n");
@@ -235,11 +226,11 @@ TEST_CASE("A program from a link waits for Run, and its moment comes then", "[wr
   const auto session = open_node("?program=x&do=nodes=5@0,run@0&at=0.5");
   const play::ShowKeys keys{session->sim()};
   REQUIRE_FALSE(session->advance(1));
-  CHECK_FALSE(model_of(*session).run_shown());
+  CHECK_FALSE(play::model_of<WriteANode>(*session).run_shown());
   CHECK(play::says(session->hint().news, texts::came_with_link));
   CHECK(session->press("find"));
   play::press(*session, "run");
-  CHECK(model_of(*session).run_shown()->settings.nodes == 5);
+  CHECK(play::model_of<WriteANode>(*session).run_shown()->settings.nodes == 5);
   CHECK(session->now() == 500ms);
   CHECK(play::enabled(session->model(), "find"));
 }

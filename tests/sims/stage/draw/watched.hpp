@@ -40,4 +40,14 @@ struct Watched {
   Ink ink;
 };
 
+/// The words and messages of the scene, and where they stand.
+inline std::vector<Canvas::Taken> taken_in_scene(const Session& session, ImVec2 size) {
+  static Ink ink;
+  Scene scene{session};
+  ink.follow(1);
+  ink.begin(size);
+  scene.draw(scene_pane, {0, 0, size.x, size.y}, {.size = size}, ink);
+  return scene.taken();
+}
+
 }  // namespace microsims

@@ -56,12 +56,6 @@ std::string words(const Session& session) {
   return session.model().describe();
 }
 
-std::string history(const Session& session) {
-  Json json;
-  session.history(json);
-  return json.text();
-}
-
 }  // namespace
 
 TEST_CASE("Every place of a run can be gone back to, and on from there", "[session]") {
@@ -203,12 +197,12 @@ TEST_CASE("History tells in order what was done and what happened", "[session]")
   advance(session, 0.5);
   set(session, "add", "7");
   advance(session, 1);
-  const std::string all = history(session);
+  const std::string all = play::history(session);
   CHECK(all == R"([{"at":0.5,"kind":"command","id":"add","value":7,"words":"Add: 7"},)"
                R"({"at":1,"kind":"event","id":"second","words":"A second is over"}])");
   // All that is known, also of what lies after the shown place.
   REQUIRE_FALSE(session.seek(0.2));
-  CHECK(history(session) == all);
+  CHECK(play::history(session) == all);
 }
 
 TEST_CASE("The bar tells its place in words", "[session]") {
@@ -332,7 +326,7 @@ TEST_CASE("A message under way can be dropped, by the command of a run", "[sessi
              ContainsSubstring("m1, Write from Shop to Node "));
   advance(session, 0.1);
   set(session, "drop", "m1");
-  CHECK_THAT(history(session), ContainsSubstring("Dropped m1, Write from Shop to Node"));
+  CHECK_THAT(play::history(session), ContainsSubstring("Dropped m1, Write from Shop to Node"));
   CHECK(session.find("drop")->choices().size() == 4);
   advance(session, 4);
   CHECK_THAT(words(session), ContainsSubstring("The write failed"));
