@@ -12,14 +12,9 @@
 #include "stage/model/text.hpp"
 
 using namespace microsims;
+using namespace play;
 namespace sentence = cap_theorem_texts;
 using Catch::Matchers::ContainsSubstring;
-using play::count_events;
-using play::events;
-using play::long_enough;
-using play::press;
-using play::says;
-using play::state;
 
 namespace {
 

@@ -8,8 +8,7 @@
 #include "stage/model/session.hpp"
 
 using namespace microsims;
-using play::press;
-using play::set;
+using namespace play;
 
 namespace {
 

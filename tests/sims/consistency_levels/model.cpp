@@ -10,11 +10,9 @@
 #include "stage/model/text.hpp"
 
 using namespace microsims;
+using namespace play;
 namespace sentence = consistency_levels_texts;
 using Catch::Matchers::ContainsSubstring;
-using play::long_enough;
-using play::press;
-using play::state;
 
 namespace {
 

@@ -14,12 +14,9 @@
 #include "owners.hpp"
 
 using namespace microsims;
+using namespace play;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
-using play::long_enough;
-using play::press;
-using play::set;
-using play::state;
 using Key = ConsistentHashRing::Key;
 
 namespace {

@@ -14,9 +14,8 @@
 #include "consistent_hash_ring/texts.hpp"
 
 using namespace microsims;
+using namespace play;
 using Catch::Matchers::WithinAbs;
-using play::press;
-using play::set;
 
 TEST_CASE("Hash mod N would have moved nearly all keys", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};

@@ -14,13 +14,9 @@
 #include "stage/model/text.hpp"
 
 using namespace microsims;
+using namespace play;
 using Catch::Matchers::ContainsSubstring;
 using distributed::Ring;
-using play::enabled;
-using play::long_enough;
-using play::press;
-using play::set;
-using play::state;
 using Key = ConsistentHashRing::Key;
 
 namespace {

@@ -16,13 +16,9 @@
 #include "stage/model/text.hpp"
 
 using namespace microsims;
+using namespace play;
 namespace sentence = consistent_hash_ring_texts;
 using Catch::Matchers::ContainsSubstring;
-using play::long_enough;
-using play::press;
-using play::says;
-using play::set;
-using play::state;
 using Key = ConsistentHashRing::Key;
 
 TEST_CASE("Labels repeat with a number after eight nodes", "[consistent-hash-ring]") {

@@ -6,8 +6,7 @@
 #include "../play.hpp"
 
 using namespace microsims;
-using play::press;
-using play::set;
+using namespace play;
 
 namespace {
 

@@ -8,14 +8,11 @@
 #include "queueing/read_replicas_law.hpp"
 
 using namespace microsims;
+using namespace play;
 using namespace distributed::queueing;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
 using Catch::Matchers::WithinRel;
-using play::figure;
-using play::press;
-using play::set;
-using play::state;
 
 namespace {
 

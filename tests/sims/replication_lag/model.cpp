@@ -9,14 +9,9 @@
 #include "stage/model/words.hpp"
 
 using namespace microsims;
+using namespace play;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
-using play::count_events;
-using play::events;
-using play::figure;
-using play::long_enough;
-using play::press;
-using play::state;
 
 namespace {
 

@@ -10,13 +10,10 @@
 #include "quorum/staleness.hpp"
 
 using namespace microsims;
+using namespace play;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
 using distributed::replication::Role;
-using play::long_enough;
-using play::press;
-using play::set;
-using play::state;
 using Comparison = ReplicationTopologyComparison;
 using enum Topology;
 

@@ -6,8 +6,7 @@
 #include "split_brain_scenario/model.hpp"
 
 using namespace microsims;
-using play::press;
-using play::set;
+using namespace play;
 
 namespace {
 

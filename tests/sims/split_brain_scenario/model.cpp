@@ -10,12 +10,9 @@
 #include "random/distributions.hpp"
 
 using namespace microsims;
+using namespace play;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
-using play::enabled;
-using play::press;
-using play::set;
-using play::state;
 using Role = LogCluster::Role;
 
 namespace {
