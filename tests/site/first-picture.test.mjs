@@ -57,7 +57,7 @@ async function pageOf(id, ...more) {
   const pictures = [];
   const open = windowsOf(script, noteIn(pictures));
   const page = await open(async (imports) => {
-    const parts = new Parts(imports, () => ['more', `${id}-more`, `${id}-language`, ...ids.flatMap((each) => [each, `${each}-more`])]);
+    const parts = new Parts(imports, () => ['more', `${id}-more`, `${id}-language`, `${id}-language-more`, ...ids.flatMap((each) => [each, `${each}-more`])]);
     const instance = await parts.begin(moduleOf('microsims'));
     for (const part of [id, ...more]) parts.add(part, moduleOf(part));
     return instance;
@@ -144,7 +144,7 @@ for (const id of ids) {
 
   test(`${id}: the first parts and the first words make its first picture in each language`, async () => {
     for (const tag of TRANSLATED) {
-      const [ours, whole] = [await pageOf(id, 'language'), await wholePage()];
+      const [ours, whole] = [await pageOf(id, `${id}-language`), await wholePage()];
       ours.engine.useFirstTexts(JSON.parse(readFileSync(`dist/sims/shared/languages/${tag}/first/${id}.json`, 'utf8')).table);
       useLanguage(whole.engine, id, tag);
       for (const width of [400, 700, 1200]) for (const { open } of [ours, whole]) open(id, { width });

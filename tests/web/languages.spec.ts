@@ -70,11 +70,11 @@ test('English fetches no table, and no language fetches a font', async ({ page }
   asked = [];
   await openSim(page, '?lang=zh');
   const more = asked.filter((name) => !english.includes(name) && !name.includes('main.html'));
-  expect(more.filter((name) => !/^[\w-]*language\.\w+\.wasm$|^languages\/zh\/.*json$/.test(name))).toEqual([]);
+  expect(more.filter((name) => !/-language(-more)?\.\w+\.wasm$|^languages\/zh\/.*json$/.test(name))).toEqual([]);
 });
 
 test('the first picture needs neither the tables nor the rest of the module', async ({ page }) => {
-  await page.route(/(more|-language)\.\w+\.wasm$|\/languages\/\w+\/[\w-]+\.json$/, () => {});
+  await page.route(/more\.\w+\.wasm$|\/languages\/\w+\/[\w-]+\.json$/, () => {});
   for (const [i, id] of SIMS.entries()) {
     await page.goto(`/sims/${id}/main.html?lang=${TRANSLATED[i % TRANSLATED.length]}`, { waitUntil: 'domcontentloaded' });
     await expect(page.locator('.loading'), id).toHaveCount(0);

@@ -10,7 +10,7 @@ import { aboutSim } from './about.mjs';
 import { isNamed, marked, named, withNames } from './builds.mjs';
 import { bundle, HOSTS_BROWSERS } from './bundle.mjs';
 import { conformance } from './conformance.mjs';
-import { FIRST, LANGUAGE, LATER, laterOf, translatedOf } from './divide.mjs';
+import { FIRST, LATER, laterOf, translatedOf } from './divide.mjs';
 import { openEngine, writtenOut } from './engine.mjs';
 import { json, put, root, text } from './files.mjs';
 import { firstScreen } from './first-screen.mjs';
@@ -184,9 +184,12 @@ for (const largest of new Set(minify ? [packed, (id) => packed(id) + packed(late
   }
 }
 if (minify) {
-  const paths = TRANSLATED.flatMap((tag) => sims.map(({ id }) => `${tag}/first/${id}`));
-  const [longest] = paths.sort((a, b) => brotli(firstWords.get(b)) - brotli(firstWords.get(a)));
-  const ofLanguage = { [`${LANGUAGE}.wasm`]: parts[`${LANGUAGE}.wasm`], ...(longest && { [`${longest}.json`]: firstWords.get(longest) }) };
+  const ofLanguages = TRANSLATED.flatMap((tag) => sims.map(({ id }) => ({
+    [`${translatedOf(id)}.wasm`]: parts[`${translatedOf(id)}.wasm`],
+    [`${tag}/first/${id}.json`]: firstWords.get(`${tag}/first/${id}`),
+  })));
+  const weighed = ofLanguages.map((files) => ({ files, size: Object.values(files).reduce((sum, file) => sum + brotli(file), 0) }));
+  const ofLanguage = weighed.sort((a, b) => b.size - a.size)[0]?.files ?? {};
   for (const { table, fits } of [languageSizes(byName(ofLanguage)), editorSizes(byName(workbench.files))]) {
     console.log(table);
     if (!fits) process.exitCode = 1;
@@ -210,7 +213,7 @@ function orSay(work) {
 function partsIn(folder) {
   if (existsSync(folder)) return new Map(readdirSync(folder).map((file) => [parse(file).name, readFileSync(join(folder, file))]));
   const empty = Buffer.from('\0asm\x01\0\0\0', 'latin1');
-  const others = [LANGUAGE, LATER, ...sims.flatMap(({ id }) => [id, laterOf(id), translatedOf(id)])];
+  const others = [LATER, ...sims.flatMap(({ id }) => [id, laterOf(id), translatedOf(id), laterOf(translatedOf(id))])];
   return new Map([[FIRST, readFileSync(join(folder, '../microsims.wasm'))], ...others.map((name) => [name, empty])]);
 }
 

@@ -3,8 +3,7 @@
 //   microsims        what most sims need for their first picture
 //   SIM              what that sim also needs for its first picture
 //   more, SIM-more   the rest: for all sims, and for that sim
-//   language         what first pictures also need in other languages than English
-//   SIM-language     the rest of what only these need
+//   SIM-language, SIM-language-more     what only other languages than English need: for the first picture, and the rest
 //
 //   node web/build/divide.mjs microsims FOLDER     writes the parts of microsims.js and microsims.wasm into FOLDER
 //
@@ -22,9 +21,8 @@ import { nameIn, parsed, quoted, relocationsIn, textOf, write } from './wat.mjs'
 
 export const FIRST = 'microsims';
 export const LATER = 'more';
-export const LANGUAGE = 'language';
 export const laterOf = (id) => `${id}-${LATER}`;
-export const translatedOf = (id) => `${id}-${LANGUAGE}`;
+export const translatedOf = (id) => `${id}-language`;
 
 // A function goes into a part that all sims load only if at most this many sims do without it; otherwise it is copied
 // into the parts of those that need it. So a new sim adds nothing to the first part.
@@ -92,10 +90,10 @@ export function partsFor(uses, functions, usedByScript, { classes, mentions } = 
   }
   if (!foreign.size) return parts;
   const lacking = (functions, ...loaded) => [...functions].filter((index) => !loaded.some((part) => parts.get(part).has(index)));
-  parts.set(LANGUAGE, new Set(ids.flatMap((id) => lacking(uses.get(id).translated.first, FIRST, id))));
   for (const id of ids) {
     const reached = reachedFrom([...foreignIn(id), ...[...needs.get(id)].flatMap((index) => calls[index])]);
-    parts.set(translatedOf(id), new Set(lacking(reached, FIRST, id, LATER, laterOf(id))));
+    parts.set(translatedOf(id), new Set(lacking(uses.get(id).translated.first, FIRST, id)));
+    parts.set(laterOf(translatedOf(id)), new Set(lacking(reached, FIRST, id, LATER, laterOf(id), translatedOf(id))));
   }
   return parts;
 

@@ -3,7 +3,7 @@
 import type { DrawLetter } from '../page/letters';
 import type { Engine } from './engine';
 import { meta } from './meta';
-import { addressOf, compiledPart, fetchPart, FIRST, LANGUAGE } from './module';
+import { addressOf, compiledPart, fetchPart, FIRST, translatedOf } from './module';
 import { Parts } from './parts';
 import english from './texts.json';
 import { fallbacks } from '../common/language';
@@ -88,7 +88,8 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
   }
   const [first, own] = await Promise.all([compiled(FIRST), compiled(sim)]);
   if (createMicroSims.build !== BUILD) throw ofOtherBuild();
-  const later = ['more', `${sim}-more`, ...(fallbacks().length ? [`${sim}-${LANGUAGE}`] : [])];
+  const translated = [translatedOf(sim), `${translatedOf(sim)}-more`];
+  const later = ['more', `${sim}-more`, ...(fallbacks().length ? translated : [])];
   let engine: Engine | undefined;
   let parts: Parts;
   engine = await new Promise<Engine>((resolve, reject) => {
@@ -102,7 +103,7 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
       // Synchronously: waiting for an instance would take one turn of the event loop for each part.
       instantiateWasm: (imports, done) => {
         parts = new Parts(imports, function* () {
-          yield* [...later, `${sim}-${LANGUAGE}`];
+          yield* [...later, ...translated];
           for (const id of JSON.parse(engine!.simIds()) as string[]) yield* [id, `${id}-more`];
         });
         const start = (instance: WebAssembly.Instance) => {
@@ -120,7 +121,7 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
   const loadOther = (sim: string) => {
     if (!moduleInside()) for (const part of [sim, `${sim}-more`]) parts.load(part);
   };
-  const loadLanguage = async () => parts.add(LANGUAGE, await compiled(LANGUAGE));
+  const loadLanguage = async () => parts.add(translatedOf(sim), await compiled(translatedOf(sim)));
   return { engine, loadRest, loadOther, loadLanguage };
 }
 

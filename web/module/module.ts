@@ -14,8 +14,8 @@ declare global {
  */
 export const FIRST = 'microsims';
 
-/** What the first picture also needs in another language than English. */
-export const LANGUAGE = 'language';
+/** The part that a sim's first picture also needs in another language than English. */
+export const translatedOf = (sim: string): string => `${sim}-language`;
 
 /** All parts are in one folder. */
 export const addressOf = (part: string): string => meta('microsim-module').replace(/microsims(?=\.[^/]*$)/, part);

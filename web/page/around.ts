@@ -24,6 +24,7 @@ declare const AROUND_CSS: string;
 addStyles(AROUND_CSS);
 
 export { drawOthers, heightOnPaper, printAsPicture } from './paper';
+export { showWarnings } from './warnings';
 
 export class Around {
   /** The control that a guide asks for, in place of the sim's own sentence. */

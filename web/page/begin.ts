@@ -7,10 +7,10 @@ import { embedded } from './host-page';
 import { pageIn } from '../common/language';
 import { earlyWords, isTranslated, translateEarly } from './language';
 import { meta } from '../module/meta';
-import { compiledPart, FIRST, LANGUAGE } from '../module/module';
+import { compiledPart, FIRST, translatedOf } from '../module/module';
 import { leadBack } from './way-back';
 
-const parts = [FIRST, meta('microsim'), ...(isTranslated() ? [LANGUAGE] : [])];
+const parts = [FIRST, meta('microsim'), ...(isTranslated() ? [translatedOf(meta('microsim'))] : [])];
 if (window.WebAssembly) for (const part of parts) compiledPart(part).catch(() => {});
 translateEarly(); // the title and the first sentence, while the style sheet loads
 if (document.readyState === 'loading') document.addEventListener('readystatechange', begin, { once: true });

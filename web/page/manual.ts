@@ -15,6 +15,7 @@ import { say as sayOfControls } from '../controls/say';
 import { termsOfSim } from './terms';
 import english from './manual.texts.json';
 import { chooseLanguage, language, languages, wordsOf } from '../common/words';
+import { sayWarning } from './warnings';
 import { addStyles } from './styles';
 
 declare const HELP_CSS: string;
@@ -87,8 +88,8 @@ function pictureToSave({ sim, engine }: HelpContent): HTMLElement {
 }
 
 /** The parameters that were not used, and the names of known ones. */
-function remarks({ warnings, remark }: Parameters): HTMLElement | undefined {
-  return listOf([...warnings.slice(0, 20), remark].filter(Boolean).map((each) => [each]));
+function remarks(parameters: Parameters): HTMLElement | undefined {
+  return listOf([...parameters.warnings(sayWarning).slice(0, 20), parameters.remark(sayWarning)].filter(Boolean).map((each) => [each]));
 }
 
 /** As high as the dialog allows; the keyboard can scroll it. */

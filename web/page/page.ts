@@ -125,17 +125,14 @@ async function open(): Promise<void> {
     stands = false;
     show();
   }
-  const { Around, drawOthers, heightOnPaper, printAsPicture } = await import('./around').catch(lacksScript);
+  const { Around, drawOthers, heightOnPaper, printAsPicture, showWarnings } = await import('./around').catch(lacksScript);
   isLoaded();
   allowLoadingAgain();
 
   // Not in a frame: there the browser may store it for the host's site, where the gallery does not see it.
   if (!embedded) addEventListener('pointerup', () => remember(contract.id), { once: true });
 
-  const [warning, ...more] = parameters.warnings;
-  if (warning) showNotice([more.length ? say('more_warnings', { warning, count: more.length }) : warning]);
-  for (const each of parameters.warnings) console.warn(each);
-  if (parameters.remark) console.info(parameters.remark);
+  showWarnings(parameters);
   // For a translator, or an author who has not copied all files.
   const faults = [...faultsOfWords(), refusedWords ?? ''].filter(Boolean);
   if (faults.length) showNotice(faults);

@@ -18,7 +18,7 @@ import { LARGEST_SCALE, scaleIn } from './scale';
 import { RENDERERS, type Renderer } from './screen';
 import { THEMES, type Theme } from './surroundings';
 import { language, languageOf, languages } from '../common/language';
-import { say } from './say';
+import type { sayWarning } from './warnings';
 
 const DEFAULT_SEED = 1;
 const LARGEST_SEED = 2 ** 32 - 1;
@@ -28,6 +28,7 @@ const NO_SETTINGS = ['time', 'drop', 'delay', 'duplicate'];
 
 const OWN = ['seed', 'theme', 'paused', 'only', 'timeline', 'guide', 'scale', 'renderer', 'lang', 'fuzz', 'do', 'at', 'play', 'link-version'];
 
+type Say = typeof sayWarning;
 type Mistake = `bad_${'seed' | 'theme' | 'switch' | 'guide' | 'scale' | 'renderer' | 'version' | 'at' | 'lang'}` | 'ignored';
 
 export class Parameters {
@@ -49,7 +50,7 @@ export class Parameters {
   /** The language that the address names; empty if it names none. */
   private readonly lang: string;
   /** The address is read before the words of its language have come, so these sentences are made later. */
-  private readonly complaints: (() => string)[] = [];
+  private readonly complaints: ((say: Say) => string)[] = [];
   private engine: Engine | undefined;
   private names: { unknown: string; known: string } | undefined;
   private readonly given: URLSearchParams;
@@ -77,10 +78,10 @@ export class Parameters {
   }
 
   /** A sentence for each value that could not be used. */
-  get warnings(): string[] {
+  warnings(say: Say): string[] {
     const mayBeEnglish = this.complaints.length && this.begins && language() !== 'en';
     const { complaints } = mayBeEnglish && this.engine ? this.readAgain(this.engine) : this;
-    return complaints.map((sentence) => sentence());
+    return complaints.map((sentence) => sentence(say));
   }
 
   /** The engine gave its reasons before it had the words of the language. A copy of the sim gives them again. */
@@ -93,7 +94,7 @@ export class Parameters {
   }
 
   /** A sentence that lists the unknown names; empty if all are known. */
-  get remark(): string {
+  remark(say: Say): string {
     return this.names ? say('unknown', this.names) : '';
   }
 
@@ -180,7 +181,7 @@ export class Parameters {
   }
 
   private warn(name: string, text: string, mistake: Mistake, values = {}): void {
-    this.complaints.push(() => say(mistake, { ...values, given: shortened(`${name}=${text}`) }));
+    this.complaints.push((say) => say(mistake, { ...values, given: shortened(`${name}=${text}`) }));
   }
 }
 
