@@ -2,7 +2,7 @@
 // with a module in which each function records that it ran.
 
 import { aboutSim } from './about.mjs';
-import { firstTable, wholeTable } from './languages.mjs';
+import { firstTable, TRANSLATED, wholeTable } from './languages.mjs';
 import { parsed } from './wat.mjs';
 import { windowsOf } from './window.mjs';
 
@@ -99,6 +99,10 @@ function translatedUses({ engine, open, turn, ran, forget }, lister, id) {
   const foreign = (table) => `${table.replaceAll('⟧', 'ä字。⟧')}@decimal\0,\0@thousands\0.\0`;
   engine.useFirstTexts(foreign(firstTable(lister, id, 'long')));
   for (const width of WIDTHS) open(id, { width, dark: width > 700 });
+  for (const tag of TRANSLATED) {
+    engine.useFirstTexts(firstTable(lister, id, tag));
+    for (const width of WIDTHS) open(id, { width, height: width / 2 });
+  }
   const first = ran();
   forget();
   engine.textAddresses();

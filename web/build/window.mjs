@@ -33,7 +33,10 @@ export function windowsOf(script, paint = ignore) {
       surface: () => ({
         sizeOf: (pane) => (pane === 0 || allPanes ? size : [0, 0, 1]),
         pointed: ignore,
-        letter: (_code, em) => em, // an empty letter
+        letter(_code, em, _bold, cell) {
+          cell.fill(255, cell.length / 4, cell.length / 2); // a bar stands for every letter
+          return em;
+        },
         paint: (_, picture) => paint(picture),
       }),
       instantiateWasm: (imports, done) => {
