@@ -201,5 +201,7 @@ ${frame(sim, `${sims}${sim.id}/main.html${edition.isEnglish ? '' : `?lang=${edit
 <script src="${sims}shared/embed.js" defer></script>
 \`\`\`
 
-${edition.say('lesson.embed_how', { address: sims })}`;
+${edition.say('lesson.embed_how', { address: sims })}
+
+${edition.say('lesson.embed_element')} \`<micro-sim name="${sim.id}" lang="auto"></micro-sim>\``;
 }

@@ -1,9 +1,8 @@
 // Finds out why a frame shows no sim. This cannot be loaded later: the folder of the sims may be what is missing.
 
-import { element, withElement } from '../common/element';
-import { say } from './say';
+import { element } from '../common/element';
 
-export const advice = (): string => say('advice', { tag: '<html>' });
+export const ADVICE = 'Name the folder “sims” in an attribute data-sims, here or on <html>.';
 
 /** A sim announces itself before its frame has loaded, but a busy browser may deliver the message later. */
 const PATIENCE_MS = 4000;
@@ -16,21 +15,26 @@ export async function whyAbsent(address: string, page: Document | null): Promise
   const answer = href.startsWith(`${origin}/`) ? await fetch(href).catch(() => {}) : undefined;
   const header = (name: string) => answer?.headers.get(name) ?? '';
   const isThere = /name="?microsim\b/.test((await answer?.text().catch(() => '')) ?? '');
-  const about = (key: Parameters<typeof say>[0], values = {}) => withElement(link, (place) => say(key, { ...values, link: place }));
-  const missing = () => [...(answer && !answer.ok ? about('bad_status', { status: answer.status }) : about('other_page')), ' ', advice()];
+  const found = (but: string) => ['The sim is at ', link, `, but ${but}`];
 
   if (page) {
     const worker = page.defaultView?.navigator.serviceWorker?.controller?.scriptURL;
-    const type = page.contentType;
-    return [...(isThere ? about(type === 'text/html' ? 'got_page' : 'got_type', { type }) : missing()), ...(worker ? [' ', say('worker', { worker })] : [])];
+    const remedy = worker
+      ? ` The service worker ${worker} controls the frame: exclude the folder “sims” from its fallback page (navigateFallbackDenylist in Workbox).`
+      : '';
+    if (isThere) return found(`the frame got ${page.contentType === 'text/html' ? 'another page' : `${page.contentType}, not text/html`}.${remedy}`);
+    return ['There is no sim at ', link, `: the answer is ${answer && !answer.ok ? `status ${answer.status}` : 'another page'}. ${ADVICE}${remedy}`];
   }
-  if (answer && !answer.ok) return missing();
+  if (answer && !answer.ok) return ['There is no sim at ', link, `: the answer is status ${answer.status}. ${ADVICE}`];
   // Browsers ignore X-Frame-Options if there is a frame-ancestors.
   const ancestors = /frame-ancestors[^;,]*/.exec(header('Content-Security-Policy'))?.[0];
   if (isThere && (ancestors ? !/'self'| \*( |$)/.test(ancestors) : /deny/i.test(header('X-Frame-Options')))) {
     const [sent, needed] = ancestors ? [`Content-Security-Policy: ${ancestors}`, "'self'"] : ['X-Frame-Options: DENY', 'SAMEORIGIN'];
-    return about('forbidden', { sent, needed });
+    return found(`its server forbids frames with the header “${sent}”. For the folder “sims” it must say ${needed}.`);
   }
   await new Promise((later) => setTimeout(later, PATIENCE_MS));
-  return about(href.startsWith('file:') ? 'no_file' : 'no_answer');
+  const causes = href.startsWith('file:')
+    ? 'A page on a disk needs that file.'
+    : 'Scripts cannot see why. If the link works, look for X-Frame-Options or frame-ancestors in its headers, and for frame-src in the policy of this page.';
+  return ['No sim answered at ', link, `. ${causes}`];
 }

@@ -6,20 +6,18 @@
 // Attributes and the running sim are compared whenever one of them changes, so it does not matter which was
 // there first.
 
-import { advice, whyAbsent } from './absence';
+import { ADVICE, whyAbsent } from './absence';
 import { element } from '../common/element';
 import { lacksEndTag } from './end-tag';
 import { addressOf, dress, elements, heard, settingsIn, settingsOf, show, tell } from './frames';
-import { languageOf } from '../common/language';
 import { AROUND, WIDE } from './paper';
 import type { FrameMessage, MicroSimElement, OwnGuide } from '../microsim';
-import { say, speakAs } from './say';
 
 /** The heights of the sims with nothing opened below, by their names. */
 declare const HEIGHTS: Record<string, number>;
 
 /** Attributes that any element may have: they are not parameters of a sim. */
-const COMMON = /^(id|class|style|title|slot|part|hidden|inert|lang|dir|role|tabindex|settings|(data|aria)-.*)$/;
+const COMMON = /^(id|class|style|title|slot|part|hidden|inert|dir|role|tabindex|settings|(data|aria)-.*)$/;
 /** Parameters that belong to the beginning of a run: a change begins a new run. */
 const BEGINNING = /^(name|link-version|seed|do|at|play|guide|fuzz|paused|timeline|theme|scale|renderer|lang)$/;
 
@@ -30,6 +28,8 @@ const STYLES = `:host{display:block;width:-moz-available;width:-webkit-fill-avai
 :host([hidden]),[hidden]{display:none!important}
 p{overflow-wrap:anywhere}
 iframe{display:block;width:100%;max-height:100%;border:0;${WIDE}}`;
+
+const UNCLOSED = 'This sim seems to lack its end tag, because the text below is inside it. Write <micro-sim …></micro-sim>: HTML ignores the slash in <micro-sim … />.';
 
 /** How long a frame may be in sight without loading. Not every browser reports a frame that it has refused. */
 const LONGEST_LOAD_MS = 12_000;
@@ -47,9 +47,8 @@ function homeOf(sim: Element): URL {
 }
 
 /** The language of the text in which an element stands. */
-function languageAround(sim: Element): string {
-  const { host } = sim.getRootNode() as ShadowRoot;
-  return sim.closest('[lang]:not([lang=auto])')?.getAttribute('lang') ?? (host ? languageAround(host) : '');
+function languageAround(sim?: Element): string | undefined {
+  return sim && (sim.closest<HTMLElement>('[lang]:not([lang=auto])')?.lang ?? languageAround((sim.getRootNode() as ShadowRoot).host));
 }
 
 /** The file that the setting `guide` names, unless it only switches the sim's guide on or off. */
@@ -103,7 +102,7 @@ export class Sim extends (globalThis.HTMLElement ?? Object) implements MicroSimE
     this.#load();
     void lacksEndTag(this).then((lacks) => {
       if (!lacks) return;
-      this.#unclosed.textContent = say('unclosed', { right: '<micro-sim …></micro-sim>', wrong: '<micro-sim … />' });
+      this.#unclosed.textContent = UNCLOSED;
       this.#unclosed.hidden = this.#content.hidden = false;
     });
   }
@@ -184,16 +183,13 @@ export class Sim extends (globalThis.HTMLElement ?? Object) implements MicroSimE
   #wanted(): URLSearchParams {
     const wanted = settingsIn(this.getAttribute('settings') ?? '');
     for (const { name, value } of this.attributes) if (!COMMON.test(name)) wanted.set(name, name === 'name' ? value.toLowerCase() : value);
-    const given = this.lang || wanted.get('lang');
-    const language = given && languageOf(given === 'auto' ? languageAround(this) : given);
-    if (language) wanted.set('lang', language);
-    else wanted.delete('lang');
+    if (wanted.get('lang') === 'auto') wanted.set('lang', languageAround(this) || 'en');
     return wanted;
   }
 
   /** Call it when the language of the page may have changed. */
   followLanguage(): void {
-    if (this.lang === 'auto' && this.#wanted().get('lang') !== this.#told.get('lang')) this.#follow();
+    if (this.#wanted().get('lang') !== this.#told.get('lang')) this.#load();
   }
 
   /** Sends the running sim the settings that have changed. If one of them needs a new run, the sim begins anew. */
@@ -211,14 +207,13 @@ export class Sim extends (globalThis.HTMLElement ?? Object) implements MicroSimE
 
   #load(): void {
     const { name, ...settings } = Object.fromEntries(this.#wanted());
-    if (!name) return this.#complain(say('no_name'));
+    if (!name) return this.#complain('This sim lacks its name.');
     let address: URL;
     try {
       address = new URL(`${name}/main.html`, homeOf(this));
     } catch {
-      return this.#complain(advice()); // this page has no address itself
+      return this.#complain(ADVICE); // this page has no address itself
     }
-    speakAs(settings.lang, homeOf(this));
     const frame = this.#frame;
     frame.title = this.title || name.replace(/-/g, ' ');
     frame.style.height = `${(HEIGHTS[name] ?? 520) * +(settings.scale ?? 1)}px`;

@@ -3,7 +3,6 @@
 import { element } from '../common/element';
 import type { PaperRequest } from '../page/paper';
 import { addressOf, frameOf, heard, pictureOf, settingsOf, sims } from './frames';
-import { say } from './say';
 
 /**
  * A box that takes its width from its content, such as a flex item, a float or a table cell, would give a frame
@@ -55,7 +54,7 @@ function anyPicture(frame: HTMLIFrameElement): HTMLElement[] {
   const settings = given.map((pair) => pair.join('=')).join(', ');
   return [
     element('img', { src: pictureOf(frame), alt: frame.title }),
-    element('figcaption', {}, say(settings ? 'still_other' : 'still', { settings })),
+    element('figcaption', {}, `One of its runs${settings && `, not with the settings of this page (${settings})`}: the sim had not loaded yet.`),
   ];
 }
 

@@ -73,7 +73,7 @@ export class Parameters {
     );
     const tags = ['auto', ...languages().map(({ tag }) => tag)].join(', ');
     // Learning platforms add their own language to the address of a frame, whichever that is.
-    const unknown = (text: string) => (embedded && /^[a-z]{2,3}([-_]\w+)*$/i.test(text) ? 'en' : undefined);
+    const unknown = (text: string) => (embedded && /^([a-z]{2,3}([-_]\w+)*)?$/i.test(text) ? 'en' : undefined);
     this.lang = this.read('lang', '', 'bad_lang', (text) => (text === 'auto' ? text : (languageOf(text) ?? unknown(text))), { tags });
   }
 
