@@ -296,7 +296,7 @@ test('a person can switch from the picture to words, keeps the chosen speed, and
   await expect(page.locator('#experiments .control').first()).toBeVisible();
   await page.getByRole('button', { name: 'Simulate Write' }).click();
   await page.getByRole('button', { name: 'Simulate Stale Read' }).click();
-  await expect(page.locator('#words')).toContainText(/stale/);
+  await expect(page.locator('#words')).toContainText('it missed every written node');
   await page.getByRole('checkbox', { name: 'Node 2 is down' }).check();
   await expect(page.locator('#words')).toContainText('1 of the replicas is down.');
   await openLinks(page);
