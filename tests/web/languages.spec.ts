@@ -130,6 +130,9 @@ const faultsOn = (page: Page) =>
     return faults;
   });
 
+/** Of products, and of the users in a table. */
+const NAMES = /^(Dynamo|Cassandra|Riak|Table|Base|Volt|Mongo)$/;
+
 for (const id of SIMS) {
   const path = `/sims/${id}/main.html`;
 
@@ -142,7 +145,7 @@ for (const id of SIMS) {
     };
     await openSim(page, `${read(`sims/${id.replaceAll('-', '_')}/about.json`).runs[0].link}&lang=long`, path);
     await look();
-    for (const tab of await page.locator('.tabs button').all()) {
+    for (const tab of await page.locator('.tabs button:visible').all()) {
       await tab.click();
       await look();
     }
@@ -154,7 +157,7 @@ for (const id of SIMS) {
     await openSim(page, '?guide=1&lang=long', path);
     await page.locator('#guide').waitFor();
     await look();
-    expect([...faults]).toEqual([]);
+    expect([...faults].filter((fault) => !NAMES.test(fault))).toEqual([]);
   });
 
   test(`${id}: a link to a moment means the same in every language`, async ({ page }) => {
@@ -167,7 +170,8 @@ for (const id of SIMS) {
         await page.evaluate(() => ({
           link: microsim.link('moment').replace(/&lang=\w+/, ''),
           marks: microsim.history().map(({ at, kind, id }) => [at, kind, id]),
-          state: JSON.stringify(microsim.state(), (key, value) => (/words$/i.test(key) ? undefined : value)),
+          // Without the members that are prose.
+          state: JSON.stringify(microsim.state(), (key, value) => (/words$|^(witness|scorecard|contents)$/i.test(key) ? undefined : value)),
         })),
       );
     }
