@@ -118,13 +118,13 @@ for (const { id, about } of sims) {
 for (const sim of sims) {
   const { id, title, height, about, page, early, earlyWords } = sim;
   const folder = `dist/sims/${id}`;
-  const runs = (about.runs ?? []).map((run) => fill('run.html', { ...run, remedy: run.then ?? '' })).join('');
+  const runsWith = (more) => (about.runs ?? []).map((run) => fill('run.html', { ...run, remedy: run.then ?? '', ...more })).join('');
   const values = {
     id,
     title,
     heights: [height, heightOnPaper(drawing, id)].join(' '),
     sentence: about.sentence,
-    runs,
+    runs: runsWith({ sentence: '' }), // the page fetches the sentences when it shows them
     terms: termsOf(id, about),
     guide: insideData(about.guide),
     earlyWords: insideData(earlyWords),
@@ -141,6 +141,7 @@ for (const sim of sims) {
     fill('offline.html', {
       ...values,
       page: page(false),
+      runs: runsWith({}),
       languages: insideData(tablesInside(id)),
       style: edits ? style + workbench.files['workbench.css'] : style,
       licences: edits ? allLicences : licenceText,

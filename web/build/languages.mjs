@@ -8,8 +8,8 @@ import { LANGUAGES, SIM_IDS, tableIn, usableOf } from './tables.mjs';
 
 const FOLDER = 'dist/sims/shared/languages';
 
-// Longer sentences stand above the scene, and main.html has the first of them. A test compares the first pictures.
-const LONGEST_LABEL = 56;
+// A first picture has labels. Sentences stand above it, and main.html has the first of them. A test compares the pictures.
+const isLabel = (english) => english.length <= (/[.?]$|^'/.test(english) ? 20 : 56);
 
 export const TRANSLATED = Object.keys(LANGUAGES).filter((tag) => tag !== 'en');
 
@@ -67,7 +67,7 @@ export function writeLanguages(engine, build, firstParts) {
   }
   const first = new Map();
   for (const id of SIM_IDS) {
-    const isEarly = (english) => english.length <= LONGEST_LABEL && firstParts(id).some((part) => part.includes(english));
+    const isEarly = (english) => isLabel(english) && firstParts(id).some((part) => part.includes(english));
     for (const tag of WITH_TRIAL) first.set(`${tag}/first/${id}`, JSON.stringify({ build, table: firstTable(engine, id, tag, isEarly) }));
   }
   for (const [path, content] of first) put(`${FOLDER}/${path}.json`, content);

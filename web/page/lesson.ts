@@ -1,6 +1,6 @@
-// What the page has of its lesson, in the reader's language. The HTML has it in English.
+// What the page has of its lesson, in the reader's language. The HTML has most of it in English.
 
-import { loadWords, type Table } from '../common/words';
+import { fileOf, loadWords, type Table } from '../common/words';
 import { meta } from '../module/meta';
 
 export interface FamousRun {
@@ -21,7 +21,8 @@ export const aboutSim = async (): Promise<string> => (await lessonWords()).sente
 
 /** Each link keeps the `looks` of this page. */
 export async function famousRuns(looks: string): Promise<FamousRun[]> {
-  const words = await lessonWords();
+  const [own, english] = await Promise.all([lessonWords(), fileOf(`en/lessons/${meta('microsim')}`)]);
+  const words = { ...english, ...own };
   const links = [...document.querySelector<HTMLTemplateElement>('#famous-runs')!.content.querySelectorAll('a')];
   return links.map((link, i) => ({
     name: words[`runs.${i}.name`] ?? link.textContent!,
