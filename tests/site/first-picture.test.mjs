@@ -9,7 +9,7 @@ import { test } from 'node:test';
 import { aboutSim } from '../../web/build/about.mjs';
 import { bundle } from '../../web/build/bundle.mjs';
 import { openLink } from '../../web/build/engine.mjs';
-import { TRANSLATED, useLanguage } from '../../web/build/languages.mjs';
+import { firstTable, TRANSLATED } from '../../web/build/languages.mjs';
 import { play } from '../../web/build/uses.mjs';
 import { windowsOf } from '../../web/build/window.mjs';
 
@@ -146,8 +146,8 @@ for (const id of ids) {
     for (const tag of TRANSLATED) {
       const [ours, whole] = [await pageOf(id, `${id}-language`), await wholePage()];
       ours.engine.useFirstTexts(JSON.parse(readFileSync(`dist/sims/shared/languages/${tag}/first/${id}.json`, 'utf8')).table);
-      useLanguage(whole.engine, id, tag);
-      for (const width of [400, 700, 1200]) for (const { open } of [ours, whole]) open(id, { width });
+      whole.engine.useFirstTexts(firstTable(whole.engine, id, tag)); // all sentences; terms are marked only later
+      for (const width of [380, 900]) for (const { open } of [ours, whole]) open(id, { width });
       assert.deepEqual([tag, asked, ours.pictures], [tag, [], whole.pictures]);
     }
   });

@@ -106,7 +106,7 @@ for (const name of readdirSync(join(root, 'dist/sims/shared'))) {
   if (isNamed(name) && !(name in shared)) rmSync(join(root, 'dist/sims/shared', name));
 }
 
-const firstWords = writeLanguages(drawing, build, (id) => [parts[`${FIRST}.wasm`], parts[`${id}.wasm`]]);
+const firstWords = await writeLanguages(drawing, { build, script: engine, wasm }, (id) => [parts[`${FIRST}.wasm`], parts[`${id}.wasm`]]);
 
 // A page recognises a famous run by its short link, which people may have stored.
 for (const { id, about } of sims) {

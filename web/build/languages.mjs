@@ -5,11 +5,13 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { put, root } from './files.mjs';
 import { LANGUAGES, SIM_IDS, tableIn, usableOf } from './tables.mjs';
+import { windowsOf } from './window.mjs';
 
 const FOLDER = 'dist/sims/shared/languages';
 
-// A first picture has labels. Sentences stand above it, and main.html has the first of them. A test compares the pictures.
-const isLabel = (english) => english.length <= (/[.?]$|^'/.test(english) ? 20 : 56);
+// Settings in the address can put other labels into a first picture.
+const LONGEST_LABEL = 30;
+const FIRST_MARK = 0x4e00;
 
 export const TRANSLATED = Object.keys(LANGUAGES).filter((tag) => tag !== 'en');
 
@@ -43,23 +45,35 @@ export function useLanguage(engine, id, tag) {
 }
 
 /**
- * The argument of `useFirstTexts`. `isEarly` says whether an English sentence is in the parts of the first picture.
+ * The argument of `useFirstTexts`. `isEarly` says whether the first picture needs a sentence.
  * @param {import('../module/engine').Engine} engine
- * @param {(english: string) => boolean} isEarly
+ * @param {(english: string, key: string) => boolean} isEarly
  */
 export function firstTable(engine, id, tag, isEarly = () => true) {
   engine.start(id, 1);
   const addresses = JSON.parse(engine.textAddresses());
   const english = Object.fromEntries(sentencesOf(id, 'en'));
-  const needed = sentencesOf(id, tag).filter(([key, sentence]) => key[0] === '@' || (key in addresses && sentence !== english[key] && isEarly(english[key])));
+  const needed = sentencesOf(id, tag).filter(([key, sentence]) => key[0] === '@' || (key in addresses && sentence !== english[key] && isEarly(english[key], key)));
   return joined(needed.map(([key, sentence]) => [key[0] === '@' ? key : addresses[key], sentence]));
+}
+
+/** The keys of the sentences in a sim's first picture: each gets a letter of its own, for which the module must ask. */
+async function drawnFirst(script, module, id) {
+  const asked = new Set();
+  const { engine, open } = await windowsOf(script, undefined, (code) => asked.add(code))((imports) => WebAssembly.instantiate(module, imports));
+  const sentences = sentencesOf(id, 'en').filter(([key]) => !/^(@|term\.)/.test(key));
+  engine.start(id, 1);
+  engine.useTexts(joined(sentences.map(([key, sentence], i) => [key, String.fromCharCode(FIRST_MARK + i) + sentence])));
+  for (const width of [300, 400, 700, 1200]) for (const height of [200, 320, 500]) open(id, { width, height });
+  return new Set(sentences.filter((_, i) => asked.has(FIRST_MARK + i)).map(([key]) => key));
 }
 
 /**
  * Writes the files that pages fetch, and English beside them. Returns the files of the first pictures by their paths.
  * @param {(id: string) => Buffer[]} firstParts
  */
-export function writeLanguages(engine, build, firstParts) {
+export async function writeLanguages(engine, { build, script, wasm }, firstParts) {
+  const module = await WebAssembly.compile(wasm);
   rmSync(join(root, FOLDER), { recursive: true, force: true });
   put(`${FOLDER}/languages.json`, `${JSON.stringify(LANGUAGES, null, 2)}\n`);
   for (const table of new Set(SIM_IDS.flatMap(tablesOf))) {
@@ -67,7 +81,8 @@ export function writeLanguages(engine, build, firstParts) {
   }
   const first = new Map();
   for (const id of SIM_IDS) {
-    const isEarly = (english) => isLabel(english) && firstParts(id).some((part) => part.includes(english));
+    const drawn = await drawnFirst(script, module, id);
+    const isEarly = (english, key) => drawn.has(key) || (english.length <= LONGEST_LABEL && firstParts(id).some((part) => part.includes(english)));
     for (const tag of WITH_TRIAL) first.set(`${tag}/first/${id}`, JSON.stringify({ build, table: firstTable(engine, id, tag, isEarly) }));
   }
   for (const [path, content] of first) put(`${FOLDER}/${path}.json`, content);

@@ -9,8 +9,9 @@ const ignore = () => {};
  * imports.
  * @param {string} script  the text of microsims.js
  * @param {(picture: { data: Uint8ClampedArray, width: number, height: number }) => void} paint
+ * @param {(code: number) => void} onLetter  gets each character that the module's typeface lacks
  */
-export function windowsOf(script, paint = ignore) {
+export function windowsOf(script, paint = ignore, onLetter = ignore) {
   let frames = [];
   let clock = 0;
   const browser = {
@@ -33,7 +34,8 @@ export function windowsOf(script, paint = ignore) {
       surface: () => ({
         sizeOf: (pane) => (pane === 0 || allPanes ? size : [0, 0, 1]),
         pointed: ignore,
-        letter(_code, em, _bold, cell) {
+        letter(code, em, _bold, cell) {
+          onLetter(code);
           cell.fill(255, cell.length / 4, cell.length / 2); // a bar stands for every letter
           return em;
         },
