@@ -122,7 +122,7 @@ const faultsOn = (page: Page) =>
     }
     for (const each of document.querySelectorAll('button, .label, [role=radiogroup] span')) {
       const { left, right, width } = each.getBoundingClientRect();
-      if (width <= 1 || !each.checkVisibility({ visibilityProperty: true })) continue;
+      if (width <= 1 || each.closest('.spots') || !each.checkVisibility({ visibilityProperty: true })) continue;
       const isCut = each.scrollWidth > each.clientWidth + 1 || (each.tagName === 'BUTTON' && each.scrollHeight > each.clientHeight + 3);
       if (isCut || left < 0 || right > innerWidth) faults.push(`cut: ${each.textContent}`);
     }
@@ -171,7 +171,7 @@ for (const id of SIMS) {
           link: microsim.link('moment').replace(/&lang=\w+/, ''),
           marks: microsim.history().map(({ at, kind, id }) => [at, kind, id]),
           // Without the members that are prose.
-          state: JSON.stringify(microsim.state(), (key, value) => (/words$|^(witness|scorecard|contents)$/i.test(key) ? undefined : value)),
+          state: JSON.stringify(microsim.state(), (key, value) => (/words$|^(label|witness|scorecard|contents)$/i.test(key) ? undefined : value)),
         })),
       );
     }

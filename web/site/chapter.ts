@@ -11,7 +11,8 @@ const headings = [...document.querySelectorAll('main :is(h1, h2)')];
 const list = part<HTMLDetailsElement>('#parts');
 const progress = part<HTMLProgressElement>('progress');
 const resumed = part('.resumed');
-let resumedAt = 0;
+/** How far the reader has scrolled since. Not by scrollY: that changes when a sim further up gets its height. */
+let sinceResumed = () => 0;
 
 const topOf = (place: Element): number => place.getBoundingClientRect().top;
 
@@ -22,7 +23,7 @@ function showPlace(): void {
   progress.value = scrollY / Math.max(1, document.documentElement.scrollHeight - innerHeight);
   const { id } = headings[partAt(innerHeight / 3)]!;
   for (const link of list.querySelectorAll('a')) link.ariaCurrent = link.hash === `#${id}` ? 'location' : null;
-  if (Math.abs(scrollY - resumedAt) > innerHeight / 4) resumed.hidden = true;
+  if (Math.abs(sinceResumed()) > innerHeight / 4) resumed.hidden = true;
 }
 
 function keepPlace(): void {
@@ -38,7 +39,8 @@ function resume(): void {
   if (location.hash || visit?.type !== 'navigate' || i < 1) return;
   // In a wider window than last time the part is shorter.
   scrollBy(0, Math.min(topOf(headings[i]!) + place![1], topOf(headings[i + 1] ?? part('.end'))));
-  resumedAt = scrollY;
+  const top = topOf(headings[i]!);
+  sinceResumed = () => top - topOf(headings[i]!);
   resumed.hidden = false;
   // It may lie over a button.
   setTimeout(() => (resumed.hidden ||= !resumed.matches(':hover, :focus-within')), RESUMED_MS);
