@@ -12,7 +12,7 @@ const plays = Number(process.env.PLAYS ?? 1);
 // The parts of a page in a frame that the modules use.
 const said = [];
 let hear;
-globalThis.document = { documentElement: { dataset: {} } };
+globalThis.document = { documentElement: { dataset: {}, lang: 'en' } };
 globalThis.matchMedia = () => ({ addEventListener() {} });
 globalThis.location = { href: 'https://book.example/sims/main.html' };
 globalThis.window = {
@@ -21,6 +21,7 @@ globalThis.window = {
 };
 const { Parameters } = await load('web/page/parameters.ts');
 const { Contract } = await load('web/page/contract.ts');
+const { sayWarning } = await load('web/page/warnings.ts');
 const { listenToHost } = await load('web/page/messages.ts');
 
 /** Draws whole numbers below a bound; the same seed gives the same numbers. */
@@ -49,7 +50,7 @@ test('no address breaks a page', () => {
     assert.equal(engine.start(id, parameters.seed), '');
     parameters.beginWith(engine);
     parameters.play(engine);
-    for (const warning of parameters.warnings) assert.ok(isSentence(warning), `${id}?${query}: ${warning}`);
+    for (const warning of parameters.warnings(sayWarning)) assert.ok(isSentence(warning), `${id}?${query}: ${warning}`);
     JSON.parse(engine.state());
   }
 });
