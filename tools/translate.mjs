@@ -36,6 +36,7 @@ try {
   for (const tag of tags) {
     if (!(tag in LANGUAGES)) begin(tag, LANGUAGES);
     const sum = { all: 0, wrong: 0, changed: 0, missing: 0 };
+    const [mistakes, untouched] = [[], []];
     for (const table of named.length ? named : TABLES) {
       const [english, old] = [englishOf(table), translationOf(table, tag)];
       const own = Object.fromEntries(Object.keys(english).map((key) => [key, old[key] ?? (key[0] === '@' ? grammarOf(tag)[key] : '')]));
@@ -52,15 +53,18 @@ try {
       put(`languages/${tag}/${table}.json`, written(own));
       if (kept.length) put(stampFile, `${kept.join(' ')}\n`);
 
-      for (const key of wrong) console.log(`${tag}/${table}.json: "${key}" ${faultOf(own[key], english[key], labels)}`);
+      for (const key of wrong) mistakes.push(`${tag}/${table}.json: "${key}" ${faultOf(own[key], english[key], labels)}`);
+      if (!kept.length && !named.length) untouched.push(table);
       for (const [keys, what] of [[changed, 'changed in English'], [missing, 'missing']]) {
-        if (given === undefined || !keys.length) continue;
+        if (given === undefined || !keys.length || untouched.includes(table)) continue;
         const isListed = named.length || keys.length <= MOST_LISTED;
         console.log(`${tag}/${table}.json: ${keys.length} ${what}${isListed ? '' : `; "tools/translate ${tag} ${table}" lists them`}`);
         for (const key of isListed ? keys : []) console.log(`    "${key}": ${JSON.stringify(english[key])}`);
       }
       for (const [name, keys] of Object.entries({ all: Object.keys(english).filter((key) => key[0] !== '@'), wrong, changed, missing })) sum[name] += keys.length;
     }
+    if (untouched.length) console.log(`${tag}: not begun are ${untouched.join(', ')}`);
+    for (const mistake of mistakes) console.log(mistake);
     console.log(`${tag}: of ${sum.all} sentences ${sum.missing} are missing, ${sum.changed} changed in English, ${sum.wrong} wrong`);
     if (sum.wrong) process.exitCode = 1;
   }
@@ -84,6 +88,7 @@ function begin(tag, languages) {
   const fallback = locale.language in languages ? locale.language : 'en';
   const entry = { name: name[0].toLocaleUpperCase(tag) + name.slice(1), fallback, ...(turned && { direction: 'rtl' }) };
   put('languages/languages.json', written({ ...languages, [tag]: entry }));
+  put(`languages/${tag}/terms.md`, `# Terms: ${entry.name}\n\n| English | ${entry.name} | remark |\n| --- | --- | --- |\n| node | | |\n| replica | | a live copy, not a backup |\n`);
   console.log(`Begun: ${entry.name}. Fill the files in languages/${tag}/; languages/en/ has their English. Check "@plural" in shared.json.`);
 }
 

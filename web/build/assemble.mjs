@@ -21,7 +21,7 @@ import { neighboursOf, stopsOf } from './path.mjs';
 import { heightOnPaper } from './pictures.mjs';
 import { addPreviews } from './previews.mjs';
 import { publicAddress } from './site.mjs';
-import { brotli, BUDGETS, editorSizes, languageSizes, sizes } from './sizes.mjs';
+import { brotli, budgetsWith, editorSizes, languageSizes, sizes } from './sizes.mjs';
 import { fill } from './template.mjs';
 import { termsOf } from './words.mjs';
 import { workbenchFiles, WRITE_A_NODE } from './workbench.mjs';
@@ -153,6 +153,7 @@ for (const sim of sims) {
   );
 }
 
+console.log('    Drawing the pictures of gallery and lessons in every language (about two minutes the first time)');
 await writeSite(sims, { names, minify, buildFolder });
 await addPreviews(join(root, 'dist'), stopsOf(sims), { site, buildFolder });
 
@@ -176,7 +177,7 @@ for (const largest of new Set(minify ? [packed, (id) => packed(id) + packed(late
       inside: { 'the typeface (wasm)': readFileSync(join(root, buildFolder, 'sims/stage/inter.face')) },
       apart: byName({ 'embed.js (host pages)': embed }),
     },
-    BUDGETS,
+    budgetsWith(TRANSLATED.length),
   );
   console.log(table);
   if (!fits) {

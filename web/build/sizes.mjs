@@ -5,6 +5,12 @@ import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 /** The budgets of a page with any sim, in KB after brotli: for its first picture, and for everything that it loads. */
 export const BUDGETS = { first: 110, all: 190 };
 
+/** main.html has its first words in every language, so each translation after the third may add 0.25 KB. */
+export function budgetsWith(translations) {
+  const more = 0.25 * Math.max(0, translations - 3);
+  return { first: BUDGETS.first + more, all: BUDGETS.all + more };
+}
+
 /** What Write a Node may load on top of that, for its editor and its interpreter. */
 const EDITOR_BUDGET = 360;
 
