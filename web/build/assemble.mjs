@@ -135,7 +135,7 @@ for (const sim of sims) {
   const next = neighbours.next ?? stopsOf(sims)[0];
   const onward = { nextAddress: `../${next.id}/main.html`, nextTitle: next.title, nextQuestion: next.question };
   const main = withNames(fill('sim.html', { ...values, ...onward, ...early, ownStyle, page: page(true) }), names);
-  put(`${folder}/main.html`, main);
+  put(`${folder}/main.html`, main.replace(/ *<!--.*?-->\n/g, ''));
   put(
     `${folder}/offline.html`,
     fill('offline.html', {

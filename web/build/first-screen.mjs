@@ -35,7 +35,9 @@ function earlyWords(engine, id) {
     const { news, words, first, controls } = JSON.parse(engine.page());
     const labels = controls.filter(({ id }) => first.includes(id)).flatMap(({ label, valueText = '', optionLabels = [] }) => [label, valueText, ...optionLabels]);
     const editor = id === WRITE_A_NODE ? [tableIn('editor', language).editor] : [];
-    return [tableIn(id, language).title, news, words, ...labels, ...editor, ...Object.values(ownWords(language))];
+    // The caption shows only on paper, under an English picture: its translations are not worth their bytes.
+    const own = { ...ownWords(language), ...(language !== 'en' && { early_still: '' }) };
+    return [tableIn(id, language).title, news, words, ...labels, ...editor, ...Object.values(own)];
   };
   const [english, ...others] = ['en', ...TRANSLATED].map(listIn);
   useLanguage(engine, id, 'en');
