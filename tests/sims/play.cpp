@@ -2,8 +2,9 @@
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
-#include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "chance.hpp"
+#include "has_sentence.hpp"
 #include "random/distributions.hpp"
 
 using namespace microsims;
@@ -105,7 +106,7 @@ void follow_hints(Model& model, const std::vector<ExpectedHint>& expected) {
     const Hint hint = model.hint();
     INFO(hint.text());
     REQUIRE(hint.control == step.control);
-    CHECK_THAT(hint.text(), Catch::Matchers::ContainsSubstring(step.words));
+    CHECK_THAT(hint.text(), HasSentence(step.words, step.values));
     follow(model, hint);
     model.advance(step.wait);
   }

@@ -77,8 +77,10 @@ void follow(microsims::Session& session, const microsims::Hint& hint);
 void follow_next_hint(microsims::Session& session, std::string_view control);
 
 struct ExpectedHint {
-  const char *control, *words;
-  double wait;  // seconds after it was followed
+  const char* control;
+  microsims::Text words;            // a sentence that the hint has
+  double wait;                      // seconds after it was followed
+  microsims::NamedValues values{};  // of the sentence; valid only during the call that lists them
 };
 void follow_hints(microsims::Model& model, const std::vector<ExpectedHint>& expected);
 
