@@ -1,6 +1,7 @@
 // Does what a reader does with a page of a book that has a sim.
 
 import assert from 'node:assert/strict';
+import { json } from '../../web/build/files.mjs';
 import { eventually } from '../engines/wait.mjs';
 
 const simOf = (page) => page.frames().find((frame) => frame.url().includes('/quorum-calculator/main'));
@@ -54,6 +55,7 @@ async function followLinks(page) {
   });
   await eventually('the sim of the lesson', () => shows(lesson, () => window.microsim?.frames > 0));
   await lesson.waitForLoadState();
-  const [beside] = await Promise.all([page.context().waitForEvent('page'), lesson.getByRole('link', { name: 'A node too many is down' }).click()]);
+  const { name } = json('sims/quorum_calculator/about.json').runs.find(({ link }) => link.includes('&w=4&'));
+  const [beside] = await Promise.all([page.context().waitForEvent('page'), lesson.getByRole('link', { name }).click()]);
   await eventually('a famous run with its settings', () => shows(beside, () => window.microsim?.state().w === 4));
 }

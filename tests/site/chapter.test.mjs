@@ -4,6 +4,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { englishOf } from '../../web/build/tables.mjs';
+import { sentence } from '../sentence.mjs';
 import { sims } from './play.mjs';
 
 const text = readFileSync('examples/book/docs/index.md', 'utf8').replace(/\s+/g, ' ');
@@ -38,12 +40,11 @@ const CLAIMS = {
   'Worker A wakes up and writes over what B has written': ({ twoWriters, writes }) =>
     twoWriters && writes.map(({ worker }) => worker).join() === 'b,a',
   'Then it refuses the old one': ({ refused, twoWriters }) => refused === 1 && !twoWriters,
-  'Two shards wait': ({ blocked, nodes }) => blocked === 2 && nodes[1].words === 'committed',
-  'half of the transfer is done': ({ nodes }) =>
-    nodes.map(({ words }) => words).join() === ',committed,aborted,aborted',
+  'Two shards wait': ({ blocked, nodes }) => blocked === 2 && nodes[1].phase === 'committed',
+  'half of the transfer is done': ({ nodes }) => nodes.map(({ phase }) => phase).join() === 'unknown,committed,aborted,aborted',
   'Customers are turned away': ({ broken }) => broken.includes('answeredShare'),
   'the same machine keeps all promises': ({ kept, machines }) => kept && machines.length === 1,
-  'Node 2 gives n2-1 twice': ({ verdict }) => /^Node 2 gave n2-1 .* after its restart/.test(verdict.words),
+  'Node 2 gives n2-1 twice': ({ verdict }) => sentence(englishOf('write-a-node').id_again_after_restart, { node: 2, id: 'n2-1' }).test(verdict.words),
   'With a hundred times as many machines': ({ history, messages, toldNothingNew }) =>
     history.indexOf(1199) === 10 && messages === 10_682 && toldNothingNew === 9484,
 };
@@ -68,7 +69,8 @@ test('the figures in the chapter that no link shows are right', () => {
   shards.press('add-shard');
   shards.advance(5);
   assert.equal(shards.state().moved, 46);
-  assert.match(shards.describe(), /by range: 7 moved/);
+  const texts = englishOf('sharding-strategies');
+  assert.match(shards.describe(), sentence(texts.told_beside, { beside: texts.by_range, others: 7 }));
 
   const gossip = open('gossip-protocol-spread');
   gossip.press('start');

@@ -6,6 +6,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { openEngine, openLink } from '../../web/build/engine.mjs';
 import { imported } from '../../web/build/interpreter.mjs';
+import { englishOf } from '../../web/build/tables.mjs';
+import { sentence } from '../sentence.mjs';
 
 const folder = process.env.MODULE ?? 'build/web/web';
 const engine = await openEngine(readFileSync(join(folder, 'microsims.js'), 'utf8'), readFileSync(join(folder, 'microsims.wasm')));
@@ -100,11 +102,12 @@ for (const [what, [challenge, program], query, kind] of [
 
 test('a number that nobody sent passes, as in Maelstrom, but Run and the search tell of it', () => {
   const [challenge, program] = changed('broadcast', 'solution', 'seen ??= new Set()', 'seen ??= new Set([-1])');
-  for (const button of ['run', 'find']) {
+  const texts = englishOf('write-a-node');
+  for (const [button, outcome] of [['run', texts.passed_with_remark], ['find', texts.solved_with_remark]]) {
     const { verdict } = judged(challenge, program, '', button);
     assert.deepEqual([verdict.ok, verdict.remarks.map(({ kind }) => kind)], [true, ['invented-message']]);
     engine.advance(60);
-    assert.match(engine.describe(), /with a remark.*no client had broadcast it/);
+    assert.match(engine.describe(), sentence(`${outcome} ${texts.invented}`, { value: -1 }));
   }
 });
 

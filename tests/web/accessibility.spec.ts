@@ -4,7 +4,11 @@
 
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
 import { advance, button, controls, openHelp, openLinks, openSim, picture, settle, SIMS, state, tabTo, untilReady, widget } from './sim';
+import { fill, sentence } from '../sentence.mjs';
+import texts from '../../sims/quorum_calculator/texts.json';
+import split from '../../sims/split_brain_scenario/texts.json';
 
 const violations = async (page: Page) =>
   (await new AxeBuilder({ page }).setLegacyMode().analyze()).violations.map(({ id, nodes }) => ({
@@ -13,6 +17,8 @@ const violations = async (page: Page) =>
   }));
 
 const SPLIT = '/sims/split-brain-scenario/main.html';
+const price = (dollars: number) => fill(texts.price, { dollars });
+const sentencesIn = (words: string) => words.split(/(?<=[.?!]) /);
 
 SIMS.forEach((id, i) => {
   test(`axe finds nothing in ${id}, during its story and with all Experiments open`, async ({ page }) => {
@@ -31,7 +37,7 @@ SIMS.forEach((id, i) => {
 test('axe finds nothing in the guide, Settings, Messages and the two dialogs', async ({ page }) => {
   await openSim(page, '?guide=1&paused=1');
   await page.getByRole('region', { name: 'Guide' }).waitFor();
-  await button(page, 'Simulate Write').click();
+  await button(page, texts.simulate_write).click();
   for (const name of ['Settings', 'Messages', 'Language, links and picture', 'Help and keys']) {
     await button(page, name).click();
     await settle(page);
@@ -69,7 +75,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 test('every control is there for screen readers, with its name, value and range, and only once', async ({ page }) => {
   await openSim(page, '?paused=1');
   await button(page, 'Settings').click();
-  const w = page.getByRole('slider', { name: 'W (write quorum)' });
+  const w = page.getByRole('slider', { name: texts.w, exact: true });
   await expect(w).toHaveAttribute('min', '1');
   await expect(w).toHaveAttribute('max', '5');
   await expect(w).toHaveValue('3');
@@ -86,7 +92,7 @@ test('every control is there for screen readers, with its name, value and range,
 
 test('values and ranges follow the sim, and the focused element stays the same', async ({ page }) => {
   await openSim(page);
-  const w = page.getByRole('slider', { name: 'W (write quorum)' });
+  const w = page.getByRole('slider', { name: texts.w, exact: true });
   await w.focus();
   await w.evaluate((element) => element.setAttribute('data-same', 'yes'));
   await page.evaluate(() => microsim.set('n', 7));
@@ -113,36 +119,37 @@ async function listen(page: Page): Promise<() => Promise<string[]>> {
 test('a story is announced as it happens, and the words are true at any moment', async ({ page }) => {
   await openSim(page, '?speed=0.25', SPLIT); // what follows within half a second is announced together
   const heard = await listen(page);
-  await page.getByRole('button', { name: 'Partition Network' }).click();
-  await expect(page.locator('#words')).toContainText('The network is split');
-  await expect.poll(heard).toEqual(['Node 2 hears no leader, and waits 10\u00a0s.']);
+  await button(page, split.partition).click();
+  await expect(page.locator('#words')).toContainText(sentence(split.network_split));
+  await expect.poll(heard).toEqual([fill(split.no_longer_hears, { first: 'Node 2' })]);
   await advance(page, 60);
   await expect.poll(heard).toHaveLength(2);
-  expect((await heard())[1]).toContain('Node 2 was elected.');
+  expect((await heard())[1]).toContain(`${fill(split.was_elected, { node: 'Node 2' })}.`);
   // The state's figures are a table, by name and value.
   const figures = page.getByRole('table', { name: 'Figures' });
-  await expect(figures.getByRole('row', { name: 'Most leaders at once' })).toContainText('2 leaders');
+  await expect(figures.getByRole('row', { name: split.most_leaders })).toContainText(`2 ${fill(split.unit_leaders, { count: 2 })}`);
 });
 
-/** What each sim must have said after its first story, from its state. */
-const OUTCOMES: Record<string, (state: any) => string> = {
-  'cap-theorem': () => 'Machine A has paid you $100',
-  'consistency-levels': ({ history }) => `Ann sent Post ${history[0].value}`,
-  'clocks-and-order': () => 'Node 2 has “Mayor resigns”',
-  'coordination-service': ({ writes }) => `The last write came from Worker A, with token ${writes[0].token}`,
-  'consistent-hash-ring': ({ migrated }) => `${migrated} of 10 keys moved`,
-  'gossip-protocol-spread': ({ total }) => `All ${total} knew by round`,
-  'grow-a-database': () => 'All promises are kept',
-  'leader-election': ({ leader }) => `${leader.replace('node-', 'Node ')} leads in term`,
-  'quorum-calculator': ({ latestVersion }) => ` confirmed $${latestVersion + 3}`,
-  'read-replica-load': ({ throughput }) => `${Math.round(throughput)} answers a second`,
-  'replica-repair': () => 'All three albums are the same',
-  'replication-lag': () => 'Your phone says “Saved”',
-  'replication-topology-comparison': ({ panels }) => `the client waited ${Math.round(panels['single-leader'].measured.clientLatencyMs * 10) / 10} ms`,
-  'sharding-strategies': ({ moved }) => `${moved} of 60 rows moved`,
-  'split-brain-scenario': ({ leaders }) => `${leaders[1].replace('node-', 'Node ')} was elected`,
-  'two-phase-commit': () => 'All accounts have changed',
-  'write-a-node': () => 'This run passed',
+/** What each sim must have said after its first story, from its texts and its state. */
+const OUTCOMES: Record<string, (texts: any, state: any) => RegExp> = {
+  'cap-theorem': (t) => sentence(t.written, { client: 'A', amount: fill(t.money, { amount: 100 }) }),
+  'consistency-levels': (t, { history }) => sentence(t.event_posted, { name: t.ann, post: fill(t.post, { number: history[0].value }) }),
+  'clocks-and-order': (t) => sentence(t.heard, { node: 'Node 2', headlines: fill(t.in_quotes, { headline: t.headline_1 }) }),
+  'coordination-service': (t, { writes }) => sentence(t.last_write, { worker: fill(t.worker_name, { letter: 'A' }), token: writes[0].token }),
+  'consistent-hash-ring': (t, { migrated }) => sentence(t.few_joined, { count: migrated, all: 10 }),
+  'gossip-protocol-spread': (t, { total }) => sentence(t.went_on, { live: total }),
+  'grow-a-database': (t) => sentence(t.all_kept),
+  'leader-election': (t, { leader }) => sentence(t.elected_in_term, { node: leader.replace('node-', 'Node ') }),
+  'quorum-calculator': (t, { latestVersion }) => // an announcement may have room for only one of the two
+    new RegExp([t.write_acknowledged, t.written_some].map((each) => sentence(each, { price: price(latestVersion + 3) }).source).join('|')),
+  'read-replica-load': (t, { throughput }) => sentence(t.event_measured, { rate: Math.round(throughput) }),
+  'replica-repair': (t) => sentence(t.all_agree),
+  'replication-lag': (t) => sentence(t.is_saved),
+  'replication-topology-comparison': (t, { panels }) => sentence(t.told_waited, { ms: Math.round(panels['single-leader'].measured.clientLatencyMs * 10) / 10 }),
+  'sharding-strategies': (t, { moved }) => sentence(t.rows_moved, { moved, rows: 60 }),
+  'split-brain-scenario': (t, { leaders }) => sentence(t.was_elected, { node: leaders[1].replace('node-', 'Node ') }),
+  'two-phase-commit': (t) => sentence(t.all_have_changed),
+  'write-a-node': (t) => sentence(t.passed),
 };
 
 test('every sim announces each action and its result: once, briefly and correctly', async ({ context }) => {
@@ -157,15 +164,16 @@ test('every sim announces each action and its result: once, briefly and correctl
       await button(page, label).press('Enter');
       await expect.poll(async () => (await heard()).length, id).toBeGreaterThan(0);
       await page.evaluate(() => microsim.advance(100));
-      const outcome = OUTCOMES[id]?.(await page.evaluate(() => microsim.state())) ?? '';
-      await expect.poll(async () => (await heard()).join(' '), id).toContain(outcome);
+      const own = JSON.parse(readFileSync(`${__dirname}/../../sims/${id.replaceAll('-', '_')}/texts.json`, 'utf8'));
+      const outcome = OUTCOMES[id]?.(own, await page.evaluate(() => microsim.state())) ?? /./;
+      await expect.poll(async () => (await heard()).join(' '), id).toMatch(outcome);
       await page.waitForTimeout(1000); // nothing more follows
       const all = await heard();
       expect(all.length, all.join('\n')).toBeLessThanOrEqual(3);
       for (const words of all) expect(words.length, words).toBeLessThanOrEqual(200);
       // The next step may be the same one again, after other announcements.
-      const news = all.map((words) => words.replace(/ (Press|[^.]+: press) [^.]+\.$/, ''));
-      const sentences = news.join(' ').split(/(?<=[.?!]) /);
+      const step = sentencesIn(await page.evaluate(() => microsim.hint().words)).at(-1)!;
+      const sentences = sentencesIn(all.map((words) => words.replace(` ${step}`, '')).join(' '));
       expect(new Set(sentences).size, `${id} repeats itself: ${all.join(' ')}`).toBe(sentences.length);
       await page.close();
     }),
@@ -182,17 +190,18 @@ test('a dragged slider is announced once, and so are the findings of a study', a
     }
   });
   await expect.poll(heard).toHaveLength(1);
-  expect((await heard())[0]).toContain('W + R = 7');
+  const changed = sentencesIn(texts.told_more).find((each) => each.includes('{sum}'))!;
+  expect((await heard())[0]).toContain(fill(changed, { n: 5, sum: 7 }));
   await page.waitForTimeout(700);
   expect(await heard()).toHaveLength(1);
 
   await openSim(page, '?explore=true', SPLIT);
   const found = await listen(page);
-  await page.getByRole('button', { name: 'Compare All Rules' }).click();
-  await expect.poll(found).toEqual([
-    'Confirmed writes lost: Timeout 1, Raft 0, Bully 1, Fencing 0. ' +
-      'In the table, Raft and Fencing lose no confirmed write. Choose Raft from the list below: a leader without a majority then stands down.',
-  ]);
+  await button(page, split.compare_rules).click();
+  const rules = [split.promotion_timeout, split.promotion_majority, split.promotion_bully, split.promotion_fencing];
+  const losses = [1, 0, 1, 0].map((count, i) => fill(split.losses_in_list, { rule: rules[i]!, count })).join(', ');
+  const safe = fill(split.rules_safe, { rules: `${rules[1]} and ${rules[3]}`, count: 2 });
+  await expect.poll(found).toEqual([`${fill(split.compared, { losses })}. ${safe} ${split.choose_raft}`]);
 });
 
 test('a new user learns what the sim is, what it shows, what can be done and what to try', async ({ page }) => {
@@ -201,10 +210,10 @@ test('a new user learns what the sim is, what it shows, what can be done and wha
   const words = await page.evaluate(() => microsim.describe());
   const about = (await page.locator('meta[name=description]').getAttribute('content'))!;
   await expect(summary.getByRole('paragraph')).toHaveText([about, words]);
-  await expect(page.locator('#sentence')).toContainText('Press Simulate Write');
-  await expect(page.getByRole('img', { name: 'Quorum Calculator' })).toHaveAccessibleDescription(words);
+  await expect(page.locator('#sentence')).toContainText(sentence(texts.press_write));
+  await expect(page.getByRole('img', { name: texts.title, exact: true })).toHaveAccessibleDescription(words);
   await expect(page.getByRole('main')).toHaveCount(1);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quorum Calculator');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(texts.title);
   await expect(page.getByRole('group', { name: 'Controls' }).getByRole('slider')).toHaveCount(3);
 });
 
@@ -213,12 +222,15 @@ const centreOf = async (locator: Locator) => {
   return { x: x + width / 2, y: y + height / 2 };
 };
 
+const downBox = (page: Page, number: number) => page.getByRole('checkbox', { name: fill(texts.node_is_down, { node: `Node ${number}` }) });
+const tip = (number: number) => fill(texts.take_down, { node: `Node ${number}`, version: 1, price: price(4) });
+
 test('the keyboard can stop the nodes that a mouse can stop, and show their tooltips', async ({ page }) => {
   await openSim(page);
-  const node = page.getByRole('checkbox', { name: 'Node 3 is down' });
+  const node = downBox(page, 3);
   const { x, y } = await centreOf(node);
   await tabTo(page, node);
-  await expect(node).toHaveAccessibleDescription(/^Node 3: version 1/);
+  await expect(node).toHaveAccessibleDescription(tip(3));
   await page.keyboard.press('Space');
   expect((await state(page)).nodes[2]).toMatchObject({ down: true });
   await page.mouse.click(x, y); // the native control lies over the node
@@ -227,26 +239,26 @@ test('the keyboard can stop the nodes that a mouse can stop, and show their tool
 
   const details = page.getByRole('slider', { name: 'Details of the picture' });
   await details.focus();
-  await expect(details).toHaveAttribute('aria-valuetext', /^Node 1: version 1/);
+  await expect(details).toHaveAttribute('aria-valuetext', tip(1));
   await page.keyboard.press('ArrowRight');
-  await expect(details).toHaveAttribute('aria-valuetext', /^Node 2: version 1/);
+  await expect(details).toHaveAttribute('aria-valuetext', tip(2));
   const there = await centreOf(details);
-  expect(Math.abs(there.x - (await centreOf(page.getByRole('checkbox', { name: 'Node 2 is down' }))).x)).toBeLessThan(12);
-  await expect(page.getByRole('tooltip')).toHaveText(/^Node 2: version 1/);
+  expect(Math.abs(there.x - (await centreOf(downBox(page, 2))).x)).toBeLessThan(12);
+  await expect(page.getByRole('tooltip')).toHaveText(tip(2));
   await page.keyboard.press('Escape');
   await expect(page.getByRole('tooltip')).toBeHidden();
   await page.keyboard.press('ArrowRight');
-  await expect(page.getByRole('tooltip')).toHaveText(/^Node 3: version 1/);
-  await page.getByRole('slider', { name: /^W/ }).focus();
+  await expect(page.getByRole('tooltip')).toHaveText(tip(3));
+  await widget(page, 'w').getByRole('slider').focus();
   await expect(page.getByRole('tooltip')).toBeHidden();
 });
 
 test('a notice does not hide the part of the scene that has the focus', async ({ page }) => {
   await openSim(page, '?w=9');
   await expect(page.locator('.notice')).toBeVisible();
-  await tabTo(page, page.getByRole('checkbox', { name: 'Node 1 is down' }));
+  await tabTo(page, downBox(page, 1));
   await expect(page.locator('.notices')).toHaveCSS('opacity', '0');
-  await tabTo(page, button(page, 'Simulate Write'));
+  await tabTo(page, button(page, texts.simulate_write));
   await expect(page.locator('.notices')).toHaveCSS('opacity', '1');
 });
 
@@ -254,7 +266,7 @@ for (const query of ['?paused=1', '?paused=1&renderer=none']) {
   test(`a screen reader user can restart the clock that ${query} has stopped`, async ({ page }) => {
     await openSim(page, query, SPLIT);
     const heard = await listen(page);
-    await page.getByRole('button', { name: 'Partition Network' }).focus();
+    await button(page, split.partition).focus();
     await page.keyboard.press('Enter');
     await expect.poll(heard).toEqual([expect.stringContaining('Play')]);
     expect(await page.evaluate(() => microsim.now)).toBe(0);
@@ -294,11 +306,11 @@ test('a person can switch from the picture to words, keeps the chosen speed, and
   await button(page, 'Experiments').click();
   await page.locator('#experiments').getByRole('button').first().click();
   await expect(page.locator('#experiments .control').first()).toBeVisible();
-  await page.getByRole('button', { name: 'Simulate Write' }).click();
-  await page.getByRole('button', { name: 'Simulate Stale Read' }).click();
-  await expect(page.locator('#words')).toContainText('it missed every written node');
-  await page.getByRole('checkbox', { name: 'Node 2 is down' }).check();
-  await expect(page.locator('#words')).toContainText('1 of the replicas is down.');
+  await button(page, texts.simulate_write).click();
+  await button(page, texts.simulate_stale_read).click();
+  await expect(page.locator('#words')).toContainText(sentence(texts.told_read_stale));
+  await downBox(page, 2).check();
+  await expect(page.locator('#words')).toContainText(fill(texts.replicas_down, { down: 1 }));
   await openLinks(page);
   await page.getByRole('link', { name: 'The same with its picture' }).click();
   await expect(page.locator('#canvas')).toBeVisible();

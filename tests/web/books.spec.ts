@@ -7,8 +7,8 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, wri
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { settle, SIMS, widget } from './sim';
+import { isDark, ROOT } from './site';
 
-const ROOT = join(__dirname, '../..');
 const BOOK = 'http://book.test';
 
 // In one worker, so that the book is built once. The browser's own theme applies, as frames get it from their
@@ -67,9 +67,6 @@ async function expectFit(frame: Frame, what: string): Promise<void> {
     });
   await expect.poll(rest, what).toEqual([0, 0, 0]);
 }
-
-const isDark = (frame: Frame) =>
-  frame.evaluate(() => Number(/\d+/.exec(getComputedStyle(document.body).backgroundColor)![0]) < 128);
 
 const CHAPTERS = {
   'sharding/': ['sharding-strategies', 'consistent-hash-ring'],

@@ -2,7 +2,7 @@
 
 import { expect, type Frame, type Page } from '@playwright/test';
 import { PNG } from 'pngjs';
-import { LIGHT, openHelp, QUORUM, settle, state } from './sim';
+import { LIGHT, openHelp, QUORUM, settle, state, widget } from './sim';
 import { SCRIPT, simWith, test } from './site';
 
 const SIM = '<micro-sim name="quorum-calculator"></micro-sim>';
@@ -15,7 +15,7 @@ const expectKeys = (page: Page, ...keys: string[]) =>
 test('after a click the keys go to the host page, after Tab they stay', async ({ page, site }) => {
   await site.open(SCRIPT + LISTENING + SIM);
   const frame = await simWith(page);
-  await frame.getByRole('slider', { name: /^W/ }).click(); // in its middle, where the thumb is
+  await widget(frame, 'w').getByRole('slider').click(); // in its middle, where the thumb is
   const keys = ['PageDown', 'PageDown', 'PageUp', 'Escape'];
   for (const key of keys) await page.keyboard.press(key);
   await expectKeys(page, ...keys);

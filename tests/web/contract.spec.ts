@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
-import { button, controls, frames, openHelp, openSim, settle, state } from './sim';
+import { button, controls, frames, openHelp, openSim, pressAndAdvance, settle, state } from './sim';
+import texts from '../../sims/quorum_calculator/texts.json';
 
 test.describe('window.microsim', () => {
   test.beforeEach(({ page }) => openSim(page));
@@ -25,7 +26,7 @@ test.describe('window.microsim', () => {
 
   test('says where a control is, from the corner of the scene, also if it is outside the scene', async ({ page }) => {
     const scene = (await page.locator('#canvas').boundingBox())!;
-    const { x, y, width, height } = (await button(page, 'Simulate Write').boundingBox())!;
+    const { x, y, width, height } = (await button(page, texts.simulate_write).boundingBox())!;
     const { rect } = (await controls(page)).find(({ id }) => id === 'simulate-write')!;
     expect(rect).toEqual([x - scene.x, y - scene.y, width, height].map((length) => expect.closeTo(length)));
   });
@@ -51,10 +52,7 @@ test.describe('window.microsim', () => {
   });
 
   test('advances simulated time at once, until nothing moves', async ({ page }) => {
-    await page.evaluate(() => {
-      microsim.press('simulate-write');
-      microsim.advance(60);
-    });
+    await pressAndAdvance(page, 'simulate-write', 60);
     await settle(page);
     expect(await page.evaluate(() => microsim.now)).toBeGreaterThan(0);
     for (const bad of [-1, NaN, Infinity, '1']) {

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { openHelp, openHost, QUORUM, settle, SITE, state, untilReady } from './sim';
+import { complaints, isDark, type SimElement } from './site';
 
 // A test's own colour scheme would hide the one that a host hands to its frames.
 test.use({ colorScheme: null });
@@ -13,10 +14,7 @@ test.use({ colorScheme: null });
 const SCRIPT = `<script src="${SITE}/sims/shared/embed.js" defer></script>`;
 const PLAIN = `<iframe class="microsim" src="${SITE}${QUORUM}" title="Sim" width="100%" height="300"></iframe>`;
 
-const isDark = async (frame: Frame) => {
-  const colour = await frame.evaluate(() => getComputedStyle(document.body).backgroundColor);
-  return Number(/\d+/.exec(colour)![0]) < 128;
-};
+const simState = (page: Page) => page.locator('micro-sim').evaluate((sim: SimElement) => sim.state);
 /** How much of the content does not fit, and whether the frame has a scrollbar. */
 const lacking = (frame: Frame) =>
   frame.evaluate(() => document.querySelector('main')!.getBoundingClientRect().height - innerHeight);
@@ -47,30 +45,27 @@ test('a plain frame gets its height in a book, with borders, before and after th
 });
 
 test('the attributes of <micro-sim> reach the running sim, and its events and state reach the page', async ({ page }) => {
-  const violations: string[] = [];
-  page.on('console', (message) => message.type() === 'error' && violations.push(message.text()));
-  page.on('pageerror', (error) => violations.push(error.message));
+  const violations = complaints(page);
   const element = '<micro-sim id="quorum" class="wide" name="quorum-calculator" n="5" w="2" seed="7" timeline="0" title="Quorum"></micro-sim>' +
     `<a target="quorum" href="${SITE}${QUORUM}?n=3">with three replicas</a>`;
   // Under the strictest policy.
   const policy = `default-src 'none'; script-src ${SITE}; frame-src ${SITE}; require-trusted-types-for 'script'; trusted-types 'none'`;
   const frame = await openHost(page, `<meta http-equiv="Content-Security-Policy" content="${policy}">${SCRIPT}${element}`);
   const sim = page.locator('micro-sim');
-  const simState = () => sim.evaluate((sim: HTMLElementTagNameMap['micro-sim']) => sim.state);
   expect(await state(frame)).toMatchObject({ n: 5, w: 2 });
   expect(new URL(frame.url()).hash).toBe('#n=5&w=2&seed=7&timeline=0');
-  await expect.poll(simState).toMatchObject({ w: 2 });
+  await expect.poll(() => simState(page)).toMatchObject({ w: 2 });
 
   await sim.evaluate((sim) => {
     sim.addEventListener('change', (event) => (sim.dataset.heard = JSON.stringify((event as CustomEvent).detail.state)));
     sim.setAttribute('w', '4');
     sim.setAttribute('explore', 'true');
   });
-  await expect.poll(simState).toMatchObject({ w: 4 });
+  await expect.poll(() => simState(page)).toMatchObject({ w: 4 });
   await expect(sim).toHaveAttribute('data-heard', /"w":4/);
   await expect.poll(() => lacking(frame)).toBe(0);
   expect(await frame.evaluate(() => microsim.history().length)).toBeGreaterThan(0); // the same run
-  await sim.evaluate((sim: HTMLElementTagNameMap['micro-sim']) => sim.ask({ op: 'press', control: 'simulate-write' }));
+  await sim.evaluate((sim: SimElement) => sim.ask({ op: 'press', control: 'simulate-write' }));
   await expect.poll(async () => (await state(frame)).nodes.some(({ wrote }) => wrote)).toBe(true);
 
   // A link in the text plays in the sim. Right after the page has scrolled, the browser may still send a
@@ -144,17 +139,14 @@ test('in a box that cuts off the rest, the sim scrolls inside', async ({ page })
 });
 
 test('a page builder may set the name later, and a wrong name is reported', async ({ page }) => {
-  const told: string[] = [];
-  page.on('console', (message) => message.type() === 'error' && told.push(message.text()));
+  const told = complaints(page);
   await openHost(page, `${SCRIPT}${PLAIN}`);
   await page.evaluate(() => {
     const sim = document.body.appendChild(document.createElement('micro-sim'));
     sim.setAttribute('n', '3');
     sim.setAttribute('name', 'quorum-calculator');
   });
-  await expect
-    .poll(() => page.locator('micro-sim').evaluate((sim: HTMLElementTagNameMap['micro-sim']) => sim.state))
-    .toMatchObject({ n: 3 });
+  await expect.poll(() => simState(page)).toMatchObject({ n: 3 });
   expect(told).toEqual([]);
   await page.locator('micro-sim').evaluate((sim) => sim.setAttribute('name', 'quorum'));
   await expect.poll(() => told.join()).toMatch(/There is no sim “quorum”. There are .*quorum-calculator, /);
@@ -177,14 +169,10 @@ test('a site that replaces its content without loading a page needs no extra cal
     document.querySelector('#output')!.innerHTML = '<micro-sim name="quorum-calculator" n="3"></micro-sim>';
     document.body.append(Object.assign(document.createElement('script'), { src: `${site}/sims/shared/embed.js` }));
   }, SITE);
-  await expect
-    .poll(() => page.locator('micro-sim').evaluate((sim: HTMLElementTagNameMap['micro-sim']) => sim.state))
-    .toMatchObject({ n: 3 });
+  await expect.poll(() => simState(page)).toMatchObject({ n: 3 });
 });
 
-type Element = HTMLElementTagNameMap['micro-sim'];
 const EMBED = join(__dirname, '../../dist/sims/shared/embed.js');
-const simState = (page: Page) => page.locator('micro-sim').evaluate((sim: Element) => sim.state);
 
 /** Opens a page without a sim to wait for; files that the host's server lacks are not found. */
 async function openPage(page: Page, html: string): Promise<void> {

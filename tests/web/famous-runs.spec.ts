@@ -4,7 +4,9 @@
 import { expect, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { openHelp, openSim, QUORUM, SIMS, untilReady } from './sim';
+import { button, openHelp, openSim, SIMS, untilReady } from './sim';
+import { complaints, ROOT } from './site';
+import texts from '../../sims/quorum_calculator/texts.json';
 
 interface Run {
   name: string;
@@ -15,20 +17,17 @@ interface Run {
 /** Where a link leads, in seconds. */
 const endOf = (link: string): number => Number(new URLSearchParams(link).get('at'));
 
-const ROOT = join(__dirname, '../..');
-
 const runsOf = (id: string): Run[] =>
   (JSON.parse(readFileSync(join(ROOT, 'sims', id.replaceAll('-', '_'), 'about.json'), 'utf8')) as { runs: Run[] }).runs;
+const runWith = (id: string, part: string): Run => runsOf(id).find(({ link }) => link.includes(part))!;
+const STALE = runWith('quorum-calculator', 'simulate-stale-read@0&at=4');
 
 for (const id of SIMS) {
   const runs = runsOf(id);
   const path = `/sims/${id}/main.html`;
 
   test(`the famous runs of ${id} stand in its help, and the last one ends as it does natively`, async ({ page }) => {
-    const warnings: string[] = [];
-    page.on('console', (message) => {
-      if (message.type() === 'warning') warnings.push(message.text());
-    });
+    const warnings = complaints(page, /warning/);
     // Name, link, state and words of each run, and an empty line.
     const golden = readFileSync(join(ROOT, 'tests/golden/runs', `${id}.txt`), 'utf8');
     const parts = golden.trimEnd().split('\n\n').map((part) => part.split('\n'));
@@ -71,9 +70,9 @@ test('a famous run plays as a story, and ends where its link leads', async ({ pa
 });
 
 test('a story is told again by Play, and its sentence can be closed', async ({ page }) => {
-  await openSim(page, '?n=5&w=2&r=2&do=simulate-stale-read@0&at=4&play=1&theme=dark', QUORUM);
+  await openSim(page, `${STALE.link}&play=1&theme=dark`);
   const story = page.getByRole('region', { name: 'Story' });
-  await expect(story.getByRole('status')).toContainText('The stale read: ');
+  await expect(story.getByRole('status')).toContainText(`${STALE.name}: `);
   const now = () => page.evaluate(() => microsim.now);
   expect(await now()).toBeLessThan(4);
   await expect.poll(now, { timeout: 15_000 }).toBe(4);
@@ -87,13 +86,13 @@ test('a story is told again by Play, and its sentence can be closed', async ({ p
 
 test('a stored address of a run that now ends later still has its story', async ({ page }) => {
   await openSim(page, '?refuse=true&seed=1&do=begin@0&at=4&play=1', '/sims/two-phase-commit/main.html');
-  await expect(page.getByRole('region', { name: 'Story' })).toContainText('One says no: ');
+  await expect(page.getByRole('region', { name: 'Story' })).toContainText(`${runWith('two-phase-commit', 'refuse=true').name}: `);
 });
 
 test('in words the sentence of a story stands above what can be done', async ({ page }) => {
-  await openSim(page, '?n=5&w=2&r=2&do=simulate-stale-read@0&at=4&play=1&renderer=none');
+  await openSim(page, `${STALE.link}&play=1&renderer=none`);
   const words = await page.getByRole('region', { name: 'Story' }).boundingBox();
-  expect(words!.y).toBeLessThan((await page.getByRole('button', { name: 'Simulate Write' }).boundingBox())!.y);
+  expect(words!.y).toBeLessThan((await button(page, texts.simulate_write).boundingBox())!.y);
 });
 
 test('what only a story needs is loaded only for one', async ({ page }) => {

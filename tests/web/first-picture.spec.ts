@@ -2,6 +2,8 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import { button, pixels, QUORUM, SIMS, state, untilReady, widget } from './sim';
+import { sentence } from '../sentence.mjs';
+import texts from '../../sims/quorum_calculator/texts.json';
 
 const MODULE = /\.wasm$/;
 const LATER_PARTS = /more\.\w+\.wasm$/;
@@ -41,8 +43,8 @@ test('title and sentence need no script, and buttons come with the first one tha
   const come = await holdBack(page, /\.(js|wasm)$/);
   await page.goto(QUORUM, { waitUntil: 'commit' });
   await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length);
-  await expect(page.getByRole('heading', { name: 'Quorum Calculator' })).toBeVisible();
-  await expect(page.getByText('Press Simulate Write').filter({ visible: true })).toBeVisible();
+  await expect(page.getByRole('heading', { name: texts.title, exact: true })).toBeVisible();
+  await expect(page.getByText(sentence(texts.press_write)).filter({ visible: true })).toBeVisible();
   await expect(page.getByText('is loading…')).toBeVisible();
   expect(await shownControls(page)).toEqual([]);
   come();
@@ -72,12 +74,12 @@ for (const [what, files] of [['the main script', /page\.\w+\.js$/], ['the module
     await begin(page, QUORUM);
     if (files === LATER_PARTS) await pictured(page);
     await widget(page, 'w').getByRole('slider').press('ArrowRight');
-    await button(page, 'Simulate Write').click();
+    await button(page, texts.simulate_write).click();
     come();
     await untilReady(page);
     const done = () => page.evaluate(() => microsim.history().filter(({ kind }) => kind === 'command'));
     expect(await done()).toMatchObject([{ id: 'w', value: 4 }, { id: 'simulate-write' }]);
-    await expect(button(page, 'Simulate Write')).toBeFocused();
+    await expect(button(page, texts.simulate_write)).toBeFocused();
     await page.evaluate(() => microsim.advance(60));
     await widget(page, 'r').getByRole('slider').press('ArrowLeft');
     expect((await done()).slice(2)).toMatchObject([{ id: 'r', value: 2 }]);

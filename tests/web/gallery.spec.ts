@@ -1,19 +1,17 @@
 // The front page, the pages of the concepts, and the way back from a sim.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { openSim, SIMS } from './sim';
+import { openSim, SIMS, untilReady } from './sim';
 import { ROOT } from './site';
+import { sentence } from '../sentence.mjs';
+import incidents from '../../shell-html/incidents.json';
+import texts from '../../sims/quorum_calculator/texts.json';
 
 const PHONE = { width: 390, height: 640 };
 const LAPTOP = { width: 1200, height: 800 };
-
-async function untilPlaying(page: Page): Promise<void> {
-  await page.waitForFunction(() => window.microsim?.ready);
-  await page.evaluate(() => microsim.ready);
-}
 
 for (const viewport of [PHONE, LAPTOP]) {
   for (const colorScheme of ['light', 'dark'] as const) {
@@ -68,12 +66,11 @@ test('a phone shows the whole gallery in four screens, and no scene smaller than
 });
 
 test('each incident plays its famous run', async ({ page }) => {
-  const RUNS = { github: 'GitHub, 21 October 2018', cloudflare: 'Cloudflare, 2 November 2020', comment: 'Saved, gone, and back', rows: 'Hash mod N' };
-  for (const [id, name] of Object.entries(RUNS)) {
+  for (const { id, run } of incidents) {
     await page.goto('/');
     await page.locator(`#${id}`).click();
-    await untilPlaying(page);
-    await expect(page.locator('#story')).toContainText(name);
+    await untilReady(page);
+    await expect(page.locator('#story')).toContainText(run);
     const now = await page.evaluate(() => microsim.now);
     await expect.poll(() => page.evaluate(() => microsim.now)).not.toBe(now);
   }
@@ -89,7 +86,7 @@ test('one press leads from a sim back to the same place in the gallery, also aft
   await expect(question).toBeInViewport();
 
   await question.click();
-  await untilPlaying(page);
+  await untilReady(page);
   await page.evaluate(() => location.assign('main.html?seed=2'));
   await page.waitForURL('**/main.html?seed=2');
   await back.click();
@@ -101,7 +98,7 @@ test('a sim that was opened by its address leads to its lesson, as does its row 
   await page.getByRole('link', { name: 'Back to the lesson plan' }).click();
   await expect(page.getByRole('heading', { name: 'Lesson Plan' })).toBeVisible();
   await page.getByRole('link', { name: 'Home' }).click();
-  await page.getByRole('link', { name: /^Lesson.*Quorum Calculator/ }).click();
+  await page.getByRole('link', { name: new RegExp(`^Lesson.*${sentence(texts.title).source}$`) }).click();
   await expect(page).toHaveURL('/sims/quorum-calculator/index.html');
 });
 
@@ -111,7 +108,7 @@ test('the gallery marks the sims that this browser has played, until a person cl
   await expect(played).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Clear progress' })).toBeHidden();
   await page.locator('#leader-election').click();
-  await untilPlaying(page);
+  await untilReady(page);
   await page.locator('#canvas').click({ position: { x: 5, y: 5 } });
   await page.goBack();
   await expect(page.locator('#leader-election .done')).toBeVisible();

@@ -4,7 +4,11 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import type { Value } from '../../web/microsim';
 import { readGuide } from '../../web/page/guide-file';
-import { advance, controls, openHelp, openSim, SIMS, state } from './sim';
+import { advance, button, controls, openHelp, openSim, SIMS, state } from './sim';
+import about from '../../sims/quorum_calculator/about.json';
+import texts from '../../sims/quorum_calculator/texts.json';
+
+const [FRESH, STALE] = [false, true].map((stale) => about.guide[1]!.predict!.answers!.find(({ is }) => is === stale)!.label) as [string, string];
 
 /** Uses the control that is marked, with the pointer where it stands; a list and a slider are set. */
 async function useMarked(page: Page, id: string, value?: Value): Promise<void> {
@@ -76,26 +80,26 @@ test('a guide asks, waits until it is done, and shows the guess beside what happ
   await expect(next).toBeHidden();
 
   // The person does this step in the sim itself.
-  await page.getByRole('button', { name: 'Simulate Write' }).press('Enter');
-  await page.evaluate(() => microsim.advance(5));
-  await expect(guide.getByRole('status')).toContainText('Three replicas have acknowledged $5, version 2');
+  await button(page, texts.simulate_write).press('Enter');
+  await advance(page, 5);
+  await expect(guide.getByRole('status')).toContainText(about.guide[0]!.then.replaceAll('**', ''));
   await next.click();
   await expect(guide.getByText('Step 2 of 5')).toBeFocused();
 
-  await guide.getByRole('radio', { name: 'It may be the old one' }).check();
+  await guide.getByRole('radio', { name: STALE }).check();
   await guide.getByRole('button', { name: 'Do it for me' }).click();
-  await page.evaluate(() => microsim.advance(5));
-  await expect(guide.getByRole('definition')).toHaveText(['It may be the old one', 'Always the new one']);
+  await advance(page, 5);
+  await expect(guide.getByRole('definition')).toHaveText([STALE, FRESH]);
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 
   for (const step of [3, 4, 5]) {
     await next.click();
     await expect(guide).toContainText(`Step ${step} of 5`);
     await guide.getByRole('button', { name: 'Do it for me' }).click();
-    await page.evaluate(() => microsim.advance(5));
+    await advance(page, 5);
   }
   await guide.getByRole('button', { name: 'Finish' }).click();
-  await expect(guide.getByRole('row').nth(1)).toContainText('Always the new one');
+  await expect(guide.getByRole('row').nth(1)).toContainText(FRESH);
   await guide.getByRole('button', { name: 'Close the guide' }).click();
   await expect(guide).toHaveCount(0);
   expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
@@ -132,18 +136,18 @@ test('when the page is loaded again, the guide and its sim go on where they were
   const guide = page.getByRole('region', { name: 'Guide' });
   const doIt = async () => {
     await guide.getByRole('button', { name: 'Do it for me' }).click();
-    await page.evaluate(() => microsim.advance(5));
+    await advance(page, 5);
   };
   await doIt();
   await guide.getByRole('button', { name: 'Next step' }).click();
-  await guide.getByRole('radio', { name: 'It may be the old one' }).check();
+  await guide.getByRole('radio', { name: STALE }).check();
   await doIt();
-  await expect(guide.getByRole('definition')).toHaveText(['It may be the old one', 'Always the new one']);
+  await expect(guide.getByRole('definition')).toHaveText([STALE, FRESH]);
   const before = await page.evaluate(() => JSON.stringify(microsim.state()));
 
   await page.reload();
   await expect(guide).toContainText('Step 2 of 5');
-  await expect(guide.getByRole('definition')).toHaveText(['It may be the old one', 'Always the new one']);
+  await expect(guide.getByRole('definition')).toHaveText([STALE, FRESH]);
   expect(await page.evaluate(() => JSON.stringify(microsim.state()))).toBe(before);
   await guide.getByRole('button', { name: 'Next step' }).click();
   await doIt();
@@ -168,7 +172,7 @@ test('if the browser stores nothing, a guide that is loaded again begins anew', 
   await openSim(page, '?guide=1');
   const guide = page.getByRole('region', { name: 'Guide' });
   await guide.getByRole('button', { name: 'Do it for me' }).click();
-  await page.evaluate(() => microsim.advance(5));
+  await advance(page, 5);
   await guide.getByRole('button', { name: 'Next step' }).click();
   await page.reload();
   await expect(guide).toContainText('Step 1 of 5');

@@ -1,11 +1,12 @@
 import { expect, test, type Page } from '@playwright/test';
-import { button, controls, frames, FRAME, middleOf, openHost, openSim, settle, state, tabTo } from './sim';
+import { button, controls, frames, FRAME, middleOf, openHost, openSim, settle, state, tabTo, widget } from './sim';
+import texts from '../../sims/quorum_calculator/texts.json';
 
-const slider = (page: Page, name: RegExp) => page.getByRole('slider', { name });
+const slider = (page: Page, name: string) => page.getByRole('slider', { name, exact: true });
 
 test('the specification can be played through by keyboard alone', async ({ page }) => {
   await openSim(page);
-  await tabTo(page, slider(page, /^N/));
+  await tabTo(page, slider(page, texts.n));
   await page.keyboard.press('End');
   expect((await state(page)).n).toBe(7);
   await page.keyboard.press('ArrowLeft');
@@ -13,25 +14,25 @@ test('the specification can be played through by keyboard alone', async ({ page 
   expect((await state(page)).n).toBe(5);
 
   await page.keyboard.press('Tab');
-  await expect(slider(page, /^W/)).toBeFocused();
+  await expect(slider(page, texts.w)).toBeFocused();
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('Tab');
-  await expect(slider(page, /^R/)).toBeFocused();
+  await expect(slider(page, texts.r)).toBeFocused();
   await page.keyboard.press('Home');
   expect(await state(page)).toMatchObject({ n: 5, w: 2, r: 1, consistent: false });
 
   await page.keyboard.press('Tab');
-  await expect(button(page, 'Simulate Write')).toBeFocused();
+  await expect(button(page, texts.simulate_write)).toBeFocused();
   await page.keyboard.press('Space');
   expect((await state(page)).nodes.filter(({ wrote }) => wrote)).toHaveLength(2);
 
   await page.keyboard.press('Tab');
-  await expect(button(page, 'Simulate Read')).toBeFocused();
+  await expect(button(page, texts.simulate_read)).toBeFocused();
   await page.keyboard.press('Enter');
   expect((await state(page)).nodes.filter(({ read }) => read)).toHaveLength(1);
 
   await page.keyboard.press('Tab');
-  await expect(button(page, 'Simulate Stale Read')).toBeFocused();
+  await expect(button(page, texts.simulate_stale_read)).toBeFocused();
   await page.keyboard.press('Enter');
   expect((await state(page)).lastRead).toMatchObject({ stale: true });
 
@@ -44,7 +45,7 @@ test('the specification can be played through by keyboard alone', async ({ page 
 
 test('a click shows no ring, and the next key shows it where the click was', async ({ page }) => {
   await openSim(page);
-  const write = button(page, 'Simulate Write');
+  const write = button(page, texts.simulate_write);
   const ring = () => write.evaluate((element) => getComputedStyle(element).outlineStyle);
   const { x, y } = await middleOf(page, 'simulate-write');
   await page.mouse.click(x, y);
@@ -58,9 +59,9 @@ for (const [scheme, around] of [['light', [255, 255, 255]], ['dark', [15, 23, 31
   test(`the focused control has a ring, which stands out from the ${scheme} page by 3 to 1`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: scheme });
     await openSim(page);
-    await tabTo(page, slider(page, /^W/));
-    await expect(slider(page, /^W/)).toHaveCSS('outline', /solid 3px/);
-    const colour = await slider(page, /^W/).evaluate((e) => getComputedStyle(e).outlineColor);
+    await tabTo(page, slider(page, texts.w));
+    await expect(slider(page, texts.w)).toHaveCSS('outline', /solid 3px/);
+    const colour = await slider(page, texts.w).evaluate((e) => getComputedStyle(e).outlineColor);
     const ring = colour.match(/\d+(\.\d+)?/g)!.slice(0, 3).map(Number);
     expect(contrast(ring, [...around])).toBeGreaterThanOrEqual(3);
   });
@@ -68,7 +69,7 @@ for (const [scheme, around] of [['light', [255, 255, 255]], ['dark', [15, 23, 31
 
 test('a disabled control keeps the focus, says why it is disabled and does nothing', async ({ page }) => {
   await openSim(page);
-  const stale = button(page, 'Simulate Stale Read');
+  const stale = button(page, texts.simulate_stale_read);
   await expect(stale).toBeDisabled();
   const before = await state(page);
   const { why } = (await controls(page)).find(({ id }) => id === 'simulate-stale-read')!;
@@ -86,7 +87,7 @@ test('a disabled control keeps the focus, says why it is disabled and does nothi
 test('at a decisive moment the clock waits for a person who uses the keyboard, however long that takes', async ({ page }) => {
   await openSim(page, '', '/sims/replication-lag/main.html');
   const stands = async () => (await controls(page)).find(({ id }) => id === 'pause')!.value;
-  await tabTo(page, button(page, 'Save Comment'));
+  await tabTo(page, widget(page, 'write').getByRole('button'));
   await page.keyboard.press('Enter');
   await expect.poll(stands, { timeout: 30_000 }).toBe(true);
   await settle(page);
@@ -108,10 +109,10 @@ test('at a decisive moment the clock waits for a person who uses the keyboard, h
 
 test('the question mark opens help while the sim has the focus, Escape closes it and gives the focus back', async ({ page }) => {
   await openSim(page);
-  const dialog = page.getByRole('dialog', { name: 'Quorum Calculator' });
+  const dialog = page.getByRole('dialog', { name: texts.title, exact: true });
   await page.keyboard.press('?');
   await expect(dialog).toBeHidden();
-  const write = button(page, 'Simulate Write');
+  const write = button(page, texts.simulate_write);
   await tabTo(page, write);
   await page.keyboard.press('?');
   await expect(dialog).toBeVisible();
@@ -158,7 +159,7 @@ for (const direction of ['Tab', 'Shift+Tab']) {
       if (await page.locator(to!).evaluate((e) => e === document.activeElement)) break;
     }
     await expect(page.locator(to!)).toBeFocused();
-    expect(seen).toContain('Simulate Write');
+    expect(seen).toContain(texts.simulate_write);
   });
 }
 
@@ -170,7 +171,7 @@ test('keys work right after a click', async ({ page }) => {
   await page.keyboard.press(before > 1 ? 'ArrowLeft' : 'ArrowRight');
   expect((await state(page)).w).not.toBe(before);
   await page.keyboard.press('Tab');
-  await expect(slider(page, /^R/)).toBeFocused();
+  await expect(slider(page, texts.r)).toBeFocused();
 });
 
 test('the browser keeps its own keys while the picture has the focus', async ({ page }) => {

@@ -2,6 +2,8 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import { button, FRAME, frames, openHost, openSim, picture, pixels, settle, SIMS, widget } from './sim';
+import { complaints } from './site';
+import texts from '../../sims/quorum_calculator/texts.json';
 
 type Size = readonly [width: number, height: number];
 
@@ -108,9 +110,7 @@ async function expectPanelsToFit(page: Page, where: string): Promise<void> {
 
 for (const id of SIMS) {
   test(`${id} fits from 320 px on, and the control that the sentence names is in sight`, async ({ page }) => {
-    const complaints: string[] = [];
-    page.on('console', (message) => complaints.push(message.text()));
-    page.on('pageerror', (error) => complaints.push(error.message));
+    const said = complaints(page, /./);
     await openSim(page, '', `/sims/${id}/main.html`);
     const isSpecified = (await page.locator('.specified').count()) > 0;
     const ofEditor = id === 'write-a-node' ? 5 : 0; // Task, Hint, Pieces, Output, Download
@@ -136,7 +136,7 @@ for (const id of SIMS) {
     await resize(page, [640, 800]);
     await expect(page.locator('body')).toHaveCSS('font-size', '32px');
     await expectPanelsToFit(page, 'with text at 200 %');
-    expect(complaints).toEqual([]);
+    expect(said).toEqual([]);
   });
 }
 
@@ -156,7 +156,7 @@ test('in a low frame the scene gives way, not the sentence or the buttons', asyn
 
 test('a browser’s translation reaches every word outside the scene, and stays while the text is the same', async ({ page }) => {
   await openSim(page, '?explore=true&do=simulate-write@0&at=4&paused=1');
-  await expect(page.locator('#happened')).toContainText('Write');
+  await expect(page.locator('#happened')).toContainText(texts.simulate_write);
   // As Chrome does it: each text becomes an element.
   const translated = await page.evaluate(() => {
     const walker = document.createTreeWalker(document.querySelector('.page')!, NodeFilter.SHOW_TEXT);

@@ -4,6 +4,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { cpSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { openSim, QUORUM, SITE, state, untilReady } from './sim';
+import texts from '../../sims/quorum_calculator/texts.json';
 
 const MODULE = /shared\/microsims\.\w+\.wasm/;
 const SCRIPT = /shared\/microsims\.\w+\.js/;
@@ -24,7 +25,7 @@ async function complaint(page: Page, path = QUORUM): Promise<string> {
   const text = await page.locator('.notice').innerText();
   expect(text).not.toMatch(/Aborted|ASSERTIONS|undefined|Error:/);
   await expect(page.locator('.loading')).toHaveCount(0);
-  await expect(page.getByRole('heading', { name: 'Quorum Calculator' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: texts.title, exact: true })).toBeVisible();
   await expect(page.locator('.control:visible, #sentence:visible')).toHaveCount(0);
   expect(count(), 'loads').toBeLessThanOrEqual(2);
   return text;

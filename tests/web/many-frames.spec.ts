@@ -1,13 +1,10 @@
 import { expect, test } from '@playwright/test';
-import { openHost, QUORUM, SIMS, SITE, untilReady } from './sim';
+import { openHost, pressAndAdvance, QUORUM, SIMS, SITE, untilReady } from './sim';
+import { complaints } from './site';
 
 test('all sims work in a page with thirty frames, after one is moved, and after going back and forth', async ({ page }) => {
   test.setTimeout(180_000);
-  const complaints: string[] = [];
-  page.on('pageerror', (error) => complaints.push(String(error)));
-  page.on('console', (message) => {
-    if (message.type() === 'error') complaints.push(message.text());
-  });
+  const errors = complaints(page);
   const sims = Array.from({ length: 30 }, (_, i) => SIMS[i % SIMS.length]);
   const frames = sims.map((id) => `<iframe src="${SITE}/sims/${id}/main.html" width="48%" height="300"></iframe>`);
   await openHost(page, frames.join(''));
@@ -24,10 +21,7 @@ test('all sims work in a page with thirty frames, after one is moved, and after 
   await page.goForward();
   await untilReady(page);
   expect(new URL(page.url()).search).toBe('?seed=3');
-  await page.evaluate(() => {
-    microsim.press('simulate-write');
-    microsim.advance(5);
-  });
+  await pressAndAdvance(page, 'simulate-write', 5);
   expect(await page.evaluate(() => (microsim.state() as { latestVersion: number }).latestVersion)).toBe(2);
-  expect(complaints).toEqual([]);
+  expect(errors).toEqual([]);
 });

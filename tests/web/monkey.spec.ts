@@ -4,6 +4,7 @@
 
 import { expect, test, type Frame, type Page } from '@playwright/test';
 import { openHost, SIMS, SITE } from './sim';
+import { complaints, show } from './site';
 
 const ACTIONS = Number(process.env.ACTIONS ?? 100);
 const SEED = process.env.SEED ?? '7';
@@ -25,12 +26,6 @@ const FAULTS: ((page: Page, frame: Frame) => Promise<unknown>)[] = [
   (page) => page.evaluate(() => (document.querySelector('iframe')!.style.width = '0')),
   (page) => page.evaluate(() => (document.querySelector('iframe')!.style.width = '')),
 ];
-
-const show = (frame: Frame, value: string) =>
-  frame.evaluate((value) => {
-    Object.defineProperty(document, 'visibilityState', { value, configurable: true });
-    document.dispatchEvent(new Event('visibilitychange'));
-  }, value);
 
 interface Watched {
   memoryOfModule: WebAssembly.Memory;
@@ -65,11 +60,7 @@ async function memory(frame: Frame): Promise<{ wasm: number; script: number }> {
 for (const id of SIMS) {
   test(`${id} survives random play without an error`, async ({ page }) => {
     test.setTimeout(60_000 + 100 * ACTIONS);
-    const complaints: string[] = [];
-    page.on('pageerror', (error) => complaints.push(String(error)));
-    page.on('console', (message) => {
-      if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
-    });
+    const said = complaints(page, /error|warning/);
     await page.addInitScript(watchMemory);
     const address = `${SITE}/sims/${id}/main.html?fuzz=${SEED}`;
     const frame = await openHost(page, `<iframe src="${address}" width="100%" height="800"></iframe>`);
@@ -90,7 +81,7 @@ for (const id of SIMS) {
     const words = `${await played()} actions, MB of the module ${early!.wasm} to ${late.wasm}, of scripts ${early!.script.toFixed(1)} to ${late.script.toFixed(1)}`;
     test.info().annotations.push({ type: 'played', description: words });
     if (process.env.ACTIONS) console.log(`${id}: ${words}`);
-    expect(complaints).toEqual([]);
+    expect(said).toEqual([]);
     expect(late.wasm, words).toBeLessThan(64);
     expect(late.script, words).toBeLessThan(early!.script + 3);
   });

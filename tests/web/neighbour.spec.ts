@@ -2,6 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { FRAME, frames, middleOf, openHost, openSim, pixels, settle, state } from './sim';
+import { show } from './site';
 
 const TALL = '<div style="height: 1500px">Text above or below</div>';
 
@@ -62,18 +63,12 @@ test('nothing is drawn while nothing moves, and the page uses hardly any process
 test('a hidden page draws nothing and its clock stops; then it goes on', async ({ page }) => {
   await openSim(page);
   await settle(page);
-  await page.evaluate(() => {
-    Object.defineProperty(document, 'visibilityState', { value: 'hidden', configurable: true });
-    document.dispatchEvent(new Event('visibilitychange'));
-    microsim.press('simulate-write');
-  });
+  await show(page, 'hidden');
+  await page.evaluate(() => microsim.press('simulate-write'));
   const drawn = await frames(page);
   await page.waitForTimeout(500);
   expect(await frames(page)).toBe(drawn);
-  await page.evaluate(() => {
-    Object.defineProperty(document, 'visibilityState', { value: 'visible', configurable: true });
-    document.dispatchEvent(new Event('visibilitychange'));
-  });
+  await show(page, 'visible');
   await expect.poll(() => frames(page)).toBeGreaterThan(drawn + 5);
 });
 

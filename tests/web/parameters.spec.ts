@@ -1,17 +1,19 @@
 import { expect, test, type Page } from '@playwright/test';
 import { button, controls, frames, openHelp, openLinks, openSim, settle, state } from './sim';
+import { complaints } from './site';
+import texts from '../../sims/quorum_calculator/texts.json';
 
 const notice = (page: Page) => page.getByRole('status').filter({ hasText: 'is ignored' });
 
 test('controls are parameters, applied in their own order and not in that of the address', async ({ page }) => {
   await openSim(page, '?w=7&r=6&n=7');
   expect(await state(page)).toMatchObject({ n: 7, w: 7, r: 6 });
-  await expect(page.getByRole('slider', { name: 'W (write quorum)' })).toHaveValue('7');
+  await expect(page.getByRole('slider', { name: texts.w, exact: true })).toHaveValue('7');
   await expect(notice(page)).toHaveCount(0);
 });
 
 test('only an address opens Messages, Experiments or one question at the start', async ({ page }) => {
-  const all = ['Experiments', /How often does a read miss/, /\?/, /\?/, /\?/];
+  const all = ['Experiments', texts.ask_stale, texts.ask_fresh, texts.ask_availability, /step by step/];
   for (const [query, open] of [
     ['explore=true', all],
     ['question=stale', all.slice(0, 2)],
@@ -37,10 +39,7 @@ for (const query of [
   'w=9', 'w=2.5', 'w=', 'w=%20', 'w=NaN', 'w=1e99', 'seed=-1', 'seed=4294967296', 'seed=0x10', 'seed=', `w=${'9'.repeat(9000)}`,
 ]) {
   test(`?${query.slice(0, 40)} is ignored, with a notice that can be closed`, async ({ page }) => {
-    const warnings: string[] = [];
-    page.on('console', (message) => {
-      if (message.type() === 'warning') warnings.push(message.text());
-    });
+    const warnings = complaints(page, /warning/);
     await openSim(page, `?${query}`);
     expect(await state(page)).toMatchObject({ n: 5, w: 3, r: 3 });
     const text = await notice(page).innerText();
@@ -65,8 +64,7 @@ test('a warning says what is allowed, once, and moves nothing', async ({ page })
 });
 
 test('parameters of learning platforms are reported only in the console and in the help', async ({ page }) => {
-  const said: string[] = [];
-  page.on('console', (message) => said.push(message.text()));
+  const said = complaints(page, /./);
   const many = Array.from({ length: 1600 }, (_, i) => `x${i}=${i}`).join('&');
   await openSim(page, `?utm_source=moodle&fbclid=Iw&embed=1&forcedownload=1&v=7&time=1&%F0%9F%92%A5=%3Cimg%3E&n=7&${many}`);
   expect(await state(page)).toMatchObject({ n: 7 });
@@ -115,7 +113,7 @@ test('paused=1 stops the clock until a person starts it', async ({ page }) => {
 test('timeline=0 hides the timeline, and links from the page keep it hidden', async ({ page }) => {
   for (const [query, bars] of [['?paused=1', 1], ['?paused=1&timeline=0', 0]] as const) {
     await openSim(page, query);
-    await expect(page.getByRole('slider', { name: 'Time' })).toHaveCount(bars);
+    await expect(page.getByRole('slider', { name: 'Time', exact: true })).toHaveCount(bars);
   }
   for (const what of ['settings', 'moment'] as const) {
     expect(await page.evaluate((what) => microsim.link(what), what)).toMatch(/&timeline=0$/);

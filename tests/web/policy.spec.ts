@@ -1,22 +1,13 @@
 // Where a sim must work: under a strict policy, in a sandbox, from a disk.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { FRAME, openHelp, openHost, openLinks, openSim, picture, QUORUM, settle, SITE, untilReady } from './sim';
+import { complaints } from './site';
 
 const offlineFile = () =>
   resolve(test.info().config.rootDir, '../../dist', QUORUM.slice(1).replace('main', 'offline'));
-
-/** Collects all errors and warnings of the browser from now on. */
-function complaints(page: Page): string[] {
-  const all: string[] = [];
-  page.on('pageerror', (error) => all.push(error.message));
-  page.on('console', (message) => {
-    if (message.type() === 'error') all.push(message.text());
-  });
-  return all;
-}
 
 test('the server sends the strict policy as a header, and the page keeps it', async ({ page }) => {
   const all = complaints(page);

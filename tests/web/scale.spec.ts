@@ -2,6 +2,8 @@
 
 import { expect, test, type Frame, type Page } from '@playwright/test';
 import { FRAME, openHost, openSim, settle, state } from './sim';
+import { fill } from '../sentence.mjs';
+import texts from '../../sims/quorum_calculator/texts.json';
 
 const heightOf = async (page: Page | Frame, selector: string) => (await page.locator(selector).first().boundingBox())!.height;
 const buttonHeight = (page: Page | Frame) => heightOf(page, '.controls button');
@@ -10,7 +12,7 @@ const buttonHeight = (page: Page | Frame) => heightOf(page, '.controls button');
 async function expectAligned(page: Page): Promise<void> {
   await settle(page);
   const scene = (await page.locator('#canvas').boundingBox())!;
-  const { x, y, width, height } = (await page.getByRole('checkbox', { name: 'Node 5 is down' }).boundingBox())!;
+  const { x, y, width, height } = (await page.getByRole('checkbox', { name: fill(texts.node_is_down, { node: 'Node 5' }) }).boundingBox())!;
   const { rect, value } = await page.evaluate(() => {
     const node = microsim.controls().find(({ id }) => id === 'node-5-down')!;
     return { rect: node.rect!, value: node.value };

@@ -58,3 +58,21 @@ export async function simWith(page: Page, state: Record<string, unknown> = { n: 
   await expect.poll(now, { timeout: 30_000 }).toMatchObject(state);
   return page.frames()[1]!;
 }
+
+/** Collects the page's errors from now on, and its messages of these types in the console. */
+export function complaints(page: Page, types = /error/): string[] {
+  const all: string[] = [];
+  page.on('pageerror', (error) => all.push(error.message));
+  page.on('console', (message) => types.test(message.type()) && all.push(message.text()));
+  return all;
+}
+
+/** Tells a page that its tab was hidden, or is shown again. */
+export const show = (page: Page | Frame, value: DocumentVisibilityState): Promise<void> =>
+  page.evaluate((value) => {
+    Object.defineProperty(document, 'visibilityState', { value, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+  }, value);
+
+export const isDark = (frame: Frame): Promise<boolean> =>
+  frame.evaluate(() => Number(/\d+/.exec(getComputedStyle(document.body).backgroundColor)![0]) < 128);

@@ -2,6 +2,10 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import { button, controls, openHost, openSim, pressAndAdvance, reveal, SITE, untilReady, widget } from './sim';
+import { sentence } from '../sentence.mjs';
+import gossip from '../../sims/gossip_protocol_spread/texts.json';
+import grow from '../../sims/grow_a_database/texts.json';
+import sharding from '../../sims/sharding_strategies/texts.json';
 
 const SHARDING = '/sims/sharding-strategies/main.html';
 
@@ -16,7 +20,7 @@ test('the clock waits for a guess, and the ending has the link to its moment and
   const first = widget(page, await named(page)).getByRole('button');
   await first.press('Enter');
   await expect(betOf(page)).toBeFocused();
-  await expect(page.locator('#sentence')).toContainText('?');
+  await expect(page.locator('#sentence')).toContainText(sentence(sharding.bet_moved));
   expect(await page.evaluate(() => microsim.now)).toBe(0);
 
   await betOf(page).getByRole('button', { name: '12', exact: true }).press('Enter');
@@ -71,13 +75,13 @@ test('Next Challenge asks before it replaces a shop that was built, and Cancel k
   const shop = () => page.evaluate(() => microsim.state());
   const challenge = async () => (await controls(page)).find(({ id }) => id === 'challenge')!.value;
   const question = page.getByRole('alertdialog');
-  await button(page, 'Twice the Customers').click();
+  await button(page, grow.grow).click();
   await rest(page);
   const built = await shop();
   await reveal(page, 'next-challenge');
   const next = widget(page, 'next-challenge').getByRole('button');
   await next.click();
-  await expect(question).toContainText('shop');
+  await expect(question).toContainText(grow.replaces_shop);
   await expect(button(page, 'Cancel')).toBeFocused();
   await button(page, 'Cancel').click();
   await expect(question).toHaveCount(0);
@@ -85,7 +89,7 @@ test('Next Challenge asks before it replaces a shop that was built, and Cancel k
   expect(await shop()).toEqual(built);
 
   await next.click();
-  await question.getByRole('button', { name: 'Next Challenge' }).click();
+  await question.getByRole('button', { name: grow.next_challenge }).click();
   expect(await challenge()).toBe('startup');
   expect(await shop()).not.toEqual(built);
   // Nothing has been built in this one, so nothing is asked.
@@ -100,7 +104,7 @@ test('where a chart pushes Experiments out of sight, the sentence brings a butto
   await pressAndAdvance(page, 'start', 60);
   await page.locator('.slot').getByRole('button', { name: 'Experiments' }).press('Enter');
   await expect(page.locator('#question-rounds')).toBeVisible();
-  await expect(page.locator('.slot').getByRole('slider', { name: 'Nodes' })).toBeFocused();
+  await expect(page.locator('.slot').getByRole('slider', { name: gossip.nodes })).toBeFocused();
 });
 
 test('the slot keeps a list beside the button that follows it', async ({ page }) => {

@@ -1,9 +1,10 @@
 // The run by keyboard and for screen readers: the bar, its events, the other run, what happened.
 
 import { expect, test, type Page } from '@playwright/test';
-import { button, controls, openHelp, openSim, settle, state, tabTo } from './sim';
+import { button, controls, openHelp, openSim, pressAndAdvance, settle, state, tabTo } from './sim';
+import texts from '../../sims/quorum_calculator/texts.json';
 
-const bar = (page: Page) => page.getByRole('slider', { name: 'Time' });
+const bar = (page: Page) => page.getByRole('slider', { name: 'Time', exact: true });
 const now = (page: Page) => page.evaluate(() => microsim.now);
 const end = (page: Page) => page.evaluate(() => microsim.end);
 
@@ -81,7 +82,7 @@ test('the mouse drags the bar to any moment, and a mark says what happened there
   await play(page);
   const { x, y, width, height } = (await bar(page).boundingBox())!;
   await page.mouse.move(x + 4, y + height / 2);
-  await expect(page.getByRole('tooltip')).toContainText('Simulate Write');
+  await expect(page.getByRole('tooltip')).toContainText(texts.simulate_write);
   await page.mouse.down();
   await page.mouse.move(x + width / 2, y + height / 2, { steps: 3 });
   await page.mouse.up();
@@ -90,12 +91,8 @@ test('the mouse drags the bar to any moment, and a mark says what happened there
 });
 
 test('the space bar stops and restarts the clock', async ({ page }) => {
-  await openSim(page);
-  await page.evaluate(() => {
-    microsim.pause();
-    microsim.press('simulate-write');
-    microsim.advance(0.2);
-  });
+  await openSim(page, '?paused=1');
+  await pressAndAdvance(page, 'simulate-write', 0.2);
   await expect(button(page, 'Play')).toBeVisible();
   await tabTo(page, bar(page));
   await page.keyboard.press('Space');
@@ -203,12 +200,8 @@ test('a button of the timeline announces the new moment, the bar does so by its 
 });
 
 test('while time runs, the focused bar does not announce each moment', async ({ page }) => {
-  await openSim(page, '?speed=0.25');
-  await page.evaluate(() => {
-    microsim.pause();
-    microsim.press('simulate-write');
-    microsim.advance(0.1);
-  });
+  await openSim(page, '?speed=0.25&paused=1');
+  await pressAndAdvance(page, 'simulate-write', 0.1);
   await tabTo(page, bar(page));
   await bar(page).evaluate((element) => {
     const changes: string[] = ((window as { changes?: string[] }).changes = []);
@@ -238,7 +231,7 @@ test('the help lists what happened, compares both runs and lists the keys of the
   );
   await expect(dialog.getByRole('heading', { name: 'Keys on the bar of the timeline' })).toBeVisible();
   const both = dialog.getByRole('table').filter({ hasText: 'Other run, at its end' });
-  const row = both.getByRole('row', { name: /Write fault tolerance/i });
+  const row = both.getByRole('row', { name: texts.write_tolerance });
   // N = 7 and W = 3 against N = 5 and W = 3.
   expect(await row.getByRole('cell').allTextContents()).toEqual([
     expect.stringMatching(/^4/), expect.stringMatching(/^2/),

@@ -1,5 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { button, middleOf, openSim, settle, state } from './sim';
+import glossary from '../../sims/glossary.json';
+import texts from '../../sims/quorum_calculator/texts.json';
 
 test.use({ hasTouch: true, viewport: { width: 400, height: 640 } });
 
@@ -24,14 +26,17 @@ test('a tap on a node stops it', async ({ page }) => {
 
 test('a tap on a term of the sentence explains it', async ({ page }) => {
   await openSim(page, '?do=compare-rules@0', '/sims/split-brain-scenario/main.html');
-  await page.locator('#sentence .term', { hasText: 'leader' }).first().tap();
-  await expect(page.getByRole('tooltip')).toContainText('leader: ');
+  const marked = page.locator('#sentence .term').first();
+  const word = await marked.innerText();
+  const { means } = glossary.find(({ term, also }) => [term, ...also].some((form) => form.toLowerCase() === word.toLowerCase()))!;
+  await marked.tap();
+  await expect(page.getByRole('tooltip')).toContainText(`${word}: ${means}`);
 });
 
 test('a tap on a disabled button says why it is disabled', async ({ page }) => {
   await openSim(page);
-  await button(page, 'Simulate Stale Read').tap({ force: true });
-  await expect(page.getByRole('tooltip')).toContainText('W + R');
+  await button(page, texts.simulate_stale_read).tap({ force: true });
+  await expect(page.getByRole('tooltip')).toContainText(texts.no_read_can_miss);
 });
 
 test('a finger drags a slider sideways', async ({ page }) => {

@@ -1,7 +1,8 @@
 // The messages under way while the clock stands still: a list in which each can be disturbed.
 
 import { expect, test, type Page } from '@playwright/test';
-import { button, controls, openSim, picture, settle, tabTo } from './sim';
+import { button, controls, openSim, picture, pressAndAdvance, settle, tabTo } from './sim';
+import { sentence } from '../sentence.mjs';
 
 const list = (page: Page) => page.getByRole('region', { name: 'Messages under way' });
 const underWay = async (page: Page) =>
@@ -9,12 +10,8 @@ const underWay = async (page: Page) =>
 
 /** A write that has been sent and has not arrived. */
 async function stopOnTheWay(page: Page): Promise<void> {
-  await openSim(page);
-  await page.evaluate(() => {
-    microsim.pause();
-    microsim.press('simulate-write');
-    microsim.advance(0.1);
-  });
+  await openSim(page, '?paused=1');
+  await pressAndAdvance(page, 'simulate-write', 0.1);
   await button(page, 'Messages').click();
 }
 
@@ -27,10 +24,9 @@ test('Messages lists them while the clock stands still', async ({ page }) => {
   for (const [i, id] of ids.entries()) {
     const row = list(page).getByRole('listitem').nth(i);
     await expect(row).toContainText(labels[i]!);
+    const begins = new RegExp(`^${sentence(labels[i]!).source}`);
     for (const name of ['Drop', 'Delay', 'Duplicate']) {
-      await expect(row.getByRole('button', { name: `${name} ${id}`, exact: true })).toHaveAccessibleDescription(
-        new RegExp(`^${labels[i]}`),
-      );
+      await expect(row.getByRole('button', { name: `${name} ${id}`, exact: true })).toHaveAccessibleDescription(begins);
     }
   }
   // No control of its own for what the list does.
