@@ -3,7 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../keys.hpp"
-#include "../play.hpp"
+#include "../set_up.hpp"
 #include "clocks_and_order/texts.hpp"
 #include "stage/model/session.hpp"
 
@@ -12,19 +12,17 @@ using namespace play;
 
 namespace {
 
-void write(const Model& sim, const char* node) {
+void write(Model& sim, const char* node, double then_wait = 0) {
   set(sim, "node", node);
   press(sim, "write");
+  if (then_wait > 0) sim.advance(then_wait);
 }
 
 // Node 1 writes, and node 2 after a gap in milliseconds.
 ClocksAndOrder two_writes(double skew, double gap) {
-  ClocksAndOrder sim{1};
-  set(sim, "skew", std::to_string(skew));
-  write(sim, "1");
-  sim.advance(gap * ClocksAndOrder::slow_motion / 1000);
-  write(sim, "2");
-  sim.advance(60);
+  auto sim = model_with<ClocksAndOrder>("skew", std::to_string(skew));
+  write(sim, "1", gap * ClocksAndOrder::slow_motion / 1000);
+  write(sim, "2", 60);
   return sim;
 }
 
@@ -55,13 +53,10 @@ TEST_CASE("Whose Write Came Last: another clock judges the same run", "[clocks-a
 
 TEST_CASE("Whose Write Came Last: a writer with TrueTime waits, and time goes on until it is done",
           "[clocks-and-order]") {
-  ClocksAndOrder sim{1};
-  set(sim, "stamp", "truetime");
-  write(sim, "1");
-  sim.advance(60);
+  auto sim = model_with<ClocksAndOrder>("stamp", "truetime");
+  write(sim, "1", 60);
   CHECK(sim.copies().now() == distributed::simulation::milliseconds(80));
-  write(sim, "2");
-  sim.advance(60);
+  write(sim, "2", 60);
   CHECK(sim.gone().empty());
   CHECK(sim.copies().values(0, Stamp::bounded) == sim.copies().values(1, Stamp::bounded));
   CHECK(sim.copies().values(0, Stamp::bounded)[0] > 1);
@@ -78,14 +73,11 @@ TEST_CASE("Whose Write Came Last: the clock waits for the second writer", "[cloc
 }
 
 TEST_CASE("Whose Write Came Last: a message goes to whom it is sent to", "[clocks-and-order]") {
-  ClocksAndOrder sim{1};
-  set(sim, "tell", "false");
-  write(sim, "1");
-  sim.advance(10);
+  auto sim = model_with<ClocksAndOrder>("tell", "false");
+  write(sim, "1", 10);
   CHECK(sim.copies().known(1).empty());
   set(sim, "to", "2");
-  press(sim, "send");
-  sim.advance(10);
+  press_and_wait(sim, "send", 10);
   CHECK(sim.copies().known(1).size() == 1);
   CHECK(sim.copies().known(2).empty());
 }
@@ -94,8 +86,7 @@ TEST_CASE("Whose Write Came Last: a lost write stays lost after the next one",
           "[clocks-and-order]") {
   ClocksAndOrder sim = two_writes(40, 20);
   const auto lost = sim.gone();
-  write(sim, "1");
-  sim.advance(60);
+  write(sim, "1", 60);
   CHECK(sim.ever_gone(Stamp::wall) == lost);
   CHECK(sim.ever_gone(Stamp::vector).empty());
 }

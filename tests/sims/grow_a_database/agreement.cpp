@@ -3,6 +3,7 @@
 #include "../stage/draw/watched.hpp"
 #include "../wander.hpp"
 #include "grow_a_database/model.hpp"
+#include "grow_a_database/texts.hpp"
 
 using namespace microsims;
 
@@ -17,7 +18,8 @@ TEST_CASE("Grow a Database: requests keep clear of the name in the machine", "[g
       if (!request.words.empty()) continue;
       ++requests;
       for (const auto& name : taken) {
-        if (name.words == "searches") CHECK_FALSE(name.box.shrunk(-3).overlaps(request.box));
+        if (name.words != grow_a_database_texts::short_work_scan.view()) continue;
+        CHECK_FALSE(name.box.shrunk(-3).overlaps(request.box));
       }
     }
   }

@@ -1,12 +1,12 @@
 #include "grow_a_database/model.hpp"
 
-#include <catch2/catch_approx.hpp>
 #include <catch2/catch_test_macros.hpp>
 
 #include "../keys.hpp"
 #include "grow_a_database/texts.hpp"
 
 using namespace microsims;
+namespace texts = grow_a_database_texts;
 
 namespace {
 
@@ -49,7 +49,6 @@ TEST_CASE("Grow a Database: without an index searching takes all, with one the s
 
 TEST_CASE("Grow a Database: money shortens the line for one doubling, an index for free",
           "[grow-a-database]") {
-  namespace texts = grow_a_database_texts;
   const play::ShowKeys keys{*find_sim("grow-a-database")};
   GrowADatabase sim{1};
   CHECK(sim.line().length < 0.25);
@@ -139,7 +138,7 @@ TEST_CASE("Grow a Database: each challenge has a solution, and a wrong one that 
   CHECK(cluster.present().bears > 5 * cluster.database().demand().requests);  // as the lesson says
   apply(cluster, "quorum", "take-back");  // costs the same, and customers see old values
   CHECK_FALSE(kept(cluster));
-  CHECK(cluster.news().words.starts_with(grow_a_database_texts::far_copies.view()));
+  CHECK(cluster.news().words.starts_with(texts::far_copies.view()));
   CHECK(cluster.news().words.find("region") == std::string::npos);  // there is but one
   apply(cluster, "quorum");
   apply(cluster, "shards", "take-back");
@@ -221,7 +220,6 @@ TEST_CASE("Grow a Database: a solution is kept beside the next one", "[grow-a-da
 
 TEST_CASE("Grow a Database: it says what is of no use, what is repaired, and what less money risks",
           "[grow-a-database]") {
-  namespace texts = grow_a_database_texts;
   const play::ShowKeys keys{*find_sim("grow-a-database")};
   GrowADatabase sim{1};
   apply(sim, "quorum");

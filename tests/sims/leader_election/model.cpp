@@ -1,19 +1,24 @@
 #include "leader_election/model.hpp"
 
-#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "../has_sentence.hpp"
 #include "../listener.hpp"
-#include "../play.hpp"
+#include "../set_up.hpp"
+#include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
 
 using namespace microsims;
+namespace texts = leader_election_texts;
 using Catch::Matchers::ContainsSubstring;
 using play::count_events;
 using play::events;
 using play::figure;
+using play::HasSentence;
+using play::model_with;
 using play::press;
+using play::press_and_wait;
 using play::set;
 using play::state;
 
@@ -27,13 +32,13 @@ const Sim sim = play::sim_of_model<LeaderElection>("leader-election");
 
 TEST_CASE("It begins at rest with a leader, for both algorithms and all sizes",
           "[leader-election]") {
-  for (const char* algorithm : {"raft", "bully"}) {
+  for (const auto& [algorithm, leads] :
+       {std::pair{"raft", texts::leader_leads_term}, {"bully", texts::leader_leads}}) {
     for (const char* nodes : {"3", "4", "5", "6", "7"}) {
-      LeaderElection model{1};
-      set(model, "algorithm", algorithm);
+      auto model = model_with<LeaderElection>("algorithm", algorithm);
       set(model, "nodes", nodes);
       CHECK_FALSE(model.moving());
-      CHECK_THAT(model.news().head, ContainsSubstring(" leads"));
+      CHECK_THAT(model.news().head, HasSentence(leads));
       CHECK(model.lanes().size() == model.nodes().size());
       CHECK_THAT(state(model), ContainsSubstring(phrase({"\"algorithm\":\"", algorithm, "\""})));
       CHECK_THAT(state(model), ContainsSubstring(phrase({"\"id\":\"node-", nodes, "\""})));
@@ -44,25 +49,21 @@ TEST_CASE("It begins at rest with a leader, for both algorithms and all sizes",
 TEST_CASE("Four nodes tolerate no more failures than three, and neither half of them elects",
           "[leader-election]") {
   for (const auto& [nodes, spare] : {std::pair{"3", 1}, {"4", 1}, {"5", 2}, {"6", 2}, {"7", 3}}) {
-    LeaderElection model{1};
-    set(model, "nodes", nodes);
-    CHECK_THAT(model.news().words, ContainsSubstring(phrase({"so ", spare, " may fail"})));
+    auto model = model_with<LeaderElection>("nodes", nodes);
+    CHECK_THAT(model.news().words, HasSentence(texts::may_fail, {{"spare", spare}}));
     for (int down = 0; down < spare; ++down) {
-      press(model, "crash-leader");
-      model.advance(long_enough);
+      press_and_wait(model, "crash-leader", long_enough);
       CHECK(model.nodes().leader());
     }
-    press(model, "crash-leader");
-    model.advance(long_enough);
+    press_and_wait(model, "crash-leader", long_enough);
     CHECK_FALSE(model.nodes().leader());
   }
-  LeaderElection model{1};
-  set(model, "nodes", "4");
+  auto model = model_with<LeaderElection>("nodes", "4");
   press(model, "two-sides");
   for (NodeId node = 0; node < 4; ++node) CHECK(model.reached(node) == 2);
   model.advance(long_enough);
   CHECK_FALSE(model.nodes().leader());
-  CHECK(model.news().words == "No 3 of 4 nodes reach each other.");
+  CHECK(model.news().words == fill(texts::no_majority, {{"majority", 3}, {"nodes", 4}}));
 }
 
 TEST_CASE("The main view has the controls of the page contract", "[leader-election]") {
@@ -75,18 +76,16 @@ TEST_CASE("A crash, an election, a write and a restart, told as they happen", "[
   LeaderElection model{1};
   const NodeId old = *model.nodes().leader();
   press(model, "crash-leader");
-  CHECK(model.news().head == "No leader.");
+  CHECK(model.news().head == texts::no_leader.view());
   model.advance(long_enough);
   CHECK_FALSE(model.moving());
   CHECK(count_events(model, "stood") >= 1);
   CHECK(count_events(model, "elected") == 1);
   CHECK(figure(model, "tookMs") > 300);
   CHECK(model.nodes().elections().size() == 1);
-  press(model, "write");
-  model.advance(long_enough);
+  press_and_wait(model, "write", long_enough);
   CHECK(count_events(model, "committed") == 1);
-  press(model, "restart");
-  model.advance(long_enough);
+  press_and_wait(model, "restart", long_enough);
   CHECK(model.nodes().up(old));
   CHECK(model.nodes().raft().log(old) == model.nodes().raft().log(*model.nodes().leader()));
   CHECK(figure(model, "promisesKept") == 1);
@@ -95,34 +94,36 @@ TEST_CASE("A crash, an election, a write and a restart, told as they happen", "[
 TEST_CASE("The hints lead from a crash over a stale candidate and a cut to the other algorithm",
           "[leader-election]") {
   LeaderElection model{1};
-  play::follow_hints(model, {{"crash-leader", "Node 2 leads, and saves", long_enough},
-                             {"stale-candidate", "More than half of the nodes chose", long_enough},
-                             {"two-sides", "lacked a saved order, and lost the vote", 0.1},
-                             {"write", "but reaches too few nodes", long_enough},
-                             {"heal", "what becomes of the red order?", long_enough},
-                             {"algorithm", "Order 3 is gone", 0},
-                             {"two-sides", "under Bully the highest number", long_enough},
-                             {"heal", "2 leaders take orders", long_enough}});
+  play::follow_hints(model,
+                     {{"crash-leader", texts::saves_orders, long_enough, {{"node", "Node 2"}}},
+                      {"stale-candidate", texts::won, long_enough},
+                      {"two-sides", texts::lost_the_vote, 0.1},
+                      {"write", texts::cut_off_leads, long_enough},
+                      {"heal", texts::press_mend_doomed, long_enough},
+                      {"algorithm", texts::write_is_gone, 0, {{"write", 3}}},
+                      {"two-sides", texts::highest_leads, long_enough},
+                      {"heal", texts::bully_has_several, long_enough, {{"count", 2}}}});
   CHECK(model.hint().control.empty());
-  CHECK_THAT(model.prompt(), ContainsSubstring("Bully had two"));
+  CHECK_THAT(model.prompt(), HasSentence(texts::told_to_the_end));
 }
 
 TEST_CASE("Whatever replaces the cluster says so, until something happens in the new one",
           "[leader-election]") {
+  const HasSentence whole{texts::new_cluster}, cut{texts::new_and_cut},
+      leaderless{texts::new_without_leader};
   for (const char* algorithm : {"raft", "bully"}) {
     for (const char* id :
          {"split-vote", "stale-candidate", "flapping-node", "two-sides", "three-sides"}) {
       INFO(algorithm << " " << id);
-      LeaderElection model{1};
-      set(model, "algorithm", algorithm);
-      CHECK_THAT(model.hint().news, !ContainsSubstring("new cluster"));
+      auto model = model_with<LeaderElection>("algorithm", algorithm);
+      CHECK_THAT(model.hint().news, !(whole || cut || leaderless));
       if (!model.controls().find(id)->is_enabled()) continue;
       press(model, id);
-      CHECK_THAT(model.hint().news, ContainsSubstring("A new cluster begins"));
+      CHECK_THAT(model.hint().news, whole || cut || leaderless);
       model.advance(long_enough);
-      CHECK_THAT(model.hint().news, !ContainsSubstring("new cluster"));
+      CHECK_THAT(model.hint().news, !(whole || cut || leaderless));
       set(model, "nodes", "3");
-      CHECK_THAT(model.hint().news, ContainsSubstring("A new cluster begins"));
+      CHECK_THAT(model.hint().news, whole || cut || leaderless);
     }
   }
 }
@@ -146,28 +147,27 @@ TEST_CASE("An election that nobody can win says why", "[leader-election]") {
   for (const char* node : {"node-1", "node-2", "node-3"}) set(model, node, "false");
   model.advance(long_enough);
   CHECK(model.hint().ending);
-  CHECK_THAT(model.hint().news, ContainsSubstring("a leader needs 3 of 5 votes"));
+  CHECK_THAT(model.hint().news, HasSentence(texts::stuck, {{"needed", 3}, {"nodes", 5}}));
 }
 
 TEST_CASE("One broken link ends with the leaders that fell, and with pre-votes none does",
           "[leader-election]") {
   const Hint without = play::open(sim, "?nodes=3&seed=1&do=cut-link=true@0&at=16")->model().hint();
-  CHECK_THAT(without.news, ContainsSubstring("2 healthy leaders fell"));
+  CHECK_THAT(without.news, HasSentence(texts::leaders_fell, {{"count", 2}}));
   CHECK(without.control == "pre-vote");
   const auto with =
       play::open(sim, "?nodes=3&pre-vote=true&seed=1&do=cut-link=true@0,go-on@4.5&at=8");
-  CHECK_THAT(with->model().prompt(), ContainsSubstring("the leader stayed"));
+  CHECK_THAT(with->model().prompt(), HasSentence(texts::leader_stayed));
 }
 
 TEST_CASE("A node that starts again has lost nothing, and that is said",
           "[leader-election][hints]") {
   LeaderElection model{1};
-  press(model, "crash-leader");
-  model.advance(long_enough);
+  press_and_wait(model, "crash-leader", long_enough);
   press(model, "restart");
-  CHECK_THAT(model.prompt(), ContainsSubstring("Node 2 kept its orders"));
+  CHECK_THAT(model.prompt(), HasSentence(texts::kept_its_log, {{"node", "Node 2"}}));
   model.advance(long_enough);
-  CHECK_THAT(model.prompt(), !ContainsSubstring("kept its orders"));
+  CHECK_THAT(model.prompt(), !HasSentence(texts::kept_its_log));
 }
 
 TEST_CASE("A leader that most nodes cannot hear is a moment that waits for a write",
@@ -185,8 +185,7 @@ TEST_CASE("A leader that most nodes cannot hear is a moment that waits for a wri
 
 TEST_CASE("The clock shows the milliseconds of the network", "[leader-election]") {
   LeaderElection model{1};
-  press(model, "crash-leader");
-  model.advance(4.1);
+  press_and_wait(model, "crash-leader", 4.1);
   CHECK(time_text(model.record(), model.now()) == "410\u00a0ms");
 }
 
@@ -197,8 +196,7 @@ TEST_CASE(
   const auto predicted = [&] { return model.price().back().law; };
   set(model, "algorithm", "bully");
   CHECK_FALSE(predicted());
-  press(model, "crash-leader");
-  model.advance(4);
+  press_and_wait(model, "crash-leader", 4);
   CHECK_FALSE(predicted());
   model.advance(long_enough);
   CHECK(predicted() == model.price().back().value);
@@ -207,15 +205,13 @@ TEST_CASE(
 TEST_CASE("A hundred milliseconds of the network take a second", "[leader-election]") {
   LeaderElection model{1};
   const auto before = model.nodes().now();
-  press(model, "crash-leader");
-  model.advance(1);
+  press_and_wait(model, "crash-leader", 1);
   CHECK(model.nodes().now() - before == 100'000);
 }
 
 TEST_CASE("A link that is cut and mended by its number is that between two nodes",
           "[leader-election]") {
-  LeaderElection model{1};
-  set(model, "nodes", "7");
+  auto model = model_with<LeaderElection>("nodes", "7");
   REQUIRE(model.links() == 21);
   for (int link = 1; link <= 21; ++link) {
     const auto [a, b] = LeaderElection::link(link);
@@ -231,50 +227,39 @@ TEST_CASE("A link that is cut and mended by its number is that between two nodes
 
 TEST_CASE("Cut in two, Bully has two leaders and Raft one; an old leader gives up what it wrote",
           "[leader-election]") {
-  LeaderElection bully{1};
-  set(bully, "algorithm", "bully");
-  press(bully, "two-sides");
-  bully.advance(long_enough);
-  CHECK(bully.news().head == "2 leaders.");
+  auto bully = model_with<LeaderElection>("algorithm", "bully");
+  press_and_wait(bully, "two-sides", long_enough);
+  CHECK(bully.news().head == fill(texts::several_leaders, {{"count", 2}}));
   CHECK(bully.news().tone == Tone::bad);
   LeaderElection raft{1};
   press(raft, "two-sides");
   const NodeId old = *raft.nodes().leader();
-  press(raft, "write");
-  raft.advance(long_enough);
+  press_and_wait(raft, "write", long_enough);
   CHECK(raft.nodes().leaders().size() == 1);
   CHECK(raft.news().tone == Tone::good);
-  press(raft, "write");
-  raft.advance(long_enough);
+  press_and_wait(raft, "write", long_enough);
   const std::size_t last = raft.nodes().raft().log(old).size() - 1;
   CHECK(raft.is_doomed(old, last));
-  press(raft, "heal");
-  raft.advance(long_enough);
+  press_and_wait(raft, "heal", long_enough);
   CHECK(count_events(raft, "given-up") == 2);
   CHECK_FALSE(raft.is_doomed(old, last));
-  press(raft, "three-sides");
-  raft.advance(long_enough);
-  CHECK(raft.news().head == "Nobody can be elected.");
+  press_and_wait(raft, "three-sides", long_enough);
+  CHECK(raft.news().head == texts::nobody_electable.view());
 }
 
 TEST_CASE("With Bully the highest leads as soon as it is back, without an election",
           "[leader-election]") {
-  LeaderElection model{1};
-  set(model, "algorithm", "bully");
-  press(model, "crash-leader");
-  model.advance(long_enough);
-  CHECK_THAT(model.news().words, ContainsSubstring("Elected after"));
-  press(model, "restart");
-  model.advance(long_enough);
+  auto model = model_with<LeaderElection>("algorithm", "bully");
+  press_and_wait(model, "crash-leader", long_enough);
+  CHECK_THAT(model.news().words, HasSentence(texts::elected_after_messages));
+  press_and_wait(model, "restart", long_enough);
   CHECK(model.nodes().leader() == model.nodes().size() - 1);
-  CHECK(model.news().words == "It is the highest and took over at once: 4 messages.");
+  CHECK(model.news().words == fill(texts::at_once, {{"count", 4}}));
 }
 
 TEST_CASE("Five nodes with Bully: ten ELECTION, six OK, three COORDINATOR", "[leader-election]") {
-  LeaderElection model{1};
-  set(model, "algorithm", "bully");
-  press(model, "split-vote");
-  model.advance(long_enough);
+  auto model = model_with<LeaderElection>("algorithm", "bully");
+  press_and_wait(model, "split-vote", long_enough);
   const auto facts = model.facts();
   CHECK(figure(model, "electionMessages") == 10);
   CHECK(figure(model, "okMessages") == 6);
@@ -288,8 +273,7 @@ TEST_CASE("Five nodes with Bully: ten ELECTION, six OK, three COORDINATOR", "[le
 
 TEST_CASE("A stale candidate is told to be one, and another is elected", "[leader-election]") {
   LeaderElection model{1};
-  press(model, "stale-candidate");
-  model.advance(1.01);
+  press_and_wait(model, "stale-candidate", 1.01);
   CHECK(events(model).back() == "behind");
   model.advance(long_enough);
   CHECK(count_events(model, "elected") == 1);
@@ -317,8 +301,7 @@ TEST_CASE("A thousand crashes stand beside what was published", "[leader-electio
 }
 
 TEST_CASE("Each node can be stopped and started", "[leader-election]") {
-  LeaderElection model{1};
-  set(model, "nodes", "7");
+  auto model = model_with<LeaderElection>("nodes", "7");
   for (NodeId node = 0; node < 7; ++node) {
     const std::string up = phrase({"node-", node + 1});
     set(model, up, "false");
@@ -338,11 +321,23 @@ TEST_CASE("A screen reader hears once who leads, and of orders as the scene has 
     std::string heard;
     for (const std::string& words : listener.heard) append(heard, {words, "\n"});
     INFO(heard);
-    REQUIRE(heard.find(" leads") != heard.npos);
-    CHECK(heard.find(" leads") == heard.rfind(" leads"));
+    const auto& nodes = play::model_of<LeaderElection>(*session).nodes();
+    int told = 0;
+    // One sentence may begin with another, so each is taken out when it is counted.
+    for (const Text leads : {texts::saves_orders, texts::highest_leads, texts::leader_leads_term,
+                             texts::leader_leads, texts::elected_in_term, texts::elected}) {
+      for (NodeId node = 0; node < nodes.size(); ++node) {
+        const std::string name = node_name(static_cast<int>(node));
+        const std::string words =
+            fill(leads, {{"node", name}, {"leader", name}, {"term", nodes.allegiance(node)}});
+        for (; heard.find(words) != heard.npos; ++told)
+          heard.erase(heard.find(words), words.size());
+      }
+    }
+    CHECK(told == 1);
   }
   LeaderElection model{1};
-  press(model, "write");
-  model.advance(long_enough);
-  CHECK(model.record().marks().back().words == "Node 2 saved order 3");
+  press_and_wait(model, "write", long_enough);
+  CHECK(model.record().marks().back().words ==
+        fill(texts::committed_write, {{"node", "Node 2"}, {"write", 3}}));
 }

@@ -4,27 +4,27 @@
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "../play.hpp"
+#include "../has_sentence.hpp"
+#include "../set_up.hpp"
 #include "queueing/read_replicas_law.hpp"
+#include "read_replica_load/texts.hpp"
 
 using namespace microsims;
 using namespace play;
 using namespace distributed::queueing;
+namespace texts = read_replica_load_texts;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
 using Catch::Matchers::WithinRel;
 
 namespace {
 
-const Sim sim_for_play = play::sim_of_model<ReadReplicaLoad>("read-replica-load");
-
 Fact fact(const ReadReplicaLoad& sim, std::string_view id) {
   return find_fact(sim.facts(), id);
 }
 
-void measure(ReadReplicaLoad& sim) {
-  press(sim, "measure");
-  sim.advance(100);
+void measure(ReadReplicaLoad& sim, double seconds = 100) {
+  press_and_wait(sim, "measure", seconds);
 }
 
 bool has_mark(const ReadReplicaLoad& sim, std::string_view id) {
@@ -54,13 +54,13 @@ TEST_CASE("The world is at rest until load is asked for, and when a minute was m
   ReadReplicaLoad sim{1};
   CHECK_FALSE(sim.moving());
   CHECK_FALSE(fact(sim, "throughput").value);
-  CHECK_THAT(sim.describe(), ContainsSubstring("No load flows yet"));
+  CHECK_THAT(sim.describe(), HasSentence(texts::no_load));
   press(sim, "measure");
   CHECK(sim.moving());
   CHECK(sim.controls().press("measure"));
   sim.advance(30);
   CHECK(sim.moving());
-  CHECK_THAT(sim.describe(), ContainsSubstring("Measured so far: 29"));
+  CHECK_THAT(sim.describe(), HasSentence(texts::measured_so_far, {{"time", "29\u00a0s"}}));
   sim.advance(100);
   CHECK(sim.now() == 61s);
   CHECK_FALSE(sim.moving());
@@ -75,8 +75,7 @@ TEST_CASE("The world is at rest until load is asked for, and when a minute was m
 
 TEST_CASE("Every node does every write, and reads go where they are sent", "[read-replica-load]") {
   for (const char* to : {"leader", "replicas", "all"}) {
-    ReadReplicaLoad sim{2};
-    set(sim, "rate", "3000");
+    auto sim = model_with<ReadReplicaLoad>("rate", "3000", 2);
     set(sim, "read-share", "80");
     set(sim, "reads-go-to", to);
     measure(sim);
@@ -92,8 +91,7 @@ TEST_CASE("Every node does every write, and reads go where they are sent", "[rea
 TEST_CASE("What is measured at random routing is what the laws say", "[read-replica-load]") {
   for (const auto& [rate, share, replicas] :
        {std::tuple{"8000", "90", "3"}, {"10000", "99", "3"}, {"2500", "50", "1"}}) {
-    ReadReplicaLoad sim{3};
-    set(sim, "rate", rate);
+    auto sim = model_with<ReadReplicaLoad>("rate", rate, 3);
     set(sim, "read-share", share);
     set(sim, "replicas", replicas);
     measure(sim);
@@ -109,10 +107,10 @@ TEST_CASE("What is measured at random routing is what the laws say", "[read-repl
 }
 
 TEST_CASE("The capacity for reads is n (mu - w), and no more is served", "[read-replica-load]") {
-  ReadReplicaLoad sim{4};
-  set(sim, "rate", "16000");
+  auto sim = model_with<ReadReplicaLoad>("rate", "16000", 4);
   CHECK_THAT(figure(sim, "capacity"), WithinAbs(3 * (4000 - 1600), 1e-6));
-  CHECK_THAT(fact(sim, "capacity").label, ContainsSubstring("(4000\u00a0−\u00a01600)"));
+  CHECK_THAT(fact(sim, "capacity").label,
+             HasSentence(texts::capacity, {{"node", 4000}, {"writes", 1600}}));
   CHECK(fact(sim, "capacity").tone == Tone::bad);
   measure(sim);
   CHECK_THAT(figure(sim, "readThroughput"), WithinRel(7200.0, 0.015));
@@ -121,7 +119,7 @@ TEST_CASE("The capacity for reads is n (mu - w), and no more is served", "[read-
   CHECK_THAT(*fact(sim, "throughput").law, WithinAbs(7200 + 1600, 1e-6));
   CHECK(fact(sim, "throughput").tone == Tone::bad);
   CHECK(has_mark(sim, "refused"));
-  CHECK(sim.hint().news == "The lines were full, and people got errors.");
+  CHECK(sim.hint().news == texts::refused_at_end.view());
   CHECK(sim.hint().control == "rate");  // six replicas would be full, too
   // More writes, less for all: at half writes the replicas have nothing left for reads.
   set(sim, "rate", "12000");
@@ -140,9 +138,9 @@ TEST_CASE("Three replicas handle 2.5 times as much at 90 % reads, 2.94 times at 
   CHECK_THAT(figure(sim, "speedup"), WithinAbs(2.5, 1e-12));
   CHECK(figure(sim, "ceiling") == 10'000);
   CHECK_THAT(sim.limit(), WithinAbs(10, 1e-9));
-  CHECK_THAT(sim.explored(), ContainsSubstring("With ever more replicas: 10 times."));
+  CHECK_THAT(sim.explored(), HasSentence(texts::limit, {{"times", 10}}));
   set(sim, "read-share", "100");
-  CHECK_THAT(sim.explored(), ContainsSubstring("Without writes there is no limit."));
+  CHECK_THAT(sim.explored(), HasSentence(texts::no_limit));
   set(sim, "read-share", "99");
   CHECK_THAT(figure(sim, "speedup"), WithinAbs(3 / 1.02, 1e-12));
   set(sim, "replicas", "5");
@@ -166,39 +164,38 @@ TEST_CASE("Three replicas handle 2.5 times as much at 90 % reads, 2.94 times at 
 TEST_CASE("What is proposed against full lines is what empties them", "[read-replica-load]") {
   const auto proposed = [](const char* rate, const char* share, const char* replicas,
                            const char* readers) {
-    ReadReplicaLoad sim{1};
-    set(sim, "rate", rate);
+    auto sim = model_with<ReadReplicaLoad>("rate", rate);
     set(sim, "read-share", share);
     set(sim, "replicas", replicas);
     set(sim, "reads-go-to", readers);
-    press(sim, "measure");
-    sim.advance(4);
+    measure(sim, 4);
     return sim.hint().text();
   };
   // Writes alone are more than a node can do: neither six replicas nor another reader help.
   for (const char* readers : {"leader", "replicas"}) {
     const std::string words = proposed("8000", "40", "3", readers);
-    CHECK_THAT(words, ContainsSubstring("more replicas are no cure"));
-    CHECK_THAT(words, ContainsSubstring("Set Requests per second to"));
-    CHECK(proposed("8000", "40", "6", readers).ends_with("never the writes."));
+    CHECK_THAT(words, HasSentence(texts::writes_fill));
+    CHECK_THAT(words, HasSentence(texts::set_rate));
+    CHECK(proposed("8000", "40", "6", readers) == fill(texts::writes_too_many, {{"writes", 4800}}));
   }
-  CHECK_THAT(proposed("12000", "90", "3", "replicas"), ContainsSubstring("Set Replicas to 5"));
-  CHECK_THAT(proposed("8000", "90", "3", "leader"), ContainsSubstring("Let reads go to Replicas"));
+  CHECK_THAT(proposed("12000", "90", "3", "replicas"),
+             HasSentence(texts::set_replicas, {{"replicas", 5}}));
+  CHECK_THAT(proposed("8000", "90", "3", "leader"), HasSentence(texts::let_replicas_read));
 }
 
 TEST_CASE("A law is told only where it holds", "[read-replica-load]") {
   ReadReplicaLoad sim{1};
   const auto capacity = [&sim] { return fact(sim, "capacity").label; };
-  CHECK_THAT(capacity(), ContainsSubstring("3\u00a0×\u00a0(4000\u00a0−\u00a0800)"));
+  CHECK(capacity() == fill(texts::capacity, {{"readers", 3}, {"node", 4000}, {"writes", 800}}));
   set(sim, "read-share", "0");
-  CHECK(capacity() == "Reads at most, if all writes were done");
+  CHECK(capacity() == texts::capacity_if.view());
   CHECK(figure(sim, "capacity") == 0);
   // The leader refuses reads and writes alike: more reads are answered than if all were written.
   set(sim, "reads-go-to", "leader");
   set(sim, "rate", "6000");
   set(sim, "read-share", "90");
   measure(sim);
-  CHECK(capacity() == "Reads at most, if all writes were done");
+  CHECK(capacity() == texts::capacity_if.view());
   CHECK(figure(sim, "readThroughput") > figure(sim, "capacity"));
   CHECK_FALSE(fact(sim, "readThroughput").law);
   // Replicas have only those writes that the leader takes.
@@ -211,13 +208,11 @@ TEST_CASE("A law is told only where it holds", "[read-replica-load]") {
 
 TEST_CASE("Nothing is predicted while the line of an overload drains, and that is said",
           "[read-replica-load]") {
-  ReadReplicaLoad sim{1};
-  set(sim, "rate", "12000");
-  press(sim, "measure");
-  sim.advance(10);
+  auto sim = model_with<ReadReplicaLoad>("rate", "12000");
+  measure(sim, 10);
   set(sim, "rate", "9500");
   sim.advance(0.5);
-  CHECK(sim.hint().news == "The old line drains first.");
+  CHECK(sim.hint().news == texts::old_line_drains.view());
   CHECK_FALSE(sim.predicted_busy(1));
   CHECK_FALSE(fact(sim, "meanLatencyMs").law);
   sim.advance(9.5);
@@ -227,8 +222,7 @@ TEST_CASE("Nothing is predicted while the line of an overload drains, and that i
 }
 
 TEST_CASE("Routing that looks at the lines keeps them shorter", "[read-replica-load]") {
-  ReadReplicaLoad sim{6};
-  set(sim, "rate", "9000");
+  auto sim = model_with<ReadReplicaLoad>("rate", "9000", 6);
   CHECK(sim.trials().empty());
   press(sim, "compare-routings");
   CHECK_FALSE(sim.moving());
@@ -239,7 +233,7 @@ TEST_CASE("Routing that looks at the lines keeps them shorter", "[read-replica-l
   CHECK(mean(Routing::least_connections) < mean(Routing::two_choices));
   CHECK(mean(Routing::two_choices) < mean(Routing::round_robin));
   CHECK(mean(Routing::round_robin) < mean(Routing::random));
-  CHECK_THAT(sim.explored(), ContainsSubstring("Best of 2: mean "));
+  CHECK_THAT(sim.explored(), HasSentence(texts::trial_told, {{"routing", texts::best_of_two}}));
   set(sim, "rate", "8000");
   CHECK(sim.trials().empty());
   // The same by a minute of each.
@@ -251,8 +245,7 @@ TEST_CASE("Routing that looks at the lines keeps them shorter", "[read-replica-l
 }
 
 TEST_CASE("One line of reads only is Erlang's, a burst is Kuczura's", "[read-replica-load]") {
-  ReadReplicaLoad sim{7};
-  set(sim, "read-share", "100");
+  auto sim = model_with<ReadReplicaLoad>("read-share", "100", 7);
   set(sim, "routing", "one-queue");
   set(sim, "rate", "9500");
   measure(sim);
@@ -268,11 +261,10 @@ TEST_CASE("One line of reads only is Erlang's, a burst is Kuczura's", "[read-rep
 }
 
 TEST_CASE("One slow replica spoils what is blind to it", "[read-replica-load]") {
-  ReadReplicaLoad sim{8};
-  set(sim, "rate", "5000");
+  auto sim = model_with<ReadReplicaLoad>("rate", "5000", 8);
   set(sim, "slow-replica", "true");
   CHECK_FALSE(fact(sim, "meanLatencyMs").law);
-  CHECK(fact(sim, "capacity").label == "Reads at most, with one slow");
+  CHECK(fact(sim, "capacity").label == texts::capacity_slow.view());
   measure(sim);
   CHECK(sim.test().waiting(1).requests > ReadReplicaLoad::line_limit / 2);
   CHECK(has_mark(sim, "refused"));
@@ -284,23 +276,21 @@ TEST_CASE("One slow replica spoils what is blind to it", "[read-replica-load]") 
 
 TEST_CASE("With retries a burst is followed by a storm that does not end", "[read-replica-load]") {
   ReadReplicaLoad sim{9};
-  press(sim, "burst");
-  sim.advance(100);
+  press_and_wait(sim, "burst", 100);
   CHECK_THAT(figure(sim, "throughput"), WithinRel(8000.0, 0.01));
   CHECK(figure(sim, "failedShare") == 0);
 
   set(sim, "retries", "true");
   measure(sim);
   CHECK(figure(sim, "attemptsPerRequest") == 1);
-  press(sim, "burst");
-  sim.advance(100);
+  press_and_wait(sim, "burst", 100);
   CHECK(has_mark(sim, "storm"));
   CHECK(figure(sim, "throughput") < 4000);
   CHECK(figure(sim, "wastedShare") > 0.5);
   CHECK(figure(sim, "attemptsPerRequest") > 2);
-  CHECK_THAT(sim.describe(), ContainsSubstring("A retry storm"));
+  CHECK_THAT(sim.describe(), HasSentence(texts::was_in_a_storm));
   measure(sim);
-  CHECK_THAT(sim.hint().news, ContainsSubstring("retry storm"));
+  CHECK_THAT(sim.hint().news, HasSentence(texts::storm_at_end));
   CHECK(sim.hint().control == "rate");
   CHECK_FALSE(fact(sim, "throughput").law);
   // It needs less load than it did without one to go.
@@ -315,8 +305,7 @@ TEST_CASE("With retries a burst is followed by a storm that does not end", "[rea
 
 TEST_CASE("Applying that competes with reads makes them the staler the more there are",
           "[read-replica-load]") {
-  ReadReplicaLoad sim{10};
-  set(sim, "applying", "as-one-client");
+  auto sim = model_with<ReadReplicaLoad>("applying", "as-one-client", 10);
   CHECK_FALSE(fact(sim, "staleReads").law);
   double last = 0;
   for (const char* rate : {"4000", "8000", "9500", "12000"}) {
@@ -336,8 +325,7 @@ TEST_CASE("What the next replica brings is guessed first, then told and measured
           "[read-replica-load]") {
   // Replicas share the 90 % of reads, and each does all 10 % of writes.
   const auto speedup = [](int replicas) { return replicas == 0 ? 1 : 1 / (0.9 / replicas + 0.1); };
-  ReadReplicaLoad sim{11};
-  set(sim, "replicas", "0");
+  auto sim = model_with<ReadReplicaLoad>("replicas", "0", 11);
   for (int replica = 1; replica <= 6; ++replica) {
     set(sim, "guess", "50");
     press(sim, "compare-guess");
@@ -350,7 +338,8 @@ TEST_CASE("What the next replica brings is guessed first, then told and measured
   }
   CHECK(sim.controls().press("compare-guess"));
   CHECK_FALSE(sim.moving());
-  CHECK_THAT(sim.explored(), ContainsSubstring("Replica 6 handles more: guessed 50"));
+  CHECK_THAT(sim.explored(),
+             HasSentence(texts::guess_told, {{"number", 6}, {"guessed", percent_text(0.5)}}));
 }
 
 TEST_CASE("The first replica brings nothing if only replicas read, the second 82 %",
@@ -386,12 +375,10 @@ TEST_CASE("Seven machines are guessed before they are seen, and writes then fill
 }
 
 TEST_CASE("Without replicas it is said that the leader reads", "[read-replica-load][hints]") {
-  ReadReplicaLoad sim{1};
-  set(sim, "replicas", "0");
-  CHECK_THAT(sim.hint().news, ContainsSubstring("the leader answers the reads"));
-  press(sim, "measure");
-  sim.advance(10);
-  CHECK_THAT(sim.hint().news, ContainsSubstring("the leader answers the reads"));
+  auto sim = model_with<ReadReplicaLoad>("replicas", "0");
+  CHECK_THAT(sim.hint().news, HasSentence(texts::alone));
+  measure(sim, 10);
+  CHECK_THAT(sim.hint().news, HasSentence(texts::alone));
   // What was measured while requests are refused is not a good end.
   REQUIRE(has_mark(sim, "looked"));
   for (const Mark& mark : sim.record().marks()) CHECK(mark.kind != MarkKind::settled);
@@ -399,8 +386,7 @@ TEST_CASE("Without replicas it is said that the leader reads", "[read-replica-lo
 
 TEST_CASE("The lines of a load that has ended are not shown with other settings",
           "[read-replica-load]") {
-  ReadReplicaLoad sim{1};
-  set(sim, "replicas", "0");
+  auto sim = model_with<ReadReplicaLoad>("replicas", "0");
   measure(sim);
   CHECK(sim.line(0).all() > 400);
   set(sim, "replicas", "6");

@@ -1,21 +1,49 @@
 #include "replication_lag/model.hpp"
 
-#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "../play.hpp"
+#include "../has_sentence.hpp"
+#include "../set_up.hpp"
+#include "replication_lag/texts.hpp"
 #include "stage/model/words.hpp"
 
 using namespace microsims;
 using namespace play;
+namespace texts = replication_lag_texts;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
 
 namespace {
 
 const Sim sim = play::sim_of_model<ReplicationLag>("replication-lag");
+
+std::string replica(int number) {
+  return fill(texts::replica, {{"number", number}});
+}
+
+// The first comment that this client writes, and the last that was there before.
+std::string own_comment() {
+  return fill(texts::your_comment, {{"words", texts::comment_cute}});
+}
+std::string old_comment() {
+  return fill(texts::their_comment, {{"words", texts::comment_name}, {"initial", "B"}});
+}
+
+ReplicationLag opened(std::string_view query) {
+  return model_of<ReplicationLag>(*play::open(sim, query));
+}
+
+News news_in(const Session& session) {
+  return model_of<ReplicationLag>(session).news();
+}
+
+// Until the clock holds or all rests.
+void press_and_watch(Session& session, const char* button) {
+  press(session, button);
+  for (int i = 0; i < 400 && session.running(); ++i) session.tick(0.25);
+}
 
 }  // namespace
 
@@ -62,8 +90,7 @@ TEST_CASE("Each write's life is seen: committed, sent, received, applied, answer
 
 TEST_CASE("Twenty milliseconds of the network take a second", "[replication-lag]") {
   ReplicationLag lag{1};
-  press(lag, "write");
-  lag.advance(1);
+  press_and_wait(lag, "write", 1);
   CHECK(lag.ms(lag.set().now()) == 20);
   CHECK(lag.record().messages().front().due == 250ms);  // 5 ms
 }
@@ -72,10 +99,8 @@ TEST_CASE("What the client waits in each mode is what the law says", "[replicati
   const std::pair<const char*, double> costs[] = {
       {"asynchronous", 10}, {"semi-synchronous", 50}, {"synchronous", 130}};
   for (const auto& [mode, ms] : costs) {
-    ReplicationLag lag{1};
-    play::set(lag, "mode", mode);
-    press(lag, "write");
-    lag.advance(long_enough);
+    auto lag = model_with<ReplicationLag>("mode", mode);
+    press_and_wait(lag, "write", long_enough);
     CHECK(figure(lag, "writeLatency") == ms);
     CHECK(find_fact(lag.facts(), "writeLatency").law == ms);
     CHECK_THAT(state(lag), ContainsSubstring(phrase({"\"mode\":\"", mode, "\""})));
@@ -83,20 +108,21 @@ TEST_CASE("What the client waits in each mode is what the law says", "[replicati
 }
 
 TEST_CASE("Writes that only others have lost are bad news too", "[replication-lag]") {
-  const auto session =
-      play::open(sim, "?rate=120&do=others-write@0,cut-leader=true@5,cut-leader=false@7.15&at=12");
-  CHECK(play::model_of<ReplicationLag>(*session).news().tone == Tone::bad);
-  CHECK(play::model_of<ReplicationLag>(*session).news().words ==
-        play::model_of<ReplicationLag>(*session).losses());
+  const ReplicationLag lag =
+      opened("?rate=120&do=others-write@0,cut-leader=true@5,cut-leader=false@7.15&at=12");
+  CHECK(lag.news().tone == Tone::bad);
+  CHECK(lag.news().words == lag.losses());
 }
 
 TEST_CASE("A read older than what this client wrote is stale and says so", "[replication-lag]") {
-  const auto session = play::open(sim, "?seed=1&do=write@0,read@0.5&at=1");
-  const ReplicationLag& lag = play::model_of<ReplicationLag>(*session);
+  const ReplicationLag lag = opened("?seed=1&do=write@0,read@0.5&at=1");
   CHECK(lag.news().tone == Tone::bad);
-  CHECK(lag.news().head == "Stale read");
-  CHECK(lag.news().words ==
-        "You sent “Cute!” at 0\u00a0ms; Replica 2 sent the page up to “Name?” (B) at 20\u00a0ms");
+  CHECK(lag.news().head == texts::stale_read.view());
+  CHECK(lag.news().words == fill(texts::answered_without, {{"comment", own_comment()},
+                                                           {"sent", ms_text(0)},
+                                                           {"node", replica(2)},
+                                                           {"last", old_comment()},
+                                                           {"time", ms_text(20)}}));
   CHECK_THAT(lag.describe(), ContainsSubstring(lag.news().words));
   CHECK_THAT(
       state(lag),
@@ -106,8 +132,7 @@ TEST_CASE("A read older than what this client wrote is stale and says so", "[rep
 
 TEST_CASE("The answer of a stale read is seen to be one while it is on its way",
           "[replication-lag]") {
-  const auto session = play::open(sim, "?seed=1&do=write@0,read@0.5&at=0.9");
-  const ReplicationLag& lag = play::model_of<ReplicationLag>(*session);
+  const ReplicationLag lag = opened("?seed=1&do=write@0,read@0.5&at=0.9");
   int bad = 0;
   for (const Message& message : lag.record().messages()) bad += lag.is_bad_answer(message);
   CHECK(bad == 1);
@@ -116,21 +141,16 @@ TEST_CASE("The answer of a stale read is seen to be one while it is on its way",
 
 TEST_CASE("A read goes where it is told to, and of the leader it is fresh", "[replication-lag]") {
   for (const char* from : {"leader", "replica-1", "replica-2", "replica-3"}) {
-    ReplicationLag lag{1};
-    play::set(lag, "read-from", from);
-    press(lag, "write");
-    lag.advance(0.5);
-    press(lag, "read");
-    lag.advance(0.6);
+    auto lag = model_with<ReplicationLag>("read-from", from);
+    press_and_wait(lag, "write", 0.5);
+    press_and_wait(lag, "read", 0.6);
     const bool of_leader = std::string_view{from} == "leader";
     CHECK_THAT(state(lag),
                ContainsSubstring(phrase({"\"from\":\"", of_leader ? "leader-1" : from})));
     CHECK(lag.news().tone == (of_leader ? Tone::good : Tone::bad));
   }
-  ReplicationLag lag{1};
-  play::set(lag, "read-from", "any");
-  for (int i = 0; i < 60; ++i) press(lag, "read");
-  lag.advance(long_enough);
+  auto lag = model_with<ReplicationLag>("read-from", "any");
+  for (int i = 0; i < 60; ++i) press_and_wait(lag, "read", long_enough);
   for (const char* node : {"leader-1", "replica-1", "replica-2", "replica-3"}) {
     CHECK_THAT(state(lag), ContainsSubstring(phrase({"\"from\":\"", node})));
   }
@@ -138,46 +158,39 @@ TEST_CASE("A read goes where it is told to, and of the leader it is fresh", "[re
 
 TEST_CASE("Each replica's lag is told in milliseconds and in comments", "[replication-lag]") {
   ReplicationLag lag{1};
-  press(lag, "write");
-  lag.advance(0.5);
-  press(lag, "write");
-  lag.advance(0.75);  // 25 ms
-  CHECK(lag.lag_words(1) == "20\u00a0ms, 2 comments behind");
-  CHECK(lag.lag_words(0) == "leads");
+  press_and_wait(lag, "write", 0.5);
+  press_and_wait(lag, "write", 0.75);  // 25 ms
+  CHECK(lag.lag_words(1) == fill(texts::behind, {{"time", ms_text(20)}, {"count", 2}}));
+  CHECK(lag.lag_words(0) == texts::leads.view());
   lag.advance(long_enough);
-  CHECK(lag.lag_words(1) == "in step now");
+  CHECK(lag.lag_words(1) == texts::in_step.view());
 }
 
 TEST_CASE("After a crash the replica with the least lag leads; lost and diverged writes are listed",
           "[replication-lag]") {
   ReplicationLag lag{1};
-  press(lag, "write");
-  lag.advance(1);
+  press_and_wait(lag, "write", 1);
   press(lag, "crash-leader");
   CHECK_THAT(state(lag), ContainsSubstring(R"("leader":"replica-1")"));
   CHECK_THAT(state(lag), ContainsSubstring(R"("lost":[3],"diverged":[])"));
-  CHECK(lag.news().head == "Your comment is lost");
-  CHECK(lag.losses() == "Called “Saved”, but lost: “Cute!”");
+  CHECK(lag.news().head == texts::write_is_lost.view());
+  CHECK(lag.losses() == fill(texts::confirmed_but_lost, {{"comments", own_comment()}}));
   CHECK(count_events(lag, "promoted") == 1);
   CHECK(count_events(lag, "lost") == 1);
-  press(lag, "write");
-  lag.advance(2);
+  press_and_wait(lag, "write", 2);
   play::set(lag, "leader-1", "true");
   lag.advance(long_enough);
   CHECK_THAT(state(lag), ContainsSubstring(R"("lost":[3],"diverged":[3])"));
-  CHECK(lag.losses() == "Lost, and dropped from a log: “Cute!”");
+  CHECK(lag.losses() == fill(texts::lost_and_diverged, {{"comments", own_comment()}}));
   CHECK_FALSE(lag.moving());
 }
 
 TEST_CASE("With an acknowledgement a crash loses no confirmed write", "[replication-lag]") {
   for (const char* mode : {"semi-synchronous", "synchronous"}) {
     for (int at = 0; at < 60; ++at) {
-      ReplicationLag lag{1};
-      play::set(lag, "mode", mode);
-      press(lag, "write");
-      lag.advance(0.1 * at);
-      press(lag, "crash-leader");
-      lag.advance(long_enough);
+      auto lag = model_with<ReplicationLag>("mode", mode);
+      press_and_wait(lag, "write", 0.1 * at);
+      press_and_wait(lag, "crash-leader", long_enough);
       CHECK(lag.set().lost().empty());
     }
   }
@@ -193,10 +206,9 @@ TEST_CASE("The last node that is up cannot be crashed by the button", "[replicat
 
 TEST_CASE("A semi-synchronous leader waits 10 s for one acknowledgement, then goes on without",
           "[replication-lag]") {
-  const auto session = play::open(sim,
-                                  "?mode=semi-synchronous&seed=1&do=replica-1=false@0,"
-                                  "replica-2=false@0,replica-3=false@0,write@0,write@20&at=30");
-  const ReplicationLag& lag = play::model_of<ReplicationLag>(*session);
+  const ReplicationLag lag = opened(
+      "?mode=semi-synchronous&seed=1&do=replica-1=false@0,"
+      "replica-2=false@0,replica-3=false@0,write@0,write@20&at=30");
   CHECK(lag.set().cluster().writes()[2].latency() == 10'010'000);
   CHECK(lag.set().cluster().writes()[3].latency() == 10'000);
   CHECK_THAT(state(lag), ContainsSubstring("\"degraded\":true"));
@@ -211,8 +223,7 @@ TEST_CASE(
     "One slow replica of three delays a leader that waits for all, not one that waits for one",
     "[replication-lag]") {
   const auto waited = [](const char* settings) {
-    const auto session = play::open(sim, phrase({settings, "&do=write@0&at=40"}));
-    return figure(play::model_of<ReplicationLag>(*session), "writeLatency");
+    return figure(opened(phrase({settings, "&do=write@0&at=40"})), "writeLatency");
   };
   CHECK(waited("?mode=semi-synchronous&far-replica=true") == 50);
   CHECK(waited("?mode=semi-synchronous&far-replica=true&acks=3") == 330);
@@ -228,8 +239,7 @@ TEST_CASE("Others write at their rate for half a second, a burst is ten, then al
   CHECK_FALSE(lag.moving());
   const auto written = lag.set().cluster().writes().size() - 2;
   CHECK_THAT(double(written), WithinAbs(30, 17));
-  press(lag, "burst");
-  lag.advance(300);
+  press_and_wait(lag, "burst", 300);
   CHECK(lag.set().cluster().writes().size() == written + 12);
   CHECK(figure(lag, "furthestMs") == 0);
   // The events are of this client's writes.
@@ -239,8 +249,7 @@ TEST_CASE("Others write at their rate for half a second, a burst is ten, then al
 TEST_CASE("A long transaction blocks what follows it on the replicas", "[replication-lag]") {
   ReplicationLag lag{1};
   press(lag, "long-transaction");
-  press(lag, "write");
-  lag.advance(6);
+  press_and_wait(lag, "write", 6);
   for (NodeId node = 1; node < 4; ++node) {
     CHECK(lag.set().cluster().lag(node) == 0);
     CHECK(lag.set().cluster().unseen(node) == 2);
@@ -251,12 +260,12 @@ TEST_CASE("A long transaction blocks what follows it on the replicas", "[replica
 
 TEST_CASE("A remedy of the client holds in the run too", "[replication-lag]") {
   const auto news = [](const char* remedy) {
-    const auto session =
-        play::open(sim, phrase({"?remedy=", remedy, "&seed=1&do=write@0,read@0.5&at=9"}));
-    return play::model_of<ReplicationLag>(*session).news();
+    return opened(phrase({"?remedy=", remedy, "&seed=1&do=write@0,read@0.5&at=9"})).news();
   };
   CHECK(news("none").tone == Tone::bad);
-  CHECK(news("leader-after-write").words == "Leader sent the page up to “Cute!” at 20\u00a0ms");
+  CHECK(news("leader-after-write").words ==
+        fill(texts::answered,
+             {{"node", texts::leader}, {"last", own_comment()}, {"time", ms_text(20)}}));
   CHECK(news("leader").tone == Tone::good);
   CHECK(news("wait-for-position").tone == Tone::good);
 }
@@ -265,14 +274,14 @@ TEST_CASE("The figures of Experiments stand beside their laws in words", "[repli
   ReplicationLag lag{1};
   CHECK_THAT(lag.explored(), ContainsSubstring("predicted 25\u00a0ms"));
   CHECK_THAT(lag.explored(), ContainsSubstring("writes, predicted 1.2\u00a0writes"));
-  CHECK_THAT(lag.explored(), ContainsSubstring("Mean lag"));
+  CHECK_THAT(lag.explored(), HasSentence(texts::mean_lag));
   play::set(lag, "rate", "120");
-  CHECK_THAT(lag.explored(), !ContainsSubstring("Mean lag"));
+  CHECK_THAT(lag.explored(), !HasSentence(texts::mean_lag));
 }
 
 TEST_CASE("The client, the leader and each replica have a lane", "[replication-lag]") {
   CHECK(play::lane_names(ReplicationLag{1}) ==
-        std::vector<std::string>{"You", "Leader", "Replica 1", "Replica 2", "Replica 3"});
+        std::vector<std::string>{texts::you, texts::leader, replica(1), replica(2), replica(3)});
 }
 
 TEST_CASE("The hints lead to a stale read, a lost write, and to what keeps it",
@@ -300,24 +309,19 @@ TEST_CASE(
     "The clock holds when a write is confirmed that a replica lacks, and when a crash loses it",
     "[replication-lag]") {
   microsims::Session session{sim, 1};
-  const auto write = [&session] {
-    press(session, "write");
-    for (int i = 0; i < 400 && session.running(); ++i) session.tick(0.25);
-  };
-  write();
+  press_and_watch(session, "write");
   CHECK(session.at_moment());
   CHECK(session.now() == 500ms);
   CHECK(session.model().moment() == "written-not-copied");
   CHECK(session.hint().control == "read");
-  press(session, "read");
-  for (int i = 0; i < 400 && session.running(); ++i) session.tick(0.25);
-  CHECK(play::model_of<ReplicationLag>(session).news().head == "Stale read");
-  write();
+  press_and_watch(session, "read");
+  CHECK(news_in(session).head == texts::stale_read.view());
+  press_and_watch(session, "write");
   CHECK(session.at_moment());
   CHECK(session.model().moment() == "only-leader-has-it");
   CHECK(session.hint().control == "crash-leader");
   press(session, "crash-leader");
-  CHECK(play::model_of<ReplicationLag>(session).news().head == "Your comment is lost");
+  CHECK(news_in(session).head == texts::write_is_lost.view());
 }
 
 TEST_CASE("Semi-synchronous, the clock holds while some have the write, and a crash keeps it",
@@ -325,27 +329,24 @@ TEST_CASE("Semi-synchronous, the clock holds while some have the write, and a cr
   microsims::Session session{sim, 1};
   REQUIRE_FALSE(session.set("mode", std::string{"semi-synchronous"}));
   REQUIRE_FALSE(session.set("read-from", std::string{"replica-1"}));
-  press(session, "write");
-  for (int i = 0; i < 400 && session.running(); ++i) session.tick(0.25);
+  press_and_watch(session, "write");
   CHECK(session.at_moment());
   CHECK(session.model().moment() == "some-have-it");
-  CHECK_THAT(play::model_of<ReplicationLag>(session).news().words,
-             ContainsSubstring("3 of 4 machines have it"));
+  CHECK_THAT(news_in(session).words, HasSentence(texts::told_at, {{"copies", 3}, {"all", 4}}));
   press(session, "crash-leader");
   REQUIRE_FALSE(session.advance(long_enough));
   CHECK(play::model_of<ReplicationLag>(session).set().lost().empty());
   // What lies on a node that is down does not count.
-  CHECK_THAT(play::model_of<ReplicationLag>(session).news().words,
-             ContainsSubstring("3 of 4 machines have it"));
+  CHECK_THAT(news_in(session).words, HasSentence(texts::told_at, {{"copies", 3}, {"all", 4}}));
 }
 
 TEST_CASE("While “Saved” travels, that is said", "[replication-lag]") {
   microsims::Session session{sim, 1};
   press(session, "write");
   REQUIRE_FALSE(session.advance(0.1));
-  CHECK(play::model_of<ReplicationLag>(session).news().head == "Not “Saved” yet");
+  CHECK(news_in(session).head == texts::not_confirmed.view());
   REQUIRE_FALSE(session.advance(0.3));
-  CHECK(play::model_of<ReplicationLag>(session).news().head == "“Saved” is on its way to you");
+  CHECK(news_in(session).head == texts::done_comes.view());
 }
 
 TEST_CASE("A read of what was not confirmed yet is not called fresh", "[replication-lag]") {
@@ -355,22 +356,22 @@ TEST_CASE("A read of what was not confirmed yet is not called fresh", "[replicat
     REQUIRE_FALSE(played.advance(std::atof(at)));
     press(played, "read");
     REQUIRE_FALSE(played.advance(0.6));
-    const auto news = play::model_of<ReplicationLag>(played).news();
+    const auto news = news_in(played);
     CHECK(news.tone == Tone::bad);
-    CHECK(news.head == "You reloaded before your phone said “Saved”");
-    CHECK_THAT(news.words, ContainsSubstring("Replica 2 sent the page up to “Name?”"));
+    CHECK(news.head == texts::early_read.view());
+    CHECK_THAT(news.words, HasSentence(texts::answered_without,
+                                       {{"node", replica(2)}, {"last", old_comment()}}));
   }
 }
 
 TEST_CASE("What is lost, and what has diverged, is only named where there is any",
           "[replication-lag]") {
   // Nobody was told of the write that the old leader brings back.
-  const auto session = play::open(sim,
-                                  "?mode=synchronous&seed=1&do=write@0,crash-leader@0.5,"
-                                  "leader-1=true@1&at=20");
-  const ReplicationLag& lag = play::model_of<ReplicationLag>(*session);
+  const ReplicationLag lag = opened(
+      "?mode=synchronous&seed=1&do=write@0,crash-leader@0.5,"
+      "leader-1=true@1&at=20");
   CHECK(lag.set().lost().empty());
-  CHECK(lag.losses() == "Dropped from a log: “Cute!”");
+  CHECK(lag.losses() == fill(texts::diverged, {{"comments", own_comment()}}));
 }
 
 TEST_CASE("Picture, timeline and space-time view have one clock, in slow motion and in time-lapse",
@@ -401,28 +402,24 @@ TEST_CASE("The figures of Experiments follow the settings", "[replication-lag]")
 }
 
 TEST_CASE("A write that nobody answers leaves the page at rest", "[replication-lag]") {
-  ReplicationLag lag{1};
-  play::set(lag, "mode", "synchronous");
+  auto lag = model_with<ReplicationLag>("mode", "synchronous");
   play::set(lag, "replica-3", "false");
-  press(lag, "write");
-  lag.advance(long_enough);
+  press_and_wait(lag, "write", long_enough);
   CHECK_FALSE(lag.moving());
   CHECK_FALSE(find_fact(lag.facts(), "writeLatency").value);
-  CHECK_THAT(lag.prompt(), ContainsSubstring("no comment is called “Saved” without Replica 3"));
+  CHECK_THAT(lag.prompt(), HasSentence(texts::no_write_without, {{"node", replica(3)}}));
   CHECK(lag.hint().control == "replica-3");
 }
 
 TEST_CASE("What a crashed leader had sent is refused, and not called dropped while it has it",
           "[replication-lag]") {
   ReplicationLag lag{1};
-  press(lag, "write");
-  lag.advance(0.6);
-  press(lag, "crash-leader");
-  lag.advance(long_enough);
+  press_and_wait(lag, "write", 0.6);
+  press_and_wait(lag, "crash-leader", long_enough);
   // Replicas 2 and 3 had it for a moment.
   CHECK(lag.set().diverged() == std::vector<std::uint32_t>{3});
-  CHECK(lag.hint().words == "Click Old leader to restart it.");
-  CHECK(lag.losses() == "Called “Saved”, but lost: “Cute!”");
+  CHECK(lag.hint().words == fill(texts::old_leader_has, {{"node", texts::old_leader}}));
+  CHECK(lag.losses() == fill(texts::confirmed_but_lost, {{"comments", own_comment()}}));
   std::string refused;
   for (const Message& message : lag.record().messages()) {
     if (message.fate == Delivery::refused) append(refused, {message.from, "-", message.to, " "});
@@ -432,14 +429,13 @@ TEST_CASE("What a crashed leader had sent is refused, and not called dropped whi
 
 TEST_CASE("A replica that has a write and still has to apply it is not behind",
           "[replication-lag]") {
-  ReplicationLag lag{1};
-  play::set(lag, "mode", "semi-synchronous");
+  auto lag = model_with<ReplicationLag>("mode", "semi-synchronous");
   press(lag, "write");
   for (int i = 0; i < 200; ++i) {
     lag.advance(0.05);
     std::size_t has_it = 1;
     for (NodeId node = 1; node < ReplicationLag::nodes; ++node) {
-      has_it += !lag.lag_words(node).ends_with("behind");
+      has_it += !HasSentence(texts::behind).match(lag.lag_words(node));
     }
     const auto* own = lag.set().last_own();
     if (own->had(0)) CHECK(has_it == own->copies(lag.set().now()));
@@ -447,12 +443,10 @@ TEST_CASE("A replica that has a write and still has to apply it is not behind",
 }
 
 TEST_CASE("Synchronous is proposed once", "[replication-lag][hints]") {
-  ReplicationLag lag{1};
-  play::set(lag, "mode", "synchronous");
+  auto lag = model_with<ReplicationLag>("mode", "synchronous");
   play::set(lag, "mode", "asynchronous");
   for (const char* command : {"write", "crash-leader", "write", "read"}) {
-    press(lag, command);
-    lag.advance(long_enough);
+    press_and_wait(lag, command, long_enough);
   }
   CHECK(lag.hint().control.empty());
   CHECK(lag.hint().ending);
@@ -467,27 +461,23 @@ TEST_CASE("A dropped log entry is sent again", "[replication-lag]") {
 TEST_CASE("The leader is said to wait for replicas only while it does",
           "[replication-lag][hints]") {
   ReplicationLag lag{1};
-  press(lag, "write");
-  lag.advance(0.3);
+  press_and_wait(lag, "write", 0.3);
   CHECK(lag.set().last_own()->acknowledged_at == distributed::simulation::never);
-  CHECK(lag.hint().news == "Your phone waits for the leader’s “Saved”.");
-  ReplicationLag waits{1};
-  play::set(waits, "mode", "synchronous");
-  press(waits, "write");
-  waits.advance(0.3);
-  CHECK(waits.hint().news == "This “Saved” takes longer: 3 replicas must confirm.");
+  CHECK(lag.hint().news == texts::write_goes.view());
+  auto waits = model_with<ReplicationLag>("mode", "synchronous");
+  press_and_wait(waits, "write", 0.3);
+  CHECK(waits.hint().news == fill(texts::write_waits, {{"count", 3}}));
 }
 
 TEST_CASE("An old leader that still has a lost write is not in step", "[replication-lag][hints]") {
   ReplicationLag lag{1};
-  press(lag, "write");
-  lag.advance(0.6);
+  press_and_wait(lag, "write", 0.6);
   press(lag, "crash-leader");
-  CHECK_THAT(lag.hint().news, ContainsSubstring("no copy reached the new leader"));
+  CHECK_THAT(lag.hint().news, HasSentence(texts::lost_though_saved));
   lag.advance(long_enough);
   play::set(lag, "leader-1", "true");
-  CHECK(lag.lag_words(0) == "has 1 lost comment");
+  CHECK(lag.lag_words(0) == fill(texts::has_lost, {{"count", 1}}));
   lag.advance(long_enough);
-  CHECK(lag.lag_words(0) == "in step now");
+  CHECK(lag.lag_words(0) == texts::in_step.view());
   CHECK(lag.hint().control == "mode");
 }

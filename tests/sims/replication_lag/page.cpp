@@ -3,7 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../keys.hpp"
-#include "../play.hpp"
+#include "../set_up.hpp"
 #include "replication_lag/model.hpp"
 #include "replication_lag/texts.hpp"
 
@@ -39,8 +39,7 @@ TEST_CASE("A comment is saved, gone after a reload, and back after the next", "[
   lag.advance(play::long_enough);
   CHECK(count_on_phone(lag, OnPhone::gone) == 1);
   CHECK(play::says(lag.hint().news, replication_lag_texts::has_it_now));
-  play::press(lag, "read");
-  lag.advance(play::long_enough);
+  play::press_and_wait(lag, "read", play::long_enough);
   CHECK(lag.page().status == OnPhone::back);
   CHECK(count_on_phone(lag, OnPhone::there) == 3);
   CHECK(lag.hint().ending);
@@ -52,8 +51,7 @@ TEST_CASE("Visitors see the comments that a cut has lost, and none if the leader
     ReplicationLag lag{1};
     if (waits) play::set(lag, "mode", "semi-synchronous");
     play::set(lag, "rate", "120");
-    play::press(lag, "others-write");
-    lag.advance(5);
+    play::press_and_wait(lag, "others-write", 5);
     play::set(lag, "cut-leader", "true");
     lag.advance(5);
     REQUIRE(lag.shows_visitors());
@@ -66,13 +64,10 @@ TEST_CASE("Visitors see the comments that a cut has lost, and none if the leader
 TEST_CASE("Comments of others that a second reload lacks leave gaps", "[replication-lag]") {
   ReplicationLag lag{1};
   play::set(lag, "read-from", "leader");
-  play::press(lag, "burst");
-  lag.advance(1);
-  play::press(lag, "read");
-  lag.advance(0.6);
+  play::press_and_wait(lag, "burst", 1);
+  play::press_and_wait(lag, "read", 0.6);
   CHECK(count_on_phone(lag, OnPhone::there) == 12);
   play::set(lag, "read-from", "replica-3");
-  play::press(lag, "read");
-  lag.advance(0.6);
+  play::press_and_wait(lag, "read", 0.6);
   CHECK(count_on_phone(lag, OnPhone::gone) == 10);
 }

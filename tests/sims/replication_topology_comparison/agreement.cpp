@@ -2,12 +2,12 @@
 
 #include <regex>
 
-#include "../keys.hpp"
 #include "../wander.hpp"
 #include "replication_topology_comparison/model.hpp"
 #include "stage/model/words.hpp"
 
 using namespace microsims;
+namespace texts = replication_topology_comparison_texts;
 
 TEST_CASE("Events and description name bids as the picture does",
           "[replication-topology-comparison]") {
@@ -22,9 +22,11 @@ TEST_CASE("Events and description name bids as the picture does",
     const auto& bids = sim.clusters().single().writes();
     if (bids.empty() || !bids.back().lost) return;
     ++losses;
-    const std::string lost = "The bid of " + bid_text(bids.back().value) + " was lost";
-    CHECK(std::any_of(marks.begin(), marks.end(),
-                      [&](const Mark& mark) { return mark.words.starts_with(lost); }));
+    const std::string bid = bid_text(bids.back().value);
+    CHECK(std::any_of(marks.begin(), marks.end(), [&](const Mark& mark) {
+      return mark.words == fill(texts::lost_confirmed, {{"bid", bid}}) ||
+             mark.words == fill(texts::lost_unconfirmed, {{"bid", bid}});
+    }));
   });
   CHECK(losses > 0);
 }

@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 
+#include "../has_sentence.hpp"
 #include "played.hpp"
 
 using namespace microsims;
+namespace texts = replication_topology_comparison_texts;
 using Comparison = ReplicationTopologyComparison;
 
 namespace {
@@ -35,7 +37,7 @@ TEST_CASE("Each topology has a client and five nodes as lanes",
           "[replication-topology-comparison]") {
   const auto lanes = play::lane_names(Comparison{1});
   REQUIRE(lanes.size() == 18);
-  CHECK(lanes[6] == "Multi-Leader client");
+  CHECK(lanes[6] == fill(texts::client_lane, {{"topology", texts::topology_multi_leader}}));
   CHECK(lanes[static_cast<std::size_t>(Clusters::lane(Topology::leaderless, 4))] == "Node 5");
   CHECK(Clusters::lane(Topology::leaderless, Clusters::client) == 12);
 }
@@ -43,7 +45,7 @@ TEST_CASE("Each topology has a client and five nodes as lanes",
 TEST_CASE("A write of a single leader: its messages, its answer, its last copy",
           "[replication-topology-comparison]") {
   const auto session = play::open(played_comparison, "?seed=7&do=simulate-write@0&at=6");
-  const auto& messages = session->model().record().messages();
+  const auto& messages = session->record().messages();
   REQUIRE(messages.size() == 10);  // the write, four copies, the answer, four acknowledgements
   CHECK(messages[0].number == 1);
   CHECK(messages[0].from == Clusters::lane(Topology::single_leader, Clusters::client));
@@ -54,20 +56,21 @@ TEST_CASE("A write of a single leader: its messages, its answer, its last copy",
     CHECK(messages[i].fate == Delivery::arrived);
     CHECK(messages[i].ended == messages[i].due);
   }
-  const Mark* answered = find(session->model().record(), "answered");
+  const Mark* answered = find(session->record(), "answered");
   REQUIRE(answered);
   CHECK(answered->at == 150ms);
-  CHECK(answered->words == "Single-Leader said “saved” to the bid of $100");
+  CHECK(answered->words == fill(texts::answered, {{"topology", texts::topology_single_leader},
+                                                  {"bid", bid_text(100)}}));
   CHECK(answered->lane == 0);
-  CHECK(find(session->model().record(), "everywhere")->at == 765ms);
+  CHECK(find(session->record(), "everywhere")->at == 765ms);
 }
 
 TEST_CASE("What the other topologies do changes no message's number",
           "[replication-topology-comparison]") {
   const auto alone = play::open(played_comparison, "?seed=7&do=simulate-write@0&at=6");
   const auto all = play::open(played_comparison, "?seed=7&do=write-all@0&at=6");
-  for (const Message& message : alone->model().record().messages()) {
-    const Message* same = all->model().record().find(message.number);
+  for (const Message& message : alone->record().messages()) {
+    const Message* same = all->record().find(message.number);
     REQUIRE(same);
     CHECK(same->from == message.from);
     CHECK(same->to == message.to);
@@ -79,7 +82,7 @@ TEST_CASE("New rules lose what is under way and go on with the numbers",
           "[replication-topology-comparison]") {
   const auto session =
       play::open(played_comparison, "?seed=7&do=simulate-write@0,w=2@0.1,simulate-write@0.1&at=6");
-  const auto& messages = session->model().record().messages();
+  const auto& messages = session->record().messages();
   const auto lost = std::count_if(messages.begin(), messages.end(), [](const Message& message) {
     return message.fate == Delivery::lost && message.ended == 100ms;
   });
@@ -93,24 +96,25 @@ TEST_CASE("New rules lose what is under way and go on with the numbers",
 TEST_CASE("A failover is noted with what it lost", "[replication-topology-comparison]") {
   const auto session =
       play::open(played_comparison, "?seed=7&do=simulate-write@0,node-1=false@0.3&at=6");
-  const Record& record = session->model().record();
+  const Record& record = session->record();
   CHECK(record.marks()[2].kind == MarkKind::cut);
   REQUIRE(find(record, "elected"));
   CHECK(find(record, "elected")->at == 300ms + 150ms * 15);
-  CHECK(find(record, "elected")->words == "Node 2 was elected");
-  CHECK(find(record, "lost")->words == "The bid of $100 was lost although its client saw “saved”");
+  CHECK(find(record, "elected")->words == fill(texts::elected, {{"node", "Node 2"}}));
+  CHECK(find(record, "lost")->words == fill(texts::lost_confirmed, {{"bid", bid_text(100)}}));
 }
 
 TEST_CASE("A conflict is noted where it is found, its end when the application has chosen",
           "[replication-topology-comparison]") {
   const auto last = play::open(played_comparison, "?seed=8&do=concurrent-writes@0&at=6");
-  CHECK(find(last->model().record(), "conflict")->words ==
-        "Node 3 found the bids of $100 and $200 in conflict");
-  CHECK(find(last->model().record(), "lost")->words ==
-        "The bid of $100 was lost: $200 counts as the last");
+  CHECK(find(last->record(), "conflict")->words ==
+        fill(texts::found_conflict,
+             {{"node", "Node 3"}, {"first", bid_text(100)}, {"second", bid_text(200)}}));
+  CHECK(find(last->record(), "lost")->words ==
+        fill(texts::overwritten, {{"loser", bid_text(100)}, {"winner", bid_text(200)}}));
   const auto ask = play::open(played_comparison,
                               "?conflicts=ask&seed=8&do=concurrent-writes@0,keep-first@3&at=6");
-  CHECK(find(ask->model().record(), "settled")->at > 3000ms);  // the other leader hears of it
+  CHECK(find(ask->record(), "settled")->at > 3000ms);  // the other leader hears of it
   CHECK(play::count_events(ask->model(), "lost") == 0);
 }
 
@@ -119,15 +123,14 @@ TEST_CASE("All live nodes having a write is said once, and that not all are up",
   const auto session =
       play::open(played_comparison, "?seed=7&do=node-5=false@0,write-all@0,node-5=true@4&at=9");
   CHECK(play::count_events(session->model(), "everywhere") == 3);
-  CHECK(find(session->model().record(), "everywhere")->words.find("all nodes that are up") !=
-        std::string::npos);
+  CHECK_THAT(find(session->record(), "everywhere")->words, play::HasSentence(texts::on_all_up));
 }
 
 TEST_CASE("A dropped copy is sent again; the run does not rest before",
           "[replication-topology-comparison]") {
   const auto session =
       play::open(played_comparison, "?seed=7&do=simulate-write@0,drop=m16@0.1,drop=m10@0.1");
-  CHECK(session->model().record().find(10)->fate == Delivery::dropped);
+  CHECK(session->record().find(10)->fate == Delivery::dropped);
   REQUIRE_FALSE(session->advance(60));
   CHECK_FALSE(session->model().moving());
   CHECK(session->now() > 7500ms);  // 500 ms of the network later
@@ -135,7 +138,7 @@ TEST_CASE("A dropped copy is sent again; the run does not rest before",
     CHECK(comparison(session).clusters().of(Topology::single_leader).version(node) == 1);
   }
   // The answer is not: the client never asks again.
-  CHECK(comparison(session).note(Topology::single_leader).head == "No answer to the last bid");
+  CHECK(comparison(session).note(Topology::single_leader).head == texts::no_answer_to_last.view());
 }
 
 TEST_CASE("A write that comes twice is applied once", "[replication-topology-comparison]") {
@@ -144,7 +147,7 @@ TEST_CASE("A write that comes twice is applied once", "[replication-topology-com
   for (NodeId node = 0; node < World::nodes; ++node) {
     CHECK(entries_of_write_1(comparison(session), node) == 1);
   }
-  const auto& messages = session->model().record().messages();
+  const auto& messages = session->record().messages();
   CHECK(std::count_if(messages.begin(), messages.end(),
                       [](const Message& message) { return message.copy_of != 0; }) == 2);
 }
@@ -153,6 +156,6 @@ TEST_CASE("A delayed message arrives 60 ms of the network later",
           "[replication-topology-comparison]") {
   const auto session =
       play::open(played_comparison, "?seed=7&do=simulate-write@0,delay=m4@0.1&at=6");
-  CHECK(session->model().record().find(4)->due == 495ms + 900ms);
-  CHECK(session->model().record().find(4)->ended == 495ms + 900ms);
+  CHECK(session->record().find(4)->due == 495ms + 900ms);
+  CHECK(session->record().find(4)->ended == 495ms + 900ms);
 }

@@ -6,11 +6,13 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <set>
 
-#include "../play.hpp"
+#include "../has_sentence.hpp"
+#include "../set_up.hpp"
 #include "quorum/staleness.hpp"
 
 using namespace microsims;
 using namespace play;
+namespace texts = replication_topology_comparison_texts;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
 using distributed::replication::Role;
@@ -165,18 +167,32 @@ TEST_CASE("Simulate Write animates the highlighted topology and no other",
 TEST_CASE("The scorecards say what the specification says", "[replication-topology-comparison]") {
   const Comparison sim{1};
   const std::string text = state(sim);
-  for (
-      const char* card :
-      {R"({"writeLatency":"Low","readScalability":"Medium","conflictHandling":"None needed","geographicDistribution":"Limited"})",
-       R"({"writeLatency":"Medium","readScalability":"High","conflictHandling":"Required","geographicDistribution":"Excellent"})",
-       R"({"writeLatency":"Medium","readScalability":"High","conflictHandling":"Quorum-based","geographicDistribution":"Excellent"})"}) {
-    CHECK_THAT(text, ContainsSubstring(card));
-  }
-  CHECK_THAT(sim.describe(), ContainsSubstring("Write latency: Low (to a leader nearby). Read "
-                                               "scalability: Medium. Conflict handling: None "
-                                               "needed. Geographic distribution: Limited (writes "
-                                               "at 1 node)."));
-  CHECK_THAT(sim.describe(), ContainsSubstring("Write latency: Medium (to both leaders)"));
+  const auto card = [](Text latency, Text reads, Text conflicts, Text regions) {
+    return ContainsSubstring(phrase({R"({"writeLatency":")", latency, R"(","readScalability":")",
+                                     reads, R"(","conflictHandling":")", conflicts,
+                                     R"(","geographicDistribution":")", regions, R"("})"}));
+  };
+  using namespace texts;
+  CHECK_THAT(text, card(score_single_latency, score_single_reads, score_single_conflicts,
+                        score_single_regions));
+  CHECK_THAT(text, card(score_multi_latency, score_multi_reads, score_multi_conflicts,
+                        score_multi_regions));
+  CHECK_THAT(text, card(score_leaderless_latency, score_leaderless_reads,
+                        score_leaderless_conflicts, score_leaderless_regions));
+  const auto said = [](Text label, Text word, Text about = {}) {
+    return phrase(
+        {label, ": ",
+         about.empty() ? std::string{word} : fill(score_said, {{"word", word}, {"about", about}}),
+         ". "});
+  };
+  CHECK_THAT(sim.describe(),
+             ContainsSubstring(
+                 said(score_write_latency, score_single_latency, about_single_latency) +
+                 said(score_read_scalability, score_single_reads) +
+                 said(score_conflict_handling, score_single_conflicts) +
+                 said(score_geographic_distribution, score_single_regions, about_single_regions)));
+  CHECK_THAT(sim.describe(), ContainsSubstring(said(score_write_latency, score_multi_latency,
+                                                    about_multi_latency)));
 }
 
 TEST_CASE("Pulses travel at the speed of the network, shown fifteen times slower",
@@ -204,12 +220,10 @@ TEST_CASE("What a write cost is what the laws say, whatever the links and rules"
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     for (const char* rule : {"asynchronous", "semi-synchronous", "synchronous"}) {
       for (const bool regions : {false, true}) {
-        Comparison sim{seed};
-        set(sim, "replication", rule);
+        auto sim = model_with<Comparison>("replication", rule, seed);
         set(sim, "regions", regions ? "true" : "false");
         if (seed % 2) set(sim, "client-in-b", "true");
-        press(sim, "write-all");
-        sim.advance(long_enough);
+        press_and_wait(sim, "write-all", long_enough);
         for (const Topology topology : {single_leader, multi_leader}) {
           const auto figures = sim.clusters().of(topology).figures();
           const auto law = sim.clusters().law(topology);
@@ -232,10 +246,8 @@ TEST_CASE("A synchronous leader makes the client wait longest and leaves nothing
           "[replication-topology-comparison]") {
   double before = 0;
   for (const char* rule : {"asynchronous", "semi-synchronous", "synchronous"}) {
-    Comparison sim{4};
-    set(sim, "replication", rule);
-    press(sim, "simulate-write");
-    sim.advance(long_enough);
+    auto sim = model_with<Comparison>("replication", rule, 4);
+    press_and_wait(sim, "simulate-write", long_enough);
     const auto figures = sim.clusters().of(single_leader).figures();
     CHECK(*figures->latency_ms > before);
     before = *figures->latency_ms;
@@ -250,8 +262,7 @@ TEST_CASE(
     "[replication-topology-comparison]") {
   for (int w = 1; w <= 5; ++w) {
     for (int r = 1; r <= 5; ++r) {
-      Comparison sim{5};
-      set(sim, "w", std::to_string(w));
+      auto sim = model_with<Comparison>("w", std::to_string(w), 5);
       set(sim, "r", std::to_string(r));
       choose(sim, leaderless);
       press(sim, "simulate-write");
@@ -266,11 +277,9 @@ TEST_CASE(
 
 TEST_CASE("A client far from the only leader waits for the way between the regions",
           "[replication-topology-comparison]") {
-  Comparison sim{6};
-  set(sim, "regions", "true");
+  auto sim = model_with<Comparison>("regions", "true", 6);
   set(sim, "client-in-b", "true");
-  press(sim, "write-all");
-  sim.advance(long_enough);
+  press_and_wait(sim, "write-all", long_enough);
   CHECK(*sim.clusters().of(single_leader).figures()->latency_ms > 2 * 0.6 * sim.world().between_ms);
   CHECK(*sim.clusters().of(multi_leader).figures()->latency_ms == 10);
   CHECK(sim.clusters().multi().takers() == std::vector<NodeId>{2});
@@ -279,8 +288,8 @@ TEST_CASE("A client far from the only leader waits for the way between the regio
 TEST_CASE("An asynchronous leader that dies before a replica has a confirmed write loses it",
           "[replication-topology-comparison]") {
   Comparison sim{7};
-  press(sim, "simulate-write");
-  sim.advance(0.16);  // 10.7 ms: the client has its answer, no replica has the write
+  // 10.7 ms: the client has its answer, no replica has the write.
+  press_and_wait(sim, "simulate-write", 0.16);
   CHECK(sim.clusters().of(single_leader).figures()->latency_ms);
   set(sim, "node-1", "false");
   CHECK(sim.moving());
@@ -291,7 +300,8 @@ TEST_CASE("An asynchronous leader that dies before a replica has a confirmed wri
   CHECK(sim.clusters().of(single_leader).role(0) == Role::replica);
   CHECK(sim.clusters().of(single_leader).role(sim.clusters().failover()->new_leader) ==
         Role::leader);
-  CHECK_THAT(sim.note(single_leader).head, ContainsSubstring("write 1 lost"));
+  CHECK_THAT(sim.note(single_leader).head,
+             HasSentence(texts::state_now_leads_lost, {{"count", 1}, {"numbers", 1}}));
   press(sim, "simulate-write");
   set(sim, "node-1", "true");
   sim.advance(long_enough);
@@ -302,10 +312,8 @@ TEST_CASE("An asynchronous leader that dies before a replica has a confirmed wri
 TEST_CASE("A semi-synchronous leader never loses a confirmed write to a failover",
           "[replication-topology-comparison]") {
   for (int tenths = 1; tenths < 30; ++tenths) {
-    Comparison sim{7};
-    set(sim, "replication", "semi-synchronous");
-    press(sim, "simulate-write");
-    sim.advance(0.1 * tenths);
+    auto sim = model_with<Comparison>("replication", "semi-synchronous", 7);
+    press_and_wait(sim, "simulate-write", 0.1 * tenths);
     set(sim, "node-1", "false");
     sim.advance(long_enough);
     REQUIRE(sim.clusters().failover());
@@ -326,47 +334,40 @@ TEST_CASE("Two concurrent writes at both leaders are a conflict, found by their 
   CHECK(sim.clusters().of(multi_leader).writes()[0].confirmed);
   CHECK(sim.clusters().of(multi_leader).writes()[0].lost);
   check_values(sim, "200");
-  CHECK(sim.note(multi_leader).head == "CONFLICT: write 1 is lost");
+  CHECK(sim.note(multi_leader).head == fill(texts::state_conflict_one_lost, {{"write", 1}}));
 }
 
 TEST_CASE("Merging counts both concurrent writes", "[replication-topology-comparison]") {
-  Comparison sim{8};
-  set(sim, "conflicts", "merge");
-  press(sim, "concurrent-writes");
-  sim.advance(long_enough);
+  auto sim = model_with<Comparison>("conflicts", "merge", 8);
+  press_and_wait(sim, "concurrent-writes", long_enough);
   check_values(sim, "300");
-  CHECK(sim.note(multi_leader).head == "CONFLICT: both merged");
+  CHECK(sim.note(multi_leader).head == texts::conflict_merged.view());
 }
 
 TEST_CASE("Asking the application keeps both values until it has chosen one",
           "[replication-topology-comparison]") {
   for (const auto& [keep, value] : {std::pair{"keep-first", "100"}, {"keep-second", "200"}}) {
-    Comparison sim{8};
-    set(sim, "conflicts", "ask");
+    auto sim = model_with<Comparison>("conflicts", "ask", 8);
     CHECK(sim.controls().press(keep));
-    press(sim, "concurrent-writes");
-    sim.advance(long_enough);
+    press_and_wait(sim, "concurrent-writes", long_enough);
     CHECK(sim.clusters().undecided().size() == 2);
     check_values(sim, "100 | 200");
-    press(sim, keep);
-    sim.advance(long_enough);
+    press_and_wait(sim, keep, long_enough);
     CHECK(sim.clusters().undecided().empty());
     check_values(sim, value);
     CHECK(all_have(sim, multi_leader, 3));
-    CHECK(sim.note(multi_leader).head == "CONFLICT: settled");
+    CHECK(sim.note(multi_leader).head == texts::conflict_settled.view());
   }
 }
 
 TEST_CASE("A stopped replica stops synchronous writes until it is back",
           "[replication-topology-comparison]") {
-  Comparison sim{9};
-  set(sim, "replication", "synchronous");
+  auto sim = model_with<Comparison>("replication", "synchronous", 9);
   set(sim, "node-4", "false");
-  press(sim, "simulate-write");
-  sim.advance(long_enough);
+  press_and_wait(sim, "simulate-write", long_enough);
   CHECK_FALSE(sim.moving());
   CHECK_FALSE(sim.clusters().of(single_leader).figures()->latency_ms);
-  CHECK_THAT(sim.note(single_leader).head, ContainsSubstring("No answer"));
+  CHECK_THAT(sim.note(single_leader).head, HasSentence(texts::no_answer_to_last));
   set(sim, "node-4", "true");
   sim.advance(long_enough);
   CHECK(sim.clusters().of(single_leader).figures()->latency_ms);
@@ -378,12 +379,10 @@ TEST_CASE("A leaderless write to W nodes hangs on one that is down; a write to a
   for (const bool to_all : {false, true}) {
     int answered = 0;
     for (std::uint64_t seed = 0; seed < 40; ++seed) {
-      Comparison sim{seed};
-      set(sim, "write-to-all", to_all ? "true" : "false");
+      auto sim = model_with<Comparison>("write-to-all", to_all ? "true" : "false", seed);
       set(sim, "node-2", "false");
       choose(sim, leaderless);
-      press(sim, "simulate-write");
-      sim.advance(long_enough);
+      press_and_wait(sim, "simulate-write", long_enough);
       CHECK_FALSE(sim.moving());
       answered += sim.clusters().of(leaderless).figures()->latency_ms.has_value();
     }
@@ -439,53 +438,56 @@ TEST_CASE("Changing a rule or a link lets all clusters begin anew",
 TEST_CASE("The words tell what happened and what to do next", "[replication-topology-comparison]") {
   Comparison sim{14};
   CHECK(sim.hint().control == "write-all");
-  CHECK_THAT(sim.describe(), ContainsSubstring("Highlighted: Single-Leader"));
-  CHECK_THAT(sim.describe(), !ContainsSubstring("client waited"));
+  CHECK_THAT(sim.describe(),
+             HasSentence(texts::panels, {{"topology", texts::topology_single_leader}}));
+  CHECK_THAT(sim.describe(), !HasSentence(texts::told_waited));
   press(sim, "write-all");
   CHECK(sim.hint().control.empty());
   sim.advance(long_enough);
-  CHECK_THAT(sim.prompt(), ContainsSubstring("saw “saved” after 10, 10 and"));
+  CHECK_THAT(sim.prompt(), HasSentence(texts::all_answered, {{"single", 10}, {"multi", 10}}));
   CHECK(sim.hint().control == "concurrent-writes");
-  CHECK_THAT(sim.describe(), ContainsSubstring("bid of $100: the client waited 10 ms"));
-  CHECK_THAT(sim.describe(), ContainsSubstring("percent of reads missed it"));
+  CHECK_THAT(sim.describe(), HasSentence(texts::told_waited, {{"bid", bid_text(100)}, {"ms", 10}}));
+  CHECK_THAT(sim.describe(), HasSentence(texts::told_missed));
 }
 
 TEST_CASE("A card says why a figure is missing", "[replication-topology-comparison]") {
   Comparison sim{7};
-  CHECK(value_text(sim.card(single_leader)[0]) == "none yet");
+  CHECK(value_text(sim.card(single_leader)[0]) == texts::none_yet.view());
   CHECK(value_text(sim.card(single_leader)[1]) == "–");
   set(sim, "replication", "synchronous");
   set(sim, "node-4", "false");
   press(sim, "simulate-write");
   const auto waiting = sim.card(single_leader);
-  CHECK(value_text(waiting[0]) == "$100");
-  CHECK(value_text(waiting[1]) == "waiting");
-  CHECK(waiting[2].label == "Nodes that have it");
-  CHECK(value_text(waiting[2]) == "0 of 4");
-  CHECK(waiting[3].label == "Stale reads now");
+  CHECK(value_text(waiting[0]) == fill(texts::bid, {{"dollars", 100}}));
+  CHECK(value_text(waiting[1]) == texts::waiting.view());
+  CHECK(waiting[2].label == texts::nodes_that_have_it.view());
+  CHECK(value_text(waiting[2]) == fill(texts::some_of, {{"some", 0}, {"all", 4}}));
+  CHECK(waiting[3].label == texts::stale_now.view());
   sim.advance(long_enough);
-  CHECK(value_text(sim.card(single_leader)[1]) == "no answer");
+  CHECK(value_text(sim.card(single_leader)[1]) == texts::no_answer.view());
   CHECK(law_text(find_fact(sim.measured(leaderless), "staleShare")) == "0\u00a0%");
   set(sim, "node-4", "true");
   sim.advance(long_enough);
-  CHECK(sim.card(single_leader)[2].label == "All nodes have it after");
-  CHECK(sim.card(single_leader)[3].label == "Stale reads until then");
+  CHECK(sim.card(single_leader)[2].label == texts::everywhere.view());
+  CHECK(sim.card(single_leader)[3].label == texts::old_reads.view());
 }
 
 TEST_CASE("The laws and the settings of Experiments in words",
           "[replication-topology-comparison]") {
   Comparison sim{14};
-  CHECK_THAT(sim.explored(),
-             ContainsSubstring("Single-Leader, predicted: the client waits 10\u00a0ms"));
-  CHECK_THAT(sim.explored(), ContainsSubstring("W + R = 6 > 5: every read meets the write"));
+  const std::string waits = fill(texts::row_said_wait, {{"value", "10\u00a0ms"}, {"why", "{why}"}});
+  const std::string predicted =
+      fill(texts::predicted_said,
+           {{"topology", texts::topology_single_leader}, {"clauses", waits + "{others}"}});
+  CHECK_THAT(sim.explored(), HasSentence(predicted.c_str()));
+  CHECK_THAT(sim.explored(), HasSentence(texts::explain_overlap, {{"sum", 6}}));
   set(sim, "w", "1");
-  CHECK_THAT(sim.explored(), ContainsSubstring("W + R = 4 ≤ 5: a read may miss the write"));
+  CHECK_THAT(sim.explored(), HasSentence(texts::explain_no_overlap, {{"sum", 4}}));
 }
 
 TEST_CASE("Without its leader only Single-Leader has something to do",
           "[replication-topology-comparison]") {
-  Comparison sim{1};
-  set(sim, "node-1", "false");
+  auto sim = model_with<Comparison>("node-1", "false");
   CHECK(sim.clusters().moving(single_leader));
   CHECK_FALSE(sim.clusters().moving(multi_leader));
   CHECK_FALSE(sim.clusters().moving(leaderless));
@@ -516,9 +518,9 @@ TEST_CASE("Somebody who follows the hints sees three fates of one crash, and wha
     CHECK(sim.fate(single_leader).is == BidFate::lost);
     CHECK(sim.fate(multi_leader).is == BidFate::stuck);
     CHECK(sim.fate(leaderless).copies == 4);
-    CHECK(sim.hint().news.starts_with("One crash, three fates"));
+    CHECK(sim.hint().news == fill(texts::three_fates, {{"count", 3}}));
     play::set(sim, "topology", "leaderless");
-    CHECK(sim.hint().news.starts_with("Leaderless kept the bid. W=3"));
+    CHECK(sim.hint().news == fill(texts::leaderless_kept, {{"w", 3}}));
     play::set(sim, "topology", "single-leader");
     follow("node-1");
     CHECK(sim.fate(single_leader).is == BidFate::lost);
@@ -539,8 +541,7 @@ TEST_CASE("The words for the latency hold of the nodes that they name",
           "[replication-topology-comparison]") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     Comparison sim{seed};
-    press(sim, "write-all");
-    sim.advance(long_enough);
+    press_and_wait(sim, "write-all", long_enough);
     CHECK(*find_fact(sim.measured(single_leader), "clientLatencyMs").value ==
           10);  // low, to a leader nearby
     // Medium, to both leaders: the client does not wait for the other one.
@@ -555,8 +556,7 @@ TEST_CASE("The words for the latency hold of the nodes that they name",
 
 TEST_CASE("An address can begin with a node down, whatever else it sets",
           "[replication-topology-comparison]") {
-  Comparison sim{1};
-  set(sim, "node-4", "false");
+  auto sim = model_with<Comparison>("node-4", "false");
   set(sim, "regions", "true");
   CHECK_FALSE(sim.clusters().up(3));
 }
@@ -565,11 +565,10 @@ TEST_CASE("While a node is down, the hint tells of the bid in the highlighted pa
           "[replication-topology-comparison][hints]") {
   Comparison sim{8};
   choose(sim, multi_leader);
-  press(sim, "simulate-write");
-  sim.advance(0.2);
+  press_and_wait(sim, "simulate-write", 0.2);
   set(sim, "node-1", "false");
   sim.advance(long_enough);
-  CHECK(sim.hint().news == "The bid is stuck: only a dead node has it.");
+  CHECK(sim.hint().news == texts::bid_is_stuck.view());
   choose(sim, leaderless);
-  CHECK(sim.hint().news == "4 of 5 nodes are up.");
+  CHECK(sim.hint().news == fill(texts::nodes_are_up, {{"up", 4}}));
 }

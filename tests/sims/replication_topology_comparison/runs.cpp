@@ -5,6 +5,7 @@
 #include "played.hpp"
 
 using namespace microsims;
+namespace texts = replication_topology_comparison_texts;
 
 namespace {
 
@@ -18,9 +19,11 @@ TEST_CASE("A failover loses a confirmed write, unless the leader waited for a re
           "[replication-topology-comparison]") {
   const std::string crash = "&seed=7&do=simulate-write@0,node-1=false@0.3&at=6";
   const auto async = play::open(played_comparison, "?topology=single-leader" + crash);
-  CHECK(note(*async, Topology::single_leader) == "Now node 2 leads: write 1 lost");
+  CHECK(note(*async, Topology::single_leader) ==
+        fill(texts::state_now_leads_lost, {{"node", 2}, {"count", 1}, {"numbers", 1}}));
   const auto semi = play::open(played_comparison, "?replication=semi-synchronous" + crash);
-  CHECK(note(*semi, Topology::single_leader) == "Now node 2 leads: write 1 gone");
+  CHECK(note(*semi, Topology::single_leader) ==
+        fill(texts::state_now_leads_gone, {{"node", 2}, {"count", 1}, {"numbers", 1}}));
 }
 
 TEST_CASE("A replica that is slow keeps no client waiting, but its readers behind",
@@ -37,10 +40,11 @@ TEST_CASE("Of two concurrent writes the last wins; two of three answers are none
           "[replication-topology-comparison]") {
   const auto conflict =
       play::open(played_comparison, "?topology=multi-leader&seed=8&do=concurrent-writes@0&at=3");
-  CHECK(note(*conflict, Topology::multi_leader) == "CONFLICT: write 1 is lost");
+  CHECK(note(*conflict, Topology::multi_leader) ==
+        fill(texts::state_conflict_one_lost, {{"write", 1}}));
   const auto hangs = play::open(
       played_comparison, "?topology=leaderless&seed=7&do=node-2=false@0,simulate-write@0.5&at=6");
-  CHECK(note(*hangs, Topology::leaderless) == "No answer: fewer than W = 3 nodes");
+  CHECK(note(*hangs, Topology::leaderless) == fill(texts::no_quorum, {{"w", 3}}));
   CHECK_FALSE(hangs->model().moving());
   CHECK(find_fact(hangs->model().facts(), "everywhereMs").value.has_value());
 }

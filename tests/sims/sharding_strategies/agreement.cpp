@@ -1,10 +1,10 @@
 // What is said agrees with the picture, over random play.
 
+#include "../has_sentence.hpp"
 #include "../keys.hpp"
 #include "../wander.hpp"
 #include "sharding_strategies/model.hpp"
 #include "sharding_strategies/texts.hpp"
-#include "stage/model/words.hpp"
 
 using namespace microsims;
 
@@ -19,20 +19,34 @@ TEST_CASE("A shard that is hot from the start is explained", "[sharding-strategi
     for (const Text why : {key::hot_by_country, key::hot_by_name, key::hot_by_new_users}) {
       if (!play::says(news, why)) continue;
       ++explained;
-      CHECK(news.find(phrase({"Shard ", hot, " is hot"})) != news.npos);
+      CHECK_THAT(news, play::HasSentence(why, {{"shard", hot}}));
     }
   });
   CHECK(explained > 0);
 }
 
 TEST_CASE("The router shows the query that is asked", "[sharding-strategies]") {
+  // The core has its own words for a condition. With those, the sim must say the same.
+  Wording of_core{*find_sim("sharding-strategies")};
+  for (const auto& [key, words] : {std::pair{"condition_equal", "{key} = {value}"},
+                                   {"condition_or", "{before} or {next}"},
+                                   {"condition_range", "{key} from {first} to before {end}"},
+                                   {"condition_join", "users join orders by user id"},
+                                   {"column_user_id", "user id"},
+                                   {"column_name", "name"},
+                                   {"column_country", "country"},
+                                   {"column_signup", "sign-up date"}}) {
+    REQUIRE_FALSE(of_core.set(key, words));
+  }
   for (const char* column : {"user-id", "name", "country", "signup"}) {
     for (const char* query : {"one-key", "range", "country", "join"}) {
       ShardingStrategies sim{1};
       play::set(sim, "shard-key", column);
       play::set(sim, "query", query);
       play::press(sim, "run-query");
+      const Wording* before = use_wording(&of_core);
       CHECK(sim.found() == sim.asked()->query.condition());
+      use_wording(before);
     }
   }
 }

@@ -5,20 +5,25 @@
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <numeric>
+#include <regex>
 
+#include "../has_sentence.hpp"
 #include "../keys.hpp"
-#include "../play.hpp"
+#include "../set_up.hpp"
 #include "partition/least_moves.hpp"
 #include "sharding_strategies/texts.hpp"
 
 using namespace microsims;
-namespace sentence = sharding_strategies_texts;
+namespace texts = sharding_strategies_texts;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
 using distributed::Column;
 using distributed::Users;
 using play::figure;
+using play::HasSentence;
+using play::model_with;
 using play::press;
+using play::press_and_wait;
 using play::says;
 using play::set;
 using play::state;
@@ -77,13 +82,16 @@ TEST_CASE("The first screen has few things to press, and Add Shard is the first"
 }
 
 TEST_CASE("A range is told with both of its ends, a split one too", "[sharding-strategies]") {
-  ShardingStrategies sim{1};
-  set(sim, "strategy", "range");
+  auto sim = model_with<ShardingStrategies>("strategy", "range");
   press(sim, "add-shard");
-  const char* const ranges[] = {"1–8", "16–30", "31–45", "from 46", "9–15"};
+  const auto range = [](int first, int last) {
+    return fill(texts::range_to, {{"first", first}, {"last", last}});
+  };
+  const std::string ranges[] = {range(1, 8), range(16, 30), range(31, 45),
+                                fill(texts::range_from, {{"value", 46}}), range(9, 15)};
   for (int shard = 1; shard <= 5; ++shard) CHECK(sim.contents(shard) == ranges[shard - 1]);
   CHECK(sim.comparison_of(0).empty());
-  CHECK(sim.comparison_of(1) == "even shards need 12");
+  CHECK(sim.comparison_of(1) == fill(texts::would_do, {{"least", 12}}));
 }
 
 TEST_CASE("From 3 to 8 shards: the buttons say how far it goes", "[sharding-strategies]") {
@@ -101,8 +109,7 @@ TEST_CASE("A row counts as moved when its shard is another, under every strategy
     for (const char* strategy : strategies) {
       for (const char* key : {"user-id", "name", "country", "signup"}) {
         for (const char* change : {"add-shard", "remove-shard"}) {
-          ShardingStrategies sim{seed};
-          set(sim, "shard-key", key);
+          auto sim = model_with<ShardingStrategies>("shard-key", key, seed);
           set(sim, "strategy", strategy);
           const auto before = sim.copy();
           const auto& was = static_cast<const ShardingStrategies&>(*before);
@@ -120,8 +127,7 @@ TEST_CASE("A row counts as moved when its shard is another, under every strategy
 TEST_CASE("hash mod N keeps one row in N + 1, a ring and logical shards move one",
           "[sharding-strategies]") {
   const auto share_moved = [](const char* by, const char* change) {
-    ShardingStrategies sim{1};
-    set(sim, "rows", "20000");
+    auto sim = model_with<ShardingStrategies>("rows", "20000");
     set(sim, "hash-by", by);
     press(sim, change);
     CHECK_THAT(figure(sim, "leastMoves") / 20000, WithinAbs(change[0] == 'a' ? 0.2 : 0.25, 0.01));
@@ -140,16 +146,16 @@ TEST_CASE("4096 logical shards on 8 are 512 each; one that is moved by hand take
   CHECK_FALSE(sim.controls().find("move-logical")->is_enabled());
   set(sim, "hash-by", "logical");
   set(sim, "shards", "8");
-  for (int shard = 1; shard <= 8; ++shard) CHECK(sim.contents(shard) == "512 logical");
+  for (int shard = 1; shard <= 8; ++shard)
+    CHECK(sim.contents(shard) == fill(texts::contents_logical, {{"shards", 512}}));
   const Counts before = counts_of(sim);
-  press(sim, "move-logical");
-  sim.advance(long_enough);
+  press_and_wait(sim, "move-logical", long_enough);
   const Counts after = counts_of(sim);
   CHECK(figure(sim, "moved") >= 1);
   CHECK(*std::max_element(after.begin(), after.end()) <
         *std::max_element(before.begin(), before.end()) + 1);
-  CHECK_THAT(sim.prompt(), ContainsSubstring("No key’s hash has changed"));
-  CHECK_THAT(state(sim), ContainsSubstring("513 logical"));
+  CHECK_THAT(sim.prompt(), HasSentence(texts::logical_went));
+  CHECK_THAT(state(sim), HasSentence(texts::contents_logical, {{"shards", 513}}));
 }
 
 TEST_CASE("While rows move a read costs more requests, by the law of online moves",
@@ -166,8 +172,7 @@ TEST_CASE("While rows move a read costs more requests, by the law of online move
 
 TEST_CASE("A split moves half of one shard, fewer than even shards need; cutting anew moves half",
           "[sharding-strategies]") {
-  ShardingStrategies sim{1};
-  set(sim, "strategy", "range");
+  auto sim = model_with<ShardingStrategies>("strategy", "range");
   CHECK(counts_of(sim) == Counts{15, 15, 15, 15});
   press(sim, "add-shard");
   CHECK(counts_of(sim) == Counts{8, 15, 15, 15, 7});
@@ -187,8 +192,7 @@ TEST_CASE("A split moves half of one shard, fewer than even shards need; cutting
 
 TEST_CASE("A directory moves the least there is", "[sharding-strategies]") {
   for (int shards = 3; shards < 8; ++shards) {
-    ShardingStrategies sim{1};
-    set(sim, "strategy", "directory");
+    auto sim = model_with<ShardingStrategies>("strategy", "directory");
     set(sim, "shards", std::to_string(shards));
     press(sim, "add-shard");
     CHECK(figure(sim, "moved") == figure(sim, "leastMoves"));
@@ -198,8 +202,7 @@ TEST_CASE("A directory moves the least there is", "[sharding-strategies]") {
 }
 
 TEST_CASE("Geographic keeps each country whole, whatever the shard key", "[sharding-strategies]") {
-  ShardingStrategies sim{1};
-  set(sim, "strategy", "geographic");
+  auto sim = model_with<ShardingStrategies>("strategy", "geographic");
   CHECK_FALSE(sim.controls().find("shard-key")->is_enabled());
   CHECK_THAT(state(sim), ContainsSubstring("\"shardKey\":\"country\""));
   CHECK(sim.contents(1) == "BR CA US");
@@ -218,10 +221,10 @@ TEST_CASE("Geographic keeps each country whole, whatever the shard key", "[shard
 TEST_CASE("Rows that must move wait, travel and land; the counter counts those that have landed",
           "[sharding-strategies]") {
   ShardingStrategies sim{1};
-  CHECK(sim.counter() == "Rows moved: 0 / Total rows: 60");
+  CHECK(sim.counter() == fill(texts::counter, {{"moved", 0}, {"rows", 60}}));
   press(sim, "add-shard");
   const auto moved = sim.table().change().moved;
-  CHECK(sim.counter() == "Rows moved: 0 / Total rows: 60");
+  CHECK(sim.counter() == fill(texts::counter, {{"moved", 0}, {"rows", 60}}));
   const Counts at_first = sim.held();
   CHECK(at_first[5] == 0);
   sim.advance(2.5);
@@ -229,7 +232,7 @@ TEST_CASE("Rows that must move wait, travel and land; the counter counts those t
   CHECK(sim.landed() < moved);
   sim.advance(long_enough);
   CHECK_FALSE(sim.moving());
-  CHECK(sim.counter() == "Rows moved: " + std::to_string(moved) + " / Total rows: 60");
+  CHECK(sim.counter() == fill(texts::counter, {{"moved", moved}, {"rows", 60}}));
   const Counts held = sim.held(), counts = sim.table().counts();
   CHECK(std::equal(counts.begin(), counts.end(), held.begin()));
   CHECK(sim.record().marks().back().id == "moved");
@@ -272,12 +275,12 @@ TEST_CASE("A join asks all shards; by user id each joins its own, else rows must
   CHECK(asked_by(sim, "join") == 4);
   CHECK(sim.asked()->query.joins_by_itself(sim.table().placement()));
   sim.advance(long_enough);
-  CHECK_THAT(sim.prompt(), ContainsSubstring("no row travels"));
+  CHECK_THAT(sim.prompt(), HasSentence(texts::joins_by_itself));
   set(sim, "shard-key", "name");
   CHECK(asked_by(sim, "join") == 4);
   CHECK_FALSE(sim.asked()->query.joins_by_itself(sim.table().placement()));
   sim.advance(long_enough);
-  CHECK_THAT(sim.prompt(), ContainsSubstring("75\u00a0%"));
+  CHECK_THAT(sim.prompt(), HasSentence(texts::join_travels, {{"share", "75\u00a0%"}}));
 }
 
 TEST_CASE("Another query forgets the answer to the one before, and waits to be run",
@@ -289,16 +292,14 @@ TEST_CASE("Another query forgets the answer to the one before, and waits to be r
     set(sim, "query", "country");
     CHECK(sim.answer().empty());
     CHECK(sim.hint().control == "run-query");
-    press(sim, "run-query");
-    sim.advance(long_enough);
-    CHECK_THAT(sim.answer(), ContainsSubstring("country = "));
+    press_and_wait(sim, "run-query", long_enough);
+    CHECK_THAT(sim.answer(), HasSentence(texts::condition_equal, {{"key", texts::column_country}}));
     CHECK(sim.hint().control != "run-query");
   }
 }
 
 TEST_CASE("Ranges of countries are told by their countries", "[sharding-strategies]") {
-  ShardingStrategies sim{1};
-  set(sim, "strategy", "range");
+  auto sim = model_with<ShardingStrategies>("strategy", "range");
   set(sim, "shard-key", "country");
   CHECK(sim.contents(1).substr(0, 2) == "BR");
   asked_by(sim, "range");
@@ -308,15 +309,15 @@ TEST_CASE("Ranges of countries are told by their countries", "[sharding-strategi
 TEST_CASE("What was found is told when the last shard has answered", "[sharding-strategies]") {
   ShardingStrategies sim{1};
   asked_by(sim, "range");
-  CHECK_THAT(sim.answer(), ContainsSubstring("asks 4 of 4"));
+  CHECK_THAT(sim.answer(), HasSentence(texts::asks, {{"asked", 4}, {"shards", 4}}));
   sim.advance(long_enough);
-  CHECK_THAT(sim.answer(), ContainsSubstring("4 of 4 shards asked, 10 rows"));
-  CHECK(sim.record().marks().back().words == "Query " + sim.answer());
+  CHECK_THAT(sim.answer(),
+             HasSentence(texts::answered, {{"asked", 4}, {"shards", 4}, {"found", 10}}));
+  CHECK(sim.record().marks().back().words == fill(texts::query_told, {{"answer", sim.answer()}}));
 }
 
 TEST_CASE("A query takes as long as its slowest shard", "[sharding-strategies]") {
-  ShardingStrategies sim{1};
-  set(sim, "slow", "10");
+  auto sim = model_with<ShardingStrategies>("slow", "10");
   int slow = 0;
   for (int query = 0; query < 1000; ++query) {
     asked_by(sim, "range");
@@ -331,15 +332,13 @@ TEST_CASE("100 shards that are slow with 1 % are together in 63 % of queries, me
   const ShardingStrategies sim{1};
   CHECK(ShardingStrategies::shards_asked.back() == 100);
   CHECK_THAT(sim.fan_out().back(), WithinAbs(0.634, 0.02));
-  CHECK_THAT(sim.explored(), ContainsSubstring("63.4\u00a0%"));
+  CHECK_THAT(sim.explored(), HasSentence(texts::explored_slow, {{"share", "63.4\u00a0%"}}));
 }
 
 TEST_CASE("Another query lets what is under way arrive at once, and sends no more of the first",
           "[sharding-strategies]") {
-  ShardingStrategies sim{1};
-  set(sim, "query", "range");
-  press(sim, "run-query");
-  sim.advance(0.2);
+  auto sim = model_with<ShardingStrategies>("query", "range");
+  press_and_wait(sim, "run-query", 0.2);
   press(sim, "run-query");
   const auto& messages = sim.record().messages();
   REQUIRE(messages.size() == 8);  // to all four shards, twice
@@ -368,8 +367,7 @@ TEST_CASE("Rows are where they come from until they have landed", "[sharding-str
 
 TEST_CASE("While a row is on its way both of its places are asked", "[sharding-strategies]") {
   ShardingStrategies sim{1};
-  press(sim, "add-shard");
-  sim.advance(1.5);
+  press_and_wait(sim, "add-shard", 1.5);
   CHECK(asked_by(sim, "one-key") == 2);
   CHECK(sim.asked()->both_places);
   sim.advance(long_enough);
@@ -379,15 +377,16 @@ TEST_CASE("While a row is on its way both of its places are asked", "[sharding-s
 TEST_CASE("A key with few values makes a shard hot, one that rises takes every new row to the last",
           "[sharding-strategies]") {
   ShardingStrategies sim{1};
-  CHECK_THAT(sim.verdict().words, ContainsSubstring("Good key"));
+  CHECK_THAT(sim.verdict().words, HasSentence(texts::good_key));
   set(sim, "shard-key", "country");
-  CHECK_THAT(sim.describe(), ContainsSubstring("rows of one country stay together"));
+  CHECK_THAT(sim.describe(), HasSentence(texts::hot_together_country));
   CHECK(figure(sim, "fullest") > 1.2);
-  for (const char* key : {"user-id", "signup"}) {
+  for (const auto& [key, is_hot] :
+       {std::pair{"user-id", texts::hot_highest_user_id}, {"signup", texts::hot_highest_signup}}) {
     set(sim, "shard-key", key);
     set(sim, "strategy", "range");
     CHECK(sim.table().next_hundred() == Counts{0, 0, 0, 0, 100});
-    CHECK_THAT(sim.verdict().words, ContainsSubstring("shard 4 takes 100 of the next 100"));
+    CHECK_THAT(sim.verdict().words, HasSentence(is_hot, {{"shard", 4}, {"rows", 100}}));
     press(sim, "insert");
     CHECK(counts_of(sim) == Counts{15, 15, 15, 25});
     CHECK(sim.table().users().size() == 70);
@@ -408,8 +407,14 @@ TEST_CASE("A verdict warns where it says hot, and a name can be even by luck",
     for (const char* key : {"user-id", "name", "country", "signup"}) {
       set(sim, "shard-key", key);
       const auto [hot, words, brief, news] = sim.verdict();
-      CHECK((hot > 0) == (words.find("Hot: ") != words.npos));
-      by_luck += says(words, sentence::even_by_luck_name);
+      bool says_hot = false;
+      for (const Text why :
+           {texts::hot_newest, texts::hot_highest_user_id, texts::hot_highest_signup,
+            texts::hot_together_country, texts::hot_together_name}) {
+        says_hot |= says(words, why);
+      }
+      CHECK((hot > 0) == says_hot);
+      by_luck += says(words, texts::even_by_luck_name);
     }
   }
   CHECK(by_luck > 0);
@@ -417,8 +422,7 @@ TEST_CASE("A verdict warns where it says hot, and a name can be even by luck",
 
 TEST_CASE("Ranges of a key that many rows share are cut between its values",
           "[sharding-strategies]") {
-  ShardingStrategies sim{1};
-  set(sim, "strategy", "range");
+  auto sim = model_with<ShardingStrategies>("strategy", "range");
   for (const char* key : {"name", "country"}) {
     set(sim, "shard-key", key);
     const Counts counts = counts_of(sim);
@@ -433,8 +437,7 @@ TEST_CASE("Ranges of a key that many rows share are cut between its values",
 }
 
 TEST_CASE("A directory is a step more, until the router remembers", "[sharding-strategies]") {
-  ShardingStrategies sim{1};
-  set(sim, "strategy", "directory");
+  auto sim = model_with<ShardingStrategies>("strategy", "directory");
   set(sim, "cache", "100");
   asked_by(sim, "one-key");
   CHECK(sim.asked()->route.lookup->outcome == distributed::Lookup::miss);
@@ -446,8 +449,7 @@ TEST_CASE("A directory is a step more, until the router remembers", "[sharding-s
 
 TEST_CASE("A move leaves the router's memory wrong; it goes to the old shard first",
           "[sharding-strategies]") {
-  ShardingStrategies sim{1};
-  set(sim, "strategy", "directory");
+  auto sim = model_with<ShardingStrategies>("strategy", "directory");
   set(sim, "cache", "100");
   for (int i = 0; i < 20; ++i) press(sim, "look-up");
   press(sim, "add-shard");
@@ -472,7 +474,7 @@ TEST_CASE("With the directory down only keys that are remembered are found",
   CHECK(sim.asked()->failed());
   CHECK(sim.asked()->found == 0);
   sim.advance(long_enough);
-  CHECK_THAT(sim.answer(), ContainsSubstring("no answer"));
+  CHECK_THAT(sim.answer(), HasSentence(texts::no_answer));
   CHECK(sim.record().marks().back().id == "query-failed");
   set(sim, "directory-down", "false");
   asked_by(sim, "one-key");
@@ -483,20 +485,19 @@ TEST_CASE("With the directory down only keys that are remembered are found",
 }
 
 TEST_CASE("100,000 rows are counted, not listed", "[sharding-strategies]") {
-  ShardingStrategies sim{1};
-  set(sim, "rows", "100000");
+  auto sim = model_with<ShardingStrategies>("rows", "100000");
   CHECK_THAT(state(sim), ContainsSubstring("\"rows\":[]"));
-  press(sim, "add-shard");
-  sim.advance(long_enough);
+  press_and_wait(sim, "add-shard", long_enough);
   CHECK_FALSE(sim.moving());
-  CHECK_THAT(sim.counter(), ContainsSubstring("Total rows: 100000"));
+  CHECK_THAT(sim.counter(), HasSentence(texts::counter, {{"rows", 100000}}));
 }
 
 TEST_CASE("Who takes part in a query: the router, the directory and each shard",
           "[sharding-strategies]") {
-  const ShardingStrategies sim{1};
-  CHECK(play::lane_names(sim) == std::vector<std::string>{"Router", "Directory", "Shard 1",
-                                                          "Shard 2", "Shard 3", "Shard 4"});
+  std::vector<std::string> names{texts::router, texts::directory};
+  for (const int shard : {1, 2, 3, 4})
+    names.push_back(fill(texts::shard_number, {{"shard", shard}}));
+  CHECK(play::lane_names(ShardingStrategies{1}) == names);
 }
 
 TEST_CASE("The same rows are placed by two strategies, and one Add Shard changes both",
@@ -505,17 +506,23 @@ TEST_CASE("The same rows are placed by two strategies, and one Add Shard changes
   press(sim, "add-shard");
   CHECK(sim.table(0).change().moved > 40);
   CHECK(sim.table(1).change().moved == 7);
-  CHECK(sim.hint().news == "Shard 5 has joined. Orange rows must move.");
+  CHECK(sim.hint().news == fill(texts::joined, {{"shard", 5}}));
   sim.advance(long_enough);
-  CHECK_THAT(sim.hint().news, ContainsSubstring("46 of 60 rows moved, by range 7"));
-  CHECK_THAT(sim.record().marks().back().words,
-             ContainsSubstring("By hash 46 of 60 rows moved, by range 7"));
+  const HasSentence moved{texts::rows_moved,
+                          {{"By", texts::first_words_by_hash},
+                           {"moved", 46},
+                           {"rows", 60},
+                           {"beside", texts::by_range},
+                           {"others", 7}}};
+  CHECK_THAT(sim.hint().news, moved);
+  CHECK_THAT(sim.record().marks().back().words, moved);
   set(sim, "query", "range");
-  press(sim, "run-query");
-  sim.advance(long_enough);
+  press_and_wait(sim, "run-query", long_enough);
   CHECK(sim.asked()->shards.size() == 5);
   CHECK(sim.asked()->beside.size() <= 2);
-  CHECK_THAT(sim.hint().news, ContainsSubstring("ask 5 of 5 shards, by range "));
+  CHECK_THAT(
+      sim.hint().news,
+      HasSentence(texts::asked_by, {{"asked", 5}, {"shards", 5}, {"beside", texts::by_range}}));
 }
 
 TEST_CASE("No strategy is compared with itself: the two change places", "[sharding-strategies]") {
@@ -538,21 +545,20 @@ TEST_CASE("A row tells its hash, and why it must move", "[sharding-strategies]")
   press(sim, "add-shard");
   const std::uint32_t row = sim.table().moved_row(0);
   const std::string words = sim.words_for(row);
-  const auto after = [&](std::string_view text) {
-    return std::stoull(words.substr(words.find(text) + text.size()));
-  };
-  const std::uint64_t hash = after(") = ");
-  CHECK(after("mod 5 = ") == hash % 5);
-  CHECK(after("mod 4 = ") == hash % 4);
+  std::smatch long_number;
+  REQUIRE(std::regex_search(words, long_number, std::regex{R"(\d{6,})"}));
+  const std::uint64_t hash = std::stoull(long_number.str());
+  CHECK_THAT(words, HasSentence(texts::row_hash, {{"hash", long_number.str()}}));
+  CHECK_THAT(words, HasSentence(texts::row_mod, {{"shards", 5}, {"rest", hash % 5}}));
+  CHECK_THAT(words, HasSentence(texts::row_mod, {{"shards", 4}, {"rest", hash % 4}}));
   CHECK(sim.table().owners()[row] == hash % 5 + 1);
   CHECK(sim.table().before()[row] == hash % 4 + 1);
-  CHECK_THAT(sim.words_for(row, 1), !ContainsSubstring("hash"));
+  CHECK_THAT(sim.words_for(row, 1), !HasSentence(texts::row_hash));
 }
 
 TEST_CASE("The rows that move are messages between their shards", "[sharding-strategies]") {
   ShardingStrategies sim{1};
-  press(sim, "add-shard");
-  sim.advance(long_enough);
+  press_and_wait(sim, "add-shard", long_enough);
   REQUIRE_FALSE(sim.record().messages().empty());
   for (const Message& message : sim.record().messages()) {
     CHECK(ShardingStrategies::moves_rows(message));
@@ -573,7 +579,9 @@ TEST_CASE("The hints lead to what moves fewer rows, and to what each strategy co
     sim.advance(long_enough);
   }
   CHECK(way == "add-shard strategy add-shard query run-query insert ");
-  CHECK_THAT(sim.hint().news, ContainsSubstring("By range all 10 new users went to shard 5"));
+  CHECK_THAT(sim.hint().news,
+             HasSentence(texts::runs_hot,
+                         {{"By", texts::first_words_by_range}, {"rows", 10}, {"shard", 5}}));
 }
 
 TEST_CASE("Ranges stand in the order of their keys, also while one leaves",
