@@ -2,6 +2,7 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import { advance, button, chooseBy, LIGHT, paint, pressAndAdvance, simPage, type Part } from './sim';
+import texts from '../../sims/cap_theorem/texts.json';
 
 interface State {
   choice: 'cp' | 'ap';
@@ -22,16 +23,16 @@ test('the specification can be played through', async ({ page }) => {
   await button(page, 'Settings').click();
   // The button that the sentence names may be there twice.
   const press = (name: string) => button(page, name).last().click();
-  await press('Withdraw at A');
+  await press(texts.write_a);
   await expect.poll(() => last(page)).toMatchObject({ client: 'a', kind: 'write', value: 1, outcome: 'ok' });
-  await press('Cut Cable');
-  await press('Withdraw at B');
+  await press(texts.cut);
+  await press(texts.write_b);
   await expect.poll(() => last(page)).toMatchObject({ client: 'b', outcome: 'error' });
-  await press('Balance at A');
+  await press(texts.read_a);
   await expect.poll(() => last(page)).toMatchObject({ client: 'a', kind: 'read', value: 1, outcome: 'ok' });
   expect(await state(page)).toMatchObject({ cut: true, givenUp: 'A', measured: { answeredShare: 0.5 } });
-  await press('Mend Cable');
-  await press('Balance at B');
+  await press(texts.heal);
+  await press(texts.read_b);
   await expect.poll(() => last(page)).toMatchObject({ client: 'b', value: 1, outcome: 'ok' });
   await press('Reset');
   await expect.poll(async () => (await state(page)).requests).toEqual([]);
@@ -41,12 +42,7 @@ test('the mouse chooses AP: the sites differ in value, and C is given up', async
   await open(page, '?paused=1');
   await chooseBy(page, 'mouse', 'choice', 'ap');
   await expect.poll(async () => (await state(page)).choice).toBe('ap');
-  await page.evaluate(() => {
-    for (const id of ['cut', 'write-a', 'write-b', 'read-a']) {
-      microsim.press(id);
-      microsim.advance(9);
-    }
-  });
+  for (const id of ['cut', 'write-a', 'write-b', 'read-a']) await pressAndAdvance(page, id, 9);
   const { sides, givenUp, pacelc } = await state(page);
   expect([sides.map(({ value }) => value), givenUp, pacelc]).toEqual([[1, 2], 'C', 'PA/EL']);
   const count = await paint(page);
@@ -64,10 +60,10 @@ test('the mouse chooses AP: the sites differ in value, and C is given up', async
 test('Experiments class real systems in a table, and measure steady requests', async ({ page }) => {
   await open(page, '?paused=1');
   await button(page, 'Experiments').click();
-  await button(page, 'What do real systems choose?').click();
+  await button(page, texts.ask_systems).click();
   await expect(page.locator('#question-systems').getByRole('row', { name: 'MongoDB' })).toContainText('PA/EC');
-  await button(page, 'What does it cost while nothing is cut?').click();
-  await button(page, 'Write and Read Steadily').click();
+  await button(page, texts.ask_else).click();
+  await button(page, texts.steady).click();
   await advance(page, 60);
   const { requests, measured } = await state(page);
   expect(requests.length).toBeGreaterThan(8);

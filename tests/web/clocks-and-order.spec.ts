@@ -2,9 +2,10 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import { advance, button, chooseBy, described, settle, simPage, tabTo } from './sim';
+import { sentence } from '../sentence.mjs';
+import texts from '../../sims/clocks_and_order/texts.json';
 
 interface State {
-  stamp: string;
   nodes: { id: string; offsetMs: number; value: string | null; values: string[] }[];
   events: { id: string; node: string; kind: string; at: number; stamp: string }[];
   winner: string | null;
@@ -15,10 +16,10 @@ const { open, state } = simPage<State>('clocks-and-order');
 
 test('a later write is lost, and a vector clock keeps both', async ({ page }) => {
   await open(page, '?paused=1');
-  await button(page, 'Save Headline').click();
+  await button(page, texts.write).click();
   await advance(page, 0.8);
   await chooseBy(page, 'mouse', 'node', '2');
-  await button(page, 'Save Headline').click();
+  await button(page, texts.write).click();
   await advance(page, 10);
   const { nodes, winner, lost } = await state(page);
   expect(nodes.map(({ value }) => value)).toEqual(['e1', 'e1', 'e1']);
@@ -52,15 +53,15 @@ test('the clock waits for the second writer, and the keyboard is enough', async 
   await open(page);
   await settle(page);
   expect(await page.evaluate(() => microsim.now)).toBe(0);
-  await tabTo(page, button(page, 'Save Headline'));
+  await tabTo(page, button(page, texts.write));
   await page.keyboard.press('Enter');
   await expect.poll(() => page.evaluate(() => microsim.hint().control)).toBe('node');
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('ArrowRight');
-  await expect(page.getByRole('radio', { name: 'Ben' })).toBeChecked();
-  await tabTo(page, button(page, 'Save Headline'));
+  await expect(page.getByRole('radio', { name: texts.editor_2, exact: true })).toBeChecked();
+  await tabTo(page, button(page, texts.write));
   await page.keyboard.press('Enter');
   await expect.poll(async () => (await state(page)).lost, { timeout: 20_000 }).toEqual(['e3']);
   await settle(page);
-  expect(await described(page)).toContain('Ben’s newer headline is gone');
+  expect(await described(page)).toMatch(sentence(texts.clock_was_ahead, { later: texts.editor_2, earlier: texts.editor_1 }));
 });

@@ -6,6 +6,8 @@ import {
   advance, button, chooseBy, controls, described, frames, HUES, LIGHT, middleOf, paint, picture, pressAndAdvance,
   pressBy, settle, simPage, slideBy, type Part,
 } from './sim';
+import { sentence } from '../sentence.mjs';
+import texts from '../../sims/consistent_hash_ring/texts.json';
 
 interface RingState {
   nodes: { id: string; label: string; fixed: boolean; keys: number; tokens: number[] }[];
@@ -75,7 +77,7 @@ test('Add Node: keys that must migrate turn orange, move to the new node, take i
   expect(moving.length).toBeGreaterThan(0);
   let count = await paint(page);
   for (const { angle } of moving) expect(count(LIGHT.orange, atKey(angle))).toBeGreaterThan(100);
-  expect(await described(page)).toContain('Keys migrated: 0 / Total keys: 10');
+  expect(await described(page)).toMatch(sentence(texts.counter, { moved: 0, all: 10 }));
 
   await advance(page, 1.3);
   count = await paint(page);
@@ -86,7 +88,7 @@ test('Add Node: keys that must migrate turn orange, move to the new node, take i
   count = await paint(page);
   expect(count(LIGHT.orange, ring)).toBe(0);
   for (const { angle } of moving) expect(count(hueOf('node-6'), atKey(angle))).toBeGreaterThan(100);
-  expect(await described(page)).toContain(`Keys migrated: ${moving.length} / Total keys: 10`);
+  expect(await described(page)).toMatch(sentence(texts.counter, { moved: moving.length, all: 10 }));
 });
 
 test('the histogram below the ring has a bar for each node, whose height is its number of keys', async ({ page }) => {
@@ -101,14 +103,14 @@ test('the slider sets 1 to 50 virtual nodes per node, and the bars become more e
   await open(page, '?paused=1&histogram=background');
   const evenness = (areas: number[]) => Math.min(...areas) / Math.max(...areas);
   expect(evenness(await bars(page))).toBeLessThan(0.3);
-  await page.getByRole('slider', { name: 'Virtual nodes per node' }).press('End');
+  await page.getByRole('slider', { name: texts.vnodes, exact: true }).press('End');
   for (const { tokens } of (await state(page)).nodes) expect(tokens).toHaveLength(50);
   expect(evenness(await bars(page))).toBeGreaterThan(0.6);
 });
 
 test('Add Node works up to eight nodes, and Remove Node until only the four fixed ones are left', async ({ page }) => {
   await open(page, '?paused=1');
-  for (const [name, presses, left] of [['Add Node', 3, 8], ['Remove Node', 4, 4]] as const) {
+  for (const [name, presses, left] of [[texts.add_node, 3, 8], [texts.remove_node, 4, 4]] as const) {
     await button(page, name).click({ clickCount: presses });
     await expect(button(page, name)).toBeDisabled();
     expect((await state(page)).nodes).toHaveLength(left);
@@ -138,13 +140,13 @@ test.describe('with a finger', () => {
       await slideBy(page, 'touch', 'vnodes', vnodes);
       await expect.poll(async () => (await state(page)).vnodes).toBe(vnodes);
     }
-    await button(page, 'Add Node').tap();
+    await button(page, texts.add_node).tap();
     await expect.poll(async () => (await state(page)).migrated).toBeGreaterThan(0);
     await settle(page);
     const { nodes, keys } = await state(page);
     expect(nodes).toHaveLength(6); // one touch is one press
     expect(keys.some(({ moving }) => moving)).toBe(false);
-    await button(page, 'Remove Node').tap();
+    await button(page, texts.remove_node).tap();
     await expect.poll(async () => (await state(page)).nodes.length).toBe(5);
     await button(page, 'Reset').tap();
     await expect.poll(async () => (await state(page)).migrated).toBe(0);
@@ -176,12 +178,12 @@ test('pointing at a bar of the histogram shows the arcs of its node alone', asyn
 test('Experiments keep copies and limit loads', async ({ page }) => {
   await open(page, '?paused=1&keys=100');
   await button(page, 'Experiments').click();
-  await button(page, 'What if a node may hold only so many keys?').click();
+  await button(page, texts.ask_limit).click();
   await chooseBy(page, 'mouse', 'bound', '1.25');
   await pressAndAdvance(page, 'add-node', 30);
   // ceil(1.25 × 100 / 6)
   expect(Math.max(...(await state(page)).nodes.map(({ keys }) => keys))).toBe(21);
-  await button(page, 'Where do the copies of a key go?').click();
+  await button(page, texts.ask_copies).click();
   await chooseBy(page, 'mouse', 'replicas', '3');
   expect((await state(page)).keys[0]).toMatchObject({ copies: expect.any(Array) });
 });

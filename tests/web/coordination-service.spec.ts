@@ -2,11 +2,12 @@
 
 import { expect, test } from '@playwright/test';
 import { advance, button, described, pressBy, settle, simPage, tabTo } from './sim';
+import { fill, sentence } from '../sentence.mjs';
+import texts from '../../sims/coordination_service/texts.json';
 
 interface State {
   holder: string | null;
   workers: { id: string; wants: boolean; paused: boolean; believes: boolean; token: number | null }[];
-  servers: { id: string; role: string; position: number }[];
   writes: { worker: string; token: number; outcome: string }[];
   twoWriters: boolean;
 }
@@ -15,13 +16,13 @@ const { open, state } = simPage<State>('coordination-service');
 for (const check of [false, true]) {
   test(`a worker sleeps with the lock and wakes up; ${check ? 'the store refuses its write' : 'both workers have written'}`, async ({ page }) => {
     await open(page, '?paused=1');
-    await page.getByRole('checkbox', { name: 'Store checks tokens' }).setChecked(check);
-    await button(page, 'Take Lock').click();
+    await page.getByRole('checkbox', { name: texts.check_token, exact: true }).setChecked(check);
+    await button(page, texts.take_lock).click();
     await advance(page, 1);
     expect((await state(page)).holder).toBe('a');
-    await button(page, 'Pause Worker').click();
+    await button(page, texts.pause_worker).click();
     await page.getByRole('radio', { name: 'B' }).check();
-    await button(page, 'Take Lock').click();
+    await button(page, texts.take_lock).click();
     await advance(page, 20);
     const { workers, writes } = await state(page);
     expect(workers.map(({ believes }) => believes)).toEqual([true, false, false]);
@@ -51,13 +52,13 @@ test('the sim starts at rest, and comes to rest when the worker has released the
 
 test('the keyboard stops servers and takes the lock', async ({ page }) => {
   await open(page, '?paused=1');
-  for (const server of ['Server 1 is up', 'Server 2 is up']) {
-    await tabTo(page, page.getByRole('checkbox', { name: server }));
+  for (const server of [1, 2]) {
+    await tabTo(page, page.getByRole('checkbox', { name: fill(texts.server_is_up, { server }), exact: true }));
     await page.keyboard.press('Space');
   }
-  await tabTo(page, page.getByRole('button', { name: 'Take Lock' }));
+  await tabTo(page, button(page, texts.take_lock));
   await page.keyboard.press('Enter');
   await advance(page, 10);
   expect((await state(page)).holder).toBeNull();
-  expect(await described(page)).toContain('1 of 3 servers is up');
+  expect(await described(page)).toMatch(sentence(texts.up_of, { up: 1, servers: 3 }));
 });

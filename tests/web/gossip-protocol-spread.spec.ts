@@ -5,6 +5,8 @@ import { PNG } from 'pngjs';
 import {
   advance, button, controls, described, LIGHT, paint, pressAndAdvance, settle, simPage, slideBy, tabTo, type Part,
 } from './sim';
+import { sentence } from '../sentence.mjs';
+import texts from '../../sims/gossip_protocol_spread/texts.json';
 
 interface GossipState {
   round: number;
@@ -25,20 +27,20 @@ const count = ({ nodes }: GossipState, status: string) =>
 test('the specification can be played through: Start Gossip, then Next Round until all know', async ({ page }) => {
   await open(page);
   expect(await state(page)).toMatchObject({ round: 0, informed: 0, total: 11, fanout: 2, running: false });
-  await expect(button(page, 'Next Round')).toBeDisabled();
-  await page.getByRole('checkbox', { name: 'Auto' }).uncheck();
+  await expect(button(page, texts.next_round)).toBeDisabled();
+  await page.getByRole('checkbox', { name: texts.automatic, exact: true }).uncheck();
   await slideBy(page, 'mouse', 'fanout', 3);
-  await button(page, 'Start Gossip').click();
+  await button(page, texts.start).click();
   await expect.poll(async () => (await state(page)).informed).toBe(1);
   for (let round = 1; (await state(page)).running; ++round) {
     const before = await state(page);
-    await button(page, 'Next Round').click();
+    await button(page, texts.next_round).click();
     await advance(page, 3);
     const after = await state(page);
     expect(after.history).toEqual([...before.history, after.informed]);
     expect(after.messages - before.messages).toBe(3 * before.informed);
     expect(count(after, 'spread')).toBe(before.informed);
-    expect(await described(page)).toContain(`Round ${round} — Nodes informed: ${after.informed} / 11.`);
+    expect(await described(page)).toMatch(sentence(texts.counter, { round, informed: after.informed, live: 11 }));
   }
   expect(count(await state(page), 'spread')).toBe(11);
   await button(page, 'Reset').click();
@@ -96,25 +98,25 @@ test('the chart below grows round by round, beside the curve from theory', async
 
 test('without further presses round follows round until all know, and then nothing moves', async ({ page }) => {
   await open(page, '?speed=5');
-  await button(page, 'Start Gossip').click();
+  await button(page, texts.start).click();
   await expect.poll(() => state(page), { timeout: 20_000 }).toMatchObject({ informed: 11, running: false });
   await settle(page);
 });
 
 test('the specification can be played through by keyboard alone', async ({ page }) => {
   await open(page, '?auto=false');
-  const fanout = page.getByRole('slider', { name: 'Gossip fanout (peers per round): 1–4' });
+  const fanout = page.getByRole('slider', { name: texts.fanout, exact: true });
   await tabTo(page, fanout);
   await page.keyboard.press('End');
   expect((await state(page)).fanout).toBe(4);
   await page.keyboard.press('ArrowLeft');
   expect((await state(page)).fanout).toBe(3);
   await page.keyboard.press('Tab');
-  await expect(button(page, 'Start Gossip')).toBeFocused();
+  await expect(button(page, texts.start)).toBeFocused();
   await page.keyboard.press('Enter');
   expect(await state(page)).toMatchObject({ round: 0, informed: 1 });
   await page.keyboard.press('Tab');
-  await expect(button(page, 'Next Round')).toBeFocused();
+  await expect(button(page, texts.next_round)).toBeFocused();
   await page.keyboard.press('Space');
   expect(await state(page)).toMatchObject({ round: 1, informed: 4 });
   await tabTo(page, button(page, 'Reset'));
@@ -124,17 +126,17 @@ test('the specification can be played through by keyboard alone', async ({ page 
 
 test('a person can choose the node that fails', async ({ page }) => {
   await open(page);
-  await page.getByRole('slider', { name: 'Node that fails' }).fill('7');
+  await page.getByRole('slider', { name: texts.down_node, exact: true }).fill('7');
   expect((await state(page)).nodes[6]).toEqual({ id: 'node-7', status: 'down' });
   expect(count(await state(page), 'unknown')).toBe(11);
-  expect(await described(page)).toContain('Node 7 is DOWN');
+  expect(await described(page)).toMatch(sentence(texts.group, { down: 7 }));
 });
 
 test('in Experiments many runs show that with fanout 4 all know sooner than with fanout 1', async ({ page }) => {
   await open(page, '?paused=1&question=rounds');
   const meanRounds = async (fanout: number) => {
-    await page.getByRole('slider', { name: /^Gossip fanout/ }).fill(`${fanout}`);
-    await button(page, 'Run Many Times').click();
+    await page.getByRole('slider', { name: texts.fanout, exact: true }).fill(`${fanout}`);
+    await button(page, texts.run_many).click();
     await advance(page, 10);
     return (await state(page)).runs.push.meanRounds;
   };

@@ -2,13 +2,11 @@
 
 import { expect, test } from '@playwright/test';
 import { advance, button, described, settle, simPage, tabTo } from './sim';
+import texts from '../../sims/grow_a_database/texts.json';
 
 interface State {
   load: { requests: number; writeShare: number; rows: number };
-  machines: { id: string; role: string; utilisation: number }[];
-  remedy: string;
   setup: { index: number; cores: number; replica: number; shards: number };
-  gauges: { p99Ms: number; answeredShare: number; staleShare: number; atRisk: number; costPerHour: number };
   broken: string[];
   kept: boolean;
 }
@@ -17,16 +15,16 @@ const { open, state } = simPage<State>('grow-a-database');
 test('the shop grows until it breaks a promise, an index repairs it, and other remedies can be chosen', async ({ page }) => {
   await open(page, '?paused=1');
   for (const requests of [1000, 2000]) {
-    await button(page, 'Twice the Customers').click();
+    await button(page, texts.grow).click();
     expect((await state(page)).load.requests).toBe(requests);
     await advance(page, 6);
   }
   expect((await state(page)).broken).toContain('answeredShare');
-  await button(page, 'Apply').click();
+  await button(page, texts.apply).click();
   await advance(page, 6);
   expect(await state(page)).toMatchObject({ setup: { index: 1 }, broken: [] });
-  await page.getByRole('combobox', { name: 'Remedy' }).selectOption('Cores');
-  await button(page, 'Apply').click();
+  await page.getByRole('combobox', { name: texts.remedy, exact: true }).selectOption({ label: texts.remedy_cores });
+  await button(page, texts.apply).click();
   expect((await state(page)).setup.cores).toBe(8);
 });
 
@@ -49,9 +47,9 @@ test('the keyboard is enough, and the page draws nothing after the measurement',
   await open(page);
   await settle(page);
   expect(await page.evaluate(() => microsim.now)).toBe(0);
-  await tabTo(page, page.getByRole('button', { name: 'Twice the Customers' }));
+  await tabTo(page, button(page, texts.grow));
   await page.keyboard.press('Enter');
   await expect.poll(() => page.evaluate(() => microsim.now), { timeout: 15_000 }).toBe(3);
   await settle(page);
-  expect(await described(page)).toContain('All promises are kept');
+  expect(await described(page)).toContain(texts.all_kept);
 });

@@ -2,32 +2,29 @@
 
 import { expect, test } from '@playwright/test';
 import { advance, button, described, LIGHT, middleOf, paint, partOf, pressBy, settle, simPage, tabTo } from './sim';
+import { sentence } from '../sentence.mjs';
+import texts from '../../sims/leader_election/texts.json';
 
 interface State {
-  algorithm: string;
   leader: string | null;
-  term: number;
-  undecided: boolean;
   nodes: { id: string; role: string; term: number; votes: number; committed: number; log: { term: number; write: number }[] }[];
-  messages: Record<string, number>;
   elections: { term: number; winner: string; tookMs: number }[];
   cut: string[];
-  meanMsOfExperiment: number | null;
 }
 const { open, state } = simPage<State>('leader-election');
 
 test('the leader crashes, another is elected, a write is committed, the old one comes back', async ({ page }) => {
   await open(page, '?paused=1');
   const old = (await state(page)).leader!;
-  await button(page, 'Crash Leader').click();
+  await button(page, texts.crash_leader).click();
   await advance(page, 60);
   const { elections, leader, nodes } = await state(page);
   expect(elections.at(-1)!.winner).toBe(leader);
   expect(nodes.find(({ id }) => id === old)!.role).toBe('down');
   await button(page, 'Settings').click();
-  await page.locator('#settings').getByRole('button', { name: 'Write' }).click();
+  await page.locator('#settings').getByRole('button', { name: texts.write, exact: true }).click();
   await advance(page, 60);
-  await button(page, 'Restart Node').click();
+  await button(page, texts.restart).click();
   await advance(page, 60);
   for (const { log, committed } of (await state(page)).nodes) {
     expect(log.map(({ write }) => write)).toEqual([0, 1, 2, 0, 3]);
@@ -45,19 +42,19 @@ test('the sim starts at rest, plays by itself after a crash, and comes to rest w
   const { leader, nodes } = await state(page);
   const living = nodes.filter(({ role }) => role !== 'down');
   expect(living.filter(({ term }) => term === living[0]!.term)).toHaveLength(4);
-  expect(await described(page)).toContain(`${leader!.replace('node-', 'Node ')} leads in term`);
+  expect(await described(page)).toMatch(sentence(texts.leader_leads_term, { leader: leader!.replace('node-', 'Node ') }));
 });
 
 test('the keyboard crashes the leader, and cuts a link in Experiments', async ({ page }) => {
   await open(page, '?paused=1');
-  await tabTo(page, page.getByRole('button', { name: 'Crash Leader' }));
+  await tabTo(page, button(page, texts.crash_leader));
   await page.keyboard.press('Enter');
   await expect.poll(async () => (await state(page)).leader).toBeNull();
   await button(page, 'Experiments').press('Enter');
   await page.locator('[aria-controls=question-cuts]').press('Enter');
-  await page.getByRole('slider', { name: 'Which link' }).focus();
+  await page.getByRole('slider', { name: texts.which_link, exact: true }).focus();
   await page.keyboard.press('ArrowRight');
-  await page.getByRole('checkbox', { name: 'Cut', exact: true }).focus();
+  await page.getByRole('checkbox', { name: texts.cut, exact: true }).focus();
   await page.keyboard.press('Space');
   await expect.poll(async () => (await state(page)).cut).toEqual(['1–3']);
 });
@@ -73,7 +70,7 @@ test('a click cuts a link, another repairs it', async ({ page }) => {
 
 test('the first sentence names the node that leads, and a click crashes it', async ({ page }) => {
   await open(page, '?paused=1');
-  await expect(page.locator('#sentence')).toContainText('Node 2 leads');
+  await expect(page.locator('#sentence')).toContainText(sentence(texts.saves_orders, { node: 'Node 2' }));
   await pressBy(page, 'mouse', 'node-2');
   await expect.poll(async () => (await state(page)).leader).toBeNull();
 });

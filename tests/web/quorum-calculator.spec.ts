@@ -2,10 +2,13 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import {
-  advance, button, controls, described, LIGHT, middleOf, openSim, paint, pressAndAdvance, pressBy, slideBy, state,
-  type Part,
+  advance, button, controls, described, LIGHT, middleOf, paint, pressAndAdvance, pressBy, simPage, slideBy,
+  type Part, type QuorumState,
 } from './sim';
+import { sentence } from '../sentence.mjs';
+import texts from '../../sims/quorum_calculator/texts.json';
 
+const { open, state } = simPage<QuorumState>('quorum-calculator');
 const many = (nodes: { wrote: boolean; read: boolean; overlap: boolean }[]) => ({
   wrote: nodes.filter(({ wrote }) => wrote).length,
   read: nodes.filter(({ read }) => read).length,
@@ -19,12 +22,12 @@ const placesOfNodes = async (page: Page): Promise<Part[]> =>
   );
 
 test('three sliders: N from 3 to 7, W and R from 1 to N, and lowering N lowers them', async ({ page }) => {
-  await openSim(page);
+  await open(page);
   for (const [key, n] of [['End', 7], ['Home', 3]] as const) {
-    await page.getByRole('slider', { name: 'N (total replicas)' }).press(key);
+    await page.getByRole('slider', { name: texts.n, exact: true }).press(key);
     expect((await state(page)).nodes).toHaveLength(n);
-    for (const name of ['W (write quorum)', 'R (read quorum)']) {
-      const slider = page.getByRole('slider', { name });
+    for (const name of [texts.w, texts.r]) {
+      const slider = page.getByRole('slider', { name, exact: true });
       await expect(slider).toHaveAttribute('min', '1');
       await expect(slider).toHaveAttribute('max', `${n}`);
       if (n === 7) await slider.press('End');
@@ -35,7 +38,7 @@ test('three sliders: N from 3 to 7, W and R from 1 to N, and lowering N lowers t
 });
 
 test('a mouse drags a slider, also when it leaves the track', async ({ page }) => {
-  await openSim(page);
+  await open(page);
   const { x, y } = await middleOf(page, 'n');
   await page.mouse.move(x, y);
   await page.mouse.down();
@@ -51,12 +54,12 @@ test('nodes with the write glow orange, nodes that were read blue, and nodes in 
     const seen = (colour: number) => nodes.filter((node) => count(colour, node) > (node[2] * node[3]) / 3).length;
     return { orange: seen(LIGHT.orange), blue: seen(LIGHT.blue), green: seen(LIGHT.green) };
   };
-  await openSim(page, '?paused=1&w=2&r=2');
+  await open(page, '?paused=1&w=2&r=2');
   expect(await discs()).toEqual({ orange: 0, blue: 0, green: 0 });
   await pressAndAdvance(page, 'simulate-stale-read', 60);
   expect(await discs()).toEqual({ orange: 2, blue: 2, green: 0 });
 
-  await openSim(page, '?paused=1');
+  await open(page, '?paused=1');
   await pressAndAdvance(page, 'simulate-write', 60);
   expect(await discs()).toEqual({ orange: 3, blue: 0, green: 0 });
   await pressAndAdvance(page, 'simulate-read', 60);
@@ -65,31 +68,31 @@ test('nodes with the write glow orange, nodes that were read blue, and nodes in 
 });
 
 test('below the nodes W + R is red up to N and green above', async ({ page }) => {
-  await openSim(page, '?paused=1');
+  await open(page, '?paused=1');
   const { width, height } = (await page.locator('#canvas').boundingBox())!;
   const [, top, , size] = (await placesOfNodes(page))[0]!;
   const below: Part = [0, top + size, Math.floor(width), Math.floor(height) - top - size];
   for (const [w, right, wrong, guaranteed] of [[2, LIGHT.red, LIGHT.greenText, 'NO'], [3, LIGHT.greenText, LIGHT.red, 'YES']] as const) {
-    await page.getByRole('slider', { name: 'W (write quorum)' }).fill(`${w}`);
+    await page.getByRole('slider', { name: texts.w, exact: true }).fill(`${w}`);
     const count = await paint(page);
     expect(count(right, below)).toBeGreaterThan(100);
     expect(count(wrong, below)).toBe(0);
-    expect(await described(page)).toContain(`W + R = ${w + 3}`);
-    expect(await described(page)).toContain(`Consistency guaranteed: ${guaranteed}`);
+    expect(await described(page)).toMatch(sentence(w === 3 ? texts.told_more : texts.told_not_more, { sum: w + 3 }));
+    expect(await described(page)).toContain(`${texts.consistent}: ${guaranteed}`);
   }
 });
 
 test('the specification can be played through; Simulate Stale Read works only while W + R is at most N', async ({ page }) => {
-  await openSim(page);
+  await open(page);
   for (const [id, value] of [['n', 6], ['w', 4]] as const) await slideBy(page, 'mouse', id, value);
   expect(await state(page)).toMatchObject({ sum: 7, consistent: true, writeTolerance: 2, readTolerance: 3 });
-  await expect(button(page, 'Simulate Stale Read')).toBeDisabled();
-  await button(page, 'Simulate Write').click();
-  await button(page, 'Simulate Read').click();
+  await expect(button(page, texts.simulate_stale_read)).toBeDisabled();
+  await button(page, texts.simulate_write).click();
+  await button(page, texts.simulate_read).click();
   await expect.poll(async () => (await state(page)).lastRead?.stale).toBe(false);
   expect(many((await state(page)).nodes)).toMatchObject({ wrote: 4, read: 3 });
   await slideBy(page, 'mouse', 'w', 2);
-  await button(page, 'Simulate Stale Read').click();
+  await button(page, texts.simulate_stale_read).click();
   await expect.poll(async () => (await state(page)).lastRead?.stale).toBe(true);
   const { nodes, lastRead } = await state(page);
   expect(many(nodes)).toEqual({ wrote: 2, read: 3, overlap: 0 });
@@ -99,7 +102,7 @@ test('the specification can be played through; Simulate Stale Read works only wh
 });
 
 test('a write goes to all nodes; the other copies arrive when their messages are released', async ({ page }) => {
-  await openSim(page, '?paused=1');
+  await open(page, '?paused=1');
   await pressAndAdvance(page, 'simulate-write', 10);
   const versions = async () => (await state(page)).nodes.map(({ version }) => version).sort();
   expect(await versions()).toEqual([1, 1, 2, 2, 2]);

@@ -4,16 +4,16 @@ import { expect, test, type Page } from '@playwright/test';
 import {
   advance, button, controls, described, frames, LIGHT, paint, pressAndAdvance, settle, simPage, slideBy, tabTo,
 } from './sim';
+import { sentence } from '../sentence.mjs';
+import texts from '../../sims/read_replica_load/texts.json';
 
 interface LoadState {
   nodes: {
-    id: string;
     role: 'leader' | 'replica';
     utilisation: number;
     utilisationByWrites: number;
     queue: number;
     reads: number;
-    writes: number;
   }[];
   throughput: number | null;
   capacity: number;
@@ -37,9 +37,9 @@ test('there are sliders for requests, reads and replicas, and a choice of who an
   await open(page);
   await button(page, 'Settings').click();
   for (const [name, min, max] of [
-    ['Requests per second', '500', '20000'],
-    ['Reads, %', '0', '100'],
-    ['Replicas', '0', '6'],
+    [texts.rate, '500', '20000'],
+    [texts.read_share, '0', '100'],
+    [texts.replicas, '0', '6'],
   ] as const) {
     const slider = page.getByRole('slider', { name, exact: true });
     await expect(slider).toHaveAttribute('min', min);
@@ -61,12 +61,12 @@ test('a new page is at rest until a person starts the load, and again after a me
   await page.evaluate(() => microsim.press('measure'));
   const before = await frames(page);
   await expect.poll(() => frames(page)).toBeGreaterThan(before + 5);
-  await expect(page.getByRole('button', { name: 'Start Load' })).toBeDisabled();
+  await expect(button(page, texts.measure)).toBeDisabled();
   await advance(page, 100);
   await settle(page);
   expect(await state(page)).toMatchObject({ underLoad: false, measuredSeconds: 60 });
-  expect(await page.evaluate(() => microsim.history().at(-1)!.words)).toContain('A minute of load was measured');
-  await expect(page.getByRole('button', { name: 'Start Load' })).toBeEnabled();
+  expect(await page.evaluate(() => microsim.history().at(-1)!.words)).toMatch(sentence(texts.event_measured));
+  await expect(button(page, texts.measure)).toBeEnabled();
 });
 
 test('every node shows how busy it is: with writes on all nodes, with reads on the replicas', async ({ page }) => {
@@ -95,7 +95,7 @@ test('with random routing the figures follow the laws of queueing', async ({ pag
   expect(now.staleReads!).toBeCloseTo(0.0008, 3);
   expect(now.capacity).toBeCloseTo(3 * (4000 - 800), 6);
   expect(now.speedup).toBeCloseTo(2.5, 9);
-  expect(await described(page)).toContain('None is refused up to: 10000\u00a0/s');
+  expect(await described(page)).toContain(`${texts.ceiling}: 10000\u00a0${texts.per_second}`);
 });
 
 test('the specification can be played through', async ({ page }) => {
@@ -103,28 +103,28 @@ test('the specification can be played through', async ({ page }) => {
   await slideBy(page, 'mouse', 'replicas', 2);
   await slideBy(page, 'mouse', 'read-share', 80);
   await slideBy(page, 'mouse', 'rate', 9000);
-  await button(page, 'Start Load').click();
+  await button(page, texts.measure).click();
   await advance(page, 30);
   const crowded = await state(page);
   expect(crowded.nodes).toHaveLength(3);
   expect(crowded.nodes[1]!.utilisation).toBeGreaterThan(0.98);
-  expect(await described(page)).toContain('Lines are full: requests are refused.');
+  expect(await described(page)).toContain(texts.lines_full);
   await slideBy(page, 'mouse', 'replicas', 6);
   await advance(page, 100);
   const relieved = await state(page);
   expect(relieved.nodes).toHaveLength(7);
   expect(relieved.throughput!).toBeGreaterThan(crowded.throughput!);
-  expect(await described(page)).not.toContain('requests are refused');
+  for (const words of [texts.lines_full, texts.lines_were_full]) expect(await described(page)).not.toContain(words);
   await page.locator('#settings').getByRole('button', { name: 'Reset' }).click();
   expect(await state(page)).toMatchObject({ throughput: null, underLoad: false, nodes: { length: 4 } });
 });
 
 test('by keyboard: without replicas the queue fills, and is red', async ({ page }) => {
   await open(page, '?paused=1');
-  await tabTo(page, page.getByRole('slider', { name: 'Replicas' }));
+  await tabTo(page, page.getByRole('slider', { name: texts.replicas, exact: true }));
   await page.keyboard.press('Home');
   const before = (await paint(page))(LIGHT.red);
-  await tabTo(page, button(page, 'Start Load'));
+  await tabTo(page, button(page, texts.measure));
   await page.keyboard.press('Enter');
   await advance(page, 5);
   expect((await state(page)).nodes[0]!.queue).toBeGreaterThan(100);
@@ -133,34 +133,30 @@ test('by keyboard: without replicas the queue fills, and is red', async ({ page 
 
 test('the next replica: a guess beside the calculated and the measured gain', async ({ page }) => {
   await open(page, '?question=next-replica&guess=60&paused=1');
-  await button(page, 'Add It').click();
+  await button(page, texts.add_it).click();
   const { guess, nodes } = await state(page);
   expect(nodes).toHaveLength(5);
   expect(guess).toMatchObject({ replicas: 4, guessed: 0.6 });
   expect(guess!.law).toBeCloseTo(4 / 1.3 / 2.5 - 1, 9);
   expect(Math.abs(guess!.measured - guess!.law)).toBeLessThan(0.04);
-  expect(await described(page)).toContain('Replica 4 handles more: guessed 60\u00a0%, predicted 23.1\u00a0%');
+  expect(await described(page)).toMatch(sentence(texts.guess_told, { number: 4, guessed: '60\u00a0%', predicted: '23.1\u00a0%' }));
 });
 
 test('all routings under the same load: those that look at the queues are ahead', async ({ page }) => {
   await open(page, '?question=routing&rate=9500&paused=1');
-  await button(page, 'Compare All').click();
+  await button(page, texts.compare_all).click();
   const { routings } = await state(page);
   const mean = (name: string) => routings.find(({ routing }) => routing === name)!.meanLatencyMs;
   expect(routings).toHaveLength(6);
-  expect(mean('Best of 2')).toBeLessThan(0.6 * mean('Random'));
-  expect(mean('Least')).toBeLessThan(mean('In turn'));
+  expect(mean(texts.best_of_two)).toBeLessThan(0.6 * mean(texts.random));
+  expect(mean(texts.least)).toBeLessThan(mean(texts.in_turn));
 });
 
 test('after a burst, retries become a storm, and fewer requests end it', async ({ page }) => {
   await open(page, '?retries=true&paused=1');
-  await page.evaluate(() => {
-    microsim.press('measure');
-    microsim.advance(5);
-    microsim.press('burst');
-    microsim.advance(30);
-  });
-  expect(await described(page)).toContain('A retry storm');
+  await pressAndAdvance(page, 'measure', 5);
+  await pressAndAdvance(page, 'burst', 30);
+  expect(await described(page)).toContain(texts.in_a_storm);
   const storm = await state(page);
   expect(storm.throughput!).toBeLessThan(4000);
   expect(storm.wastedShare).toBeGreaterThan(0.5);
@@ -168,6 +164,6 @@ test('after a burst, retries become a storm, and fewer requests end it', async (
     microsim.set('rate', 2000);
     microsim.advance(30);
   });
-  expect(await described(page)).not.toContain('storm');
+  for (const words of [texts.in_a_storm, texts.was_in_a_storm]) expect(await described(page)).not.toContain(words);
   expect((await state(page)).throughput! / 2000).toBeCloseTo(1, 1);
 });

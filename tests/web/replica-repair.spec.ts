@@ -2,6 +2,8 @@
 
 import { expect, test, type Locator } from '@playwright/test';
 import { advance, button, described, pressBy, settle, simPage, tabTo } from './sim';
+import { fill } from '../sentence.mjs';
+import texts from '../../sims/replica_repair/texts.json';
 
 interface State {
   nodes: { id: string; up: boolean; version: number | null; hints: number; behind: number | null }[];
@@ -24,18 +26,18 @@ test('a neighbour delivers the write that it kept; after a longer time only a co
     await advance(page, 5);
   };
   await clickNode(false);
-  await press('Edit Photo');
+  await press(texts.write);
   expect((await state(page)).nodes[3]!.hints).toBe(1);
   await clickNode(true);
   expect((await state(page)).differing).toBe(0);
 
   await clickNode(false);
   await button(page, 'Settings').click();
-  await press('4 Hours Later');
-  await press('Edit Photo');
+  await press(texts.later);
+  await press(texts.write);
   await clickNode(true);
   expect((await state(page)).nodes[1]!.behind).toBe(1);
-  await press('Compare Albums');
+  await press(texts.compare);
   expect(await state(page)).toMatchObject({ differing: 0, lastCompare: { rows: 1 } });
 });
 
@@ -49,16 +51,16 @@ test('a deleted row comes back by the keyboard alone', async ({ page }) => {
     await advance(page, 5);
   };
   const press = (name: string) => use('Enter', button(page, name).last());
-  const node = () => use('Space', page.getByRole('checkbox', { name: 'Node 2 is down' }));
-  await press('Edit Photo');
+  const node = () => use('Space', page.getByRole('checkbox', { name: fill(texts.node_is_down, { node: 'Node 2' }), exact: true }));
+  await press(texts.write);
   await node();
-  await press('Delete Photo');
-  await press('11 Days Later');
+  await press(texts.erase);
+  await press(texts.days_later);
   await node();
-  await press('Compare Albums');
+  await press(texts.compare);
   await advance(page, 30);
   expect((await state(page)).revived).toBe(1);
-  expect(await described(page)).toContain('every album has the deleted photo');
+  expect(await described(page)).toContain(texts.has_spread);
 });
 
 test('the sim is at rest until a person does something', async ({ page }) => {

@@ -1,9 +1,11 @@
 // Replication Lag: the specification, played through on its page.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import {
   advance, button, chooseBy, described, LIGHT, paint, pressAndAdvance, pressBy, settle, simPage, tabTo, toggleBy,
 } from './sim';
+import { fill } from '../sentence.mjs';
+import texts from '../../sims/replication_lag/texts.json';
 
 interface State {
   mode: string;
@@ -16,24 +18,19 @@ interface State {
   writeLatency: number | null;
 }
 const { open, state } = simPage<State>('replication-lag');
-
-/** The pixels of a colour in the whole scene. */
-async function painted(page: Page, colour: number): Promise<number> {
-  const { width, height } = (await page.locator('#canvas').boundingBox())!;
-  return (await paint(page))(colour, [0, 0, Math.floor(width), Math.floor(height)]);
-}
+const FIRST_COMMENT = fill(texts.your_comment, { words: texts.comment_cute });
 
 test('the specification can be played through; the clock waits at “Saved”, so that a person can miss their write', async ({ page }) => {
   await open(page);
-  await button(page, 'Save Comment').click();
-  await expect(page.locator('#sentence')).toContainText('Press Reload');
+  await button(page, texts.write).click();
+  await expect(page.locator('#sentence')).toContainText(texts.press_read);
   await settle(page);
-  await button(page, 'Reload').click();
+  await button(page, texts.read).click();
   await expect.poll(async () => (await state(page)).reads).toMatchObject([{ from: 'replica-2', stale: true }]);
   await expect.poll(async () => (await state(page)).writes[0]!.copies, { timeout: 20_000 }).toBe(4);
-  await button(page, 'Save Comment').click();
+  await button(page, texts.write).click();
   await expect.poll(async () => (await state(page)).writes[1]?.answeredAt).toEqual(expect.any(Number));
-  await button(page, 'Crash Leader').click();
+  await button(page, texts.crash_leader).click();
   await expect.poll(() => state(page)).toMatchObject({ leader: 'replica-1', lost: [4] });
   await pressBy(page, 'mouse', 'reset');
   await expect.poll(async () => (await state(page)).leader).toBe('leader-1');
@@ -53,7 +50,7 @@ test('Settings choose where to read, and a safer mode, with which the client wai
 
 test('the keyboard writes, and chooses a mode under Settings', async ({ page }) => {
   await open(page);
-  for (const name of ['Save Comment', 'Settings']) {
+  for (const name of [texts.write, 'Settings']) {
     await tabTo(page, button(page, name));
     await page.keyboard.press('Enter');
   }
@@ -65,17 +62,20 @@ test('the keyboard writes, and chooses a mode under Settings', async ({ page }) 
 
 test('after a stale read the phone is red, and the summary says what was written and what was read', async ({ page }) => {
   await open(page, '?paused=1&seed=1&do=write@0,read@0.5&at=0.9');
-  const before = await painted(page, LIGHT.red);
+  const before = (await paint(page))(LIGHT.red);
   await advance(page, 0.1);
-  expect(await painted(page, LIGHT.red)).toBeGreaterThan(before + 3000);
-  expect(await described(page)).toContain('Stale read: You sent “Cute!” at 0\u00a0ms; Replica 2 sent the page up to “Name?” (B) at 20\u00a0ms');
+  expect((await paint(page))(LIGHT.red)).toBeGreaterThan(before + 3000);
+  const node = fill(texts.replica, { number: 2 });
+  const last = fill(texts.their_comment, { words: texts.comment_name, initial: 'B' });
+  const words = fill(texts.answered_without, { comment: FIRST_COMMENT, sent: '0\u00a0ms', node, last, time: '20\u00a0ms' });
+  expect(await described(page)).toContain(fill(texts.situation, { head: texts.stale_read, words }));
   expect((await state(page)).reads).toMatchObject([{ version: 2, from: 'replica-2', ownLatest: 3, stale: true }]);
 });
 
 test('a comment is blue on each machine whose readers see it', async ({ page }) => {
   const blue = async (at: number) => {
     await open(page, `?paused=1&seed=1&do=write@0&at=${at}`);
-    return painted(page, LIGHT.blue);
+    return (await paint(page))(LIGHT.blue);
   };
   const onLeader = await blue(1.2);
   expect(await blue(20)).toBeGreaterThan(onLeader + 1500);
@@ -84,7 +84,7 @@ test('a comment is blue on each machine whose readers see it', async ({ page }) 
 test('a crash loses a confirmed write, which comes back when a click restarts the old leader', async ({ page }) => {
   await open(page, '?paused=1&seed=1&do=write@0,crash-leader@1,write@2&at=4');
   expect(await state(page)).toMatchObject({ leader: 'replica-1', lost: [3] });
-  expect(await described(page)).toContain('Called “Saved”, but lost: “Cute!”');
+  expect(await described(page)).toContain(fill(texts.confirmed_but_lost, { comments: FIRST_COMMENT }));
   await toggleBy(page, 'mouse', 'leader-1');
   await expect.poll(async () => (await state(page)).nodes[0]!.up).toBe(true);
   await advance(page, 30);
@@ -96,11 +96,11 @@ test('a crash loses a confirmed write, which comes back when a click restarts th
 test('Experiments show their figures in words, and the replicas catch up with a burst', async ({ page }) => {
   await open(page, '?paused=1');
   await button(page, 'Experiments').click();
-  await button(page, 'How many writes does a crash lose?').click();
+  await button(page, texts.ask_losses).click();
   await expect(page.locator('#question-losses')).toContainText('predicted 1.2');
-  await button(page, 'How far behind do the replicas fall?').click();
-  await button(page, 'Burst of 10').click();
-  await button(page, 'Long Transaction').click();
+  await button(page, texts.ask_course).click();
+  await button(page, texts.burst).click();
+  await button(page, texts.long_transaction).click();
   await advance(page, 120);
   const { nodes, writes } = await state(page);
   expect(writes).toHaveLength(11);

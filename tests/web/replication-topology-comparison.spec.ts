@@ -2,6 +2,8 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import { advance, button, described, LIGHT, paint, simPage, tabTo, type Part } from './sim';
+import { fill, sentence } from '../sentence.mjs';
+import texts from '../../sims/replication_topology_comparison/texts.json';
 
 type Topology = 'single-leader' | 'multi-leader' | 'leaderless';
 
@@ -12,14 +14,11 @@ interface Panel {
   scorecard: Record<string, string>;
   measured: Record<string, number | null>;
   law: Record<string, number | null>;
-  note: string;
 }
 
 interface ComparisonState {
   topology: Topology;
   panels: Record<Topology, Panel>;
-  conflicts: number;
-  failover: { newLeader: string; lostConfirmed: number; lostUnconfirmed: number } | null;
 }
 
 const ALL: Topology[] = ['single-leader', 'multi-leader', 'leaderless'];
@@ -48,16 +47,18 @@ test('three panels of five nodes: their leaders and their scorecards', async ({ 
   expect(leaders(panels['multi-leader'])).toEqual(['node-1', 'node-3']);
   expect(leaders(panels.leaderless)).toEqual([]);
   expect(panels['single-leader'].scorecard).toEqual({
-    writeLatency: 'Low', readScalability: 'Medium', conflictHandling: 'None needed', geographicDistribution: 'Limited',
+    writeLatency: texts.score_single_latency, readScalability: texts.score_single_reads,
+    conflictHandling: texts.score_single_conflicts, geographicDistribution: texts.score_single_regions,
   });
   await expect(page.locator('.below tr').locator('th, td')).toContainText([
-    'Single-Leader', 'Multi-Leader', 'Leaderless',
-    'Write latency', 'Low', 'Medium', 'Medium',
-    'Read scalability', 'Medium', 'High', 'High',
-    'Conflict handling', 'None needed', 'Required', 'Quorum-based',
-    'Geographic distribution', 'Limited', 'Excellent', 'Excellent',
+    texts.topology_single_leader, texts.topology_multi_leader, texts.topology_leaderless,
+    texts.score_write_latency, texts.score_single_latency, texts.score_multi_latency, texts.score_leaderless_latency,
+    texts.score_read_scalability, texts.score_single_reads, texts.score_multi_reads, texts.score_leaderless_reads,
+    texts.score_conflict_handling, texts.score_single_conflicts, texts.score_multi_conflicts, texts.score_leaderless_conflicts,
+    texts.score_geographic_distribution, texts.score_single_regions, texts.score_multi_regions, texts.score_leaderless_regions,
   ]);
-  expect(await described(page)).toContain('Write latency: Low (to a leader nearby). Read scalability: Medium.');
+  const latency = fill(texts.score_said, { word: texts.score_single_latency, about: texts.about_single_latency });
+  expect(await described(page)).toContain(`${texts.score_write_latency}: ${latency}. ${texts.score_read_scalability}: ${texts.score_single_reads}.`);
 });
 
 test('side by side: gold leaders and gray replicas, then five teal nodes with the label "W=3"', async ({ page }) => {
@@ -70,10 +71,10 @@ test('side by side: gold leaders and gray replicas, then five teal nodes with th
   expect(nodes(LIGHT.plain)).toEqual([4, 3, 0]);
   expect(nodes(LIGHT.teal)).toEqual([0, 0, 5]);
   expect(panels.map((part) => count(LIGHT.orange, part) > 300)).toEqual([false, false, true]);
-  expect(await described(page)).toContain('W=3');
+  expect(await described(page)).toMatch(sentence(texts.all_equal, { w: 3 }));
   await page.evaluate(() => microsim.set('w', 2));
   expect((await paint(page))(LIGHT.orange, panels[2])).not.toBe(count(LIGHT.orange, panels[2]));
-  expect(await described(page)).toContain('W=2');
+  expect(await described(page)).toMatch(sentence(texts.all_equal, { w: 2 }));
 });
 
 test('a click highlights a panel; Simulate Write sends pulses in that one and in no other', async ({ page }) => {
@@ -87,7 +88,7 @@ test('a click highlights a panel; Simulate Write sends pulses in that one and in
     await page.locator('#canvas').click({ position: { x: panels[i]![0] + 60, y: 20 } });
     await expect.poll(async () => (await state(page)).topology).toBe(topology);
     const before = await orange();
-    await button(page, 'Simulate Write').click();
+    await button(page, texts.simulate_write).click();
     await advance(page, 0.35);
     expect((await orange()).map((now, at) => now > before[at]! + 50)).toEqual(ALL.map((id) => id === topology));
     await advance(page, 30);
@@ -102,13 +103,13 @@ test('a click highlights a panel; Simulate Write sends pulses in that one and in
 
 test('by keyboard alone: in Leaderless the client sends to three nodes at once', async ({ page }) => {
   await open(page, '?paused=1');
-  await tabTo(page, page.getByRole('radio', { name: 'Single-Leader' }));
+  await tabTo(page, page.getByRole('radio', { name: texts.topology_single_leader, exact: true }));
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
-  await tabTo(page, button(page, 'Simulate Write'));
+  await tabTo(page, button(page, texts.simulate_write));
   await page.keyboard.press('Enter');
   expect((await state(page)).panels.leaderless).toMatchObject({ writes: 1, pulses: 3 });
-  expect(await described(page)).toContain('Highlighted: Leaderless.');
+  expect(await described(page)).toContain(fill(texts.panels, { topology: texts.topology_leaderless }));
 });
 
 test.describe('on a phone', () => {
@@ -117,9 +118,9 @@ test.describe('on a phone', () => {
   test('all three panels are there, and a tap highlights one', async ({ page }) => {
     await open(page, '?paused=1');
     // The two that are not highlighted stand small at the top.
-    for (const name of ['Leaderless', 'Multi-Leader']) {
+    for (const name of [texts.topology_leaderless, texts.topology_multi_leader]) {
       await page.locator('#canvas').tap({ position: { x: 290, y: 26 } });
-      await expect(page.getByRole('radio', { name })).toBeChecked();
+      await expect(page.getByRole('radio', { name, exact: true })).toBeChecked();
     }
   });
 });

@@ -4,10 +4,10 @@ import { expect, test } from '@playwright/test';
 import {
   advance, button, chooseBy, described, LIGHT, paint, pressAndAdvance, pressBy, settle, simPage,
 } from './sim';
+import { sentence } from '../sentence.mjs';
+import texts from '../../sims/sharding_strategies/texts.json';
 
 interface State {
-  strategy: string;
-  shardKey: string;
   shards: { id: string; label: string; rows: number; nextHundred: number; contents: string }[];
   rows: { id: string; key: string; shard: string }[];
   moved: number;
@@ -33,17 +33,17 @@ test('sixty rows on four shards: ids end in their numbers, each row has a shard'
 test('the specification can be played through, and the sim comes to rest', async ({ page }) => {
   await open(page);
   const before = await state(page);
-  await button(page, 'Add Shard').click();
+  await button(page, texts.add_shard).click();
   await advance(page, 10);
   const after = await state(page);
   const moved = after.rows.filter(({ shard }, i) => shard !== before.rows[i]!.shard).length;
   expect(after.shards).toHaveLength(5);
   expect(after).toMatchObject({ moved, leastMoves: 12, beside: { strategy: 'range', moved: 7 } });
-  expect(await described(page)).toContain(`Rows moved: ${moved} / Total rows: 60`);
+  expect(await described(page)).toMatch(sentence(texts.counter, { moved, rows: 60 }));
   await pressAndAdvance(page, 'remove-shard', 10);
   expect((await state(page)).rows).toEqual(before.rows);
   await button(page, 'Settings').click();
-  await page.locator('#settings').getByRole('button', { name: 'Run Query' }).click();
+  await page.locator('#settings').getByRole('button', { name: texts.run_query, exact: true }).click();
   await expect.poll(async () => (await state(page)).query?.asked.length).toBe(1);
   await settle(page);
   await page.locator('#settings').getByRole('button', { name: 'Reset' }).click();
@@ -77,7 +77,7 @@ test('Run Query lights up the shards that are asked and says how many', async ({
     const { query: last } = await state(page);
     expect(last!.kind).toBe(query);
     expect(last!.asked).toHaveLength(asked);
-    expect(await described(page)).toContain(`${asked} of 4 shards asked`);
+    expect(await described(page)).toMatch(sentence(texts.answered, { asked, shards: 4 }));
     expect((await paint(page))(LIGHT.blueText)).toBeGreaterThan(300 * asked);
   }
   await open(page, '?paused=1&strategy=range&query=range');
@@ -88,7 +88,7 @@ test('Run Query lights up the shards that are asked and says how many', async ({
 test('a click stops the directory: then only remembered rows are found', async ({ page }) => {
   await open(page, '?paused=1&strategy=directory');
   await pressBy(page, 'mouse', 'directory-down');
-  await expect(page.getByRole('checkbox', { name: 'Directory is down' })).toBeChecked();
+  await expect(page.getByRole('checkbox', { name: texts.directory_down, exact: true })).toBeChecked();
   await pressAndAdvance(page, 'run-query', 5);
   expect((await state(page)).query).toMatchObject({ asked: [], found: 0 });
 });

@@ -4,22 +4,20 @@ import { expect, test } from '@playwright/test';
 import {
   advance, button, controls, LIGHT, paint, partOf, pressAndAdvance, pressBy, simPage, slideBy, tabTo, type Part,
 } from './sim';
+import { fill } from '../sentence.mjs';
+import texts from '../../sims/split_brain_scenario/texts.json';
 
 interface SplitBrainState {
   phase: 'healthy' | 'partitioned' | 'elected' | 'conflict' | 'resolved';
-  timer: number;
-  leaders: string[];
   nodes: { id: string; role: string; balance: number; log: string[] }[];
-  conflict: { a: number; b: number } | null;
   resolution: string | null;
-  rules: { rule: string }[];
 }
 
 const { open, state } = simPage<SplitBrainState>('split-brain-scenario');
 
 test('a click moves a node to the other side of the split, and its checkbox goes with it', async ({ page }) => {
   await open(page);
-  const stays = page.getByRole('checkbox', { name: 'Node 3 stays with Node 1' });
+  const stays = page.getByRole('checkbox', { name: fill(texts.beside_node_1, { node: 'Node 3' }), exact: true });
   const before = (await stays.boundingBox())!.x;
   await expect(stays).not.toBeChecked();
   await pressBy(page, 'mouse', 'beside-3');
@@ -41,8 +39,7 @@ test('a button is enabled only when it makes sense', async ({ page }) => {
   expect(await enabled()).toEqual([]);
   await advance(page, 3);
   expect(await enabled()).toEqual(['resolve-lww', 'resolve-manual']);
-  await page.evaluate(() => microsim.press('resolve-lww'));
-  await advance(page, 3);
+  await pressAndAdvance(page, 'resolve-lww', 3);
   expect(await enabled()).toEqual(['partition']);
 });
 
@@ -86,8 +83,9 @@ test.describe('in the picture', () => {
   test('Write A appears in the log of Node 1, and Write B in that of Node 2', async ({ page }) => {
     await pressAndAdvance(page, 'partition', 15);
     const [one, two] = (await state(page)).nodes;
-    expect(one).toMatchObject({ balance: 500, log: ['Write A: user balance = $500'] });
-    expect(two).toMatchObject({ balance: 750, log: ['Write B: user balance = $750'] });
+    const entry = (write: string, amount: number) => fill(texts.write_of, { write, balance: fill(texts.money, { amount }) });
+    expect(one).toMatchObject({ balance: 500, log: [entry(texts.write_a, 500)] });
+    expect(two).toMatchObject({ balance: 750, log: [entry(texts.write_b, 750)] });
     const count = await paint(page, '.below canvas');
     const { width, height } = (await page.locator('.below canvas').boundingBox())!;
     const logs = [0, width / 2].map((left): Part => [left, 0, width / 2, height]);
@@ -113,12 +111,12 @@ test.describe('by touch', () => {
 
   test('the specification can be played through while the clock runs', async ({ page }) => {
     await open(page, '?speed=5');
-    await button(page, 'Partition Network').tap();
+    await button(page, texts.partition).tap();
     await expect.poll(async () => (await state(page)).nodes[1]!.balance).toBe(750);
-    await button(page, 'Heal Partition').tap();
-    await expect(button(page, 'Manual Resolution')).toBeEnabled();
+    await button(page, texts.heal).tap();
+    await expect(button(page, texts.manual_resolution)).toBeEnabled();
     await slideBy(page, 'touch', 'manual-balance', 500);
-    await button(page, 'Manual Resolution').tap();
+    await button(page, texts.manual_resolution).tap();
     expect(await state(page)).toMatchObject({ resolution: 'manual', nodes: [{ balance: 500 }, { balance: 500 }, {}] });
     await button(page, 'Reset').tap();
     expect((await state(page)).phase).toBe('healthy');
@@ -127,18 +125,18 @@ test.describe('by touch', () => {
 
 test('by keyboard alone', async ({ page }) => {
   await open(page, '?speed=5');
-  await tabTo(page, button(page, 'Partition Network'));
+  await tabTo(page, button(page, texts.partition));
   await page.keyboard.press('Enter');
-  await expect(button(page, 'Heal Partition')).toBeEnabled();
+  await expect(button(page, texts.heal)).toBeEnabled();
   await advance(page, 15);
   await page.keyboard.press('Tab');
-  await expect(button(page, 'Heal Partition')).toBeFocused();
+  await expect(button(page, texts.heal)).toBeFocused();
   await page.keyboard.press('Space');
-  await expect(button(page, 'Last-Write-Wins')).toBeEnabled();
-  await tabTo(page, page.getByRole('slider', { name: 'Manual balance' }));
+  await expect(button(page, texts.last_write_wins)).toBeEnabled();
+  await tabTo(page, page.getByRole('slider', { name: texts.manual_balance, exact: true }));
   await page.keyboard.press('Home');
   await page.keyboard.press('Shift+Tab');
-  await expect(button(page, 'Manual Resolution')).toBeFocused();
+  await expect(button(page, texts.manual_resolution)).toBeFocused();
   await page.keyboard.press('Enter');
   expect(await state(page)).toMatchObject({ phase: 'resolved', resolution: 'manual' });
   for (const { balance } of (await state(page)).nodes.slice(0, 2)) expect(balance).toBe(500);
@@ -146,14 +144,9 @@ test('by keyboard alone', async ({ page }) => {
 
 test('after the conflict is resolved, another rule can be chosen', async ({ page }) => {
   await open(page, '?paused=1');
-  await page.evaluate(() => {
-    microsim.press('partition');
-    microsim.advance(20);
-    microsim.press('heal');
-    microsim.advance(5);
-    microsim.press('resolve-lww');
-    microsim.advance(5);
-  });
-  await page.getByRole('combobox', { name: 'Who may take the lead' }).first().selectOption('majority');
+  await pressAndAdvance(page, 'partition', 20);
+  await pressAndAdvance(page, 'heal', 5);
+  await pressAndAdvance(page, 'resolve-lww', 5);
+  await page.getByRole('combobox', { name: texts.rule, exact: true }).first().selectOption('majority');
   await expect.poll(async () => (await state(page)).phase).toBe('healthy');
 });

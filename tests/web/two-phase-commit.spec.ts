@@ -2,11 +2,11 @@
 
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { advance, button, described, settle, simPage, tabTo, toggleBy } from './sim';
+import { fill } from '../sentence.mjs';
 import texts from '../../sims/two_phase_commit/texts.json';
 
 interface State {
   nodes: { id: string; up: boolean; phase: string }[];
-  underWay: number;
   done: number;
   blocked: number;
   half: number;
@@ -30,7 +30,7 @@ async function transfer(page: Page): Promise<void> {
 }
 
 test('blocked shards wait for the coordinator, or leave half a transfer', async ({ page }) => {
-  const setting = (name: string) => page.locator('#settings').getByRole('checkbox', { name });
+  const setting = (name: string) => page.locator('#settings').getByRole('checkbox', { name, exact: true });
   await open(page, '?paused=1');
   await transfer(page);
   await advance(page, 10);
@@ -46,7 +46,7 @@ test('blocked shards wait for the coordinator, or leave half a transfer', async 
   expect(await phases(page)).toEqual(['committed', 'committed', 'committed', 'committed']);
 
   await button(page, 'Settings').click();
-  await setting('Blocked shards abort').check();
+  await setting(texts.abort_alone).check();
   await transfer(page);
   await advance(page, HALF_TOLD);
   await toggleCoordinator(page, false);
@@ -57,7 +57,7 @@ test('blocked shards wait for the coordinator, or leave half a transfer', async 
   expect(await phases(page)).toEqual(['committed', 'committed', 'aborted', 'aborted']);
   expect(await state(page)).toMatchObject({ done: 2, half: 1 });
 
-  await setting('Shard 1 says no').check();
+  await setting(texts.refuse).check();
   await transfer(page);
   await advance(page, 10);
   expect(await phases(page)).toEqual(['aborted', 'aborted', 'aborted', 'aborted']);
@@ -71,8 +71,8 @@ test('the clock waits for a person who can stop the coordinator, by the keyboard
     await tabTo(page, control);
     await page.keyboard.press(key);
   };
-  const begin = page.getByRole('button', { name: texts.begin });
-  const coordinator = page.getByRole('checkbox', { name: texts.coordinator });
+  const begin = button(page, texts.begin);
+  const coordinator = page.getByRole('checkbox', { name: `${texts.coordinator} is up`, exact: true });
   await use('Enter', begin);
   await expect.poll(async () => (await state(page)).done).toBe(1);
   await expect(begin).toBeEnabled();
@@ -82,7 +82,7 @@ test('the clock waits for a person who can stop the coordinator, by the keyboard
   expect(await phases(page)).toEqual(['committed', 'prepared', 'prepared', 'prepared']);
   await use('Enter', coordinator);
   await expect.poll(async () => (await state(page)).blocked).toBe(2);
-  expect(await described(page)).toContain('Shard 2: blocked');
+  expect(await described(page)).toContain(`${fill(texts.shard_names, { count: 1, numbers: 2 })}: ${texts.is_blocked}`);
   await use('Space', coordinator);
   await expect.poll(async () => (await state(page)).blocked).toBe(0);
 });

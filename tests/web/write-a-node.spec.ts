@@ -4,7 +4,9 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
-import { button, chooseBy, FRAME, openHost, openSim, simPage, untilReady } from './sim';
+import { button, chooseBy, FRAME, openHost, openSim, QUORUM, simPage, untilReady } from './sim';
+import { fill, sentence } from '../sentence.mjs';
+import texts from '../../sims/write_a_node/texts.json';
 
 interface State {
   running: boolean;
@@ -17,7 +19,6 @@ const { open, state } = simPage<State>('write-a-node');
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Program' });
 const program = (page: Page) => page.evaluate(() => microsim.program());
 const verdict = async (page: Page) => (await state(page)).verdict;
-const FIND = 'Find a Run That Breaks It';
 const SEARCH = { timeout: 45_000 };
 
 async function typeAtEnd(page: Page, text: string): Promise<void> {
@@ -36,9 +37,9 @@ test.afterEach(() => expect(complaints).toEqual([]));
 test('the first program passes a run, a search breaks it, and the hint’s change solves it', async ({ page }) => {
   test.slow();
   await open(page);
-  await button(page, 'Run').click();
+  await button(page, texts.run).click();
   expect(await verdict(page)).toMatchObject({ ok: true });
-  await button(page, FIND).click();
+  await button(page, texts.find).click();
   await expect.poll(() => verdict(page), SEARCH).toMatchObject({ kind: 'duplicate-id' });
   const broken = (await verdict(page))!;
   await expect(page.locator('#sentence')).toContainText(broken.words, SEARCH);
@@ -54,11 +55,11 @@ test('the first program passes a run, a search breaks it, and the hint’s chang
   await page.keyboard.press('Control+Enter');
   expect(await verdict(page)).toMatchObject({ ok: true, seed: broken.seed });
   await expect(page.locator('#canvas')).toBeVisible();
-  await button(page, FIND).click();
-  await expect(page.locator('#sentence')).toContainText('Solved', SEARCH);
+  await button(page, texts.find).click();
+  await expect(page.locator('#sentence')).toContainText(sentence(texts.solved), SEARCH);
   await button(page, 'Next Challenge').click();
   await expect(editor(page)).toContainText('gossip');
-  await expect(button(page, 'Run')).toBeFocused();
+  await expect(button(page, texts.run)).toBeFocused();
   await expect(button(page, 'Next Challenge')).toBeHidden();
 });
 
@@ -67,7 +68,7 @@ test('the line of an error is marked until it is edited, and the output can be r
   await typeAtEnd(page, 'console.log("I am", node.id);\nnobody();');
   await page.keyboard.press('Control+Enter');
   await expect(page.locator('.cm-line.wrong')).toHaveText('nobody();');
-  await expect(page.locator('#sentence')).toContainText('line 8', SEARCH);
+  await expect(page.locator('#sentence')).toContainText(sentence(texts.error_in_line, { line: 8 }), SEARCH);
   await button(page, 'Output').click();
   await expect(page.locator('#notes li').first()).toContainText('I am n1');
   await typeAtEnd(page, ' ');
@@ -122,8 +123,8 @@ test('a link carries the program, says so, waits for Run, and keeps the reader�
   await untilReady(page);
   expect(await program(page)).toBe(theirs);
   expect(await state(page)).toMatchObject({ program: 'link', verdict: null });
-  await expect(page.locator('#sentence')).toContainText('came with the link');
-  await button(page, 'Run').click();
+  await expect(page.locator('#sentence')).toContainText(texts.came_with_link);
+  await button(page, texts.run).click();
   expect(await verdict(page)).toEqual(wanted);
   await button(page, 'Undo').click();
   expect(await program(page)).toBe(`${theirs}// mine`);
@@ -148,11 +149,11 @@ test('in another language the examples have other comments, and are still the ex
 test('a search shows its progress, and can be stopped', async ({ page }) => {
   await open(page, '?program=solution');
   await page.evaluate(() => microsim.program(`${microsim.program()}for (let i = 0; i < 3e5; i++);`));
-  await button(page, FIND).click();
+  await button(page, texts.find).click();
   await expect.poll(() => page.getByRole('progressbar').evaluate((bar: HTMLProgressElement) => bar.value)).toBeGreaterThan(1);
   await button(page, 'Stop').click();
   expect(await state(page)).toMatchObject({ running: false, solved: null });
-  await expect(button(page, FIND)).toBeFocused();
+  await expect(button(page, texts.find)).toBeFocused();
 });
 
 test('an endless loop ends with a sentence, and the next program runs', async ({ page }) => {
@@ -169,7 +170,7 @@ test('microsim.program() refuses what is no program, and other sims have none an
   await open(page);
   const before = await program(page);
   expect(await refusal(7)).toContain('TypeError: A program is a string');
-  expect(await refusal('x'.repeat(20_001))).toMatch(/RangeError: .*at most 20,?000 bytes/);
+  expect(await refusal('x'.repeat(20_001))).toContain(`RangeError: ${fill(texts.too_long, { most: 20_000, bytes: 20_001 })}`);
   expect(await program(page)).toBe(before);
 
   const files: string[] = [];
@@ -195,13 +196,13 @@ test('it runs from a disk with no other file, and in a frame that may store noth
   const run = () => (microsim.program(`${microsim.program()}// changed`), microsim.press('run'), microsim.state() as State);
   const files: string[] = [];
   page.on('request', (request) => files.push(request.url()));
-  const file = `file://${resolve(test.info().config.rootDir, '../../dist/sims/write-a-node/offline.html')}`;
+  const file = `file://${resolve(test.info().config.rootDir, '../../dist/sims/write-a-node/offline.html')}?link-version=2`;
   await openSim(page, '', file);
   expect(await page.evaluate(run)).toMatchObject({ program: 'own', verdict: { ok: true } });
   await expect(page.locator('.cm-scroller')).toHaveCSS('display', 'flex');
   expect(files.filter((url) => !url.startsWith('data:'))).toEqual([file]);
 
-  const frame = await openHost(page, FRAME.replace('quorum-calculator', 'write-a-node').replace('<iframe', '<iframe sandbox="allow-scripts"'));
+  const frame = await openHost(page, FRAME.replace(QUORUM, '/sims/write-a-node/main.html?link-version=2').replace('<iframe', '<iframe sandbox="allow-scripts"'));
   expect(await frame.evaluate(run)).toMatchObject({ program: 'own', verdict: { ok: true } });
 });
 
@@ -223,7 +224,7 @@ test.describe('on a phone', () => {
 
   test('a piece mends the program, while the sentence, Run and Find stay in sight', async ({ page }) => {
     await open(page, '?challenge=broadcast&cut=true');
-    await button(page, 'Run').tap();
+    await button(page, texts.run).tap();
     expect(await verdict(page)).toMatchObject({ kind: 'lost-message' });
     await button(page, 'Pieces').tap();
     await button(page, 'Send again until it is confirmed').tap();
@@ -231,8 +232,8 @@ test.describe('on a phone', () => {
     await expect(page.locator('.cm-line.new', { hasText: 'const seen' })).toHaveCount(0);
     await button(page, 'Settings').scrollIntoViewIfNeeded();
     await expect(page.locator('#canvas')).not.toBeInViewport();
-    for (const each of [page.locator('#sentence'), button(page, 'Run'), button(page, FIND)]) await expect(each).toBeInViewport({ ratio: 1 });
-    await button(page, 'Run').tap();
+    for (const each of [page.locator('#sentence'), button(page, texts.run), button(page, texts.find)]) await expect(each).toBeInViewport({ ratio: 1 });
+    await button(page, texts.run).tap();
     expect(await verdict(page)).toMatchObject({ ok: true });
   });
 });
