@@ -1,33 +1,21 @@
 #include "quorum/wars.hpp"
 
 #include <algorithm>
-#include <cstring>
 #include <stdexcept>
 
+#include "random/bit_cast.hpp"
 #include "random/distributions.hpp"
 
 namespace distributed {
 namespace {
 
-std::uint64_t bits_of(double x) {
-  std::uint64_t bits;
-  std::memcpy(&bits, &x, sizeof bits);
-  return bits;
-}
-
-double from_bits(std::uint64_t bits) {
-  double x;
-  std::memcpy(&x, &bits, sizeof x);
-  return x;
-}
-
 // Exchanges a and b if the mask is all ones, leaves them if it is 0. Which of two latencies is the
 // smaller is a coin toss: a branch would be mispredicted half of the time, and engines of
 // WebAssembly turn a choice between two doubles into one.
 void exchange(double& a, double& b, std::uint64_t mask) {
-  const std::uint64_t difference = (bits_of(a) ^ bits_of(b)) & mask;
-  a = from_bits(bits_of(a) ^ difference);
-  b = from_bits(bits_of(b) ^ difference);
+  const std::uint64_t difference = (bit_cast<std::uint64_t>(a) ^ bit_cast<std::uint64_t>(b)) & mask;
+  a = bit_cast<double>(bit_cast<std::uint64_t>(a) ^ difference);
+  b = bit_cast<double>(bit_cast<std::uint64_t>(b) ^ difference);
 }
 
 std::uint64_t all_ones_if(bool condition) {

@@ -1,7 +1,8 @@
 #include "random/elementary.hpp"
 
 #include <cstdint>
-#include <cstring>
+
+#include "random/bit_cast.hpp"
 
 namespace distributed {
 namespace {
@@ -10,20 +11,8 @@ constexpr double ln2_high = 6.93147180369123816490e-01;  // the upper 32 bits of
 constexpr double ln2_low = 1.90821492927058770002e-10;   // the rest
 constexpr double inverse_ln2 = 1.44269504088896338700e+00;
 
-std::uint64_t bits_of(double x) {
-  std::uint64_t bits;
-  std::memcpy(&bits, &x, sizeof bits);
-  return bits;
-}
-
-double from_bits(std::uint64_t bits) {
-  double x;
-  std::memcpy(&x, &bits, sizeof x);
-  return x;
-}
-
 double power_of_two(int exponent) {
-  return from_bits(static_cast<std::uint64_t>(exponent + 1023) << 52);
+  return bit_cast<double>(static_cast<std::uint64_t>(exponent + 1023) << 52);
 }
 
 // c0 + c1 x + c2 x^2 + ...
@@ -71,9 +60,9 @@ double portable_log(double x) {
   // exactly when the mantissa is above sqrt(2).
   constexpr std::uint64_t one = 0x3ff0000000000000;
   constexpr std::uint64_t root_half = 0x3fe6a09e667f3bcd;
-  const std::uint64_t shifted = bits_of(x) + (one - root_half);
+  const std::uint64_t shifted = bit_cast<std::uint64_t>(x) + (one - root_half);
   const int k = static_cast<int>(shifted >> 52) - 1023;
-  const double f = from_bits((shifted & 0x000fffffffffffff) + root_half) - 1.0;
+  const double f = bit_cast<double>((shifted & 0x000fffffffffffff) + root_half) - 1.0;
   return k * ln2_high + (f - (log_correction(f) - k * ln2_low));
 }
 

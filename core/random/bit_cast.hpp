@@ -1,0 +1,16 @@
+#pragma once
+// std::bit_cast, which the C++ library of Emscripten 3.1.6 lacks.
+
+#include <cstring>
+
+namespace distributed {
+
+template <typename To, typename From>
+To bit_cast(From from) {
+  static_assert(sizeof(To) == sizeof(From));
+  To to;
+  std::memcpy(&to, &from, sizeof to);
+  return to;
+}
+
+}  // namespace distributed
