@@ -1,7 +1,6 @@
 // Copies that keep the write with the largest stamp: stamped_copies.hpp, stamp_study.hpp.
 #include "clocks/stamped_copies.hpp"
 
-#include <catch2/catch_approx.hpp>
 #include <catch2/catch_test_macros.hpp>
 #include <stdexcept>
 

@@ -1,6 +1,5 @@
 #include "crdt/or_set.hpp"
 
-#include <map>
 #include <set>
 #include <string>
 #include <utility>

@@ -193,10 +193,9 @@ TEST_CASE("Whichever message arrives twice, the highest live process leads every
   for (const simulation::Time behind : {simulation::Time{0}, milliseconds(3), milliseconds(300)}) {
     testing::for_each_message(
         [] {
-          BullyOptions options;
-          return Bully{options, Generator{1}};
+          return Bully{BullyOptions{}, Generator{1}};
         },
-        1500, day, [&](Bully& run, auto message) { return run.duplicate(message, behind); },
+        1500, day, testing::duplicated(behind),
         [](const Bully& plain, const Bully& disturbed) {
           CHECK(disturbed.coordinators() == std::vector<NodeId>{3});
           for (NodeId node = 0; node < 5; ++node) {

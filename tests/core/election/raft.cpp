@@ -283,19 +283,15 @@ TEST_CASE("Whichever message arrives twice or late, Raft keeps its promises and 
   for (const std::uint64_t seed : {1u, 2u}) {
     for (const simulation::Time behind :
          {simulation::Time{0}, milliseconds(4), milliseconds(250)}) {
-      testing::for_each_message(
-          [&] { return raft_of(5, seed); }, 2500, day,
-          [&](Raft& run, auto message) { return run.duplicate(message, behind); }, promises);
+      testing::for_each_message([&] { return raft_of(5, seed); }, 2500, day,
+                                testing::duplicated(behind), promises);
     }
     const auto safe = [](const Raft&, const Raft& run) {
       CHECK_FALSE(run.promises().broken());
       CHECK(run.leader());
     };
-    testing::for_each_message(
-        [&] { return raft_of(5, seed); }, 2500, day,
-        [&](Raft& run, auto message) { return run.delay(message, milliseconds(450)); }, safe);
-    testing::for_each_message([&] { return raft_of(5, seed); }, 2500, day,
-                              [&](Raft& run, auto message) { return run.drop(message); }, safe);
+    testing::for_each_late_or_lost([&] { return raft_of(5, seed); }, 2500, day, {milliseconds(450)},
+                                   safe);
   }
 }
 

@@ -1,7 +1,6 @@
 #include "history/levels.hpp"
 
 #include <catch2/catch_test_macros.hpp>
-#include <set>
 
 #include "histories.hpp"
 #include "history/eventual.hpp"

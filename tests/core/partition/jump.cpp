@@ -1,11 +1,9 @@
 #include "partition/jump.hpp"
 
 #include <catch2/catch_test_macros.hpp>
-#include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <cmath>
 #include <limits>
 #include <stdexcept>
-#include <string>
 
 #include "hash/mix.hpp"
 

@@ -5,7 +5,6 @@
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <cmath>
 #include <stdexcept>
-#include <string>
 
 #include "partition/directory.hpp"
 #include "partition/hash_mod.hpp"

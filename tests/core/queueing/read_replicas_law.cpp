@@ -4,7 +4,6 @@
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <cmath>
 #include <stdexcept>
-#include <vector>
 
 #include "queueing/burst_law.hpp"
 #include "queueing/erlang.hpp"

@@ -1,7 +1,6 @@
 #include "replication/baseball.hpp"
 
 #include <catch2/catch_test_macros.hpp>
-#include <functional>
 #include <set>
 #include <string>
 

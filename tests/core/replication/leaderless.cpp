@@ -303,18 +303,15 @@ TEST_CASE("A message that reaches a replica or client twice has the same effect 
   for (const auto& [w, r] : {std::pair{3u, 3u}, std::pair{5u, 1u}, std::pair{2u, 4u}}) {
     const auto start = [write = w, read = r] { return quorums(write, read); };
     for (const Time behind : {Time{0}, milliseconds(7)}) {
-      testing::for_each_message(
-          start, 6000, rough_day,
-          [&](Leaderless& run, auto message) { return run.duplicate(message, behind); },
-          [](const Leaderless& plain, const Leaderless& disturbed) {
-            CHECK(outcome(plain) == outcome(disturbed));
-          });
+      testing::for_each_message(start, 6000, rough_day, testing::duplicated(behind),
+                                [](const Leaderless& plain, const Leaderless& disturbed) {
+                                  CHECK(outcome(plain) == outcome(disturbed));
+                                });
     }
     // A copy that arrives this late may find a replica up again that missed the original: it may
     // make up for it, and no more.
     testing::for_each_message(
-        start, 6000, rough_day,
-        [&](Leaderless& run, auto message) { return run.duplicate(message, milliseconds(900)); },
+        start, 6000, rough_day, testing::duplicated(milliseconds(900)),
         [](const Leaderless& plain, const Leaderless& disturbed) {
           CHECK(std::get<2>(outcome(plain)) == std::get<2>(outcome(disturbed)));
           for (std::size_t i = 0; i < plain.writes().size(); ++i) {
@@ -336,14 +333,8 @@ TEST_CASE("Whichever message is late or lost, the replicas agree in the end", "[
     // 3 + 3 > 5.
     for (const ReadRecord& read : run.reads()) CHECK_FALSE(read.stale());
   };
-  for (const Time by : {milliseconds(60), milliseconds(1100)}) {
-    testing::for_each_message([] { return quorums(3, 3); }, 20000, rough_day,
-                              [&](Leaderless& run, auto message) { return run.delay(message, by); },
-                              agree);
-  }
-  testing::for_each_message([] { return quorums(3, 3); }, 20000, rough_day,
-                            [&](Leaderless& run, auto message) { return run.drop(message); },
-                            agree);
+  testing::for_each_late_or_lost([] { return quorums(3, 3); }, 20000, rough_day,
+                                 {milliseconds(60), milliseconds(1100)}, agree);
 }
 
 TEST_CASE("Two replicas are not a quorum of three, however often their answers arrive",

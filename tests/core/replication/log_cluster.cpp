@@ -13,11 +13,17 @@ using simulation::seconds;
 
 namespace {
 
-// A run up to the point where both leaders have compared their logs.
-LogCluster conflict() {
+// Node 0 is cut off, and node 1 has just promoted itself.
+LogCluster two_leaders() {
   LogCluster story = cluster(Promotion::timeout_only);
   story.partition({{0}});
   story.advance_to(seconds(10));
+  return story;
+}
+
+// A run up to the point where both leaders have compared their logs.
+LogCluster conflict() {
+  LogCluster story = two_leaders();
   story.write(0, 500);
   story.write(1, 750);
   story.advance_to(seconds(12));
@@ -126,9 +132,7 @@ TEST_CASE("A partition that heals in time changes nothing", "[replication]") {
 
 TEST_CASE("Two leaders take two writes, and the conflict shows when the network heals",
           "[replication]") {
-  LogCluster story = cluster(Promotion::timeout_only);
-  story.partition({{0}});
-  story.advance_to(seconds(10));
+  LogCluster story = two_leaders();
   story.write(0, 500);
   story.write(1, 750);
   story.advance_to(seconds(12));
@@ -174,9 +178,7 @@ TEST_CASE("The last write survives and the other is lost, though it was confirme
 }
 
 TEST_CASE("The later write wins, whichever side it was on", "[replication]") {
-  LogCluster story = cluster(Promotion::timeout_only);
-  story.partition({{0}});
-  story.advance_to(seconds(10));
+  LogCluster story = two_leaders();
   story.write(1, 750);
   story.advance_to(seconds(11));
   story.write(0, 500);
@@ -210,9 +212,7 @@ TEST_CASE("A decision writes any value into every log", "[replication]") {
 TEST_CASE("If only one of two leaders took writes, they do not contradict each other",
           "[replication]") {
   for (const NodeId writer : {0u, 1u}) {
-    LogCluster story = cluster(Promotion::timeout_only);
-    story.partition({{0}});
-    story.advance_to(seconds(10));
+    LogCluster story = two_leaders();
     story.write(writer, 640);
     story.advance_to(seconds(12));
     story.heal();

@@ -1,7 +1,6 @@
 #include "replication/log_divergence.hpp"
 
 #include <catch2/catch_test_macros.hpp>
-#include <functional>
 #include <utility>
 
 using namespace distributed::replication;

@@ -303,12 +303,11 @@ TEST_CASE("A message that reaches a leader or replica twice has the same effect 
           "[replication]") {
   for (const ConflictPolicy policy : policies) {
     for (const Time behind : {Time{0}, milliseconds(7), milliseconds(900)}) {
-      testing::for_each_message(
-          [&] { return cluster(policy); }, 4000, rough_day,
-          [&](MultiLeader& run, auto message) { return run.duplicate(message, behind); },
-          [](const MultiLeader& plain, const MultiLeader& disturbed) {
-            CHECK(outcome(plain) == outcome(disturbed));
-          });
+      testing::for_each_message([&] { return cluster(policy); }, 4000, rough_day,
+                                testing::duplicated(behind),
+                                [](const MultiLeader& plain, const MultiLeader& disturbed) {
+                                  CHECK(outcome(plain) == outcome(disturbed));
+                                });
     }
   }
 }
@@ -325,14 +324,8 @@ TEST_CASE("Whichever message is late or lost between leaders, all agree in the e
         CHECK(run.siblings(node).size() == run.siblings(0).size());
       }
     };
-    for (const Time by : {milliseconds(60), milliseconds(1100)}) {
-      testing::for_each_message(
-          [&] { return cluster(policy); }, 6000, rough_day,
-          [&](MultiLeader& run, auto message) { return run.delay(message, by); }, agree);
-    }
-    testing::for_each_message([&] { return cluster(policy); }, 6000, rough_day,
-                              [&](MultiLeader& run, auto message) { return run.drop(message); },
-                              agree);
+    testing::for_each_late_or_lost([&] { return cluster(policy); }, 6000, rough_day,
+                                   {milliseconds(60), milliseconds(1100)}, agree);
   }
 }
 

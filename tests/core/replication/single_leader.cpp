@@ -279,8 +279,7 @@ TEST_CASE("A message that arrives twice has the same effect as once", "[replicat
                           ReplicationMode::synchronous}) {
     for (const Time behind : {Time{0}, milliseconds(7), milliseconds(900)}) {
       testing::for_each_message(
-          [&] { return cluster(mode); }, 4000, rough_day,
-          [&](SingleLeader& run, auto message) { return run.duplicate(message, behind); },
+          [&] { return cluster(mode); }, 4000, rough_day, testing::duplicated(behind),
           [](const SingleLeader& plain, const SingleLeader& disturbed) {
             CHECK(SingleLeaderOutcome(plain) == SingleLeaderOutcome(disturbed));
           });
@@ -301,14 +300,8 @@ TEST_CASE("Whichever message is late or lost, the nodes agree in the end, on eac
     }
   };
   for (const auto mode : {ReplicationMode::asynchronous, ReplicationMode::synchronous}) {
-    for (const Time by : {milliseconds(60), milliseconds(1100)}) {
-      testing::for_each_message(
-          [&] { return cluster(mode); }, 6000, rough_day,
-          [&](SingleLeader& run, auto message) { return run.delay(message, by); }, agree);
-    }
-    testing::for_each_message([&] { return cluster(mode); }, 6000, rough_day,
-                              [&](SingleLeader& run, auto message) { return run.drop(message); },
-                              agree);
+    testing::for_each_late_or_lost([&] { return cluster(mode); }, 6000, rough_day,
+                                   {milliseconds(60), milliseconds(1100)}, agree);
   }
 }
 
@@ -587,13 +580,11 @@ TEST_CASE("Reads are the same if any message arrives twice, and with time steps 
     }
     return all;
   };
-  testing::for_each_message(
-      start, 2500, day,
-      [](SingleLeader& run, auto message) { return run.duplicate(message, milliseconds(7)); },
-      [&](const SingleLeader& plain, const SingleLeader& disturbed) {
-        CHECK(SingleLeaderOutcome(plain) == SingleLeaderOutcome(disturbed));
-        CHECK(answers(plain) == answers(disturbed));
-      });
+  testing::for_each_message(start, 2500, day, testing::duplicated(milliseconds(7)),
+                            [&](const SingleLeader& plain, const SingleLeader& disturbed) {
+                              CHECK(SingleLeaderOutcome(plain) == SingleLeaderOutcome(disturbed));
+                              CHECK(answers(plain) == answers(disturbed));
+                            });
   SingleLeader coarse = start(), fine = start();
   for (int t = 0; t < 2500; ++t) {
     coarse.advance_to(milliseconds(t));

@@ -1,9 +1,7 @@
 #pragma once
 // Plays the same seeded run again and again, each time with another of its messages disturbed.
 //
-//   for_each_message(start, act, [&](Cluster& run, MessageId message) {
-//     run.duplicate(message);
-//   }, [&](const Cluster& disturbed, MessageId message) { CHECK(...); });
+//   for_each_message(start, 4000, act, duplicated(0), [](auto& plain, auto& disturbed) { … });
 //
 // Steps are a millisecond: the shortest time that a message of such a run may travel.
 
@@ -48,6 +46,18 @@ void for_each_message(Start start, int duration, Act act, Disturb disturb, Check
     check(plain, run);
   }
   CHECK(disturbed > plain.messages_sent() / 2);  // most are not lost already
+}
+
+inline auto duplicated(Time behind) {
+  return [behind](auto& run, MessageId message) { return run.duplicate(message, behind); };
+}
+
+/// Each message is late by each of `delays` in turn, and then lost.
+void for_each_late_or_lost(auto start, int duration, auto act, std::initializer_list<Time> delays,
+                           auto check) {
+  const auto with = [&](auto disturb) { for_each_message(start, duration, act, disturb, check); };
+  for (const Time by : delays) with([by](auto& run, MessageId id) { return run.delay(id, by); });
+  with([](auto& run, MessageId id) { return run.drop(id); });
 }
 
 }  // namespace testing

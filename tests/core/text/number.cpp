@@ -1,7 +1,6 @@
 #include "text/number.hpp"
 
 #include <catch2/catch_test_macros.hpp>
-#include <catch2/generators/catch_generators.hpp>
 #include <cmath>
 #include <cstdio>
 #include <cstdlib>
