@@ -55,18 +55,17 @@ void draw_gauge(const Canvas& canvas, const Box& box, const GrowADatabase& model
 // A phone has room for the cost and two others: those that are broken come before the rest.
 void draw_gauges(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
   constexpr float gap = 4;
-  std::vector<Fact> facts = model.facts();
-  std::vector<Text> tips{std::begin(texts::gauge_tips), std::end(texts::gauge_tips)};
-  while (box.width < 540 && facts.size() > 3) {
-    auto spare = facts.end() - 2;
-    while (spare != facts.begin() && spare->tone == Tone::bad) --spare;
-    tips.erase(tips.begin() + (spare - facts.begin()));
-    facts.erase(spare);
+  const std::vector<Fact> facts = model.facts();
+  std::vector<Named> gauges{std::begin(texts::gauge_tips), std::end(texts::gauge_tips)};
+  while (box.width < 540 && gauges.size() > 3) {
+    auto spare = gauges.end() - 2;
+    while (spare != gauges.begin() && find_fact(facts, spare->id).tone == Tone::bad) --spare;
+    gauges.erase(spare);
   }
-  const float pitch = (box.width + gap) / static_cast<float>(facts.size());
+  const float pitch = (box.width + gap) / static_cast<float>(gauges.size());
   float x = box.x;
-  for (std::size_t i = 0; i < facts.size(); ++i) {
-    draw_gauge(canvas, {x, box.y, pitch - gap, box.height}, model, facts[i], tips[i]);
+  for (const auto& [id, tip] : gauges) {
+    draw_gauge(canvas, {x, box.y, pitch - gap, box.height}, model, find_fact(facts, id), tip);
     x += pitch;
   }
 }

@@ -31,8 +31,12 @@ constexpr Text challenge_words[] = {{},          story_startup, story_shop,     
 constexpr Text work_names[] = {work_find, work_join, work_scan, work_write, work_connections};
 constexpr Text short_names[] = {short_work_find, short_work_join, short_work_scan, short_work_write,
                                 short_work_connections};
-// In the order of the gauges.
-constexpr Text gauge_tips[] = {tip_p99, tip_answered, tip_stale, tip_at_risk, tip_cost};
+// The facts that the scene shows as gauges, and what each measures.
+constexpr Named gauge_tips[] = {{"p99Ms", tip_p99},
+                                {"answeredShare", tip_answered},
+                                {"staleShare", tip_stale},
+                                {"atRisk", tip_at_risk},
+                                {"costPerHour", tip_cost}};
 constexpr Text map_kinds[] = {map_none, map_one_machine, map_replicas, map_shards};
 constexpr Text solution_names[] = {solution_now, solution_kept, solution_cheapest};
 constexpr Named solution_rows[] = {

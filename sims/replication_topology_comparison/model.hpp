@@ -34,6 +34,8 @@ constexpr Text title_of(Topology topology) {
 }
 /// The words of the specification, four facts without a number.
 std::vector<Fact> scorecard_of(Topology topology);
+/// Those of them that have an explanation, with it.
+std::vector<Fact> reasoned_scores_of(Topology topology);
 
 /// What is written is a bid at an auction: "$100".
 std::string bid_text(std::int64_t value);

@@ -85,14 +85,7 @@ Table table_by_topology(const std::array<std::vector<Fact>, 3>& columns) {
 void tell_scores(const Canvas& canvas, const Box&, const Comparison&) {
   std::array<std::vector<Fact>, 3> columns;
   for (const Topology topology : all_topologies) {
-    const auto column = static_cast<std::size_t>(topology);
-    const Text* next = texts::score_about[column];
-    for (Fact& fact : scorecard_of(topology)) {
-      const Text about = *next++;
-      if (about.empty()) continue;
-      fact.words = fill(texts::score_said, {{"word", fact.words}, {"about", about}});
-      columns[column].push_back(std::move(fact));
-    }
+    columns[static_cast<std::size_t>(topology)] = reasoned_scores_of(topology);
   }
   canvas.answer().table = table_by_topology(columns);
 }

@@ -17,18 +17,26 @@ constexpr Named modes[] = {{"asynchronous", mode_asynchronous},
 constexpr Named policies[] = {
     {"last-write-wins", policy_last_write_wins}, {"merge", policy_merge}, {"ask", policy_ask}};
 constexpr Named keeps[] = {{"keep-first", button_keep_first}, {"keep-second", button_keep_second}};
-constexpr Named scores[] = {{"writeLatency", score_write_latency},
-                            {"readScalability", score_read_scalability},
-                            {"conflictHandling", score_conflict_handling},
-                            {"geographicDistribution", score_geographic_distribution}};
-constexpr Text score_words[][4] = {
-    {score_single_latency, score_single_reads, score_single_conflicts, score_single_regions},
-    {score_multi_latency, score_multi_reads, score_multi_conflicts, score_multi_regions},
-    {score_leaderless_latency, score_leaderless_reads, score_leaderless_conflicts,
-     score_leaderless_regions}};
-constexpr Text score_about[][4] = {{about_single_latency, {}, {}, about_single_regions},
-                                   {about_multi_latency, {}, {}, about_multi_regions},
-                                   {about_leaderless_latency, {}, {}, about_leaderless_regions}};
+/// A row of the scorecards; `words` and `about` have a column for each topology.
+struct Score {
+  const char* id;
+  Text label, words[3], about[3]{};
+};
+constexpr Score scores[] = {
+    {"writeLatency",
+     score_write_latency,
+     {score_single_latency, score_multi_latency, score_leaderless_latency},
+     {about_single_latency, about_multi_latency, about_leaderless_latency}},
+    {"readScalability",
+     score_read_scalability,
+     {score_single_reads, score_multi_reads, score_leaderless_reads}},
+    {"conflictHandling",
+     score_conflict_handling,
+     {score_single_conflicts, score_multi_conflicts, score_leaderless_conflicts}},
+    {"geographicDistribution",
+     score_geographic_distribution,
+     {score_single_regions, score_multi_regions, score_leaderless_regions},
+     {about_single_regions, about_multi_regions, about_leaderless_regions}}};
 constexpr Named rows[] = {
     {"clientLatencyMs", row_wait}, {"everywhereMs", row_spread}, {"staleShare", row_stale}};
 constexpr Text round_trips[] = {round_trip_asynchronous, round_trip_semi_synchronous,

@@ -59,11 +59,8 @@ std::string last_write_in_words(Topology topology, const std::string& bid, const
 
 std::string scorecard_in_words(Topology topology) {
   std::vector<Fact> facts = scorecard_of(topology);
-  const auto& about = texts::score_about[static_cast<std::size_t>(topology)];
-  for (std::size_t i = 0; i < facts.size(); ++i) {
-    if (!about[i].empty())
-      facts[i].words = fill(texts::score_said, {{"word", facts[i].words}, {"about", about[i]}});
-  }
+  for (const Fact& reasoned : reasoned_scores_of(topology))
+    find_fact(facts, reasoned.id) = reasoned;
   return facts_in_words(facts);
 }
 
@@ -71,9 +68,21 @@ std::string scorecard_in_words(Topology topology) {
 
 std::vector<Fact> scorecard_of(Topology topology) {
   std::vector<Fact> facts;
-  for (const auto& [id, label] : texts::scores) {
-    Text words = texts::score_words[static_cast<std::size_t>(topology)][facts.size()];
-    facts.push_back({.id = id, .label = label, .words = words});
+  for (const auto& [id, label, words, about] : texts::scores) {
+    facts.push_back({.id = id, .label = label, .words = words[static_cast<int>(topology)]});
+  }
+  return facts;
+}
+
+std::vector<Fact> reasoned_scores_of(Topology topology) {
+  const int column = static_cast<int>(topology);
+  std::vector<Fact> facts;
+  for (const auto& [id, label, words, about] : texts::scores) {
+    if (about[column].empty()) continue;
+    facts.push_back(
+        {.id = id,
+         .label = label,
+         .words = fill(texts::score_said, {{"word", words[column]}, {"about", about[column]}})});
   }
   return facts;
 }
