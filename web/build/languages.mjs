@@ -3,6 +3,7 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { joined, moduleWords } from '../common/module-words.mjs';
 import { put, root } from './files.mjs';
 import { LANGUAGES, SIM_IDS, tableIn, usableOf } from './tables.mjs';
 import { windowsOf } from './window.mjs';
@@ -23,13 +24,7 @@ const tablesOf = (id) => ['shared', id, `lessons/${id}`, ...(id === 'write-a-nod
 /** A page fetches the fallback's file too, so a language's own file has only its own sentences. */
 const fileOf = (table, tag) => (TRANSLATED.includes(tag) ? usableOf(table, tag) : tableIn(table, tag));
 
-/** The sentences that the module says, by their keys. */
-const sentencesOf = (id, tag) => [
-  ...Object.entries(tableIn('shared', tag)).filter(([key]) => /^(@|stage\.|term\.)/.test(key)),
-  ...Object.entries(tableIn(id, tag)),
-];
-
-const joined = (entries) => entries.map(([key, sentence]) => `${key}\0${sentence}\0`).join('');
+const sentencesOf = (id, tag) => moduleWords(tableIn('shared', tag), tableIn(id, tag));
 
 /** The argument of `useTexts`. */
 export const wholeTable = (id, tag) => (tag === 'en' ? '' : joined(sentencesOf(id, tag)));

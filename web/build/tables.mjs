@@ -35,15 +35,23 @@ function lineOf(path, { message }) {
   return at ? `, in line ${text(path).slice(0, at).split('\n').length}` : '';
 }
 
-/** @returns {Table} */
-export function englishOf(table) {
+/**
+ * A build asks for each table hundreds of times. No process outlives an edit: tools/serve starts a new one for it.
+ * @type {(read: (table: string, tag: string) => Table) => (table: string, tag?: string) => Readonly<Table>}
+ */
+function readOnce(read) {
+  const known = {};
+  return (table, tag = 'en') => (known[`${tag}/${table}`] ??= Object.freeze(read(table, tag)));
+}
+
+export const englishOf = readOnce((table) => {
   if (table === 'shared') return sharedWords();
   if (table === 'editor') return json('web/node/texts.json');
   if (table === 'site') return siteTable();
   if (table === 'chapter') return chapterTable();
   if (table.startsWith('lessons/')) return Object.fromEntries(wordsIn(json(`${folderOf(table.slice(8))}/about.json`)));
   return json(`${folderOf(table)}/texts.json`);
-}
+});
 
 const prefixed = (prefix, table) => Object.entries(table).map(([key, sentence]) => [`${prefix}.${key}`, sentence]);
 
@@ -84,10 +92,10 @@ function* wordsIn(value, path = '') {
 export const translationOf = (table, tag) => (exists(`languages/${tag}/${table}.json`) ? readTable(`languages/${tag}/${table}.json`) : {});
 
 /** The same without the sentences that do not fit today's English: `tools/translate` lists them, and a test fails. */
-export function usableOf(table, tag) {
+export const usableOf = readOnce((table, tag) => {
   const english = englishOf(table);
   return Object.fromEntries(Object.entries(translationOf(table, tag)).filter(([key, sentence]) => key in english && !faultOf(sentence, english[key])));
-}
+});
 
 /**
  * A table with every key: what a language lacks comes from its fallback.

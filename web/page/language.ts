@@ -5,6 +5,7 @@
 
 import { ownParameters } from '../common/address';
 import { fallbacks, language, languageOf, preferredLanguage, speak } from '../common/language';
+import { joined, moduleWords } from '../common/module-words.mjs';
 import { fileOf, loadWords, type Table } from '../common/words';
 import type { Engine } from '../module/engine';
 import { meta } from '../module/meta';
@@ -58,11 +59,10 @@ export async function useFirstWords(engine: Engine, build: string, loadCode: () 
 /** Fetches the tables of the page and its sim. The function that it returns gives them to the started sim. */
 export async function loadAllWords(): Promise<(engine: Engine) => string> {
   const [shared, own] = await Promise.all([loadWords('shared'), loadWords(meta('microsim'))]);
-  const entries = [...Object.entries(shared).filter(([key]) => /^(@|stage\.|term\.)/.test(key)), ...Object.entries(own)];
   return (engine) => {
     if (!isTranslated()) return '';
     if (own.title) document.title = document.querySelector('h1')!.textContent = own.title;
-    const refusal = engine.useTexts(entries.map(([key, sentence]) => `${key}\0${sentence}\0`).join(''));
+    const refusal = engine.useTexts(joined(moduleWords(shared, own)));
     return refusal && JSON.parse(refusal).reason;
   };
 }
