@@ -101,6 +101,11 @@ void follow_next_hint(Session& session, std::string_view control) {
   session.tick(60);
 }
 
+void press_and_wait(Model& model, std::string_view id, double seconds) {
+  press(model, id);
+  model.advance(seconds);
+}
+
 void follow_hints(Model& model, const std::vector<ExpectedHint>& expected) {
   for (const ExpectedHint& step : expected) {
     const Hint hint = model.hint();

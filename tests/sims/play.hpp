@@ -63,6 +63,7 @@ inline constexpr double long_enough = 60;
 // Of a model or a session; a refusal fails the test.
 void press(const microsims::Model& model, std::string_view id);
 void press(microsims::Session& session, std::string_view id);
+void press_and_wait(microsims::Model& model, std::string_view id, double seconds);
 /// `text` as a link has it: "3", "true", "leaderless".
 void set(const microsims::Model& model, std::string_view id, std::string_view text);
 void set(microsims::Session& session, std::string_view id, std::string_view text);

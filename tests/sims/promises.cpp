@@ -470,8 +470,12 @@ std::string untrue(const SplitBrainScenario& sim) {
   if (says(news, key::old_one_stood_down) && (leaders.size() != 1 || leaders.front() == 0)) {
     return "Node 1 has not stood down";
   }
-  const std::string reach = phrase({" ", sim.setup().side(true).size(), " of ", cluster.size()});
-  if (says(news, key::will_ask) && news.find(reach) == news.npos) return "Node 1 reaches others";
+  if (says(news, key::will_ask) &&
+      news != fill(key::will_ask, {{"first", node_name(sim.setup().side(false).front())},
+                                   {"reached", sim.setup().side(true).size()},
+                                   {"nodes", cluster.size()}})) {
+    return "Node 1 reaches others";
+  }
   if (says(news, key::one_is_gone) && gone != 1) return "lost writes are miscounted";
   if (says(news, key::added_by_hand) && cluster.value(leaders.front()) != 650) {
     return "not both writes are in the balance";
@@ -528,9 +532,12 @@ std::string other_candidate(const LeaderElection& sim) {
     const bool asks = kind == Kind::vote_request || kind == Kind::pre_vote_request;
     if (!asks || !message.travels() || sim.votes(static_cast<NodeId>(message.from)) == 0) continue;
     if (says(news, key::votes_split)) return "the votes are not in yet";
-    // The last number of `collects` is the term.
-    const std::string names = news.substr(0, news.find(" starts"));
-    if (names_candidates && names.find(number_text(message.from + 1)) == names.npos) {
+    // The term in `collects` may be the number of a node.
+    const std::string collects =
+        fill(key::collects, {{"node", node_name(message.from)},
+                             {"term", sim.nodes().raft().term(static_cast<NodeId>(message.from))}});
+    const std::string name = says(news, key::collects) ? collects : number_text(message.from + 1);
+    if (names_candidates && news.find(name) == news.npos) {
       return "the requests of another candidate are under way";
     }
   }
@@ -679,8 +686,11 @@ std::string broken(const ClocksAndOrder& sim) {
   const std::string head = sim.hint().news;
   const bool gone = says(head, key::clock_was_ahead) || says(head, key::lost_though_known) ||
                     says(head, key::clock_set_back) || says(head, key::counted_less);
-  if (gone && (sim.gone().empty() || head.find("was -") != head.npos))
-    return "no clock has lost a write";
+  const auto is_negative = [](char sign, char digit) {
+    return sign == '-' && digit >= '0' && digit <= '9';
+  };
+  const bool behind = std::adjacent_find(head.begin(), head.end(), is_negative) != head.end();
+  if (gone && (sim.gone().empty() || behind)) return "no clock has lost a write";
   if (!vector && (says(head, key::all_kept) || says(head, key::merged)))
     return "these are no vector clocks";
   for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {

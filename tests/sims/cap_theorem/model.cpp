@@ -4,12 +4,12 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "../has_sentence.hpp"
 #include "../keys.hpp"
 #include "../stage/draw/watched.hpp"
 #include "../wander.hpp"
 #include "cap_theorem/texts.hpp"
-#include "stage/model/session.hpp"
-#include "stage/model/text.hpp"
+#include "stage/model/words.hpp"
 
 using namespace microsims;
 using namespace play;
@@ -19,14 +19,18 @@ using Catch::Matchers::ContainsSubstring;
 namespace {
 
 const Sim sim = play::sim_of_model<CapTheorem>("cap-theorem");
+constexpr auto dollars = CapTheorem::dollars;
+
+std::string showed(const char* client, int balance, double ms) {
+  return fill(sentence::read_within,
+              {{"client", client}, {"value", dollars(balance)}, {"time", ms_text(ms)}});
+}
 
 // Cut, write here, read there: the three steps of the proof.
 void prove(CapTheorem& cap) {
   press(cap, "cut");
-  press(cap, "write-a");
-  cap.advance(long_enough);
-  press(cap, "read-b");
-  cap.advance(long_enough);
+  press_and_wait(cap, "write-a", long_enough);
+  press_and_wait(cap, "read-b", long_enough);
 }
 
 }  // namespace
@@ -40,18 +44,16 @@ TEST_CASE("Two sites of three and two nodes hold one value, and nothing is given
              ContainsSubstring(R"("requests":[],"measured":{"linearizable":true,)"
                                R"("answeredShare":1},"givenUp":null,"pacelc":"PC/EC")"));
   CHECK_FALSE(cap.moving());
-  CHECK(std::string_view{cap.left()} == "so far");
+  CHECK(std::string_view{cap.left()} == sentence::so_far.view());
 }
 
 TEST_CASE("While nothing is cut, the same choice costs time or gives an old value", "[cap]") {
   const auto left = [](const char* choice) {
     CapTheorem cap{1};
     play::set(cap, "choice", choice);
-    press(cap, "write-a");
-    cap.advance(0.5);
-    CHECK(std::string_view{cap.left()} == "so far");
-    press(cap, "read-b");
-    cap.advance(long_enough);
+    press_and_wait(cap, "write-a", 0.5);
+    CHECK(std::string_view{cap.left()} == sentence::so_far.view());
+    press_and_wait(cap, "read-b", long_enough);
     CHECK(cap.waited() == (cap.longest_wait() > 80));
     return std::string{cap.left()};
   };
@@ -73,12 +75,11 @@ TEST_CASE("Under CP a cut costs the smaller side its answers: A is given up", "[
   CHECK_THAT(state(cap), ContainsSubstring(R"("client":"b","kind":"read","value":null,)"
                                            R"("outcome":"error")"));
   CHECK(std::string_view{cap.left()} == "CP");
-  CHECK(cap.news().head == "Error");
+  CHECK(cap.news().head == sentence::reply_error.view());
   CHECK(events(cap) == play::Ids{"written", "refused"});
   // The larger side goes on.
-  press(cap, "read-a");
-  cap.advance(long_enough);
-  CHECK(cap.news().words == "Machine A showed $400 within 10\u00a0ms");
+  press_and_wait(cap, "read-a", long_enough);
+  CHECK(cap.news().words == showed("A", 400, 10));
 }
 
 TEST_CASE("Under AP both answer and contradict each other: C is given up, and the witness is named",
@@ -88,9 +89,15 @@ TEST_CASE("Under AP both answer and contradict each other: C is given up, and th
   prove(cap);
   CHECK_THAT(state(cap), ContainsSubstring(R"("answeredShare":1},"givenUp":"C","pacelc":"PA/EL")"));
   CHECK(std::string_view{cap.left()} == "AP");
-  CHECK(cap.news().words == "Machine B showed $500, though the balance was $400");
-  CHECK_THAT(cap.describe(),
-             ContainsSubstring("Machine A paid and left $400. Machine B showed $500."));
+  CHECK(cap.news().words ==
+        fill(sentence::read_old,
+             {{"client", "B"}, {"value", dollars(500)}, {"newer", dollars(400)}}));
+  const auto step = [](Text did, const char* client, int value) {
+    return fill(sentence::full_stop,
+                {{"sentence", fill(did, {{"client", client}, {"value", dollars(value)}})}});
+  };
+  CHECK_THAT(cap.describe(), ContainsSubstring(step(sentence::wrote, "A", 400) + " " +
+                                               step(sentence::did_read, "B", 500)));
   CHECK(events(cap) == play::Ids{"written", "old-value"});
 }
 
@@ -99,13 +106,11 @@ TEST_CASE("A corner is given up by what is measured, not by what is chosen", "[c
   for (const char* choice : {"cp", "ap"}) {
     play::set(cap, "choice", choice);
     press(cap, "cut");
-    CHECK(std::string_view{cap.left()} == "so far");
+    CHECK(std::string_view{cap.left()} == sentence::so_far.view());
     press(cap, "write-a");
-    press(cap, "read-a");
-    cap.advance(long_enough);
+    press_and_wait(cap, "read-a", long_enough);
     CHECK_THAT(state(cap), ContainsSubstring(R"("givenUp":null)"));
-    press(cap, "heal");
-    cap.advance(long_enough);
+    press_and_wait(cap, "heal", long_enough);
   }
 }
 
@@ -116,11 +121,9 @@ TEST_CASE("Healed, the later write wins and the loss is told, or both are kept",
     play::set(cap, "at-heal", keep ? "keep-both" : "last-write-wins");
     press(cap, "cut");
     press(cap, "write-a");
-    press(cap, "write-b");
-    cap.advance(long_enough);
+    press_and_wait(cap, "write-b", long_enough);
     CHECK_THAT(state(cap), ContainsSubstring(R"("value":1},{"nodes":2,"value":2})"));
-    press(cap, "heal");
-    cap.advance(long_enough);
+    press_and_wait(cap, "heal", long_enough);
     CHECK_FALSE(cap.moving());
     const char* value = keep ? R"("1+2")" : "2";
     CHECK_THAT(
@@ -130,8 +133,8 @@ TEST_CASE("Healed, the later write wins and the loss is told, or both are kept",
     CHECK(count_events(cap, "agreed") > 0);
     // Nobody has asked for anything since.
     CHECK(cap.news().words ==
-          (keep ? "Site A merged two balances into $350"
-                : "The balance $450 was written later, without knowing of $400"));
+          (keep ? fill(sentence::merged, {{"client", "A"}, {"value", dollars(350)}})
+                : fill(sentence::later, {{"newer", dollars(450)}, {"older", dollars(400)}})));
     CHECK_FALSE(cap.measured());
     CHECK(cap.hint().control == "write-a");
   }
@@ -141,13 +144,12 @@ TEST_CASE("With a majority every withdrawal counts, also those made at once", "[
   CapTheorem cap{1};
   for (const char* write : {"write-a", "write-b", "write-a", "write-b"}) press(cap, write);
   cap.advance(long_enough);
-  CHECK(cap.money(cap.sites().value(0)) == "$200");
+  CHECK(cap.money(cap.sites().value(0)) == dollars(200));
   // One that is refused takes nothing.
   for (const char* id : {"cut", "write-b", "heal", "write-a"}) {
-    press(cap, id);
-    cap.advance(long_enough);
+    press_and_wait(cap, id, long_enough);
   }
-  CHECK(cap.money(cap.sites().value(1)) == "$100");
+  CHECK(cap.money(cap.sites().value(1)) == dollars(100));
 }
 
 TEST_CASE("The choice is on the first screen for good", "[cap]") {
@@ -159,22 +161,20 @@ TEST_CASE("A client that waits for a majority is answered once the network is wh
   CapTheorem cap{1};
   play::set(cap, "otherwise", "waits");
   prove(cap);
-  CHECK(cap.news().head == "No answer yet");
+  CHECK(cap.news().head == sentence::no_answer_yet.view());
   CHECK_THAT(state(cap), ContainsSubstring(R"("outcome":"waiting")"));
   CHECK_THAT(state(cap), ContainsSubstring(R"("givenUp":"A")"));
   CHECK_FALSE(cap.moving());
-  press(cap, "heal");
-  cap.advance(long_enough);
-  CHECK(cap.news().words == "Machine B showed $400 within 304\u00a0ms");
+  press_and_wait(cap, "heal", long_enough);
+  CHECK(cap.news().words == showed("B", 400, 304));
 }
 
 TEST_CASE("Fifty milliseconds of the network take a second", "[cap]") {
   CapTheorem cap{1};
-  press(cap, "read-b");
-  cap.advance(1.6);
+  press_and_wait(cap, "read-b", 1.6);
   CHECK(cap.moving());
   cap.advance(0.02);
-  CHECK(cap.news().words == "Machine B showed $500 within 81\u00a0ms");
+  CHECK(cap.news().words == showed("B", 500, 81));
 }
 
 TEST_CASE("A network that is cut only in part can leave everybody a majority", "[cap]") {
@@ -185,9 +185,8 @@ TEST_CASE("A network that is cut only in part can leave everybody a majority", "
   CHECK_THAT(state(cap), ContainsSubstring(R"("givenUp":null)"));
   // Another kind of cut holds at once.
   play::set(cap, "cut-kind", "one-way");
-  press(cap, "read-b");
-  cap.advance(long_enough);
-  CHECK(cap.news().head == "Error");
+  press_and_wait(cap, "read-b", long_enough);
+  CHECK(cap.news().head == sentence::reply_error.view());
 }
 
 TEST_CASE("Each class of PACELC can be had", "[cap]") {
@@ -204,8 +203,8 @@ TEST_CASE("Each class of PACELC can be had", "[cap]") {
 TEST_CASE("The figures of Experiments are told in words", "[cap]") {
   CapTheorem cap{1};
   const std::string words = cap.explored();
-  CHECK_THAT(words, ContainsSubstring("MongoDB: PA/EC"));
-  CHECK_THAT(words, ContainsSubstring("Commit wait: 14\u00a0ms"));
+  CHECK_THAT(words, HasSentence(sentence::told_system, {{"names", "MongoDB"}, {"class", "PA/EC"}}));
+  CHECK_THAT(words, HasSentence(sentence::told_wait, {{"time", ms_text(14)}}));
   play::set(cap, "regions", "virginia-sydney");
   CHECK(cap.explored() != words);
 }
@@ -228,21 +227,21 @@ TEST_CASE("The first two minutes: no answer, an old value, and what the choice c
   };
   follow("write-a");
   CHECK(session.at_moment());
-  CHECK(follow("read-b") == "Answered");
+  CHECK(follow("read-b") == sentence::answered.view());
   follow("cut");
   follow("write-a");
-  CHECK(follow("read-b") == "Error");
-  CHECK(play::model_of<CapTheorem>(session).reply(1).head == "Error");
-  CHECK_THAT(session.hint().news, ContainsSubstring("consistent during a partition (CP)"));
+  CHECK(follow("read-b") == sentence::reply_error.view());
+  CHECK(play::model_of<CapTheorem>(session).reply(1).head == sentence::reply_error.view());
+  CHECK_THAT(session.hint().news, HasSentence(sentence::error_is_cp));
   follow("choice");
-  CHECK(follow("read-b") == "An old balance");
-  CHECK_THAT(session.hint().news, ContainsSubstring("CAP: Consistency or Availability"));
-  CHECK(follow("write-b") == "Answered");
-  CHECK(follow("heal") == "The bank has forgotten $100");
+  CHECK(follow("read-b") == sentence::old_value.view());
+  CHECK_THAT(session.hint().news, HasSentence(sentence::old_answer));
+  CHECK(follow("write-b") == sentence::answered.view());
+  CHECK(follow("heal") == fill(sentence::lost, {{"amount", dollars(100)}}));
   follow("write-a");
   CHECK(session.at_moment());
-  CHECK(follow("read-b") == "An old balance");
-  CHECK_THAT(session.hint().news, ContainsSubstring("PACELC: in a Partition"));
+  CHECK(follow("read-b") == sentence::old_value.view());
+  CHECK_THAT(session.hint().news, HasSentence(sentence::faster_is_pacelc));
   CHECK(session.hint().ending);
 }
 
@@ -275,9 +274,10 @@ TEST_CASE("What is said is about the network and the choice of now", "[cap]") {
     if (says(head, sentence::cut_head)) REQUIRE(cap.is_cut());
     if (says(head, sentence::healed_head)) REQUIRE_FALSE(cap.is_cut());
     const std::size_t asked = sites.requests().size() - sites.first_measured();
-    if (says(cap.news().words, sentence::refused) || says(cap.news().words, sentence::goes_on)) {
+    for (const Text short_of_nodes : {sentence::refused, sentence::goes_on}) {
+      if (!says(cap.news().words, short_of_nodes)) continue;
       REQUIRE(cap.is_cut());
-      REQUIRE(cap.news().words.ends_with(" 3 nodes are needed, 2 answer"));
+      REQUIRE_THAT(cap.news().words, HasSentence(short_of_nodes, {{"needed", 3}, {"reached", 2}}));
     }
     if (cap.has_read()) REQUIRE(asked > 0);
     if (!cap.consistent()) REQUIRE(cap.has_read());

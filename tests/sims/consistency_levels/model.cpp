@@ -4,10 +4,10 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "../has_sentence.hpp"
 #include "../keys.hpp"
 #include "../wander.hpp"
 #include "consistency_levels/texts.hpp"
-#include "stage/model/text.hpp"
 
 using namespace microsims;
 using namespace play;
@@ -17,6 +17,11 @@ using Catch::Matchers::ContainsSubstring;
 namespace {
 
 const Sim sim = play::sim_of_model<ConsistencyLevels>("consistency-levels");
+
+std::string ben_missed_anns_write() {
+  return fill(sentence::witness_missed_write,
+              {{"reader", sentence::ben}, {"value", 0}, {"other", sentence::ann}, {"newer", 1}});
+}
 
 }  // namespace
 
@@ -38,8 +43,10 @@ TEST_CASE("A read of another node before the write gets there is not linearizabl
           "[consistency-levels]") {
   const auto session = play::open(sim, "?seed=1&do=write@0,client=b@1,node=3@1,read@1&at=2");
   const ConsistencyLevels& levels = play::model_of<ConsistencyLevels>(*session);
-  CHECK(ConsistencyLevels::verdict(levels.live()) == "Sequential, but not Linearizable");
-  CHECK(levels.live().witness == "Ben read 0 after Ann had written 1");
+  CHECK(ConsistencyLevels::verdict(levels.live()) ==
+        fill(sentence::but_not,
+             {{"level", sentence::level_sequential}, {"stronger", sentence::level_linearizable}}));
+  CHECK(levels.live().witness == ben_missed_anns_write());
   CHECK(levels.live().places == std::vector<std::size_t>{0, 1});
   CHECK_THAT(levels.describe(), ContainsSubstring(levels.live().witness));
   CHECK_THAT(state(levels),
@@ -119,14 +126,12 @@ TEST_CASE("During a cut Node 3 answers at weak levels, and at strong ones when i
 TEST_CASE("It comes to rest when all nodes agree, and then all readers must",
           "[consistency-levels]") {
   ConsistencyLevels levels{1};
-  press(levels, "write");
-  levels.advance(long_enough);
+  press_and_wait(levels, "write", long_enough);
   CHECK_FALSE(levels.moving());
   CHECK(levels.store().latest(2) == 1);
   for (const char* node : {"1", "2", "3"}) {
     play::set(levels, "node", node);
-    press(levels, "read");
-    levels.advance(long_enough);
+    press_and_wait(levels, "read", long_enough);
   }
   CHECK(levels.live().is(rung("eventual")));
   // Changed in Experiments, one of them breaks even eventual consistency.
@@ -141,7 +146,7 @@ TEST_CASE("A history can be changed in time and in what was read", "[consistency
   ConsistencyLevels levels{1};
   CHECK(levels.draft().is(rung("sequential")));  // an example
   CHECK(levels.draft().history.size() == 2);
-  CHECK(levels.draft().witness == "Ben read 0 after Ann had written 1");
+  CHECK(levels.draft().witness == ben_missed_anns_write());
   // The read begins before the write has ended: it need not see it.
   play::set(levels, "operation", "2");
   play::set(levels, "begins", "2");
@@ -165,8 +170,9 @@ TEST_CASE("For each pair of levels there is an example, or the one implies the o
       play::set(levels, "is", phrase({is}));
       play::set(levels, "is-not", phrase({is_not}));
       if (levels.draft().history.empty()) {
-        CHECK_THAT(levels.draft_words(), ContainsSubstring("implies"));
-        CHECK(levels.draft_words().ends_with("implies itself") == (is == is_not));
+        const bool itself = HasSentence(sentence::none_itself).match(levels.draft_words());
+        CHECK(itself == (is == is_not));
+        if (!itself) CHECK_THAT(levels.draft_words(), HasSentence(sentence::none));
         continue;
       }
       ++examples;
@@ -187,7 +193,12 @@ TEST_CASE("The baseball scores of Experiments are all that Terry's table has, an
           published[reader]);
   }
   const ConsistencyLevels levels{1};
-  CHECK_THAT(levels.explored(), ContainsSubstring(": Strong 1, Eventual 18, Consistent prefix 8"));
+  const auto scores = [](Text reader, int count) {
+    return fill(sentence::told_score, {{"reader", reader}, {"count", count}});
+  };
+  CHECK_THAT(levels.explored(), ContainsSubstring(scores(sentence::reader_strong, 1) + ", " +
+                                                  scores(sentence::reader_eventual, 18) + ", " +
+                                                  scores(sentence::reader_prefix, 8)));
 }
 
 TEST_CASE("A client waits for its answer before it calls again", "[consistency-levels]") {
@@ -216,7 +227,8 @@ TEST_CASE(
   follow("node");
   follow("read");
   CHECK(levels().missed_by(last()) == &levels().store().calls()[0]);
-  CHECK(session.hint().news.starts_with("Ann’s own post was not there: Node 3"));
+  CHECK_THAT(session.hint().news,
+             HasSentence(sentence::missed, {{"name", sentence::ann}, {"node", 3}}));
   CHECK(session.hint().ending);
   for (const char* control : {"level", "write", "node", "read"}) follow(control);
   CHECK(last().write == 1);
@@ -262,7 +274,7 @@ TEST_CASE("A level is judged by what ran under it", "[consistency-levels]") {
   const auto session = play::open(sim, "?seed=1&do=write@0,node=3@1,read@1,level=session@2&at=2");
   const ConsistencyLevels& levels = play::model_of<ConsistencyLevels>(*session);
   CHECK(levels.live().history.empty());
-  CHECK(ConsistencyLevels::verdict(levels.live()) == "Nothing to judge yet");
+  CHECK(ConsistencyLevels::verdict(levels.live()) == sentence::nothing_yet.view());
   CHECK(levels.store().latest(0) == 0);
   CHECK(play::count_events(levels, "began-anew") == 1);
   // Messages keep their numbers, and can be disturbed.
@@ -277,7 +289,7 @@ TEST_CASE("A level is judged by what ran under it", "[consistency-levels]") {
 
 TEST_CASE("What is said of the draft is about what it is now", "[consistency-levels]") {
   ConsistencyLevels levels{1};
-  CHECK(levels.draft_words() == "Ben read 0 after Ann had written 1");
+  CHECK(levels.draft_words() == ben_missed_anns_write());
   play::set(levels, "operation", "2");
   play::set(levels, "reads", "1");
   CHECK(levels.draft_words().empty());
@@ -285,10 +297,12 @@ TEST_CASE("What is said of the draft is about what it is now", "[consistency-lev
   play::set(levels, "is", "2");
   play::set(levels, "is-not", "9");
   CHECK(levels.draft_words() ==
-        "Ben read 0 after Ann had written 1. All copies had agreed by then");
-  CHECK(ConsistencyLevels::verdict(levels.draft()) == "Broken: Eventual");
+        fill(sentence::witness_at_rest, {{"sentence", ben_missed_anns_write()}}));
+  CHECK(ConsistencyLevels::verdict(levels.draft()) ==
+        fill(sentence::broken, {{"levels", sentence::level_eventual}}));
   play::set(levels, "is", "1");
-  CHECK(levels.draft_words() == "There is none: Linearizable implies Eventual");
+  CHECK(levels.draft_words() == fill(sentence::none, {{"level", sentence::level_linearizable},
+                                                      {"other", sentence::level_eventual}}));
 }
 
 TEST_CASE("Whatever is done, the words for screen readers are what the ladder says",
@@ -355,7 +369,12 @@ TEST_CASE("Operations that fit no single order are told person by person", "[con
   ConsistencyLevels levels{1};
   play::set(levels, "is", "3");
   play::set(levels, "is-not", "2");
-  CHECK(levels.draft_words() ==
-        "No single order fits all of this: Ann (write 1, then read 2) and Ben (write 2, then read "
-        "1)");
+  const auto row = [](Text name, int wrote, int read) {
+    const std::string operations = fill(sentence::witness_row_goes_on,
+                                        {{"before", fill(sentence::bar_write, {{"value", wrote}})},
+                                         {"next", fill(sentence::bar_read, {{"value", read}})}});
+    return fill(sentence::witness_row, {{"name", name}, {"operations", operations}});
+  };
+  const std::string rows = row(sentence::ann, 1, 2) + " and " + row(sentence::ben, 2, 1);
+  CHECK(levels.draft_words() == fill(sentence::witness_no_order, {{"rows", rows}}));
 }

@@ -1,5 +1,6 @@
 // What is said agrees with the picture, over random play.
 
+#include "../has_sentence.hpp"
 #include "../keys.hpp"
 #include "../wander.hpp"
 #include "consistent_hash_ring/model.hpp"
@@ -29,7 +30,7 @@ TEST_CASE("Virtual nodes are told by the ring and by the keys on it", "[consiste
     }
     if (play::says(hint.news, key::its_keys_went_to)) {
       ++shared;
-      CHECK(hint.news.ends_with(" to " + list_of(takers) + "."));
+      CHECK_THAT(hint.news, play::HasSentence(key::its_keys_went_to, {{"nodes", list_of(takers)}}));
     }
     if (play::says(hint.news, key::it_had_no_keys)) CHECK(takers.empty());
     if (hint.ending && hint.control.empty()) {

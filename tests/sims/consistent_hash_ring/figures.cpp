@@ -1,16 +1,13 @@
-#include "consistent_hash_ring/model.hpp"
-
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <cmath>
-#include <map>
 #include <numeric>
 #include <set>
 
 #include "../play.hpp"
-#include "hash/xxh64.hpp"
+#include "consistent_hash_ring/texts.hpp"
 #include "owners.hpp"
 
 using namespace microsims;
@@ -137,5 +134,7 @@ TEST_CASE("With a bound no node owns more than its part; what does not fit goes 
 TEST_CASE("Keys are whole in words, whatever theory expects", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   press(sim, "add-node");  // 10 keys, a sixth of the ring
-  CHECK_THAT(facts_in_words(sim.facts()), ContainsSubstring(" 2\u00a0keys. Total"));
+  const Text unit = consistent_hash_ring_texts::unit_keys;
+  CHECK_THAT(facts_in_words(sim.facts()),
+             ContainsSubstring("predicted 2\u00a0" + fill(unit, {{"count", 2}}) + "."));
 }

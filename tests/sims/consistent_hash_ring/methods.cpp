@@ -1,17 +1,10 @@
 // The same change by other methods.
 
-#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
-#include <catch2/matchers/catch_matchers_string.hpp>
-#include <cmath>
-#include <map>
-#include <numeric>
-#include <set>
 
 #include "../play.hpp"
 #include "consistent_hash_ring/model.hpp"
-#include "consistent_hash_ring/texts.hpp"
 
 using namespace microsims;
 using namespace play;
@@ -39,13 +32,13 @@ TEST_CASE("The same change by other methods moves what their laws say", "[consis
     REQUIRE(sim.methods().size() == 5);
     const auto& change = sim.compared_change();
     for (const auto& method : sim.methods()) {
-      const std::string_view name = method.name;
+      const std::string_view name = method.name;  // as the core calls it, in any language
       const double share = static_cast<double>(method.moved) / 10000;
       if (name == "hash mod N") {
         CHECK_THAT(share, WithinAbs(change.hash_mod_law(), 0.015));
       } else if (name == "jump hash" && !change.joined()) {
         CHECK(share < 2 * change.least() + 0.015);
-      } else if (name == consistent_hash_ring_texts::this_ring.view()) {
+      } else if (name == "this ring") {
         CHECK_THAT(share, WithinAbs(change.least(), 0.06));
       } else {
         CHECK_THAT(share, WithinAbs(change.least(), 0.04));

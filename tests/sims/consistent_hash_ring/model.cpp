@@ -5,16 +5,17 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <cmath>
 #include <map>
-#include <numeric>
 #include <set>
 
+#include "../has_sentence.hpp"
 #include "../play.hpp"
+#include "consistent_hash_ring/texts.hpp"
 #include "hash/xxh64.hpp"
 #include "owners.hpp"
-#include "stage/model/text.hpp"
 
 using namespace microsims;
 using namespace play;
+namespace sentence = consistent_hash_ring_texts;
 using Catch::Matchers::ContainsSubstring;
 using distributed::Ring;
 using Key = ConsistentHashRing::Key;
@@ -172,34 +173,28 @@ TEST_CASE("Keys that must migrate are orange first, then move to the new node",
   }
 }
 
-TEST_CASE("The counter says \"Keys migrated: N / Total keys: M\" of the last change",
-          "[consistent-hash-ring]") {
+TEST_CASE("The counter tells how many keys the last change has moved", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
-  CHECK(sim.counter() == "Keys migrated: 0 / Total keys: 10");
+  const auto counter = [](int moved) {
+    return fill(sentence::counter, {{"moved", moved}, {"all", 10}});
+  };
+  CHECK(sim.counter() == counter(0));
   press(sim, "add-node");
   const int joined = sim.change().moved;
   REQUIRE(joined == 2);
-  CHECK(sim.counter() == "Keys migrated: 0 / Total keys: 10");  // still on their way
-  sim.advance(long_enough);
-  CHECK(sim.counter() == "Keys migrated: 2 / Total keys: 10");
-  CHECK_THAT(sim.describe(), ContainsSubstring("Keys migrated: 2 / Total keys: 10."));
-  CHECK_THAT(state(sim), ContainsSubstring(R"("migrated":2,"totalKeys":10)"));
-  press(sim, "remove-node");
-  sim.advance(long_enough);
-  CHECK(sim.counter() ==
-        "Keys migrated: " + std::to_string(sim.change().moved) + " / Total keys: 10");
-  CHECK_THAT(state(sim),
-             ContainsSubstring(phrase({"\"migratedInAll\":", joined + sim.change().moved, ","})));
-}
-
-TEST_CASE("What a change decides is in the state at once", "[consistent-hash-ring]") {
-  ConsistentHashRing sim{1};
-  press(sim, "add-node");
-  const std::string text = state(sim);
-  CHECK_THAT(text, ContainsSubstring(R"("migrated":2)"));
-  CHECK_THAT(text, ContainsSubstring(R"("owner":"node-6","moving":true)"));
+  CHECK(sim.counter() == counter(0));  // still on their way
+  // What a change decides is in the state at once.
+  CHECK_THAT(state(sim), ContainsSubstring(R"("migrated":2)"));
+  CHECK_THAT(state(sim), ContainsSubstring(R"("owner":"node-6","moving":true)"));
   sim.advance(long_enough);
   CHECK_THAT(state(sim), ContainsSubstring(R"("owner":"node-6","moving":false)"));
+  CHECK(sim.counter() == counter(2));
+  CHECK_THAT(sim.describe(), ContainsSubstring(counter(2)));
+  CHECK_THAT(state(sim), ContainsSubstring(R"("migrated":2,"totalKeys":10)"));
+  press_and_wait(sim, "remove-node", long_enough);
+  CHECK(sim.counter() == counter(sim.change().moved));
+  CHECK_THAT(state(sim),
+             ContainsSubstring(phrase({"\"migratedInAll\":", joined + sim.change().moved, ","})));
 }
 
 TEST_CASE("Remove Node removes a random node that is not fixed", "[consistent-hash-ring]") {
@@ -264,17 +259,16 @@ TEST_CASE("A slider sets the virtual nodes per node from 1 to 50", "[consistent-
 TEST_CASE("With other virtual nodes keys are laid out anew, which is no migration",
           "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
-  press(sim, "add-node");
-  sim.advance(long_enough);
+  press_and_wait(sim, "add-node", long_enough);
   set(sim, "vnodes", "20");
   CHECK(sim.change().moved == 0);
   CHECK(sim.change().laid_out_anew > 0);
   CHECK_FALSE(sim.moving());
   CHECK_THAT(state(sim), ContainsSubstring("\"migratedInAll\":2,"));
   CHECK(sim.counter() ==
-        std::to_string(sim.change().laid_out_anew) + " of 10 keys have a new owner");
+        fill(sentence::counter_anew, {{"count", sim.change().laid_out_anew}, {"all", 10}}));
   for (const Key& key : sim.keys()) CHECK_FALSE(sim.is_moving(key));
-  CHECK_THAT(sim.describe(), ContainsSubstring("another owner"));
+  CHECK_THAT(sim.describe(), HasSentence(sentence::vnodes_moved_some));
 }
 
 TEST_CASE("A slider that is dragged counts the keys of another owner from where it began",
@@ -284,9 +278,9 @@ TEST_CASE("A slider that is dragged counts the keys of another owner from where 
   REQUIRE(at_once.change().laid_out_anew > 0);
   for (int vnodes = 2; vnodes <= 50; ++vnodes) set(dragged, "vnodes", std::to_string(vnodes));
   CHECK(dragged.change().laid_out_anew == at_once.change().laid_out_anew);
-  CHECK_THAT(dragged.describe(), ContainsSubstring("another owner than with 1."));
+  CHECK_THAT(dragged.describe(), HasSentence(sentence::vnodes_moved_some, {{"before", 1}}));
   set(dragged, "vnodes", "1");
-  CHECK_THAT(dragged.describe(), ContainsSubstring("no key has another owner than with 1."));
+  CHECK_THAT(dragged.describe(), HasSentence(sentence::vnodes_moved_none, {{"before", 1}}));
   // A node that joins ends the change.
   set(dragged, "vnodes", "20");
   press(dragged, "add-node");
@@ -403,6 +397,6 @@ TEST_CASE("Each key that moved is a mark when it has landed, and so is the end o
   REQUIRE(marks.size() == static_cast<std::size_t>(sim.change().moved) + 1);
   CHECK(marks.back().kind == MarkKind::settled);
   for (std::size_t i = 0; i + 1 < marks.size(); ++i) {
-    CHECK_THAT(marks[i].words, ContainsSubstring("to F"));
+    CHECK_THAT(marks[i].words, HasSentence(sentence::key_moved, {{"to", "F"}}));
   }
 }

@@ -5,9 +5,11 @@
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
 
+#include "../has_sentence.hpp"
 #include "../play.hpp"
 #include "../stage/draw/watched.hpp"
 #include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/texts.hpp"
 
 using namespace microsims;
 
@@ -46,7 +48,8 @@ TEST_CASE("Every part of the ring tells whose it is, and a click on a key follow
     INFO(degrees << " degrees");
     const auto point = static_cast<ConsistentHashRing::Point>(degrees / 360 * 4294967296.0);
     const std::string owner = node_label(sim.ring().next(point).owner);
-    CHECK(watched.point(place(degrees, 98)).words.starts_with("Node " + owner + ", "));
+    CHECK_THAT(watched.point(place(degrees, 98)).words,
+               play::HasSentence(consistent_hash_ring_texts::node_tip, {{"node", owner}}));
   }
   const Command asked =
       watched.click(place(distributed::Ring::degrees(sim.keys()[4].point), 75)).at(0);

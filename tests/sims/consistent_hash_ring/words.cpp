@@ -2,18 +2,14 @@
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
-#include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
-#include <cmath>
-#include <map>
-#include <numeric>
 #include <set>
 
+#include "../has_sentence.hpp"
 #include "../keys.hpp"
 #include "../play.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "random/distributions.hpp"
-#include "stage/model/text.hpp"
 
 using namespace microsims;
 using namespace play;
@@ -39,7 +35,8 @@ TEST_CASE("A key can be followed, and its way is told in words", "[consistent-ha
   CHECK(sim.followed() == 2u);
   CHECK_THAT(state(sim), ContainsSubstring("\"followed\":\"key-3\""));
   CHECK_THAT(sim.describe(),
-             ContainsSubstring("Key k3 lies at 23.9 degrees and belongs to A, 3.7 degrees"));
+             HasSentence(sentence::way_of_key,
+                         {{"key", "k3"}, {"at", 23.9}, {"owner", "A"}, {"way", 3.7}}));
   CHECK(sim.controls().set("follow-key", 11.0));
   set(sim, "follow-key", "10");
   set(sim, "keys", "8");
@@ -53,13 +50,15 @@ TEST_CASE("Up to twelve keys that moved are named, more are counted", "[consiste
   for (std::uint64_t seed = 0; seed < 60; ++seed) {
     ConsistentHashRing sim{seed};
     set(sim, "keys", "60");
-    press(sim, "add-node");
-    sim.advance(long_enough);
+    press_and_wait(sim, "add-node", long_enough);
     const int moved = static_cast<int>(sim.change().moved);
     all_moved.insert(moved);
-    const std::string words = sim.describe();
     int named = 0;
-    for (std::size_t at = 0; (at = words.find(" to F", at)) != words.npos; ++at) ++named;
+    for (std::size_t i = 0; i < sim.keys().size(); ++i) {
+      const std::string key = key_label(i), from = node_label(sim.keys()[i].from);
+      named += HasSentence(sentence::move_in_list, {{"key", key}, {"from", from}, {"to", "F"}})
+                   .match(sim.describe());
+    }
     CHECK(named == (moved <= 12 ? moved : 0));
   }
   CHECK(all_moved.contains(12));
@@ -71,22 +70,23 @@ TEST_CASE("With a load limit the hint does not say that all keys move to the new
   ConsistentHashRing sim{1};
   set(sim, "keys", "200");
   set(sim, "bound", "1.25");
-  press(sim, "add-node");
-  sim.advance(long_enough);
+  press_and_wait(sim, "add-node", long_enough);
   const play::ShowKeys keys{*find_sim("consistent-hash-ring")};
   CHECK(says(sim.hint().news, sentence::moved_in_limits));
 }
 
 TEST_CASE("The hint never tells a result before the keys have shown it", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
-  CHECK_THAT(sim.prompt(), ContainsSubstring("k10 on C. Press Add Node"));
+  CHECK(sim.prompt() ==
+        fill(sentence::rule_shown, {{"key", "k10"}, {"node", "C"}}) + " " + sentence::press_add);
   press(sim, "add-node");
   CHECK_THAT(sim.prompt(), !ContainsSubstring("2"));
-  CHECK_THAT(sim.describe(), !ContainsSubstring("to F"));
+  CHECK_THAT(sim.describe(), !HasSentence(sentence::move_in_list, {{"to", "F"}}));
   sim.advance(long_enough);
-  CHECK_THAT(sim.prompt(),
-             ContainsSubstring("2 of 10 keys moved: F took them from its neighbour C."));
-  CHECK_THAT(sim.describe(), ContainsSubstring("k5 from C to F"));
+  CHECK_THAT(sim.prompt(), HasSentence(sentence::few_joined,
+                                       {{"count", 2}, {"all", 10}, {"node", "F"}, {"giver", "C"}}));
+  CHECK_THAT(sim.describe(),
+             HasSentence(sentence::move_in_list, {{"key", "k5"}, {"from", "C"}, {"to", "F"}}));
 }
 
 TEST_CASE("The bet is open at rest, so that Add Node is not delayed", "[consistent-hash-ring]") {
@@ -113,11 +113,12 @@ TEST_CASE("The hints lead from a node that joins to why virtual nodes are there"
   }
   CHECK(controls ==
         std::vector<std::string>{"add-node", "remove-node-4", "vnodes", "remove-node-3"});
-  CHECK(news[1] == "All keys of D went to one neighbour, A, which now carries both loads.");
+  CHECK(news[1] == fill(sentence::all_left, {{"count", 2}, {"node", "D"}, {"heir", "A"}}));
   CHECK(news[2] ==
-        "Each node now has 50 small parts of the ring. The largest share fell from 32\u00a0% to "
-        "25\u00a0%.");
-  CHECK_THAT(news[3], ContainsSubstring("went to 4 nodes. Its keys went to A, B, E and F."));
+        fill(sentence::many_arcs, {{"count", 50}, {"before", "32\u00a0%"}, {"most", "25\u00a0%"}}));
+  CHECK_THAT(news[3], HasSentence(sentence::shared_out, {{"heirs", 4}}));
+  CHECK_THAT(news[3],
+             HasSentence(sentence::its_keys_went_to, {{"count", 4}, {"nodes", "A, B, E and F"}}));
 }
 
 TEST_CASE("A node whose keys were already leaving it is not said to have had none",
@@ -126,7 +127,7 @@ TEST_CASE("A node whose keys were already leaving it is not said to have had non
   for (const char* id : {"add-node", "add-node", "remove-node-5"}) press(sim, id);
   REQUIRE(sim.change().moved == 0);
   sim.advance(long_enough);
-  CHECK(sim.hint().news == "The keys of E were already on their way to others.");
+  CHECK(sim.hint().news == fill(sentence::left_before, {{"node", "E"}}));
 }
 
 TEST_CASE("No hint is too long for its place, and each is true of the ring",
@@ -181,41 +182,40 @@ TEST_CASE("No hint is too long for its place, and each is true of the ring",
 TEST_CASE("Where more virtual nodes are worse by chance, that is said", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   for (const char* id : {"add-node", "remove-node-4", "remove-node"}) {
-    press(sim, id);
-    sim.advance(long_enough);
+    press_and_wait(sim, id, long_enough);
   }
   set(sim, "vnodes", "50");
   REQUIRE(sim.spread_with(50).max_over_mean() > sim.spread_with(1).max_over_mean());
-  CHECK_THAT(sim.hint().news, ContainsSubstring("By bad luck the largest share rose"));
+  CHECK_THAT(sim.hint().news, HasSentence(sentence::by_chance));
 }
 
 TEST_CASE("The load limit is not said of copies", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   CHECK(sim.capacity_in_words().empty());
   set(sim, "bound", "1.25");
-  CHECK(sim.capacity_in_words() == "most: 3");
+  CHECK(sim.capacity_in_words() == fill(sentence::most, {{"count", 3}}));
   set(sim, "replicas", "3");
-  CHECK(sim.capacity_in_words() == "most, without copies: 3");
+  CHECK(sim.capacity_in_words() == fill(sentence::most_without_copies, {{"count", 3}}));
   set(sim, "histogram", "background");  // of those keys there are no copies to see
-  CHECK(sim.capacity_in_words() == "most: 2500");
+  CHECK(sim.capacity_in_words() == fill(sentence::most, {{"count", 2500}}));
 }
 
 TEST_CASE("The figures of Experiments in words", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   // The laws of a fifth node's successor: 1/6, and 1 - 1/6 for hash mod N.
-  CHECK_THAT(sim.explored(), ContainsSubstring("from 5 to 6 nodes"));
-  CHECK_THAT(sim.explored(), ContainsSubstring("with equal shares 16.7\u00a0% must move"));
-  CHECK_THAT(sim.explored(), ContainsSubstring("hash mod N moves 83.3\u00a0%"));
-  CHECK_THAT(sim.explored(), !ContainsSubstring("The ring moved"));
+  CHECK_THAT(sim.explored(), HasSentence(sentence::told_methods, {{"before", 5}, {"after", 6}}));
+  CHECK_THAT(sim.explored(), HasSentence(sentence::told_laws,
+                                         {{"share", "16.7\u00a0%"}, {"hash_mod", "83.3\u00a0%"}}));
+  CHECK_THAT(sim.explored(), !HasSentence(sentence::ring_moved));
   press(sim, "add-node");
-  CHECK_THAT(sim.explored(), ContainsSubstring("The ring moved "));
-  CHECK_THAT(sim.explored(), ContainsSubstring("Hash mod N would have moved "));
+  CHECK_THAT(sim.explored(), HasSentence(sentence::ring_moved));
+  CHECK_THAT(sim.explored(), HasSentence(sentence::hash_mod_moved));
 }
 
 TEST_CASE("A load limit is told, and so is that there is none any more", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   set(sim, "bound", "2");
-  CHECK_THAT(sim.describe(), ContainsSubstring("No node owns more than 2 times the average"));
+  CHECK_THAT(sim.describe(), HasSentence(sentence::limit_moved_none, {{"times", 2}}));
   set(sim, "bound", "none");
-  CHECK_THAT(sim.describe(), ContainsSubstring("Loads are not limited now"));
+  CHECK_THAT(sim.describe(), HasSentence(sentence::no_limit_moved_none));
 }

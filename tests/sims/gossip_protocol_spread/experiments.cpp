@@ -2,19 +2,13 @@
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
-#include <cmath>
 
-#include "../play.hpp"
 #include "gossip/convergence.hpp"
-#include "gossip_protocol_spread/model.hpp"
-#include "stage/model/text.hpp"
+#include "played.hpp"
 
 using namespace microsims;
 using namespace distributed::gossip;
 using Catch::Matchers::WithinAbs;
-using play::press;
-using play::set;
-using Gossip = GossipProtocolSpread;
 
 namespace {
 
@@ -29,8 +23,7 @@ TEST_CASE("A larger fanout needs fewer rounds", "[gossip-protocol-spread]") {
   for (const double fanout : {1, 2, 3, 4}) {
     Gossip sim{1};
     set(sim, "fanout", number_text(fanout));
-    press(sim, "run-many");
-    sim.advance(10);
+    press_and_wait(sim, "run-many", 10);
     const double rounds = mean_rounds(sim, Exchange::push);
     CHECK(rounds < before - 0.3);
     before = rounds;
@@ -60,8 +53,7 @@ TEST_CASE("With push and fanout 1 the mean of many runs lies in Doerr and Künne
   Gossip sim{1};
   set(sim, "nodes", "1025");
   set(sim, "fanout", "1");
-  press(sim, "run-many");
-  sim.advance(10);
+  press_and_wait(sim, "run-many", 10);
   const double mean = mean_rounds(sim, Exchange::push);
   CHECK(mean > push_rounds_lower(1024));
   CHECK(mean < push_rounds_upper(1024));
@@ -70,8 +62,7 @@ TEST_CASE("With push and fanout 1 the mean of many runs lies in Doerr and Künne
 TEST_CASE("Other settings make the many runs obsolete", "[gossip-protocol-spread]") {
   Gossip sim{1};
   for (const auto& [id, value] : {std::pair{"fanout", "3"}, {"loss", "10"}, {"nodes", "20"}}) {
-    press(sim, "run-many");
-    sim.advance(5);
+    press_and_wait(sim, "run-many", 5);
     CHECK(sim.runs() > 0);
     set(sim, id, value);
     CHECK(sim.runs() == 0);

@@ -8,22 +8,16 @@
 #include <cmath>
 #include <set>
 
-#include "gossip/convergence.hpp"
 #include "played.hpp"
-#include "stage/model/text.hpp"
 
 using namespace microsims;
 using namespace distributed::gossip;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
 using play::enabled;
-using play::press;
-using play::set;
 using play::state;
 
 namespace {
-
-using Gossip = GossipProtocolSpread;
 
 constexpr double long_enough = 600;
 
@@ -91,10 +85,10 @@ TEST_CASE("Start Gossip lets one random live node notice: round 0, informed 1 of
 TEST_CASE("There is a Start Gossip button, a Next Round button and a fanout slider from 1 to 4",
           "[gossip-protocol-spread]") {
   const Gossip sim{1};
-  CHECK(sim.controls().find("start")->label == "Start Gossip");
-  CHECK(sim.controls().find("next-round")->label == "Next Round");
+  CHECK(sim.controls().find("start")->label == texts::start.view());
+  CHECK(sim.controls().find("next-round")->label == texts::next_round.view());
   const Control& fanout = *sim.controls().find("fanout");
-  CHECK(fanout.label == "Gossip fanout (peers per round): 1–4");
+  CHECK(fanout.label == texts::fanout.view());
   CHECK(fanout.kind == ControlKind::slider);
   CHECK(fanout.range().min == 1);
   CHECK(fanout.range().max == 4);
@@ -125,8 +119,7 @@ TEST_CASE("A step comes with Next Round, at once", "[gossip-protocol-spread]") {
 
 TEST_CASE("A step comes automatically every 1.5 seconds", "[gossip-protocol-spread]") {
   Gossip sim{1};
-  press(sim, "start");
-  sim.advance(1.49);
+  press_and_wait(sim, "start", 1.49);
   CHECK(sim.spread().round() == 0);
   sim.advance(0.01);
   CHECK(sim.spread().round() == 1);
@@ -205,13 +198,17 @@ TEST_CASE("Newly informed nodes are new, and spread on the next round",
   }
 }
 
-TEST_CASE("The history holds the nodes informed in each round", "[gossip-protocol-spread]") {
+TEST_CASE("The history holds the nodes informed in each round, and messages are counted",
+          "[gossip-protocol-spread]") {
   Gossip sim{1};
   start_by_hand(sim);
   std::string history = "1";
+  std::size_t messages = 0;
   CHECK_THAT(state(sim), ContainsSubstring("\"history\":[" + history + "]"));
   while (sim.running()) {
     press(sim, "next-round");
+    messages += sim.spread().contacts().size();
+    CHECK(sim.spread().exchanges() == messages);
     history += "," + std::to_string(sim.spread().informed());
     CHECK_THAT(state(sim), ContainsSubstring("\"history\":[" + history + "]"));
   }
@@ -290,8 +287,7 @@ TEST_CASE("After a long enough time all know, all have passed it on, and nothing
           "[gossip-protocol-spread]") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     Gossip sim{seed};
-    press(sim, "start");
-    sim.advance(long_enough);
+    press_and_wait(sim, "start", long_enough);
     CHECK_FALSE(sim.moving());
     CHECK_FALSE(sim.running());
     CHECK(count(sim, Status::spread) == 11);
@@ -304,8 +300,7 @@ TEST_CASE("Where nodes ask for the news, the last round is the one in which all 
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     Gossip sim{seed};
     play::set(sim, "exchange", "pull");
-    press(sim, "start");
-    sim.advance(long_enough);
+    press_and_wait(sim, "start", long_enough);
     CHECK_FALSE(sim.moving());
     const auto& history = sim.spread().history();
     CHECK(history.back() == 11);
@@ -320,8 +315,7 @@ TEST_CASE("There can be 12 to 2000 nodes", "[gossip-protocol-spread]") {
     set(sim, "nodes", number_text(nodes));
     CHECK(sim.nodes().size() == nodes);
     CHECK(sim.spread().live() == nodes - 1);
-    press(sim, "start");
-    sim.advance(long_enough);
+    press_and_wait(sim, "start", long_enough);
     CHECK(sim.spread().complete());
     CHECK_FALSE(sim.moving());
   }
@@ -331,8 +325,7 @@ TEST_CASE("There can be 12 to 2000 nodes", "[gossip-protocol-spread]") {
 
 TEST_CASE("The run before stays in the chart to compare with", "[gossip-protocol-spread]") {
   Gossip sim{1};
-  press(sim, "start");
-  sim.advance(long_enough);
+  press_and_wait(sim, "start", long_enough);
   const auto history = sim.spread().history();
   CHECK_FALSE(sim.earlier());
   set(sim, "fanout", "4");
@@ -370,17 +363,6 @@ TEST_CASE("Lost messages bring no news", "[gossip-protocol-spread]") {
   }
   CHECK(lost > all / 4);
   CHECK(lost < all * 3 / 4);
-}
-
-TEST_CASE("Messages sent are counted", "[gossip-protocol-spread]") {
-  Gossip sim{1};
-  start_by_hand(sim);
-  std::size_t messages = 0;
-  while (sim.running()) {
-    press(sim, "next-round");
-    messages += sim.spread().contacts().size();
-    CHECK(sim.spread().exchanges() == messages);
-  }
 }
 
 TEST_CASE("Of the messages so far, those that told nothing new are counted as they arrive",
@@ -421,12 +403,11 @@ TEST_CASE("Any node can be the one that fails, and the others hear of it",
     Gossip sim{1};
     set(sim, "down-node", number_text(down));
     CHECK(count(sim, Status::down) == 1);
-    press(sim, "start");
-    sim.advance(long_enough);
+    press_and_wait(sim, "start", long_enough);
     CHECK(sim.spread().status(down - 1) == Status::down);
     CHECK(count(sim, Status::spread) == 11);
-    CHECK_THAT(sim.describe(), ContainsSubstring(phrase({"of which Node ", down, " is DOWN"})));
-    CHECK_THAT(sim.heard_in_words(sim.first()), ContainsSubstring(phrase({"Node ", down, " is"})));
+    CHECK_THAT(sim.describe(), HasSentence(texts::group, {{"down", down}}));
+    CHECK_THAT(sim.heard_in_words(sim.first()), HasSentence(texts::noticed, {{"down", down}}));
   }
   Gossip sim{1};
   set(sim, "nodes", "40");

@@ -1,14 +1,22 @@
 #pragma once
 // The sim as its tests play it.
 
+#include "../has_sentence.hpp"
 #include "../play.hpp"
 #include "gossip_protocol_spread/model.hpp"
 
-inline const microsims::Sim played_gossip =
-    play::sim_of_model<microsims::GossipProtocolSpread>("gossip-protocol-spread");
+namespace texts = microsims::gossip_protocol_spread_texts;
+using Gossip = microsims::GossipProtocolSpread;
+using play::HasSentence, play::press, play::press_and_wait, play::set;
+
+inline const microsims::Sim played_gossip = play::sim_of_model<Gossip>("gossip-protocol-spread");
 
 /// Starts it, so that it waits for Next Round.
-inline void start_by_hand(microsims::GossipProtocolSpread& sim) {
-  play::set(sim, "auto", "false");
-  play::press(sim, "start");
+inline void start_by_hand(Gossip& sim) {
+  set(sim, "auto", "false");
+  press(sim, "start");
+}
+
+inline const auto& spread_of(const microsims::Session& session) {
+  return play::model_of<Gossip>(session).spread();
 }

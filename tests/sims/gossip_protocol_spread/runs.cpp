@@ -1,14 +1,10 @@
 // Runs as a whole: their marks, places that are sought, the famous ones.
 
 #include <catch2/catch_test_macros.hpp>
-#include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "played.hpp"
-#include "stage/model/text.hpp"
 
 using namespace microsims;
-using Catch::Matchers::ContainsSubstring;
-using Gossip = GossipProtocolSpread;
 
 namespace {
 
@@ -24,23 +20,22 @@ std::vector<const Mark*> marks(const Session& session, std::string_view id) {
 
 TEST_CASE("The marks of a run: noticed, rounds, who heard, half, all", "[gossip-protocol-spread]") {
   const auto session = play::open(played_gossip, "?seed=7&do=start@0&at=60");
-  const auto& spread = play::model_of<Gossip>(*session).spread();
+  const auto& spread = spread_of(*session);
   REQUIRE(marks(*session, "noticed").size() == 1);
   CHECK(marks(*session, "noticed")[0]->at == 900ms);
-  CHECK_THAT(marks(*session, "noticed")[0]->words,
-             ContainsSubstring("noticed that Node 4 is down"));
+  CHECK_THAT(marks(*session, "noticed")[0]->words, HasSentence(texts::noticed, {{"down", 4}}));
   const auto rounds = marks(*session, "round");
   REQUIRE(rounds.size() == spread.round());
   for (std::size_t i = 0; i < rounds.size(); ++i) {
     CHECK(rounds[i]->at == static_cast<Milliseconds>(1500 * (i + 1)));
-    CHECK(rounds[i]->words == phrase({"Round ", i + 1, " began"}));
+    CHECK(rounds[i]->words == fill(texts::round_began, {{"round", i + 1}}));
   }
   const auto heard = marks(*session, "heard");
   CHECK(heard.size() == 10);
   for (const Mark* mark : heard) CHECK(mark->lane != nobody);
   REQUIRE(marks(*session, "half").size() == 1);
   REQUIRE(marks(*session, "all").size() == 1);
-  CHECK(marks(*session, "all")[0]->words == "The news has reached the last node");
+  CHECK(marks(*session, "all")[0]->words == texts::all_heard.view());
   CHECK(marks(*session, "all")[0]->kind == MarkKind::settled);
   CHECK(marks(*session, "all")[0]->at == heard.back()->at);
 }
@@ -68,11 +63,11 @@ TEST_CASE("In a large group only the steps of the whole are marked", "[gossip-pr
 
 TEST_CASE("The famous runs show what their sentences say", "[gossip-protocol-spread]") {
   const auto at = [](std::string_view link) { return play::open(played_gossip, link); };
-  const auto spread_of = [](const Session& session) -> const auto& {
-    return play::model_of<Gossip>(session).spread();
+  const auto counter = [](int round, int informed) {
+    return HasSentence(texts::counter, {{"round", round}, {"informed", informed}, {"live", 11}});
   };
   const auto nine = at("?fanout=1&seed=85&do=start@0&at=14.8");
-  CHECK_THAT(nine->model().describe(), ContainsSubstring("Round 9 — Nodes informed: 11 / 11."));
+  CHECK_THAT(nine->model().describe(), counter(9, 11));
   CHECK(spread_of(*nine).history()[8] < 11);
   const auto lossy = at("?loss=50&seed=9&do=start@0&at=10.3");
   CHECK(spread_of(*lossy).history()[5] < 11);
@@ -81,10 +76,13 @@ TEST_CASE("The famous runs show what their sentences say", "[gossip-protocol-spr
   CHECK(spread_of(*lossless).history()[2] < 11);
   CHECK(spread_of(*lossless).history()[3] == 11);
   const auto many = at("?fanout=1&explore=true&seed=3&do=run-many@0&at=2");
-  CHECK_THAT(many->model().explored(), ContainsSubstring("With Push: 6.4\u00a0rounds"));
-  CHECK_THAT(many->model().explored(), ContainsSubstring("With Push-pull: 3.6\u00a0rounds"));
+  for (const auto& [exchange, rounds] :
+       {std::pair{texts::push, "6.4\u00a0rounds"}, {texts::push_pull, "3.6\u00a0rounds"}}) {
+    CHECK_THAT(many->model().explored(),
+               HasSentence(texts::told_cost, {{"exchange", exchange}, {"rounds", rounds}}));
+  }
   const auto dropped = at("?fanout=1&seed=85&do=start@0,drop=m2@1.7&at=2.7");
-  CHECK_THAT(dropped->model().describe(), ContainsSubstring("Round 1 — Nodes informed: 1 / 11."));
+  CHECK_THAT(dropped->model().describe(), counter(1, 1));
   CHECK(dropped->model().record().find(2)->fate == Delivery::dropped);
   const auto large = at("?nodes=1200&seed=4&do=start@0&at=16.2");
   CHECK(spread_of(*large).history()[9] < 1199);

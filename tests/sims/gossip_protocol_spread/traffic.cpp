@@ -2,17 +2,11 @@
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
-#include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "played.hpp"
-#include "stage/model/text.hpp"
 
 using namespace microsims;
 using namespace distributed::gossip;
-using Catch::Matchers::ContainsSubstring;
-using play::press;
-using play::set;
-using Gossip = GossipProtocolSpread;
 
 namespace {
 
@@ -37,7 +31,7 @@ std::string id_of(const Message& message) {
 }
 
 Status status(const Session& session, int node) {
-  return play::model_of<Gossip>(session).spread().status(static_cast<std::uint32_t>(node));
+  return spread_of(session).status(static_cast<std::uint32_t>(node));
 }
 
 const Message& now_of(const Session& session, const Message& message) {
@@ -63,7 +57,7 @@ TEST_CASE("The node that notices asks Node 4 in vain", "[gossip-protocol-spread]
   CHECK(probes[0].to == 3);
   CHECK(probes[0].travels());
   CHECK(probes[0].due - probes[0].sent == 450ms);
-  CHECK_THAT(session->set("drop", id_of(probes[0]))->reason, ContainsSubstring("is down"));
+  CHECK(session->set("drop", id_of(probes[0]))->reason == texts::asks_the_dead.view());
   session->resume();
   CHECK_FALSE(session->advance(2));
   CHECK(now_of(*session, probes[0]).fate == Delivery::lost);
@@ -89,7 +83,7 @@ TEST_CASE("With pull questions are answered, with news by those who know",
   const auto answers = messages(*session, Gossip::answer);
   CHECK(questions.size() == 40);
   CHECK(news.size() + answers.size() == 40);
-  CHECK(news.size() == play::model_of<Gossip>(*session).spread().informed() - 1);
+  CHECK(news.size() == spread_of(*session).informed() - 1);
   const int first = static_cast<int>(play::model_of<Gossip>(*session).first());
   for (const Message& message : news) CHECK(message.from == first);
   for (const Message& message : answers) CHECK(message.from != first);
@@ -107,8 +101,7 @@ TEST_CASE("What chance loses never arrives, brings nothing, and is not answered"
           "[gossip-protocol-spread]") {
   auto session = in_first_round("exchange=push-pull&loss=50&fanout=4", 2);
   std::size_t lost = 0;
-  for (const Contact& contact : play::model_of<Gossip>(*session).spread().contacts())
-    lost += contact.lost;
+  for (const Contact& contact : spread_of(*session).contacts()) lost += contact.lost;
   std::size_t ended = 0;
   for (const Message& message : session->model().record().messages()) {
     if (message.fate != Delivery::lost || message.kind == Gossip::probe) continue;
@@ -124,12 +117,12 @@ TEST_CASE("A message that chance will lose, or whose round is over, cannot be di
           "[gossip-protocol-spread]") {
   auto session = in_first_round("loss=80&fanout=4&seed=4", 0.2);
   bool refused = false;
-  const auto& contacts = play::model_of<Gossip>(*session).spread().contacts();
+  const auto& contacts = spread_of(*session).contacts();
   const auto news = messages(*session, Gossip::news);
   for (std::size_t i = 0; i < news.size(); ++i) {
     for (const Contact& contact : contacts) {
       if (!contact.lost || static_cast<int>(contact.to) != news[i].to) continue;
-      CHECK_THAT(session->set("delay", id_of(news[i]))->reason, ContainsSubstring("in any case"));
+      CHECK(session->set("delay", id_of(news[i]))->reason == texts::lost_anyway.view());
       refused = true;
     }
   }
@@ -137,8 +130,7 @@ TEST_CASE("A message that chance will lose, or whose round is over, cannot be di
   auto early = in_first_round("fanout=4", 0.2);
   const Message message = useful(*early);
   press(*early, "next-round");
-  CHECK_THAT(early->set("drop", id_of(message))->reason,
-             ContainsSubstring("The next round has begun"));
+  CHECK(early->set("drop", id_of(message))->reason == texts::round_is_over.view());
 }
 
 TEST_CASE("A dropped message has brought nothing, and the run goes on without it",
@@ -150,26 +142,24 @@ TEST_CASE("A dropped message has brought nothing, and the run goes on without it
       if (seconds == 0.7 && exchange == std::string_view{"push"}) continue;
       if (seconds == 0.3 && exchange == std::string_view{"pull"}) continue;
       const Message message = useful(*session);
-      const std::uint32_t informed = play::model_of<Gossip>(*session).spread().informed();
+      const std::uint32_t informed = spread_of(*session).informed();
       // Others may have told the same node.
-      bool by_others = false;
       std::uint32_t useful_contacts = 0;
-      for (const Contact& contact : play::model_of<Gossip>(*session).spread().contacts()) {
+      for (const Contact& contact : spread_of(*session).contacts()) {
         const auto to = static_cast<std::uint32_t>(message.to);
         const bool learns =
             contact.to == to || (contact.from == to && exchange != std::string_view{"push"});
         useful_contacts += contact.useful && learns;
       }
-      by_others = useful_contacts > 1;
+      const bool by_others = useful_contacts > 1;
       set(*session, "drop", id_of(message));
       CHECK(now_of(*session, message).fate == Delivery::dropped);
-      CHECK(play::model_of<Gossip>(*session).spread().informed() == informed - (by_others ? 0 : 1));
+      CHECK(spread_of(*session).informed() == informed - (by_others ? 0 : 1));
       CHECK(status(*session, message.to) == (by_others ? Status::fresh : Status::unknown));
-      CHECK(play::model_of<Gossip>(*session).spread().history().back() ==
-            play::model_of<Gossip>(*session).spread().informed());
+      CHECK(spread_of(*session).history().back() == spread_of(*session).informed());
       set(*session, "auto", "true");
       CHECK_FALSE(session->advance(600));
-      CHECK(play::model_of<Gossip>(*session).spread().complete());
+      CHECK(spread_of(*session).complete());
     }
   }
 }
@@ -184,7 +174,7 @@ TEST_CASE("A dropped question is not answered", "[gossip-protocol-spread]") {
   CHECK(questions.size() == 10);
   CHECK(messages(*session, Gossip::news).empty());
   CHECK(messages(*session, Gossip::answer).empty());
-  CHECK(play::model_of<Gossip>(*session).spread().informed() == 1);
+  CHECK(spread_of(*session).informed() == 1);
 }
 
 TEST_CASE("Delayed news counts a round later, when it arrives", "[gossip-protocol-spread]") {
@@ -192,17 +182,17 @@ TEST_CASE("Delayed news counts a round later, when it arrives", "[gossip-protoco
   const Message message = useful(*session);
   set(*session, "delay", id_of(message));
   CHECK(now_of(*session, message).due == message.due + 1500ms);
-  CHECK(play::model_of<Gossip>(*session).spread().informed() == 1);
+  CHECK(spread_of(*session).informed() == 1);
   CHECK(status(*session, message.to) == Status::unknown);
   set(*session, "auto", "true");
   CHECK_FALSE(session->advance(1.4));
-  CHECK(play::model_of<Gossip>(*session).spread().round() == 2);
-  const std::uint32_t by_round = play::model_of<Gossip>(*session).spread().informed();
+  CHECK(spread_of(*session).round() == 2);
+  const std::uint32_t by_round = spread_of(*session).informed();
   CHECK_FALSE(session->advance(0.5));
   CHECK(now_of(*session, message).fate == Delivery::arrived);
   CHECK(status(*session, message.to) == Status::fresh);
-  CHECK(play::model_of<Gossip>(*session).spread().informed() == by_round + 1);
-  CHECK(play::model_of<Gossip>(*session).spread().history()[1] == 1);
+  CHECK(spread_of(*session).informed() == by_round + 1);
+  CHECK(spread_of(*session).history()[1] == 1);
 }
 
 TEST_CASE("A delayed message arrives while the group waits for Next Round",
@@ -211,7 +201,7 @@ TEST_CASE("A delayed message arrives while the group waits for Next Round",
   const Message message = useful(*session);
   set(*session, "delay", id_of(message));
   CHECK_FALSE(session->advance(60));
-  CHECK(play::model_of<Gossip>(*session).spread().round() == 1);
+  CHECK(spread_of(*session).round() == 1);
   CHECK(status(*session, message.to) == Status::fresh);
   CHECK_FALSE(session->model().moving());
 }
@@ -245,7 +235,7 @@ TEST_CASE("A copy brings the news when the original is dropped", "[gossip-protoc
   set(*session, "drop", id_of(message));
   CHECK(status(*session, message.to) == Status::unknown);
   CHECK_FALSE(session->advance(2));
-  CHECK(play::model_of<Gossip>(*session).spread().round() == 1);
+  CHECK(spread_of(*session).round() == 1);
   CHECK(status(*session, message.to) == Status::fresh);
 }
 
@@ -259,7 +249,8 @@ TEST_CASE("A run that is begun anew drops what was under way", "[gossip-protocol
 TEST_CASE("Large groups record no messages and have one lane", "[gossip-protocol-spread]") {
   auto session = play::open(played_gossip, "?nodes=2000&do=start@0&at=60");
   CHECK(session->model().record().messages().empty());
-  CHECK(play::lane_names(session->model()) == std::vector<std::string>{"All 2000 nodes"});
+  CHECK(play::lane_names(session->model()) ==
+        std::vector{fill(texts::all_nodes, {{"nodes", 2000}})});
   session = play::open(played_gossip, "?nodes=24&do=start@0&at=60");
   CHECK(session->model().lanes().size() == 24);
   CHECK(play::lane_names(session->model())[3] == "Node 4");

@@ -1,17 +1,13 @@
 // The picture, as somebody sees and clicks it.
 
-#include "gossip_protocol_spread/model.hpp"
-
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 
-#include "../play.hpp"
 #include "../stage/draw/watched.hpp"
+#include "played.hpp"
 #include "stage/raster/still.hpp"
 
 using namespace microsims;
-using play::press;
-using play::set;
 
 namespace {
 
@@ -31,15 +27,15 @@ TEST_CASE("A click on a node lets that one fail, before a run and after it",
     }
   };
   click(2);
-  CHECK(play::model_of<GossipProtocolSpread>(session).down_number() == 2);
+  CHECK(play::model_of<Gossip>(session).down_number() == 2);
   press(session, "start");
   REQUIRE_FALSE(session.advance(0.5));
   click(3);  // while it runs nothing else fails
-  CHECK(play::model_of<GossipProtocolSpread>(session).down_number() == 2);
+  CHECK(play::model_of<Gossip>(session).down_number() == 2);
   REQUIRE_FALSE(session.advance(play::long_enough));
   click(3);
-  CHECK(play::model_of<GossipProtocolSpread>(session).down_number() == 3);
-  CHECK_FALSE(play::model_of<GossipProtocolSpread>(session).started());
+  CHECK(play::model_of<Gossip>(session).down_number() == 3);
+  CHECK_FALSE(play::model_of<Gossip>(session).started());
 }
 
 TEST_CASE("On a phone no message runs over the key below the nodes", "[gossip-protocol-spread]") {

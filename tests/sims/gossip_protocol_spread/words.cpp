@@ -1,48 +1,42 @@
 // The sim in words.
 
 #include <catch2/catch_test_macros.hpp>
-#include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "../listener.hpp"
 #include "played.hpp"
+#include "stage/model/sentences.hpp"
 
 using namespace microsims;
-using Catch::Matchers::ContainsSubstring;
-using play::press;
-using play::set;
-using Gossip = GossipProtocolSpread;
 
 TEST_CASE("The counter's words are in the description", "[gossip-protocol-spread]") {
   Gossip sim{1};
   start_by_hand(sim);
-  CHECK_THAT(sim.describe(), ContainsSubstring("Round 0 — Nodes informed: 1 / 11."));
+  CHECK_THAT(sim.describe(),
+             HasSentence(texts::counter, {{"round", 0}, {"informed", 1}, {"live", 11}}));
   while (sim.running()) {
     press(sim, "next-round");
-    CHECK_THAT(sim.describe(),
-               ContainsSubstring("Round " + std::to_string(sim.spread().round()) +
-                                 " — Nodes informed: " + std::to_string(sim.spread().informed()) +
-                                 " / 11."));
+    CHECK_THAT(sim.describe(), HasSentence(texts::counter, {{"round", sim.spread().round()},
+                                                            {"informed", sim.spread().informed()},
+                                                            {"live", 11}}));
   }
 }
 
 TEST_CASE("The hint says what to do, and gives nothing away before it can be seen",
           "[gossip-protocol-spread]") {
   Gossip sim{1};
-  CHECK(sim.prompt() ==
-        "Node 4 has failed. The first node that calls it will notice, and spread the news. Press "
-        "Start Gossip.");
+  CHECK(sim.prompt() == joined(fill(texts::nobody_knows, {{"down", 4}}), texts::press_start));
   start_by_hand(sim);
-  CHECK_THAT(sim.prompt(), ContainsSubstring("calls Node 4 and waits for an answer."));
+  CHECK_THAT(sim.prompt(), HasSentence(texts::no_answer, {{"down", 4}}));
   sim.advance(2);
-  CHECK_THAT(sim.prompt(), ContainsSubstring(" got no answer. Whoever knows tells"));
+  CHECK_THAT(sim.prompt(), HasSentence(texts::found_out) && HasSentence(texts::tell));
   press(sim, "next-round");
   while (!sim.spread().complete()) {
-    CHECK(sim.prompt() == "Whoever knows tells 2 others, picked at random. Press Next Round.");
+    CHECK(sim.prompt() == joined(fill(texts::tell, {{"count", 2}}), texts::press_next));
     press(sim, "next-round");
   }
-  CHECK_THAT(sim.prompt(), !ContainsSubstring("know."));
+  CHECK_THAT(sim.prompt(), !HasSentence(texts::newest_tell));
   sim.advance(2);
-  CHECK_THAT(sim.prompt(), ContainsSubstring("All 11 know."));
+  CHECK_THAT(sim.prompt(), HasSentence(texts::newest_tell, {{"live", 11}}));
 }
 
 TEST_CASE("After a run the hints lead to another fanout, then to many nodes",
@@ -56,20 +50,16 @@ TEST_CASE("After a run the hints lead to another fanout, then to many nodes",
     if (hint.control == "start") news.push_back(sim.hint().news);
   }
   REQUIRE(news.size() == 3);
-  CHECK_THAT(news[0], ContainsSubstring("after round 6."));
-  CHECK_THAT(news[0], ContainsSubstring("All 11 knew by round 5."));
-  CHECK(news[1].starts_with("This time "));
-  CHECK_THAT(news[1], ContainsSubstring("by round 5 with fanout 2."));
-  CHECK(news[2].starts_with("All 1199 nodes knew by "));
+  CHECK(news[0] == fill(texts::went_on, {{"live", 11}, {"rounds", 5}, {"last", 6}}));
+  CHECK_THAT(news[1], HasSentence(texts::compared, {{"earlier", 5}, {"before", 2}}));
+  CHECK_THAT(news[2], HasSentence(texts::multiplied, {{"live", 1199}}));
   // Two runs that differ in more are not compared.
   set(sim, "nodes", "12");
-  press(sim, "start");
-  sim.advance(60);
+  press_and_wait(sim, "start", 60);
   set(sim, "loss", "50");
   set(sim, "fanout", "2");
-  press(sim, "start");
-  sim.advance(60);
-  CHECK(sim.hint().news.starts_with("All 11 knew by "));
+  press_and_wait(sim, "start", 60);
+  CHECK_THAT(sim.hint().news, HasSentence(texts::went_on, {{"live", 11}}));
 }
 
 TEST_CASE("Neither the bet nor time to read holds up a round", "[gossip-protocol-spread]") {
@@ -86,19 +76,22 @@ TEST_CASE("Neither the bet nor time to read holds up a round", "[gossip-protocol
 
 TEST_CASE("The words tell what Experiments shows", "[gossip-protocol-spread]") {
   Gossip sim{1};
-  press(sim, "run-many");
-  sim.advance(5);
-  CHECK_THAT(sim.explored(), ContainsSubstring("in 500 runs? Mean: 3."));
-  CHECK_THAT(sim.explored(), ContainsSubstring("With Push-pull: "));
-  CHECK_THAT(sim.explored(), ContainsSubstring("threshold of 8 for phi, Node 4 is suspected"));
-  CHECK_THAT(sim.explored(), ContainsSubstring("of 1000 nodes without the news"));
+  press_and_wait(sim, "run-many", 5);
+  const std::string mean = number_text(*sim.costs(Gossip::Exchange::push).front().value, 2);
+  CHECK(mean.starts_with("3."));
+  CHECK_THAT(sim.explored(), HasSentence(texts::told_runs, {{"count", 500}}));
+  CHECK_THAT(sim.explored(), HasSentence(texts::mean_predicted, {{"mean", mean}}));
+  CHECK_THAT(sim.explored(), HasSentence(texts::told_cost, {{"exchange", texts::push_pull}}));
+  CHECK_THAT(sim.explored(), HasSentence(texts::told_silence, {{"phi", 8}, {"down", 4}}));
+  CHECK_THAT(sim.explored(), HasSentence(texts::told_repair, {{"nodes", 1000}}));
 }
 
 TEST_CASE("How many nodes are expected to know has one decimal", "[gossip-protocol-spread]") {
   Gossip sim{1};
   start_by_hand(sim);
   for (int round = 0; round < 3; ++round) press(sim, "next-round");
-  CHECK_THAT(facts_in_words(sim.facts()), ContainsSubstring("predicted 10.1\u00a0nodes"));
+  CHECK_THAT(facts_in_words(sim.facts()),
+             HasSentence(stage_texts::fact_with_law, {{"law", "10.1\u00a0nodes"}}));
 }
 
 TEST_CASE("A screen reader hears once how many rounds it took", "[gossip-protocol-spread]") {
@@ -109,6 +102,9 @@ TEST_CASE("A screen reader hears once how many rounds it took", "[gossip-protoco
   std::string heard;
   for (const std::string& words : listener.heard) append(heard, {words, "\n"});
   INFO(heard);
-  REQUIRE(heard.find("All 11") != heard.npos);
-  CHECK(heard.find("All 11") == heard.rfind("All 11"));
+  REQUIRE_THAT(session->hint().news, HasSentence(texts::went_on, {{"live", 11}}));
+  const std::string result = sentences_in(session->hint().news).front();
+  REQUIRE(heard.find(result) != heard.npos);
+  CHECK(heard.find(result) == heard.rfind(result));
+  CHECK_THAT(heard, !HasSentence(texts::newest_tell));
 }

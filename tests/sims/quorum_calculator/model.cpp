@@ -5,19 +5,18 @@
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "../has_sentence.hpp"
 #include "../play.hpp"
 #include "quorum/staleness.hpp"
+#include "quorum_calculator/texts.hpp"
 
 using namespace microsims;
+using namespace play;
+namespace texts = quorum_calculator_texts;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
-using play::enabled;
-using play::press;
-using play::state;
 
 namespace {
-
-constexpr double long_enough = 10;
 
 void set(QuorumCalculator& sim, int n, int w, int r) {
   play::set(sim, "n", std::to_string(n));
@@ -63,7 +62,7 @@ double value(const QuorumCalculator& sim, const char* id) {
 
 }  // namespace
 
-TEST_CASE("There are three sliders: N from 3 to 7, W and R from 1 to N", "[quorum-calculator]") {
+TEST_CASE("Sliders set N nodes from 3 to 7, and W and R from 1 to N", "[quorum-calculator]") {
   QuorumCalculator sim{1};
   for (const char* id : {"n", "w", "r"}) {
     REQUIRE(sim.controls().find(id));
@@ -78,13 +77,7 @@ TEST_CASE("There are three sliders: N from 3 to 7, W and R from 1 to N", "[quoru
       CHECK(sim.controls().find(id)->range().max == n);
       CHECK(sim.controls().set(id, n + 1.0));
     }
-  }
-}
 
-TEST_CASE("There is a row of N node icons", "[quorum-calculator]") {
-  QuorumCalculator sim{1};
-  for (int n = 3; n <= 7; ++n) {
-    REQUIRE_FALSE(sim.controls().set("n", double(n)));
     CHECK_THAT(state(sim), ContainsSubstring(phrase({"node-", n})) &&
                                !ContainsSubstring(phrase({"node-", n + 1})));
   }
@@ -94,8 +87,7 @@ TEST_CASE("When a write is simulated, W of the nodes acknowledge it", "[quorum-c
   QuorumCalculator sim{1};
   for (int w = 1; w <= 5; ++w) {
     set(sim, 5, w, 1);
-    press(sim, "simulate-write");
-    sim.advance(long_enough);
+    press_and_wait(sim, "simulate-write", long_enough);
     CHECK(count(sim, &Replica::wrote) == w);
     for (const Replica& replica : replicas(sim)) {
       CHECK(replica.version == sim.store().latest() - !replica.wrote);
@@ -143,16 +135,13 @@ TEST_CASE("W + R, the tolerances, the guarantee and Simulate Stale Read follow f
         CHECK_THAT(state(sim), ContainsSubstring("\"readTolerance\":" + std::to_string(n - r)));
         CHECK_THAT(state(sim),
                    ContainsSubstring(guaranteed ? "\"consistent\":true" : "\"consistent\":false"));
-        CHECK_THAT(sim.describe(), ContainsSubstring("W + R = " + std::to_string(w + r) + ","));
-        const auto nodes = [](int count) {
-          return std::to_string(count) + (count == 1 ? "\u00a0node." : "\u00a0nodes.");
+        const auto tells = [&](Text sentence, NamedValues values) {
+          CHECK_THAT(sim.describe(), HasSentence(sentence, values));
         };
-        CHECK_THAT(sim.describe(),
-                   ContainsSubstring("Write fault tolerance: can lose " + nodes(n - w)));
-        CHECK_THAT(sim.describe(),
-                   ContainsSubstring("Read fault tolerance: can lose " + nodes(n - r)));
-        CHECK_THAT(sim.describe(), ContainsSubstring(guaranteed ? "Consistency guaranteed: YES"
-                                                                : "Consistency guaranteed: NO"));
+        tells(guaranteed ? texts::told_more : texts::told_not_more, {{"sum", w + r}});
+        tells(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", n - w}});
+        tells(texts::can_lose, {{"fact", texts::read_tolerance}, {"count", n - r}});
+        tells(texts::tells, {{"fact", texts::consistent}, {"value", guaranteed ? "YES" : "NO"}});
       }
     }
   }
@@ -229,13 +218,11 @@ TEST_CASE("Another N is another store", "[quorum-calculator]") {
 
 TEST_CASE("Another W or R keeps the versions that are there", "[quorum-calculator]") {
   QuorumCalculator sim{1};
-  press(sim, "simulate-write");
-  sim.advance(long_enough);
+  press_and_wait(sim, "simulate-write", long_enough);
   for (const double r : {3., 2., 1.}) {
     REQUIRE_FALSE(sim.controls().set("r", r));
     CHECK_FALSE(last_read(sim));
-    press(sim, "simulate-read");
-    sim.advance(long_enough);
+    press_and_wait(sim, "simulate-read", long_enough);
     CHECK(count(sim, &Replica::read) == static_cast<int>(r));
     CHECK(sim.store().latest() == 2);
     CHECK(sim.store().late() == 2);
@@ -289,8 +276,7 @@ TEST_CASE("The messages of an action take a second or two, then nothing moves",
 TEST_CASE("Before a stale read begins, the write that it misses is over", "[quorum-calculator]") {
   QuorumCalculator sim{1};
   set(sim, 5, 2, 2);
-  press(sim, "simulate-stale-read");
-  sim.advance(long_enough);
+  press_and_wait(sim, "simulate-stale-read", long_enough);
   Microseconds written = 0us, read = 0us;
   for (const Message& message : sim.record().messages()) {
     if (message.kind == 1) written = std::max(written, message.ended);
@@ -302,14 +288,17 @@ TEST_CASE("Before a stale read begins, the write that it misses is over", "[quor
 TEST_CASE("The words tell what happened", "[quorum-calculator]") {
   QuorumCalculator sim{1};
   set(sim, 3, 1, 1);
-  CHECK_THAT(sim.describe(), ContainsSubstring("W + R = 2, not more than N"));
-  CHECK_THAT(sim.describe(), ContainsSubstring("Write fault tolerance: can lose 2\u00a0nodes"));
-  CHECK_THAT(sim.describe(), !ContainsSubstring("The till asked"));
+  for (const Text read :
+       {texts::told_read_fresh, texts::told_read_stale, texts::told_read_failed}) {
+    CHECK_THAT(sim.describe(), !HasSentence(read));
+  }
   press(sim, "simulate-stale-read");
-  CHECK_THAT(sim.describe(), ContainsSubstring("The price $5 is on its way to all 3 replicas"));
+  const std::string old = fill(texts::price, {{"dollars", 4}}),
+                    price = fill(texts::price, {{"dollars", 5}});
+  CHECK_THAT(sim.describe(), HasSentence(texts::told_write_goes, {{"price", price}, {"n", 3}}));
   sim.advance(long_enough);
-  CHECK_THAT(sim.describe(), ContainsSubstring("$5, was confirmed by node "));
-  CHECK_THAT(sim.describe(), ContainsSubstring("got the old $4"));
+  CHECK_THAT(sim.describe(), HasSentence(texts::told_write, {{"price", price}, {"count", 1}}));
+  CHECK_THAT(sim.describe(), HasSentence(texts::told_read_stale, {{"price", old}}));
   const std::string before = sim.prompt();
   set(sim, 3, 2, 2);
   CHECK(sim.prompt() != before);
@@ -340,7 +329,7 @@ TEST_CASE("As many nodes may be down as the tolerances say, and one more is too 
   press(sim, "simulate-write");
   CHECK(sim.refused());
   CHECK(sim.store().latest() == 2);
-  CHECK_THAT(sim.describe(), ContainsSubstring("The write failed"));
+  CHECK_THAT(sim.describe(), HasSentence(texts::write_refused));
   press(sim, "simulate-read");
   CHECK_FALSE(sim.refused());
   REQUIRE_FALSE(sim.controls().set("node-3-down", true));
@@ -394,11 +383,13 @@ TEST_CASE("The figures of Experiments in words", "[quorum-calculator]") {
   set(sim, 3, 1, 1);
   play::set(sim, "node-availability", "90");
   // C(2, 1) / C(3, 1); 1 - 0.1^3
-  CHECK_THAT(sim.explored(), ContainsSubstring("until another copy arrives: 66.67\u00a0%"));
-  CHECK_THAT(sim.explored(), ContainsSubstring("Writes succeed: 99.9\u00a0%. Reads succeed: 99.9"));
+  CHECK_THAT(sim.explored(), ContainsSubstring(phrase({texts::miss, ": 66.67\u00a0%"})));
+  for (const Text succeed : {texts::writes_succeed, texts::reads_succeed}) {
+    CHECK_THAT(sim.explored(), ContainsSubstring(phrase({succeed, ": 99.9\u00a0%"})));
+  }
   set(sim, 3, 2, 2);
-  CHECK_THAT(sim.explored(), ContainsSubstring("until another copy arrives: 0\u00a0%"));
-  CHECK_THAT(sim.explored(), ContainsSubstring("no read has to wait"));
+  CHECK_THAT(sim.explored(), ContainsSubstring(phrase({texts::miss, ": 0\u00a0%"})));
+  CHECK_THAT(sim.explored(), HasSentence(texts::fresh_by_counting));
 }
 
 TEST_CASE("The hints lead from a write to a read that misses it, and out again",
@@ -419,17 +410,15 @@ TEST_CASE("The hints lead from a write to a read that misses it, and out again",
 TEST_CASE("A guarantee counts for the writes that were made under it", "[quorum-calculator]") {
   QuorumCalculator sim{1};
   set(sim, 5, 1, 3);
-  press(sim, "simulate-write");
-  sim.advance(long_enough);
+  press_and_wait(sim, "simulate-write", long_enough);
   CHECK_FALSE(sim.must_meet());
   REQUIRE_FALSE(sim.controls().set("w", 3.0));
   CHECK(sim.quorum().consistent());
   CHECK_FALSE(sim.must_meet());
-  CHECK_THAT(sim.describe(), ContainsSubstring("That counts from the next write on"));
-  press(sim, "simulate-write");
-  sim.advance(long_enough);
+  CHECK_THAT(sim.describe(), HasSentence(texts::verdict_from_next_write));
+  press_and_wait(sim, "simulate-write", long_enough);
   CHECK(sim.must_meet());
-  CHECK_THAT(sim.describe(), !ContainsSubstring("That counts from the next write on"));
+  CHECK_THAT(sim.describe(), !HasSentence(texts::verdict_from_next_write));
 }
 
 TEST_CASE("Tolerances turn red when more are down than may be", "[quorum-calculator]") {
@@ -459,13 +448,11 @@ TEST_CASE("A node that was read is marked if it has the write and was not counte
           "[quorum-calculator]") {
   QuorumCalculator sim{1};
   set(sim, 3, 1, 3);
-  press(sim, "simulate-write");
-  sim.advance(long_enough);
+  press_and_wait(sim, "simulate-write", long_enough);
   for (const std::size_t marked : {0u, 2u}) {
     if (marked > 0) press(sim, "let-them-arrive");
     sim.advance(long_enough);
-    press(sim, "simulate-read");
-    sim.advance(long_enough);
+    press_and_wait(sim, "simulate-read", long_enough);
     CHECK(sim.store().read_uncounted().size() == marked);
   }
 }

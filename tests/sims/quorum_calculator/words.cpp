@@ -3,42 +3,53 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "../has_sentence.hpp"
 #include "../play.hpp"
 #include "quorum_calculator/model.hpp"
+#include "quorum_calculator/texts.hpp"
 
 using namespace microsims;
+namespace texts = quorum_calculator_texts;
 using Catch::Matchers::ContainsSubstring;
+using play::HasSentence;
 
 namespace {
 
 const Sim sim = play::sim_of_model<QuorumCalculator>("quorum-calculator");
 
+std::string dollars(int price) {
+  return fill(texts::price, {{"dollars", price}});
+}
+
 }  // namespace
 
 TEST_CASE("One replica is down, two are", "[quorum-calculator]") {
   QuorumCalculator model{1};
-  play::set(model, "node-1-down", "true");
-  CHECK_THAT(model.describe(), ContainsSubstring(" 1 of the replicas is down."));
-  play::set(model, "node-2-down", "true");
-  CHECK_THAT(model.describe(), ContainsSubstring(" 2 of the replicas are down."));
+  for (const int down : {1, 2}) {
+    play::set(model, phrase({"node-", down, "-down"}), "true");
+    CHECK_THAT(model.describe(), HasSentence(texts::replicas_down, {{"down", down}}));
+  }
 }
 
 TEST_CASE("A write and a read are marked when they are answered", "[quorum-calculator]") {
   const auto session = play::open(sim, "?do=simulate-write@0,simulate-read@3&at=6");
+  CHECK_THAT(play::history(*session), ContainsSubstring(R"("id":"write-acknowledged")") &&
+                                          HasSentence(texts::write_acknowledged, {{"count", 3}}));
   CHECK_THAT(play::history(*session),
-             ContainsSubstring(R"("id":"write-acknowledged","words":"Nodes )") &&
-                 ContainsSubstring(R"("id":"fresh-read","words":"The till shows $5")"));
+             ContainsSubstring(R"("id":"fresh-read","words":")" +
+                               fill(texts::read_fresh, {{"price", dollars(5)}}) + '"'));
 }
 
 TEST_CASE("A write without enough acknowledgements is told to have failed", "[quorum-calculator]") {
   const auto session = play::open(sim, "?n=3&w=2&r=1&do=simulate-write@0,drop=m1@0.1&at=4");
   const Model& model = session->model();
   CHECK_THAT(play::state(model), ContainsSubstring(R"("outcome":"write-failed")"));
-  CHECK_THAT(model.describe(),
-             ContainsSubstring("The write failed: 1 of 2 nodes confirmed $5 in time."));
-  CHECK_THAT(model.prompt(), ContainsSubstring("nothing takes back what has arrived"));
-  CHECK_THAT(play::history(*session),
-             ContainsSubstring("The write of $5 failed: 1 of 2 nodes confirmed it"));
+  const auto one_of_two = [](Text failed) {
+    return HasSentence(failed, {{"answers", 1}, {"needed", 2}, {"price", dollars(5)}});
+  };
+  CHECK_THAT(model.describe(), one_of_two(texts::told_write_failed));
+  CHECK_THAT(model.prompt(), HasSentence(texts::write_failed));
+  CHECK_THAT(play::history(*session), one_of_two(texts::write_failed_mark));
 }
 
 TEST_CASE("A read without enough answers is told to have failed", "[quorum-calculator]") {
@@ -46,21 +57,23 @@ TEST_CASE("A read without enough answers is told to have failed", "[quorum-calcu
       sim, "?n=3&w=2&r=2&do=simulate-write@0,simulate-read@2,drop=m6@2.1,drop=m7@2.1&at=4");
   const Model& model = session->model();
   CHECK_THAT(play::state(model), ContainsSubstring(R"("outcome":"read-failed","lastRead":null)"));
-  CHECK_THAT(model.describe(), ContainsSubstring("and 0 of 2 answered."));
-  CHECK_THAT(play::history(*session), ContainsSubstring("The read failed: 0 of 2 nodes answered"));
+  CHECK_THAT(model.describe(),
+             HasSentence(texts::told_read_failed, {{"answers", 0}, {"needed", 2}}));
+  CHECK_THAT(play::history(*session),
+             HasSentence(texts::read_failed_mark, {{"answers", 0}, {"needed", 2}}));
 }
 
 TEST_CASE("A stale read is marked as a conflict", "[quorum-calculator]") {
   const auto session = play::open(sim, "?w=2&r=2&do=simulate-stale-read@0&at=5");
   CHECK(session->record().marks().back().kind == MarkKind::conflict);
-  CHECK(session->record().marks().back().words == "The till shows the old $4");
+  CHECK(session->record().marks().back().words == fill(texts::read_stale, {{"price", dollars(4)}}));
 }
 
 TEST_CASE("A write that is refused is marked with how many nodes are up", "[quorum-calculator]") {
   const auto session =
       play::open(sim, "?n=3&w=2&do=node-1-down=true@0,node-2-down=true@0,simulate-write@0");
   CHECK(session->record().marks().back().words ==
-        "Write was refused: 1 of 3 nodes is up, it needs 2");
+        fill(texts::write_refused_mark, {{"up", 1}, {"n", 3}, {"needed", 2}}));
   CHECK(session->record().marks().front().kind == MarkKind::cut);
   CHECK(session->record().messages().empty());
 }
@@ -101,11 +114,12 @@ TEST_CASE("Each message has its kind and its lanes", "[quorum-calculator]") {
 TEST_CASE("Every node is said to have a version only if it has", "[quorum-calculator][hints]") {
   const auto news = [](const char* query) { return play::open(sim, query)->model().hint().news; };
   CHECK(news("?n=3&w=2&r=2&seed=1&do=simulate-write@0,drop=m4@1,simulate-read@2&at=4") ==
-        "The till shows $5, though that write had failed.");
+        fill(texts::failed_but_read, {{"price", dollars(5)}}));
   CHECK(news("?n=3&w=1&r=1&do=simulate-write@0,let-them-arrive@3,simulate-read@6&at=9") ==
-        "The till shows $5, which every node has.");
+        fill(texts::fresh_everywhere, {{"price", dollars(5)}}));
   CHECK(news("?n=3&w=1&r=1&do=node-1-down=true@0,simulate-write@0,let-them-arrive@3,"
-             "simulate-read@6&at=9") == "The till shows $5: no newer price was confirmed.");
+             "simulate-read@6&at=9") ==
+        fill(texts::fresh_among_confirmed, {{"price", dollars(5)}}));
 }
 
 TEST_CASE("A stale read that needs a new write first says so", "[quorum-calculator][hints]") {
@@ -113,10 +127,10 @@ TEST_CASE("A stale read that needs a new write first says so", "[quorum-calculat
   play::set(model, "r", "1");
   play::set(model, "w", "2");
   play::press(model, "simulate-stale-read");
-  CHECK(model.hint().news == "First the office sends $5, then the till asks.");
+  CHECK(model.hint().news == fill(texts::new_write_first, {{"price", dollars(5)}}));
   model.advance(10);
   play::press(model, "simulate-write");
-  CHECK(model.hint().news == "The office sends $6 and waits for W\u00a0=\u00a02 nodes.");
+  CHECK(model.hint().news == fill(texts::write_goes, {{"price", dollars(6)}, {"w", 2}}));
 }
 
 TEST_CASE("All that messages went to has a lane, also after N was lowered", "[quorum-calculator]") {
@@ -124,8 +138,7 @@ TEST_CASE("All that messages went to has a lane, also after N was lowered", "[qu
   play::press(model, "preset-dynamo");
   CHECK(model.lanes().size() == 4);
   play::set(model, "n", "5");
-  play::press(model, "simulate-write");
-  model.advance(5);
+  play::press_and_wait(model, "simulate-write", 5);
   play::press(model, "preset-dynamo");
   CHECK(model.lanes().size() == 6);
 }
@@ -136,8 +149,8 @@ TEST_CASE("What is proposed can be done with the nodes that are up", "[quorum-ca
                                        ",let-them-arrive@5,simulate-read@8&at=11")
                        ->model()
                        .hint();
-  CHECK(few.news == "The till shows $5: no newer price was confirmed.");
-  CHECK(few.words == "Only 2 of 5 nodes are up: click Node 1 to bring it back.");
+  CHECK(few.news == fill(texts::fresh_among_confirmed, {{"price", dollars(5)}}));
+  CHECK(few.words == fill(texts::bring_back, {{"up", 2}, {"n", 5}, {"node", 1}}));
   const Hint refused =
       play::open(sim, "?w=3&r=3&do=" + down + ",simulate-read@8&at=11")->model().hint();
   CHECK(refused.news == "");
@@ -148,7 +161,7 @@ TEST_CASE("A read is fresh by luck only if it could have missed the write", "[qu
   const auto needs_luck = [](const char* query) {
     const auto session = play::open(sim, query);
     const auto& model = play::model_of<QuorumCalculator>(*session);
-    CHECK(model.hint().news.ends_with("only by luck.") == model.needs_luck());
+    CHECK(HasSentence(texts::fresh_by_luck).match(model.hint().news) == model.needs_luck());
     return model.needs_luck();
   };
   CHECK(needs_luck("?w=3&r=2&seed=1&do=simulate-write@0,simulate-read@3&at=6"));
@@ -156,11 +169,9 @@ TEST_CASE("A read is fresh by luck only if it could have missed the write", "[qu
   // Only one of the nodes that are up is without the write, and a read asks two.
   QuorumCalculator model{1};
   play::set(model, "r", "2");
-  play::press(model, "simulate-write");
-  model.advance(3);
+  play::press_and_wait(model, "simulate-write", 3);
   play::set(model, phrase({"node-", model.store().missed().front() + 1, "-down"}), "true");
-  play::press(model, "simulate-read");
-  model.advance(3);
+  play::press_and_wait(model, "simulate-read", 3);
   CHECK_FALSE(model.needs_luck());
 }
 
@@ -169,7 +180,7 @@ TEST_CASE("Another N is another store: its nodes are up, and it says so", "[quor
       sim, "?do=simulate-write@0,node-1-down=true@0.1,node-5-down=true@3,preset-dynamo@4&at=4");
   const auto& model = play::model_of<QuorumCalculator>(*session);
   CHECK(model.down() == 0);
-  CHECK(model.hint().news == "3 nodes are another store: coffee costs $4 again.");
+  CHECK(model.hint().news == fill(texts::new_store, {{"price", dollars(4)}, {"n", 3}}));
   CHECK(model.record().forgotten() == model.record().messages().back().number);
   const auto begun = play::open(sim, "?node-1-down=true&n=4");
   CHECK(play::model_of<QuorumCalculator>(*begun).down() == 1);
@@ -183,9 +194,8 @@ TEST_CASE("After a stale read under an earlier W, the next step is a write",
   play::press(model, "simulate-write");
   play::set(model, "w", "5");
   for (int i = 0; i < 20 && !model.hint().ending; ++i) {
-    play::press(model, "simulate-read");
-    model.advance(5);
+    play::press_and_wait(model, "simulate-read", 5);
   }
-  CHECK(model.hint().news.starts_with("The till shows the old $4"));
+  CHECK_THAT(model.hint().news, HasSentence(texts::stale, {{"old", dollars(4)}}));
   CHECK(model.hint().control == "simulate-write");
 }

@@ -93,10 +93,10 @@ TEST_CASE("How Copies Heal: time that is skipped is on the calendar and at the n
   set(sim, "node-2-down", true);
   press(sim, "later");
   CHECK(sim.hours() == 4);
-  CHECK(sim.node_words(1).find(" 4 ") != std::string::npos);
+  CHECK(sim.node_words(1) == fill(replica_repair_texts::down_hours, {{"count", 4}}));
   press(sim, "days-later");
   CHECK(sim.hours() == 4 + 11 * 24);
-  CHECK(sim.node_words(1).find(" 11 ") != std::string::npos);
+  CHECK(sim.node_words(1) == fill(replica_repair_texts::down_days, {{"count", 11}}));
 }
 
 TEST_CASE("How Copies Heal: four steps bring a deleted photo back, and each repair follows",
@@ -161,7 +161,11 @@ TEST_CASE("How Copies Heal: whatever is done, words and phone name the photo tha
       } else {
         play::follow(session, hint);
         if (hint.control == "write") {
-          REQUIRE(hint.words.find(phrase({"Photo ", sim().shown_row() + 1})) != hint.words.npos);
+          const auto names_it = [&](Text press) {
+            return hint.words == fill(press, {{"row", sim().shown_row() + 1}});
+          };
+          REQUIRE((names_it(replica_repair_texts::press_write) ||
+                   names_it(replica_repair_texts::press_write_again)));
           ++named;
         }
       }

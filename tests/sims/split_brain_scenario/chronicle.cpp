@@ -1,9 +1,6 @@
 // What the record has of a story, by its instants in whole seconds.
 
-#include <catch2/catch_test_macros.hpp>
-
-#include "../play.hpp"
-#include "split_brain_scenario/model.hpp"
+#include "played.hpp"
 
 using namespace microsims;
 using namespace play;
@@ -22,25 +19,30 @@ Lines told(const SplitBrainScenario& sim, std::size_t& noted) {
   return lines;
 }
 
+std::string of_node(const char* start, Text sentence, int node, Text write = "") {
+  return start +
+         fill(sentence, {{"node", node_name(node - 1)}, {"write", write}, {"balance", money(750)}});
+}
+
 }  // namespace
 
 TEST_CASE("The record tells who leads and what became of the writes", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   std::size_t noted = 0;
   set(sim, "promotion", "majority");
-  press(sim, "partition");
-  sim.advance(30);
-  CHECK(told(sim, noted) == Lines{"10 timeout: Node 2 heard no heartbeat for 10\u00a0s",
-                                  "10 stood-down: Node 1 stood down",
-                                  "11 elected: Node 2 was elected",
-                                  "14 write-refused: Node 1 refused Write A",
-                                  "16 write-confirmed: Node 2 confirmed Write B, $750"});
+  press_and_wait(sim, "partition", 30);
+  CHECK(told(sim, noted) ==
+        Lines{of_node("10 timeout: ", texts::heard_no_heartbeat, 2),
+              of_node("10 stood-down: ", texts::stood_down, 1),
+              of_node("11 elected: ", texts::was_elected, 2),
+              of_node("14 write-refused: ", texts::event_refused, 1, texts::write_a),
+              of_node("16 write-confirmed: ", texts::has_confirmed, 2, texts::write_b)});
   CHECK(told(sim, noted).empty());
-  press(sim, "heal");
-  sim.advance(30);
+  press_and_wait(sim, "heal", 30);
   const Lines end = told(sim, noted);
   REQUIRE(end.size() == 1);
-  CHECK(end[0].find("settled: Nodes 1, 2 and 3 agree on $750") != std::string::npos);
+  CHECK(end[0].ends_with("settled: " + fill(texts::agree_on, {{"nodes", "Nodes 1, 2 and 3"},
+                                                              {"balance", money(750)}})));
 }
 
 TEST_CASE("The record tells of power cut off and of writes without an answer",
@@ -48,35 +50,35 @@ TEST_CASE("The record tells of power cut off and of writes without an answer",
   SplitBrainScenario sim{1};
   std::size_t noted = 0;
   set(sim, "promotion", "fencing");
-  press(sim, "partition");
-  sim.advance(30);
-  CHECK(told(sim, noted) == Lines{"10 timeout: Node 2 heard no heartbeat for 10\u00a0s",
-                                  "12 powered-off: Node 1 was powered off",
-                                  "12 elected: Node 2 was elected",
-                                  "15 write-confirmed: Node 2 confirmed Write B, $750",
-                                  "15 write-unanswered: Write A got no answer"});
+  press_and_wait(sim, "partition", 30);
+  CHECK(told(sim, noted) ==
+        Lines{of_node("10 timeout: ", texts::heard_no_heartbeat, 2),
+              of_node("12 powered-off: ", texts::powered_off, 1),
+              of_node("12 elected: ", texts::was_elected, 2),
+              of_node("15 write-confirmed: ", texts::has_confirmed, 2, texts::write_b),
+              of_node("15 write-unanswered: ", texts::event_unanswered, 1, texts::write_a)});
   press(sim, "heal");
-  CHECK(told(sim, noted)[0].find("powered-on: Node 1 is on again") != std::string::npos);
+  CHECK(told(sim, noted)[0].ends_with(of_node("powered-on: ", texts::powered_on, 1)));
 }
 
 TEST_CASE("The record tells of the conflict, and of the writes that the decision loses",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   std::size_t noted = 0;
-  press(sim, "partition");
-  sim.advance(30);
+  press_and_wait(sim, "partition", 30);
   press(sim, "heal");
   (void)told(sim, noted);
   sim.advance(5);
   const Lines conflict = told(sim, noted);
   REQUIRE(conflict.size() == 1);
-  CHECK(conflict[0].find("conflict: Nodes 1 and 2 contradict each other") != std::string::npos);
+  CHECK(
+      conflict[0].ends_with("conflict: " + fill(texts::contradict, {{"nodes", "Nodes 1 and 2"}})));
   press(sim, "resolve-manual");
   const Lines lost = told(sim, noted);
   REQUIRE(lost.size() == 3);
-  CHECK(lost[0].find("Node 1 follows Node 2") != std::string::npos);
-  CHECK(lost[1].find("Write A was lost, although it was confirmed") != std::string::npos);
-  CHECK(lost[2].find("Write B was lost, although it was confirmed") != std::string::npos);
+  CHECK(lost[0].ends_with(fill(texts::follows, {{"node", "Node 1"}, {"leader", "Node 2"}})));
+  CHECK(lost[1].ends_with(fill(texts::event_lost, {{"write", texts::write_a}})));
+  CHECK(lost[2].ends_with(fill(texts::event_lost, {{"write", texts::write_b}})));
 }
 
 TEST_CASE("A node that was not elected is told too", "[split-brain-scenario]") {
@@ -84,10 +86,9 @@ TEST_CASE("A node that was not elected is told too", "[split-brain-scenario]") {
   std::size_t noted = 0;
   set(sim, "promotion", "majority");
   set(sim, "beside-2", "true");
-  press(sim, "partition");
-  sim.advance(30);
+  press_and_wait(sim, "partition", 30);
   const Lines lines = told(sim, noted);
   REQUIRE(lines.size() == 4);
-  CHECK(lines[0] == "10 timeout: Node 3 heard no heartbeat for 10\u00a0s");
-  CHECK(lines[1].find("not-elected: Node 3 was not elected") != std::string::npos);
+  CHECK(lines[0] == of_node("10 timeout: ", texts::heard_no_heartbeat, 3));
+  CHECK(lines[1].ends_with(of_node("not-elected: ", texts::was_not_elected, 3)));
 }

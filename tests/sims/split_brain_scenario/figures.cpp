@@ -1,7 +1,6 @@
-#include <catch2/catch_test_macros.hpp>
 #include <set>
 
-#include "split_brain_scenario/model.hpp"
+#include "played.hpp"
 
 using namespace microsims;
 
@@ -11,6 +10,10 @@ std::vector<std::string> cells(const Outcome& outcome) {
   std::vector<std::string> cells;
   for (const Fact& fact : facts_of(outcome)) cells.push_back(cell_text(fact));
   return cells;
+}
+
+std::string seconds_and_tenth(int seconds, int tenth) {
+  return fill(texts::seconds_with_tenth, {{"seconds", seconds}, {"tenth", tenth}});
 }
 
 std::string json_of(const Outcome& outcome) {
@@ -23,21 +26,32 @@ std::string json_of(const Outcome& outcome) {
 
 TEST_CASE("An outcome is told in figures, each with what it counts", "[split-brain-scenario]") {
   using Cells = std::vector<std::string>;
+  const auto after = [](int seconds) {
+    return fill(texts::cell_new_after, {{"seconds", seconds_and_tenth(seconds, 0)}});
+  };
+  const auto cell = [](Text write, Text fate) {
+    return fill(texts::cell_write_fate, {{"write", write}, {"fate", fate}});
+  };
   CHECK(cells({2, 10, Fate::confirmed, Fate::confirmed, 1}) ==
-        Cells{"2\u00a0leaders", "new after 10.0\u00a0s", "Write A confirmed", "Write B confirmed",
-              "1\u00a0write lost"});
+        Cells{counted(2, texts::unit_leaders), after(10),
+              cell(texts::write_a, texts::fate_confirmed),
+              cell(texts::write_b, texts::fate_confirmed), counted(1, texts::unit_writes_lost)});
   CHECK(cells({1, not_yet, Fate::unanswered, Fate::refused, 0}) ==
-        Cells{"1\u00a0leader", "nobody new", "Write A unanswered", "Write B refused",
-              "nothing lost"});
-  CHECK(cells({1, 11.96, Fate::under_way, Fate::unsent, 2})[1] == "new after 12.0\u00a0s");
-  CHECK(cells({1, 11.96, Fate::under_way, Fate::unsent, 2})[4] == "2\u00a0writes lost");
+        Cells{counted(1, texts::unit_leaders), texts::cell_nobody_new,
+              cell(texts::write_a, texts::fate_unanswered),
+              cell(texts::write_b, texts::fate_refused), texts::cell_nothing_lost});
+  CHECK(cells({1, 11.96, Fate::under_way, Fate::unsent, 2})[1] == after(12));
+  CHECK(cells({1, 11.96, Fate::under_way, Fate::unsent, 2})[4] ==
+        counted(2, texts::unit_writes_lost));
 }
 
 TEST_CASE("The state has an outcome as numbers and words", "[split-brain-scenario]") {
   CHECK(json_of({2, 10.5, Fate::confirmed, Fate::under_way, 1}) ==
-        R"({"leaders":2,"electedAfter":10.5,"a":"confirmed","b":"under way","lost":1})");
+        phrase({R"({"leaders":2,"electedAfter":10.5,"a":")", texts::fate_confirmed, R"(","b":")",
+                texts::fate_under_way, R"(","lost":1})"}));
   CHECK(json_of({1, not_yet, Fate::unsent, Fate::refused, 0}) ==
-        R"({"leaders":1,"electedAfter":null,"a":"unsent","b":"refused","lost":0})");
+        phrase({R"({"leaders":1,"electedAfter":null,"a":")", texts::fate_unsent, R"(","b":")",
+                texts::fate_refused, R"(","lost":0})"}));
 }
 
 TEST_CASE("One leader, confirmed writes and no loss are good news", "[split-brain-scenario]") {
@@ -54,18 +68,18 @@ TEST_CASE("One leader, confirmed writes and no loss are good news", "[split-brai
 }
 
 TEST_CASE("Running seconds keep one decimal", "[split-brain-scenario]") {
-  CHECK(tenths_text(0) == "0.0\u00a0s");
-  CHECK(tenths_text(9.94) == "9.9\u00a0s");
-  CHECK(tenths_text(19.25) == seconds_text(19.25));
-  CHECK(tenths_text(10) == "10.0\u00a0s");
+  CHECK(tenths_text(0) == seconds_and_tenth(0, 0));
+  CHECK(tenths_text(9.94) == seconds_and_tenth(9, 9));
+  CHECK(tenths_text(19.25) == seconds_and_tenth(19, 3));
+  CHECK(seconds_text(19.25) == "19.3\u00a0s");  // the stage rounds alike
+  CHECK(tenths_text(10) == seconds_and_tenth(10, 0));
 }
 
 TEST_CASE("Each rule and each kind of message has words of its own", "[split-brain-scenario]") {
-  namespace texts = split_brain_scenario_texts;
   using Kind = LogClusterMessage::Kind;
   CHECK(std::size(texts::promotions) == std::size(texts::rules));
   CHECK(id_of(texts::promotions, Promotion::fencing) == std::string_view{"fencing"});
-  CHECK(rule_of(Promotion::bully).title == std::string_view{"Bully"});
+  CHECK(rule_of(Promotion::bully).title == texts::rule_bully_title.view());
   CHECK(std::size(texts::messages) == static_cast<std::size_t>(Kind::sync) + 1);
   CHECK(texts::messages[static_cast<std::size_t>(Kind::append_ack)].id ==
         std::string_view{"append-ack"});

@@ -1,7 +1,6 @@
 #include "split_brain_scenario/model.hpp"
 
 #include <algorithm>
-#include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
@@ -50,12 +49,9 @@ TEST_CASE("All nodes are connected until Partition Network cuts Node 1 off from 
   CHECK_FALSE(enabled(sim, "partition"));
 }
 
-TEST_CASE("Before a cut there is no time since it", "[split-brain-scenario]") {
-  CHECK_FALSE(find_fact(SplitBrainScenario{1}.facts(), "electedAfter").value);
-}
-
 TEST_CASE("The timer counts the seconds without a heartbeat up", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
+  CHECK_FALSE(find_fact(sim.facts(), "electedAfter").value);  // there was no cut yet
   sim.advance(5);
   press(sim, "partition");
   for (int tenths = 0; tenths < 100; ++tenths) {
@@ -67,8 +63,7 @@ TEST_CASE("The timer counts the seconds without a heartbeat up", "[split-brain-s
 TEST_CASE("After 10 seconds Node 2 is elected, and both Node 1 and Node 2 lead",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  press(sim, "partition");
-  sim.advance(9.99);
+  press_and_wait(sim, "partition", 9.99);
   CHECK(leaders(sim) == std::vector<NodeId>{0});
   sim.advance(0.01);
   CHECK(leaders(sim) == std::vector<NodeId>{0, 1});
@@ -76,17 +71,16 @@ TEST_CASE("After 10 seconds Node 2 is elected, and both Node 1 and Node 2 lead",
   CHECK(sim.outcome().elected_after == 10);
   CHECK_THAT(state(sim),
              ContainsSubstring(R"("phase":"elected","timer":10,"leaders":["node-1","node-2"])"));
-  CHECK_THAT(sim.describe(), ContainsSubstring("Elected new leader: Node 2."));
+  CHECK_THAT(sim.describe(), HasSentence(texts::elected_in_words, {{"node", "Node 2"}}));
   sim.advance(100);
   CHECK(leaders(sim) == std::vector<NodeId>{0, 1});
   CHECK(sim.timer() == 10);
 }
 
-TEST_CASE("Write A of $500 arrives at Node 1 and Write B of $750 at Node 2",
+TEST_CASE("Write A of $500 arrives at Node 1 and Write B of $750 at Node 2, and each logs its own",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  press(sim, "partition");
-  sim.advance(11.4);
+  press_and_wait(sim, "partition", 11.4);
   CHECK(sim.cluster().writes().empty());
   sim.advance(0.8);
   const auto flying = sim.cluster().in_flight();
@@ -96,28 +90,22 @@ TEST_CASE("Write A of $500 arrives at Node 1 and Write B of $750 at Node 2",
   REQUIRE(sim.cluster().writes().size() == 2);
   CHECK((sim.cluster().writes()[0].at == 0 && sim.cluster().writes()[0].value == 500));
   CHECK((sim.cluster().writes()[1].at == 1 && sim.cluster().writes()[1].value == 750));
-}
-
-TEST_CASE("Both nodes log their writes independently", "[split-brain-scenario]") {
-  SplitBrainScenario sim{1};
-  press(sim, "partition");
-  sim.advance(20);
+  sim.advance(7.8);
   REQUIRE(sim.cluster().log(0).size() == 1);
   REQUIRE(sim.cluster().log(1).size() == 1);
   CHECK(sim.cluster().value(0) == 500);
   CHECK(sim.cluster().value(1) == 750);
-  CHECK_THAT(state(sim), ContainsSubstring(R"("log":["Write A: user balance = $500"])"));
-  CHECK_THAT(state(sim), ContainsSubstring(R"("log":["Write B: user balance = $750"])"));
+  CHECK_THAT(state(sim), ContainsSubstring(R"("log":[")" + log_line(texts::write_a, 500) + "\"]"));
+  CHECK_THAT(state(sim), ContainsSubstring(R"("log":[")" + log_line(texts::write_b, 750) + "\"]"));
   CHECK(sim.writes()[0].fate == Fate::confirmed);
   CHECK(sim.writes()[1].fate == Fate::confirmed);
 }
 
-TEST_CASE("When the partition heals, Node 1 and Node 2 exchange a sync message",
+TEST_CASE("When the partition heals, the sync messages of Nodes 1 and 2 reveal the conflict",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   CHECK_FALSE(enabled(sim, "heal"));
-  press(sim, "partition");
-  sim.advance(20);
+  press_and_wait(sim, "partition", 20);
   REQUIRE(enabled(sim, "heal"));
   press(sim, "heal");
   CHECK_FALSE(enabled(sim, "heal"));
@@ -128,15 +116,7 @@ TEST_CASE("When the partition heals, Node 1 and Node 2 exchange a sync message",
          flying[0].to == 1));
   CHECK((flying[1].kind == LogClusterMessage::Kind::sync && flying[1].from == 1 &&
          flying[1].to == 0));
-}
 
-TEST_CASE("When the sync messages arrive the conflict is detected, with both values",
-          "[split-brain-scenario]") {
-  SplitBrainScenario sim{1};
-  press(sim, "partition");
-  sim.advance(20);
-  press(sim, "heal");
-  const auto flying = sim.cluster().in_flight();
   const Time first = std::min(flying[0].arrives_at, flying[1].arrives_at);
   sim.advance(simulation::to_seconds(first - sim.cluster().now()) - 0.01);
   CHECK_FALSE(sim.in_conflict());
@@ -144,8 +124,12 @@ TEST_CASE("When the sync messages arrive the conflict is detected, with both val
   CHECK(sim.in_conflict());
   CHECK_THAT(state(sim), ContainsSubstring(R"("phase":"conflict")"));
   CHECK_THAT(state(sim), ContainsSubstring(R"("conflict":{"a":500,"b":750},"resolution":null)"));
-  CHECK_THAT(sim.describe(), ContainsSubstring("CONFLICT DETECTED. Node 1 says $500. Node 2 says "
-                                               "$750. Which write wins?"));
+  CHECK_THAT(sim.describe(),
+             ContainsSubstring(
+                 phrase({texts::conflict_in_words, " ",
+                         fill(texts::says, {{"node", "Node 1"}, {"balance", money(500)}}), " ",
+                         fill(texts::says, {{"node", "Node 2"}, {"balance", money(750)}}), " ",
+                         texts::which_wins_in_words})));
 }
 
 TEST_CASE("Which write wins is asked only in a conflict, and answered once",
@@ -158,8 +142,7 @@ TEST_CASE("Which write wins is asked only in a conflict, and answered once",
   CHECK(enabled(sim, "manual-balance"));
   press(sim, "partition");
   CHECK_FALSE(enabled(sim, "manual-balance"));
-  press(sim, "heal");
-  sim.advance(5);
+  press_and_wait(sim, "heal", 5);
   play_to_conflict(sim);
   for (const char* id : {"resolve-lww", "resolve-manual", "manual-balance"})
     CHECK(enabled(sim, id));
@@ -180,9 +163,9 @@ TEST_CASE("Last-Write-Wins keeps the later write, and the logs of both nodes sho
     for (NodeId node : {0u, 1u}) {
       CHECK(sim.cluster().value(node) == 750);
       REQUIRE(sim.cluster().log(node).size() == 3);
-      CHECK(sim.words_of(sim.cluster().log(node)[0]) == "Write A: user balance = $500");
-      CHECK(sim.words_of(sim.cluster().log(node)[1]) == "Write B: user balance = $750");
-      CHECK(sim.words_of(sim.cluster().log(node).back()) == "Last-Write-Wins: user balance = $750");
+      CHECK(sim.words_of(sim.cluster().log(node)[0]) == log_line(texts::write_a, 500));
+      CHECK(sim.words_of(sim.cluster().log(node)[1]) == log_line(texts::write_b, 750));
+      CHECK(sim.words_of(sim.cluster().log(node).back()) == log_line(texts::last_write_wins, 750));
     }
     CHECK((sim.writes()[0].lost && !sim.writes()[1].lost));
     CHECK_THAT(state(sim), ContainsSubstring(R"("conflict":null,"resolution":"last-write-wins")"));
@@ -203,11 +186,13 @@ TEST_CASE("Manual Resolution lets the person pick the balance, and the logs of b
     for (NodeId node : {0u, 1u}) {
       CHECK(sim.cluster().value(node) == balance);
       CHECK(sim.words_of(sim.cluster().log(node).back()) ==
-            "Manual Resolution: user balance = " + money(balance));
+            log_line(texts::manual_resolution, balance));
     }
     CHECK_THAT(state(sim), ContainsSubstring(R"("resolution":"manual")"));
     CHECK(sim.outcome().lost == (balance == 650 ? 0 : balance == 625 ? 2 : 1));
-    CHECK_THAT(sim.describe(), ContainsSubstring("Manual Resolution: " + money(balance)));
+    CHECK_THAT(sim.describe(),
+               HasSentence(texts::balance_remains,
+                           {{"how", texts::manual_resolution}, {"balance", money(balance)}}));
   }
   SplitBrainScenario sim{1};
   CHECK(sim.controls().find("manual-balance")->range().min == 500);
@@ -216,10 +201,8 @@ TEST_CASE("Manual Resolution lets the person pick the balance, and the logs of b
 
 TEST_CASE("A partition that heals before the timeout changes nothing", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  press(sim, "partition");
-  sim.advance(9);
-  press(sim, "heal");
-  sim.advance(60);
+  press_and_wait(sim, "partition", 9);
+  press_and_wait(sim, "heal", 60);
   CHECK(sim.phase() == Phase::healthy);
   CHECK(leaders(sim) == std::vector<NodeId>{0});
   CHECK(sim.timer() == 0);
@@ -229,8 +212,7 @@ TEST_CASE("A partition that heals before the timeout changes nothing", "[split-b
 TEST_CASE("While the clients wait for their answers the partition cannot heal",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  press(sim, "partition");
-  sim.advance(10);
+  press_and_wait(sim, "partition", 10);
   CHECK_FALSE(enabled(sim, "heal"));
   sim.advance(2);
   CHECK_FALSE(enabled(sim, "heal"));
@@ -242,8 +224,7 @@ TEST_CASE("Once resolved, the story can be played again from the beginning",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   play_to_conflict(sim);
-  press(sim, "resolve-lww");
-  sim.advance(5);
+  press_and_wait(sim, "resolve-lww", 5);
   press(sim, "partition");
   CHECK(sim.phase() == Phase::partitioned);
   CHECK(leaders(sim) == std::vector<NodeId>{0});
@@ -270,32 +251,33 @@ TEST_CASE("With a majority rule, Bully or fencing the same split ends as their r
     NodeId elected;
     Fate a, b;
     bool conflict;
-    const char* answers;
+    HasSentence answers;
   };
-  for (const Expected& expected : {Expected{"majority", 1, 1, Fate::refused, Fate::confirmed, false,
-                                            "Node 1 has no majority and refused Write A"},
-                                   Expected{"bully", 2, 2, Fate::confirmed, Fate::confirmed, true,
-                                            "Both clients were told “confirmed”"},
-                                   Expected{"fencing", 1, 1, Fate::unanswered, Fate::confirmed,
-                                            false, "Node 1 is off, and Write A got no answer"}}) {
+  const HasSentence refused{texts::without_majority,
+                            {{"node", "Node 1"}, {"write", texts::write_a}}};
+  const HasSentence off{texts::was_off,
+                        {{"nodes", "Node 1"}, {"count", 1}, {"write", texts::write_a}}};
+  for (const Expected& expected :
+       {Expected{"majority", 1, 1, Fate::refused, Fate::confirmed, false, refused},
+        {"bully", 2, 2, Fate::confirmed, Fate::confirmed, true, HasSentence{texts::both_confirmed}},
+        {"fencing", 1, 1, Fate::unanswered, Fate::confirmed, false, off}}) {
     SplitBrainScenario sim{1};
     set(sim, "promotion", expected.rule);
-    press(sim, "partition");
-    sim.advance(30);
+    press_and_wait(sim, "partition", 30);
     CHECK_FALSE(sim.moving());
     CHECK(leaders(sim).size() == expected.leaders);
     CHECK(sim.cluster().elected() == expected.elected);
     CHECK(sim.writes()[0].fate == expected.a);
     CHECK(sim.writes()[1].fate == expected.b);
-    CHECK_THAT(sim.prompt(), ContainsSubstring("Now press Heal Partition") &&
-                                 ContainsSubstring(expected.answers));
-    press(sim, "heal");
-    sim.advance(10);
+    CHECK_THAT(sim.prompt(), HasSentence(texts::press_heal) && expected.answers);
+    press_and_wait(sim, "heal", 10);
     CHECK_FALSE(sim.moving());
     CHECK(sim.in_conflict() == expected.conflict);
     if (!expected.conflict) {
       CHECK(sim.phase() == Phase::resolved);
-      CHECK_THAT(sim.describe(), ContainsSubstring("No conflict: only Write B was confirmed"));
+      const Text verdict =
+          expected.a == Fate::refused ? texts::no_conflict_refused : texts::no_conflict_unanswered;
+      CHECK_THAT(sim.describe(), HasSentence(verdict, {{"confirmed", texts::write_b}}));
       for (NodeId node = 0; node < 3; ++node) CHECK(sim.cluster().value(node) == 750);
     }
   }
@@ -329,10 +311,8 @@ TEST_CASE("The comparison tells what playing a rule tells", "[split-brain-scenar
     SplitBrainScenario compared{1}, played{2};
     press(compared, "compare-rules");
     set(played, "promotion", rule);
-    press(played, "partition");
-    played.advance(60);
-    press(played, "heal");
-    played.advance(60);
+    press_and_wait(played, "partition", 60);
+    press_and_wait(played, "heal", 60);
     if (played.in_conflict()) press(played, "resolve-lww");
     const Promotion promotion = played.setup().promotion;
     REQUIRE(played.outcome(promotion));
@@ -350,7 +330,7 @@ TEST_CASE("The person draws the partition, but not while it is there", "[split-b
   CHECK(enabled(sim, "beside-4"));
   for (const char* id : {"beside-2", "beside-3", "beside-4", "beside-5"}) set(sim, id, "true");
   CHECK_FALSE(enabled(sim, "partition"));
-  CHECK_THAT(sim.prompt(), ContainsSubstring("nothing to cut"));
+  CHECK_THAT(sim.prompt(), HasSentence(texts::all_beside_node_1));
   set(sim, "beside-3", "false");
   press(sim, "partition");
   CHECK_FALSE(sim.cluster().connected(0, 2));
@@ -362,11 +342,10 @@ TEST_CASE("Everybody who sends or receives has a lane, and every kind of message
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   CHECK(play::lane_names(sim) ==
-        std::vector<std::string>{"Client A", "Client B", "Node 1", "Node 2", "Node 3"});
+        std::vector<std::string>{texts::client_a, texts::client_b, "Node 1", "Node 2", "Node 3"});
   set(sim, "nodes", "5");
   CHECK(sim.lanes().size() == 7);
-  press(sim, "partition");
-  sim.advance(30);
+  press_and_wait(sim, "partition", 30);
   int writes = 0, appends = 0;
   for (const Message& message : sim.record().messages()) {
     CHECK(message.from != message.to);
@@ -386,12 +365,10 @@ TEST_CASE("Everybody who sends or receives has a lane, and every kind of message
 TEST_CASE("Messages of a second story go on in number and in time", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   play_to_conflict(sim);
-  press(sim, "resolve-lww");
-  sim.advance(60);
+  press_and_wait(sim, "resolve-lww", 60);
   const auto first = sim.record().messages();
   const Milliseconds begun = sim.now();
-  press(sim, "partition");
-  sim.advance(60);
+  press_and_wait(sim, "partition", 60);
   const auto& all = sim.record().messages();
   REQUIRE(all.size() > first.size());
   CHECK(all[first.size()].number == first.back().number + 1);
@@ -400,36 +377,29 @@ TEST_CASE("Messages of a second story go on in number and in time", "[split-brai
 
 TEST_CASE("To begin anew ends what is under way", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  press(sim, "partition");
-  sim.advance(12.2);
+  press_and_wait(sim, "partition", 12.2);
   set(sim, "promotion", "majority");
   CHECK_FALSE(sim.moving());
   for (const Message& message : sim.record().messages()) CHECK_FALSE(message.travels());
 }
 
-TEST_CASE("The marks tell the story in order", "[split-brain-scenario]") {
-  SplitBrainScenario sim{1};
-  play_to_conflict(sim);
-  press(sim, "resolve-lww");
-  sim.advance(60);
-  CHECK(play::events(sim) == play::Ids{"timeout", "elected", "write-confirmed", "write-confirmed",
-                                       "conflict", "followed", "write-lost", "settled"});
-  CHECK(sim.record().marks()[1].at == 10s);
-  CHECK(sim.record().marks()[1].words == "Node 2 was elected");
-  CHECK(sim.record().marks()[1].lane == lane_of_node(1));
-}
-
-TEST_CASE("The figures of a run are the outcome, the timer and the balances",
+TEST_CASE("The marks tell the story in order, and the figures its outcome",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   play_to_conflict(sim);
-  press(sim, "resolve-lww");
-  sim.advance(60);
+  press_and_wait(sim, "resolve-lww", 60);
+  CHECK(play::events(sim) == play::Ids{"timeout", "elected", "write-confirmed", "write-confirmed",
+                                       "conflict", "followed", "write-lost", "settled"});
+  CHECK(sim.record().marks()[1].at == 10s);
+  CHECK(sim.record().marks()[1].words == fill(texts::was_elected, {{"node", "Node 2"}}));
+  CHECK(sim.record().marks()[1].lane == lane_of_node(1));
+
   Json json;
   json.object([&] { write_facts(json, sim.facts()); });
   CHECK(json.text() ==
-        R"({"timer":10,"leaders":2,"electedAfter":10,"a":"confirmed","b":"confirmed","lost":1,)"
-        R"("balance1":"$750","balance2":"$750","balance3":"$750"})");
+        phrase({R"({"timer":10,"leaders":2,"electedAfter":10,"a":")", texts::fate_confirmed,
+                R"(","b":")", texts::fate_confirmed, R"(","lost":1,"balance1":")", money(750),
+                R"(","balance2":")", money(750), R"(","balance3":")", money(750), R"("})"}));
   CHECK_THAT(state(sim), ContainsSubstring(R"({"rule":"timeout","leaders":2,"electedAfter":10,)"
                                            R"("a":"confirmed","b":"confirmed","lost":1})"));
 }
@@ -442,21 +412,24 @@ TEST_CASE("A dropped vote leaves the cluster without a leader until the network 
   CHECK(leaders(model).empty());
   CHECK(model.writes()[0].fate == Fate::refused);
   CHECK(model.writes()[1].fate == Fate::refused);
-  CHECK_THAT(model.prompt(), ContainsSubstring("Node 2 has no majority and refused Write B"));
+  CHECK_THAT(model.prompt(),
+             HasSentence(texts::without_majority, {{"node", "Node 2"}, {"write", texts::write_b}}));
   press(*session, "heal");
-  CHECK_THAT(model.prompt(), ContainsSubstring("Nobody leads"));
+  CHECK_THAT(model.prompt(), HasSentence(texts::soon_a_vote));
   REQUIRE_FALSE(session->advance(60));
   CHECK(leaders(model).size() == 1);
   CHECK_FALSE(model.moving());
-  CHECK_THAT(model.describe(), ContainsSubstring("neither write was confirmed"));
+  CHECK_THAT(model.describe(), HasSentence(texts::no_conflict_neither));
 }
 
 TEST_CASE("A dropped write gets no answer, and the prompt says so", "[split-brain-scenario]") {
   const auto session = play::open(played_split_brain, "?seed=1&do=partition@0,drop=m3@12&at=30");
-  CHECK_THAT(session->model().prompt(), ContainsSubstring("Write A got no answer"));
+  CHECK_THAT(session->model().prompt(),
+             HasSentence(texts::not_answered, {{"write", texts::write_a}}));
   press(*session, "heal");
   REQUIRE_FALSE(session->advance(30));
-  CHECK_THAT(session->model().describe(), ContainsSubstring("Write A got no answer"));
+  CHECK_THAT(session->model().describe(),
+             HasSentence(texts::no_conflict_unanswered, {{"other", texts::write_a}}));
   CHECK(session->model().record().find(3)->fate == Delivery::dropped);
 }
 
@@ -484,9 +457,7 @@ TEST_CASE("A duplicate is a message of its own and changes nothing", "[split-bra
 
 TEST_CASE("An answer to a client cannot be dropped, and says why", "[split-brain-scenario]") {
   const auto session = play::open(played_split_brain, "?seed=1&do=partition@0&at=12.6");
-  const auto why = session->undisturbable(5, Fault::drop);
-  REQUIRE(why);
-  CHECK_THAT(*why, ContainsSubstring("asks again"));
+  CHECK(session->undisturbable(5, Fault::drop) == texts::asks_again.view());
   CHECK_FALSE(session->undisturbable(5, Fault::delay));
 }
 
@@ -499,7 +470,7 @@ TEST_CASE("Whatever is done to messages, the story comes to its end, and what is
   int disturbed = 0, conflicts = 0;
   for (int run = 0; run < 2000; ++run) {
     SplitBrainScenario sim{static_cast<std::uint64_t>(run)};
-    set(sim, "promotion", split_brain_scenario_texts::promotions[run % 4].id);
+    set(sim, "promotion", texts::promotions[run % 4].id);
     if (run % 8 > 3) set(sim, "nodes", "5");
     if (run % 3 == 0) set(sim, "beside-3", "true");
     INFO("run " << run);

@@ -3,16 +3,26 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../has_sentence.hpp"
 #include "../play.hpp"
 #include "split_brain_scenario/model.hpp"
+
+namespace texts = microsims::split_brain_scenario_texts;
 
 inline const microsims::Sim played_split_brain =
     play::sim_of_model<microsims::SplitBrainScenario>("split-brain-scenario");
 
 inline void play_to_conflict(microsims::SplitBrainScenario& sim) {
-  play::press(sim, "partition");
-  sim.advance(20);
-  play::press(sim, "heal");
-  sim.advance(5);
+  play::press_and_wait(sim, "partition", 20);
+  play::press_and_wait(sim, "heal", 5);
   REQUIRE(sim.phase() == microsims::Phase::conflict);
+}
+
+inline std::string log_line(microsims::Text write, int balance,
+                            microsims::Text form = texts::write_of) {
+  return fill(form, {{"write", write}, {"balance", microsims::money(balance)}});
+}
+
+inline std::string counted(int count, microsims::Text unit) {
+  return microsims::phrase({count, "\u00a0", fill(unit, {{"count", count}})});
 }

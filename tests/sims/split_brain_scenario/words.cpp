@@ -1,25 +1,30 @@
-#include "split_brain_scenario/model.hpp"
-
-#include <catch2/catch_test_macros.hpp>
-#include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "played.hpp"
 
 using namespace microsims;
-using Catch::Matchers::ContainsSubstring;
-using play::press;
+using play::HasSentence, play::press, play::press_and_wait;
+
+namespace {
+
+HasSentence rule_led_to(Text promise, distributed::Piece outcome) {
+  return HasSentence(texts::here, {{"promise", promise}, {"outcome", outcome}});
+}
+
+}  // namespace
 
 TEST_CASE("The hints lead from two leaders to the rule that prevents them",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  play::follow_hints(sim, {{"partition", "it cuts off Node 1", 20},
-                           {"heal", "Both clients were told “confirmed”", 5},
-                           {"resolve-lww", "the account can have only one", 5},
-                           {"promotion", "Client A was told “confirmed”, and its write is gone", 0},
-                           {"partition", "how many will lead this time?", 20},
-                           {"heal", "Node 1 has no majority and refused Write A", 10}});
+  play::follow_hints(
+      sim,
+      {{"partition", texts::cut_off, 20, {{"here", "Node 1"}}},
+       {"heal", texts::both_confirmed, 5},
+       {"resolve-lww", texts::cannot_both_stay, 5},
+       {"promotion", texts::one_is_gone, 0, {{"client", texts::client_a}}},
+       {"partition", texts::cut_again, 20},
+       {"heal", texts::without_majority, 10, {{"node", "Node 1"}, {"write", texts::write_a}}}});
   CHECK(sim.hint().control.empty());
-  CHECK_THAT(sim.prompt(), ContainsSubstring("Only the side with most nodes"));
+  CHECK_THAT(sim.prompt(), HasSentence(texts::told_to_the_end));
 }
 
 TEST_CASE("The conflict is an ending, for a page that offers no decision",
@@ -34,15 +39,16 @@ TEST_CASE("The second conflict asks for the balance that has both writes in it",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   play_to_conflict(sim);
-  press(sim, "resolve-lww");
-  sim.advance(5);
+  press_and_wait(sim, "resolve-lww", 5);
   play_to_conflict(sim);
   CHECK(sim.hint().control == "manual-balance");
   REQUIRE(sim.hint().value);
   REQUIRE_FALSE(sim.controls().set("manual-balance", *sim.hint().value));
   CHECK(sim.hint().control == "resolve-manual");
   press(sim, "resolve-manual");
-  CHECK(sim.verdict() == "Manual Resolution: $650. Both writes are in it.");
+  const std::string remains =
+      fill(texts::balance_remains, {{"how", texts::manual_resolution}, {"balance", money(650)}});
+  CHECK(sim.verdict() == remains + " " + texts::both_count);
   CHECK(sim.outcome().lost == 0);
 }
 
@@ -62,28 +68,28 @@ TEST_CASE("The picture shows the rules from their comparison to the next cut",
 
 TEST_CASE("What each rule led to in words", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  CHECK_THAT(sim.explored(),
-             ContainsSubstring("each side may get a leader; here: not played yet."));
+  CHECK_THAT(sim.explored(), rule_led_to(texts::rule_timeout_promise, texts::not_played));
   press(sim, "compare-rules");
-  CHECK_THAT(sim.explored(),
-             ContainsSubstring("each side may get a leader; here: 2\u00a0leaders, new after "));
-  CHECK_THAT(sim.explored(), ContainsSubstring("1\u00a0write lost."));
-  CHECK_THAT(sim.explored(),
-             ContainsSubstring("can lead and confirm writes; here: 1\u00a0leader, "));
+  const std::string two = sim.told(Promotion::timeout_only), one = sim.told(Promotion::majority);
+  CHECK_THAT(sim.explored(), rule_led_to(texts::rule_timeout_promise, two) &&
+                                 rule_led_to(texts::rule_majority_promise, one));
+  CHECK(two.starts_with(counted(2, texts::unit_leaders) + ", "));
+  CHECK_THAT(two, HasSentence(texts::cell_new_after));
+  CHECK(two.ends_with(counted(1, texts::unit_writes_lost)));
+  CHECK(one.starts_with(counted(1, texts::unit_leaders) + ", "));
 }
 
 TEST_CASE("After a decision nobody is said to catch up with what both leaders have",
           "[split-brain-scenario][hints]") {
   SplitBrainScenario sim{1};
-  press(sim, "partition");
-  sim.advance(20);
+  press_and_wait(sim, "partition", 20);
   press(sim, "heal");
-  CHECK_THAT(sim.hint().news, ContainsSubstring("The two leaders compare their logs"));
+  CHECK_THAT(sim.hint().news, HasSentence(texts::leaders_sync));
   sim.advance(5);
   press(sim, "resolve-lww");
   REQUIRE(sim.moving());
   CHECK(sim.cluster().log(0) == sim.cluster().log(1));
-  CHECK_THAT(sim.hint().news, ContainsSubstring("The decision goes to all nodes."));
+  CHECK_THAT(sim.hint().news, HasSentence(texts::leaders_agreed));
 }
 
 TEST_CASE("A log tells its times by the clock of the run, however long somebody waits",
@@ -110,16 +116,18 @@ TEST_CASE("A line of a log is told in as many words as there is room for",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   const LogClusterEntry a{1, 500, 0, 0, 1}, b{2, 750, 1, 0, 2}, decided{0, 640, 1, 0, 3};
-  CHECK(sim.words_of(a) == "Write A: user balance = $500");
-  CHECK(sim.words_of(b, Length::brief) == "Write B: $750");
-  CHECK(sim.words_of(b, Length::least) == "B: $750");
-  CHECK(sim.words_of(decided) == "Last-Write-Wins: user balance = $640");
-  CHECK(sim.words_of(decided, Length::brief) == "Last write: $640");
-  CHECK(sim.words_of(decided, Length::least) == "$640");
+  CHECK(sim.words_of(a) == log_line(texts::write_a, 500));
+  CHECK(sim.words_of(b, Length::brief) == log_line(texts::write_b, 750, texts::write_brief));
+  CHECK(sim.words_of(b, Length::least) == log_line("B", 750, texts::write_brief));
+  CHECK(sim.words_of(decided) == log_line(texts::last_write_wins, 640));
+  CHECK(sim.words_of(decided, Length::brief) ==
+        log_line(texts::last_write_wins_brief, 640, texts::write_brief));
+  CHECK(sim.words_of(decided, Length::least) == money(640));
   play_to_conflict(sim);
   press(sim, "resolve-manual");
-  CHECK(sim.words_of(decided) == "Manual Resolution: user balance = $640");
-  CHECK(sim.words_of(decided, Length::brief) == "Manual: $640");
+  CHECK(sim.words_of(decided) == log_line(texts::manual_resolution, 640));
+  CHECK(sim.words_of(decided, Length::brief) ==
+        log_line(texts::manual_brief, 640, texts::write_brief));
 }
 
 TEST_CASE("Fencing names all nodes that it has switched off, and is being played",
@@ -128,12 +136,12 @@ TEST_CASE("Fencing names all nodes that it has switched off, and is being played
   play::set(sim, "nodes", "5");
   play::set(sim, "beside-3", "true");
   play::set(sim, "promotion", "fencing");
-  CHECK_THAT(sim.explored(), ContainsSubstring("before a new one leads; here: not played yet."));
-  press(sim, "partition");
-  sim.advance(30);
-  CHECK(sim.hint().news == "Nodes 1, 3 and 5 are off, and Write A got no answer.");
-  CHECK_THAT(sim.explored(), ContainsSubstring("before a new one leads; here: being played now."));
-  press(sim, "heal");
-  sim.advance(30);
-  CHECK_THAT(sim.explored(), !ContainsSubstring("being played now"));
+  CHECK_THAT(sim.explored(), rule_led_to(texts::rule_fencing_promise, texts::not_played));
+  press_and_wait(sim, "partition", 30);
+  CHECK(sim.hint().news ==
+        fill(texts::was_off,
+             {{"nodes", "Nodes 1, 3 and 5"}, {"count", 3}, {"write", texts::write_a}}));
+  CHECK_THAT(sim.explored(), rule_led_to(texts::rule_fencing_promise, texts::being_played));
+  press_and_wait(sim, "heal", 30);
+  CHECK_THAT(sim.explored(), !HasSentence(texts::being_played));
 }

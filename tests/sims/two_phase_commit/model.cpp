@@ -50,15 +50,13 @@ TEST_CASE("Two-phase commit: one no, or a missing answer, aborts it for all",
           "[two-phase-commit]") {
   TwoPhaseCommit sim{1};
   play::set(sim, "refuse", "true");
-  play::press(sim, "begin");
-  sim.advance(long_enough);
+  play::press_and_wait(sim, "begin", long_enough);
   CHECK(shards_in(sim, Phase::aborted) == sim.size() - 1);
   CHECK(sim.times("refused") == 1);
 
   play::set(sim, "refuse", "false");
   play::set(sim, "node-2", "false");
-  play::press(sim, "begin");
-  sim.advance(long_enough);
+  play::press_and_wait(sim, "begin", long_enough);
   CHECK(sim.times("aborted") == 2);
   CHECK(sim.look(2).words.empty());  // it has not heard of this transfer
   CHECK_FALSE(sim.controls().find("begin")->is_enabled());
@@ -91,8 +89,7 @@ TEST_CASE("Two-phase commit: 125 ms after the beginning one shard has been told,
         TwoPhaseCommit sim{seed};
         play::set(sim, "nodes", shards);
         play::set(sim, "abort-alone", alone ? "true" : "false");
-        play::press(sim, "begin");
-        sim.advance(2.5);
+        play::press_and_wait(sim, "begin", 2.5);
         play::set(sim, "coordinator", "false");
         sim.advance(long_enough);
         REQUIRE(sim.shards_in(Phase::committed) == std::vector<NodeId>{1});
@@ -119,8 +116,7 @@ TEST_CASE("Two-phase commit: shards that are blocked already can be let abort",
           "[two-phase-commit]") {
   const play::ShowKeys keys{*find_sim("two-phase-commit")};
   TwoPhaseCommit sim{1};
-  play::press(sim, "begin");
-  sim.advance(2.5);
+  play::press_and_wait(sim, "begin", 2.5);
   play::set(sim, "coordinator", "false");
   sim.advance(long_enough);
   CHECK(play::says(sim.hint().news, two_phase_commit_texts::do_not_ask));  // Shard 1 knows
@@ -136,10 +132,8 @@ TEST_CASE("Two-phase commit: shards that are blocked already can be let abort",
 TEST_CASE("Two-phase commit: the clock waits only where one shard alone has been told to commit",
           "[two-phase-commit]") {
   TwoPhaseCommit sim{1};
-  play::press(sim, "begin");
-  sim.advance(long_enough);
-  play::press(sim, "begin");
-  sim.advance(2.5);
+  play::press_and_wait(sim, "begin", long_enough);
+  play::press_and_wait(sim, "begin", 2.5);
   CHECK(sim.moment() == "half-told");
   play::set(sim, "nodes", "4");
   CHECK(sim.moment().empty());
@@ -195,5 +189,7 @@ TEST_CASE("Two-phase commit: a blocked shard that is down is not said to wait",
   play::set(sim, "node-3", "false");
   play::set(sim, "coordinator", "true");
   sim.advance(long_enough);
-  CHECK(sim.hint().news == "Cleo is locked out: Shard 3 went down before the decision came.");
+  const std::string shard = fill(texts::shard_names, {{"count", 1}, {"numbers", 3}});
+  CHECK(sim.hint().news == fill(texts::blocked_and_down,
+                                {{"owners", texts::owner_3}, {"count", 1}, {"shards", shard}}));
 }

@@ -166,7 +166,7 @@ TEST_CASE("A screen reader hears the verdict once", "[write-a-node]") {
       const std::string verdict = session->hint().news.substr(0, 15);
       CHECK(heard.find(verdict) != std::string::npos);
       CHECK(heard.find(verdict) == heard.rfind(verdict));
-      CHECK(heard.find("run passed") == heard.rfind("run passed"));
+      CHECK(heard.find(texts::mark_passed.view()) == heard.rfind(texts::mark_passed.view()));
     }
   }
 }

@@ -6,7 +6,9 @@
 #include <set>
 
 #include "../grammar.hpp"
+#include "../has_sentence.hpp"
 #include "stage/model/announcer.hpp"
+#include "stage/model/words.hpp"
 #include "workload/examples.hpp"
 
 using namespace microsims;
@@ -31,21 +33,27 @@ TEST_CASE("A verdict names the answers that contradict each other", "[write-a-no
                     answered(Operation::generate, 1, 3, 910)};
   run.verdict = {
       .kind = Verdict::duplicate_id, .operations = {0, 1}, .restarts = {0}, .value = "\"n2-17\""};
-  CHECK(judgement_of(run).words ==
-        "Node 2 gave n2-17 to client 1 at 40\u00a0ms and to client 3 at 910\u00a0ms, after its "
-        "restart.");
+  CHECK(judgement_of(run).words == fill(texts::id_twice_after_restart, {{"node", 2},
+                                                                        {"id", "n2-17"},
+                                                                        {"client", 1},
+                                                                        {"time", ms_text(40)},
+                                                                        {"other", 3},
+                                                                        {"later", ms_text(910)}}));
   run.operations[1].node = 2;
-  CHECK(judgement_of(run).words.find("and Node 3 gave it") != std::string::npos);
+  CHECK_THAT(judgement_of(run).words,
+             play::HasSentence(texts::id_at_two_nodes, {{"other_node", 3}}));
 
   run.operations = {answered(Operation::write, 0, 1, 40), answered(Operation::read, 1, 2, 90)};
   run.operations[0].argument = "3";
   run.operations[1].result = "1";
   run.verdict.kind = Verdict::not_linearizable;
   CHECK(judgement_of(run).words.starts_with(
-      "Node 1 wrote 3 at 40\u00a0ms. Node 2 read 1 at 90\u00a0ms."));
+      fill(texts::wrote, {{"node", 1}, {"value", 3}, {"time", ms_text(40)}}) + " " +
+      fill(texts::has_read, {{"node", 2}, {"value", 1}, {"time", ms_text(90)}})));
 
   run.verdict = {.kind = Verdict::program_error, .value = "ReferenceError: x", .line = 7};
-  CHECK(judgement_of(run).words == "Node 1 stopped in line 7 with “ReferenceError: x”.");
+  CHECK(judgement_of(run).words ==
+        fill(texts::error_in_line, {{"node", 1}, {"line", 7}, {"error", "ReferenceError: x"}}));
 }
 
 TEST_CASE("Each kind of verdict has its own words and advice, short enough to be said",
@@ -107,11 +115,11 @@ TEST_CASE("A node that lacks a number is told what it missed, and why it was rea
     message.sent_at = message.lost_at = 1000 * ms;
     message.loss = Loss::cut;
   }
-  CHECK(judgement_of(run).advice.starts_with(
-      "The cut lasted until 2408\u00a0ms, and Node 3 missed 2 messages."));
+  CHECK(judgement_of(run).advice ==
+        fill(texts::advice_missed_in_cut, {{"until", ms_text(2408)}, {"node", 3}, {"count", 2}}));
   CHECK(why_read_then(run) == std::string{texts::read_early});
   run.operations[1].called_at = 7'508'000;
-  CHECK(why_read_then(run).starts_with("The nodes had 5 seconds"));
+  CHECK(why_read_then(run) == fill(texts::read_late, {{"seconds", 5}}));
   run.verdict.kind = Verdict::ok;
   CHECK(why_read_then(run).empty());
 }
@@ -125,8 +133,8 @@ TEST_CASE("A run that passes tells its first remark, and the screens mark it", "
                   .operations = {0},
                   .value = "7"}};
   CHECK(judgement_of(run).words ==
-        "This run passed, with a remark. Node 2 listed 7 at 90\u00a0ms, but no client had "
-        "broadcast it.");
+        phrase({texts::passed_with_remark, " ",
+                fill(texts::invented, {{"node", 2}, {"value", 7}, {"time", ms_text(90)}})}));
   CHECK(&finding_of(run) == &run.remarks[0]);
   run.verdict.kind = Verdict::never_read;
   CHECK(&finding_of(run) == &run.verdict);

@@ -3,9 +3,10 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "../../has_sentence.hpp"
 #include "../../play.hpp"
 #include "quorum_calculator/model.hpp"
-#include "stage/model/text.hpp"
+#include "quorum_calculator/texts.hpp"
 
 using namespace microsims;
 using Catch::Matchers::ContainsSubstring;
@@ -322,14 +323,15 @@ TEST_CASE("A message under way can be dropped, by the command of a run", "[sessi
   CHECK_FALSE(session.find("drop")->is_enabled());
   press(session, "simulate-write");
   CHECK(session.find("drop")->choices().size() == 5);
-  CHECK_THAT(session.find("drop")->choices()[0].label,
-             ContainsSubstring("m1, Write from Shop to Node "));
+  namespace texts = quorum_calculator_texts;
+  const std::string first = phrase({"m1, ", texts::write, " from ", texts::lane_shop, " to Node "});
+  CHECK_THAT(session.find("drop")->choices()[0].label, ContainsSubstring(first));
   advance(session, 0.1);
   set(session, "drop", "m1");
-  CHECK_THAT(play::history(session), ContainsSubstring("Dropped m1, Write from Shop to Node"));
+  CHECK_THAT(play::history(session), ContainsSubstring("Dropped " + first));
   CHECK(session.find("drop")->choices().size() == 4);
   advance(session, 4);
-  CHECK_THAT(words(session), ContainsSubstring("The write failed"));
+  CHECK_THAT(words(session), play::HasSentence(texts::told_write_failed));
   // Going back before it mends all.
   REQUIRE_FALSE(session.seek(0.05));
   CHECK_THAT(words(session), !ContainsSubstring("failed"));
@@ -350,7 +352,7 @@ TEST_CASE("A fault that cannot be says why", "[session]") {
   CHECK(why("drop", "m1") == "taken");
   CHECK_THAT(why("delay", "m1"), ContainsSubstring("is lost already"));
   CHECK(why("duplicate", "m2") == "taken");
-  CHECK_THAT(why("duplicate", "m2"), ContainsSubstring("two are enough"));
+  CHECK_THAT(why("duplicate", "m2"), play::HasSentence(quorum_calculator_texts::two_are_enough));
   advance(session, 10);
   CHECK_THAT(why("drop", "m2"), ContainsSubstring("has arrived already"));
 }
