@@ -1,5 +1,5 @@
 #pragma once
-// Two steps that tests of a model often take together.
+// A model with one setting changed, as many tests begin.
 
 #include "play.hpp"
 
@@ -10,11 +10,6 @@ M model_with(std::string_view control, std::string_view text, std::uint64_t seed
   M model{seed};
   set(model, control, text);
   return model;
-}
-
-inline void press_and_wait(microsims::Model& model, std::string_view id, double seconds) {
-  press(model, id);
-  model.advance(seconds);
 }
 
 }  // namespace play
