@@ -26,6 +26,13 @@ test('a wrong claim in a lesson is found', () => {
   assert.deepEqual(findings.map(({ ok }) => ok), [false, true, false, true, false]);
 });
 
+test('a wrong value, an unknown key and an unknown placeholder in a finding are found', () => {
+  const isSaid = (said, values) => study('read-replica-load', '?read-share=80&explore=true&seed=1', [['find', { said, with: values }]])[0].ok;
+  assert.deepEqual([{}, { times: 5 }, { times: 6 }].map((values) => isSaid('{limit}', values)), [true, true, false]);
+  assert.throws(() => isSaid('{limits}'), /read-replica-load: \{limits\} is unknown; allowed are the keys of sims/);
+  assert.throws(() => isSaid('{limit}', { time: 5 }), /read-replica-load: \{limit\} has no placeholder "time"; allowed are: times/);
+});
+
 for (const id of ids) {
   const { activities, assessment, misconceptions, runs } = aboutSim(id);
 

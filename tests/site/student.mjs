@@ -5,6 +5,7 @@
 // Time is wall-clock time, so the sim waits for the student where it waits for people.
 
 import assert from 'node:assert/strict';
+import { json } from '../../web/build/files.mjs';
 import { load, sims } from './play.mjs';
 
 const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);
@@ -17,10 +18,36 @@ const THOUGHT = [0.5, 0, 1.5, 4, 11];
 const { holds, read } = await load('web/page/conditions.ts');
 const open = await sims();
 
+/** `said` with the sim's sentence in place of each `{key}`, and `values` in the placeholders of those sentences. */
+function pattern(id, said, values = {}) {
+  const file = `sims/${id.replaceAll('-', '_')}/texts.json`;
+  const [texts, names] = [json(file), new Set()];
+  const plain = (words) => String(words).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replaceAll('\u00a0', ' ');
+  const expand = (source, given) =>
+    source.replace(/(?<!\\)\{([a-z]\w*)\}/gi, (_, key) => {
+      assert.ok(Object.hasOwn(texts, key), `${id}: {${key}} is unknown; allowed are the keys of ${file}`);
+      return `(?:${texts[key].replace(/\{(\w+)(?:\|([^{}]*))?\}|[^{]+/g, (...found) => piece(given, ...found))})`;
+    });
+  function piece(given, words, name, forms) {
+    if (name === undefined) return plain(words);
+    if (forms !== undefined) return `(?:${forms.split('|').map(plain).join('|')})`;
+    names.add(name);
+    const { [name]: value, ...others } = given; // a sentence in the value may have a placeholder of the same name
+    // A missing value does not reach into the next sentence, and 2 is not found in 12 or in 2.5.
+    if (value === undefined) return '(?:(?!\\. ).)*?';
+    return `(?<!\\d[.,]?)(?:${typeof value === 'number' ? plain(value) : expand(value, others)})(?![.,]?\\d)`;
+  }
+  const source = expand(said, values);
+  for (const name of Object.keys(values)) {
+    assert.ok(names.has(name), `${id}: ${said} has no placeholder "${name}"; allowed are: ${[...names].join(', ') || 'none'}`);
+  }
+  return new RegExp(source);
+}
+
 /** The value that a finding looks at, and whether the finding is true. */
-function look(sim, { said, once, mean, share, ...condition }) {
+function look(id, sim, { said, with: values, once, mean, share, ...condition }) {
   if (said === undefined) return { value: read(sim.state(), condition), so: holds(sim.state(), condition) };
-  const match = new RegExp(said).exec(sim.describe().replaceAll('\u00a0', ' '));
+  const match = pattern(id, said, values).exec(sim.describe().replaceAll('\u00a0', ' '));
   const text = match?.[1]?.replaceAll(',', '');
   const value = text === undefined ? match?.[0] : Number.isNaN(Number(text)) ? text : Number(text);
   return { value, so: match !== null && holds({ value }, { ...condition, path: 'value' }) };
@@ -64,12 +91,12 @@ function follow(id, begin, play, seed, isFirstSeed) {
       sim = from(what);
       isFirst = true;
     } else if (verb === 'until') {
-      for (let waited = 0, moves = true; !look(sim, what).so; waited += LOOK) {
+      for (let waited = 0, moves = true; !look(id, sim, what).so; waited += LOOK) {
         assert.ok(moves && waited < PATIENCE, `seed ${seed}: ${JSON.stringify(what)} never comes: ${sim.describe()}`);
         moves = watch(sim, LOOK);
       }
     } else if (isFirstSeed || !what.once) {
-      const seen = look(sim, what);
+      const seen = look(id, sim, what);
       found.push({ ...seen, finding: what, words: seen.so ? '' : sim.describe() });
     }
   }
