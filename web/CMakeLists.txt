@@ -14,7 +14,9 @@ if(CMAKE_BUILD_TYPE STREQUAL "MinSizeRel")
   # Its map and the object files from before the link (--save-temps) say which data a function needs. Emscripten drops
   # the option -Map, but passes on a file with options.
   file(CONFIGURE OUTPUT linker-options.txt CONTENT "--Map=${CMAKE_CURRENT_BINARY_DIR}/microsims.map")
-  target_link_options(microsims PRIVATE -sASSERTIONS=0 --closure=1
+  # Any number that equals the address of some data counts as a use of it. So the data begin above 2^18, where code and
+  # tables have few numbers; lower down, rewording one sim could add half a KB to the pages of all.
+  target_link_options(microsims PRIVATE -sASSERTIONS=0 --closure=1 -sGLOBAL_BASE=266240
     "-Wl,-O0,--save-temps,@${CMAKE_CURRENT_BINARY_DIR}/linker-options.txt")
   add_custom_command(TARGET microsims POST_BUILD COMMAND
     "${NODE}" "${CMAKE_CURRENT_SOURCE_DIR}/build/divide.mjs" microsims parts VERBATIM)
