@@ -20,6 +20,8 @@ test('an answer is hidden until the guess is made, and stays open on the next vi
 });
 
 test('the chapter opens where one left it, unless the address names a place', async ({ page }) => {
+  // Without the focus the offer to begin again goes after 5 s, which a busy machine needs for the page.
+  await page.addInitScript(() => addEventListener('DOMContentLoaded', () => document.querySelector<HTMLElement>('.resumed button')?.focus({ preventScroll: true })));
   await page.goto('/chapter.html');
   await page.getByText(/parts of this chapter/).click();
   await page.getByRole('link', { name: 'Long live the leader' }).click();
