@@ -2,7 +2,7 @@
 
 import { element, part, setText } from '../common/element';
 import { Figure } from './figure';
-import { embedded, PATIENCE_MS } from '../page/host-page';
+import { BEGINS_TO_SCROLL, embedded } from '../page/host-page';
 import type { Control } from '../microsim';
 import { Pane, type Engine, type Named, type Page, type QuestionState } from '../module/engine';
 import type { Screen } from '../page/screen';
@@ -28,7 +28,7 @@ class Disclosure {
       toggle(!!this.content.hidden);
       if (this.content.hidden) return;
       // A frame scrolls only once it is clear that the host page does not make it higher.
-      if (embedded && !document.querySelector('.scrolls')) setTimeout(() => bringIntoSight(this.content), PATIENCE_MS + 200);
+      if (embedded && !document.querySelector('.scrolls')) addEventListener(BEGINS_TO_SCROLL, () => bringIntoSight(this.content), { once: true });
       else bringIntoSight(this.content);
     });
   }

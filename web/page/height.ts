@@ -2,7 +2,7 @@
 // does not change.
 
 import { part } from '../common/element';
-import { PATIENCE_MS, tellHost } from './host-page';
+import { BEGINS_TO_SCROLL, PATIENCE_MS, tellHost } from './host-page';
 import type { MicroSim, Room } from '../microsim';
 
 const MARGIN = 6; // below the controls: a frame may cut it off
@@ -39,7 +39,9 @@ export function askForHeight(sim: MicroSim, content: HTMLElement, onPaper: () =>
     }
     const lacks = () => present > innerHeight + MARGIN;
     clearTimeout(patience);
-    patience = window.setTimeout(() => root.classList.toggle('scrolls', lacks()), lacks() ? PATIENCE_MS : 0);
+    patience = window.setTimeout(() => {
+      if (root.classList.toggle('scrolls', lacks())) dispatchEvent(new Event(BEGINS_TO_SCROLL));
+    }, lacks() ? PATIENCE_MS : 0);
   };
   new ResizeObserver(look).observe(content);
   window.addEventListener('resize', look);

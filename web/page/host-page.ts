@@ -28,3 +28,6 @@ export const offerOfHost = <Type extends HostOffer['type']>(type: Type): Promise
 export function tellHost(message: FrameMessage | PlatformMessage): void {
   if (embedded) window.parent.postMessage(message, '*');
 }
+
+/** The window's event when the frame has stayed too low, and the page scrolls inside it. */
+export const BEGINS_TO_SCROLL = 'microsim-scrolls';
