@@ -40,12 +40,12 @@ class DelaySampler {
   double at(std::uint64_t step) const {
     const Branch& branch = branches_[step >= pareto_steps_];
     const double d = static_cast<double>(static_cast<std::int64_t>(step - branch.first_step + 1));
-    const auto bits = bit_cast<std::uint64_t>(d);
+    const auto bits = bits_as<std::uint64_t>(d);
     const Power& power = branch.powers[(bits >> 52) - 1023];
     const Cubic& cubic = branch.cubics[(bits >> 46) & 63];
     const std::uint64_t m_bits = (bits & 0x000fffffffffffff) | one_bits;
     const std::uint64_t left_bits = m_bits & 0xffffc00000000000;
-    const double x = bit_cast<double>(m_bits) - bit_cast<double>(left_bits);
+    const double x = bits_as<double>(m_bits) - bits_as<double>(left_bits);
     const double within = cubic[0] + x * (cubic[1] + x * (cubic[2] + x * cubic[3]));
     return (std::max)(power.add + power.multiply * within, branch.least);
   }

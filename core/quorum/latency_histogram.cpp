@@ -11,7 +11,7 @@ template <typename Count, int per_octave_bits, int lowest, int highest>
 double LogHistogram<Count, per_octave_bits, lowest, highest>::lower_edge(std::size_t bin) {
   const std::int64_t bits = (static_cast<std::int64_t>(bin) + before_first)
                             << (52 - per_octave_bits);
-  return bit_cast<double>(bits);
+  return bits_as<double>(bits);
 }
 
 template <typename Count, int per_octave_bits, int lowest, int highest>

@@ -61,7 +61,7 @@ class LogHistogram {
   // 0 for the latencies that count as 0. The sign bit makes negative ones negative as integers too,
   // so that all of it is done by clamping, without a branch to mispredict.
   static std::size_t bin_of(double latency) {
-    const auto bits = bit_cast<std::int64_t>(latency);
+    const auto bits = bits_as<std::int64_t>(latency);
     const std::int64_t bin = (bits >> (52 - per_octave_bits)) - before_first;
     return static_cast<std::size_t>(std::clamp<std::int64_t>(bin, 0, last_bin));
   }

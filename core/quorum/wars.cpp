@@ -13,9 +13,9 @@ namespace {
 // smaller is a coin toss: a branch would be mispredicted half of the time, and engines of
 // WebAssembly turn a choice between two doubles into one.
 void exchange(double& a, double& b, std::uint64_t mask) {
-  const std::uint64_t difference = (bit_cast<std::uint64_t>(a) ^ bit_cast<std::uint64_t>(b)) & mask;
-  a = bit_cast<double>(bit_cast<std::uint64_t>(a) ^ difference);
-  b = bit_cast<double>(bit_cast<std::uint64_t>(b) ^ difference);
+  const std::uint64_t difference = (bits_as<std::uint64_t>(a) ^ bits_as<std::uint64_t>(b)) & mask;
+  a = bits_as<double>(bits_as<std::uint64_t>(a) ^ difference);
+  b = bits_as<double>(bits_as<std::uint64_t>(b) ^ difference);
 }
 
 std::uint64_t all_ones_if(bool condition) {

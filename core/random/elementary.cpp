@@ -12,7 +12,7 @@ constexpr double ln2_low = 1.90821492927058770002e-10;   // the rest
 constexpr double inverse_ln2 = 1.44269504088896338700e+00;
 
 double power_of_two(int exponent) {
-  return bit_cast<double>(static_cast<std::uint64_t>(exponent + 1023) << 52);
+  return bits_as<double>(static_cast<std::uint64_t>(exponent + 1023) << 52);
 }
 
 // c0 + c1 x + c2 x^2 + ...
@@ -60,9 +60,9 @@ double portable_log(double x) {
   // exactly when the mantissa is above sqrt(2).
   constexpr std::uint64_t one = 0x3ff0000000000000;
   constexpr std::uint64_t root_half = 0x3fe6a09e667f3bcd;
-  const std::uint64_t shifted = bit_cast<std::uint64_t>(x) + (one - root_half);
+  const std::uint64_t shifted = bits_as<std::uint64_t>(x) + (one - root_half);
   const int k = static_cast<int>(shifted >> 52) - 1023;
-  const double f = bit_cast<double>((shifted & 0x000fffffffffffff) + root_half) - 1.0;
+  const double f = bits_as<double>((shifted & 0x000fffffffffffff) + root_half) - 1.0;
   return k * ln2_high + (f - (log_correction(f) - k * ln2_low));
 }
 
