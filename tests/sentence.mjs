@@ -6,6 +6,9 @@ import { fill } from '../web/common/fill.mjs';
 
 export { fill };
 
+/** A pattern for exactly these words. @param {string} words */
+export const literal = (words) => words.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+
 /**
  * A pattern that finds the sentence with these values. A placeholder without a value stands for anything.
  * @param {string} template
@@ -16,7 +19,7 @@ export function sentence(template, values = {}) {
     if (!new RegExp(`\\{${name}[|}]`).test(template)) throw new Error(`"${template}" has no placeholder {${name}}`);
   }
   const pieces = fill(template, values).split(/\{\w+(?:\|[^{}]*)?\}/);
-  const pattern = pieces.map((piece) => piece.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&').replace(/\s/g, '\\s')).join('.*?');
+  const pattern = pieces.map((piece) => literal(piece).replace(/\s/g, '\\s')).join('.*?');
   // 2 is not found in 12 or in 2.5.
   return new RegExp(pattern.replace(/^\d/, '(?<![\\d.])$&').replace(/\d$/, '$&(?!\\.?\\d)'));
 }

@@ -5,7 +5,8 @@
 // Time is wall-clock time, so the sim waits for the student where it waits for people.
 
 import assert from 'node:assert/strict';
-import { json } from '../../web/build/files.mjs';
+import { englishOf } from '../../web/build/tables.mjs';
+import { literal } from '../sentence.mjs';
 import { load, sims } from './play.mjs';
 
 const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);
@@ -20,12 +21,11 @@ const open = await sims();
 
 /** `said` with the sim's sentence in place of each `{key}`, and `values` in the placeholders of those sentences. */
 function pattern(id, said, values = {}) {
-  const file = `sims/${id.replaceAll('-', '_')}/texts.json`;
-  const [texts, names] = [json(file), new Set()];
-  const plain = (words) => String(words).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replaceAll('\u00a0', ' ');
+  const [texts, names] = [englishOf(id), new Set()];
+  const plain = (words) => literal(String(words)).replaceAll('\u00a0', ' ');
   const expand = (source, given) =>
     source.replace(/(?<!\\)\{([a-z]\w*)\}/gi, (_, key) => {
-      assert.ok(Object.hasOwn(texts, key), `${id}: {${key}} is unknown; allowed are the keys of ${file}`);
+      assert.ok(Object.hasOwn(texts, key), `${id}: {${key}} is unknown; allowed are the keys of sims/${id.replaceAll('-', '_')}/texts.json`);
       return `(?:${texts[key].replace(/\{(\w+)(?:\|([^{}]*))?\}|[^{]+/g, (...found) => piece(given, ...found))})`;
     });
   function piece(given, words, name, forms) {
