@@ -123,6 +123,20 @@ for (const query of ['do=simulate-write@0', 'at=0', 'only=w', 'guide=own']) {
   });
 }
 
+test('an English page starts without loading the locale data', async ({ page }) => {
+  await page.addInitScript(() => {
+    const refuse = () => {
+      throw new Error('Intl was used');
+    };
+    Object.assign(Number.prototype, { toLocaleString: refuse });
+    Object.assign(Intl, { NumberFormat: refuse, PluralRules: refuse });
+  });
+  for (const id of SIMS) {
+    await page.goto(`/sims/${id}/main.html`);
+    expect(await page.evaluate(() => microsim.ready.then(() => 'ready', String)), id).toBe('ready');
+  }
+});
+
 test('a link to a moment waits for everything that it needs', async ({ page }) => {
   const come = await holdBack(page, LATER_PARTS);
   await page.goto(`${QUORUM}?seed=1&do=simulate-write@0&at=4`);

@@ -1,6 +1,7 @@
 // Renders a sim's controls as native HTML inputs, and sends the user's input to the sim.
 
 import { setText } from '../common/element';
+import { formatNumber } from '../common/fill.mjs';
 import { createElement } from './dom';
 import { controlMarkup } from './markup';
 import type { Control, Value } from '../microsim';
@@ -74,10 +75,7 @@ export class Widget {
     if (kind === 'toggle') input.checked = value === true;
     if (kind === 'slider') {
       Object.assign(input, { min, max, step, value, ariaValueText: valueText ?? null });
-      setText(
-        this.element.querySelector('b')!,
-        valueText ?? Number(value).toLocaleString(locale(), { useGrouping: false }),
-      );
+      setText(this.element.querySelector('b')!, valueText ?? formatNumber(Number(value), locale()));
     }
     if (input.matches('select')) input.value = `${value}`;
     for (const radio of this.radios()) radio.checked = radio.value === value;

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { loadAbout } from '../../../web/generator/common/about.mjs';
 import { mapSentences, translateAbout, englishTable, LANGUAGES, TABLES, translationTable } from '../../../web/generator/i18n/tables.mjs';
 import { compare, translationError, labelTranslations, withoutOutdated } from '../../../web/generator/i18n/translations.mjs';
-import { fill } from '../../../web/common/fill.mjs';
+import { fill, formatNumber } from '../../../web/common/fill.mjs';
 
 for (const tag of Object.keys(LANGUAGES).filter((tag) => tag !== 'en')) {
   test(`${tag} has the keys and the values of English`, () => {
@@ -55,6 +55,14 @@ test('plurals and numbers follow the language', () => {
   assert.deepEqual([1, 3, 5, 21, 1.5].map(russian), ['1 узел', '3 узла', '5 узлов', '21 узел', '1,5 узла']);
   assert.deepEqual([1, 2, 1e6].map((count) => fill('{count|nodo|nodos}', { count }, 'es')), ['nodo', 'nodos', 'nodos']);
   assert.equal(fill('{count|个}{other}', { count: 2 }, 'zh'), '个{other}');
+});
+
+test('the shortcuts for numbers and English plurals agree with Intl', () => {
+  for (const value of [0, 1, -1, 2, 21, 1.5, 0.125, 0.1 + 0.2, 2 / 3, 1e-7, 16000, 1e21, -2.5]) {
+    for (const locale of Object.keys(LANGUAGES))
+      assert.equal(formatNumber(value, locale), value.toLocaleString(locale, { useGrouping: false }));
+    assert.equal(fill('{value|one|other}', { value }), new Intl.PluralRules('en').select(value));
+  }
 });
 
 test('a translated lesson keeps its links and plays, and its runs still lead to each other', () => {

@@ -4,7 +4,7 @@
 import { equals, isSatisfied, read } from './conditions';
 import { element } from '../../common/element';
 import type { Engine } from '../../module/engine';
-import { fill } from '../../common/fill.mjs';
+import { fill, formatNumber } from '../../common/fill.mjs';
 import { isCloseEnough, parseNumber } from './guess';
 import { readGuide, type GuideFile, type Word } from './guide-file';
 import type { Prediction, Step } from './step';
@@ -275,8 +275,7 @@ class Guide implements Narrator {
   private gradePrediction({ question, answers, outcome }: Prediction, state: object): Answer {
     const value = read(state, outcome);
     const number = Math.round(Number(value) * 100) / 100;
-    const happened =
-      answers?.find(({ is }) => equals(value, is))?.label ?? number.toLocaleString(locale(), { useGrouping: false });
+    const happened = answers?.find(({ is }) => equals(value, is))?.label ?? formatNumber(number, locale());
     const given = this.detail?.querySelector<HTMLInputElement>('#guess, :checked')?.value.trim();
     if (!given) return { question, guess: '–', happened, right: false };
     const chosen = answers?.[Number(given)];
