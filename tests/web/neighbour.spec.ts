@@ -12,6 +12,20 @@ test('the page that embeds a sim keeps its focus and its place on load', async (
   expect(await page.evaluate(() => scrollY)).toBe(0);
 });
 
+test('a sim below the fold waits for the ones in view, and then starts without being scrolled to', async ({ page }) => {
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  // The host has the sims' own origin, as in a book.
+  await page.route('**/book.html', (route) => route.fulfill({ contentType: 'text/html', body: `<!doctype html>${FRAME}${TALL}${FRAME}` }));
+  await page.goto('/book.html');
+  const isReady = () => page.locator('iframe').evaluateAll((all: HTMLIFrameElement[]) => all.map(({ contentDocument }) => !!contentDocument!.querySelector('.timeline')));
+  await expect.poll(isReady).toEqual([true, false]);
+  await page.waitForLoadState('networkidle');
+  expect(await isReady()).toEqual([true, false]);
+  await page.clock.resume();
+  await expect.poll(isReady).toEqual([true, true]);
+});
+
 test('over the sim the wheel scrolls the host page, even after a click in the sim', async ({ page }) => {
   await openHost(page, `${FRAME}${TALL}`);
   await page.mouse.move(300, 200);

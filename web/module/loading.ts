@@ -3,7 +3,7 @@
 import type { DrawGlyph } from '../page/screen/letters';
 import type { Engine } from './engine';
 import { meta } from './meta';
-import { partUrl, fetchAndCompilePart, fetchPart, FIRST_PART, languagePartOf } from './module';
+import { partUrl, fetchAndCompilePart, FIRST_PART, languagePartOf } from './module';
 import { Parts } from './parts';
 import english from './texts.json';
 import { fallbacks } from '../common/language';
@@ -65,12 +65,11 @@ addEventListener('securitypolicyviolation', ({ effectiveDirective }) => {
 
 /**
  * `engine` can draw the sim's first frame right away, and can do everything once `loadRest` resolves.
- * `compileRest` starts the part of that work that happens off the main thread. Another sim's functions load on first
- * call, or ahead of time with `loadOtherSim`. `loadLanguage` loads the code that a translated first frame needs.
+ * Another sim's functions load on first call, or ahead of time with `loadOtherSim`. `loadLanguage` loads the code that a
+ * translated first frame needs.
  */
 export interface Loaded {
   engine: Engine;
-  compileRest: () => void;
   loadRest: () => Promise<unknown>;
   loadOtherSim: (sim: string) => void;
   loadLanguage: () => Promise<unknown>;
@@ -91,6 +90,8 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
   if (createMicroSims.build !== BUILD) throw buildMismatchError();
   const languageParts = [languagePartOf(sim), `${languagePartOf(sim)}-more`];
   const deferredParts = ['more', `${sim}-more`, ...(fallbacks().length ? languageParts : [])];
+  // The network is free again, so the rest can load during the first frame. loadRest reports any error.
+  if (!embeddedModule()) for (const part of deferredParts) fetchAndCompilePart(part).catch(() => {});
   let engine: Engine | undefined;
   let parts: Parts;
   engine = await new Promise<Engine>((resolve, reject) => {
@@ -116,10 +117,6 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
       },
     }).then(resolve, failed);
   });
-  if (!embeddedModule()) for (const part of deferredParts) fetchPart(part).catch(() => {}); // loadRest reports errors
-  const compileRest = () => {
-    if (!embeddedModule()) for (const part of deferredParts) fetchAndCompilePart(part).catch(() => {});
-  };
   let restLoaded: Promise<unknown> | undefined;
   const loadRest = () =>
     (restLoaded ??= Promise.all(deferredParts.map(async (part) => parts.add(part, await compilePart(part)))));
@@ -127,7 +124,7 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
     if (!embeddedModule()) for (const part of [sim, `${sim}-more`]) parts.load(part);
   };
   const loadLanguage = async () => parts.add(languagePartOf(sim), await compilePart(languagePartOf(sim)));
-  return { engine, compileRest, loadRest, loadOtherSim, loadLanguage };
+  return { engine, loadRest, loadOtherSim, loadLanguage };
 }
 
 /** The whole module, gzipped and in base64. Only the offline page embeds it. */

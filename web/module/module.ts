@@ -17,14 +17,6 @@ export const languagePartOf = (sim: string): string => `${sim}-language`;
 /** The URL of a part. All parts are in the same folder as the first one. */
 export const partUrl = (part: string): string => meta('microsim-module').replace(/microsims(?=\.[^/]*$)/, part);
 
-const requests = new Map<string, Promise<Response>>();
-
-/** Starts fetching a part without compiling it, since compiling would compete with the page's startup. */
-export const fetchPart = (part: string): Promise<Response> => {
-  if (!requests.has(part)) requests.set(part, fetch(partUrl(part)));
-  return requests.get(part)!;
-};
-
 /** Fetches and compiles a part. The cache is on `window` so that all of the page's scripts share it. */
 export const fetchAndCompilePart = (part: string): Promise<WebAssembly.Module> =>
-  ((window.microsimModule ??= {})[part] ??= WebAssembly.compileStreaming(fetchPart(part)));
+  ((window.microsimModule ??= {})[part] ??= WebAssembly.compileStreaming(fetch(partUrl(part))));

@@ -28,7 +28,7 @@ import {
   trackAccessibilityPreferences,
   startTextOnlyClock,
   applyTheme,
-  afterPaint,
+  yieldToVisibleSims,
 } from './screen/environment';
 import { translationProblems, loadTable } from '../common/words';
 import type { Workbench } from '../node/editor/workbench';
@@ -49,10 +49,12 @@ Object.defineProperty(window, 'microsim', { value: api, enumerable: true });
 
 let onSimChanged = () => {};
 let onCommand = () => {};
-const engineLoading = loadEngine(
-  api.id,
-  () => onSimChanged(),
-  () => screen,
+const engineLoading = yieldToVisibleSims().then(() =>
+  loadEngine(
+    api.id,
+    () => onSimChanged(),
+    () => screen,
+  ),
 );
 initFirstScreen();
 const screen = new Screen(parameters.renderer, parameters.scale);
@@ -90,7 +92,8 @@ startSim().catch(async (error: LoadingError) => {
 });
 
 async function startSim(): Promise<void> {
-  const { engine, compileRest, loadRest: loadModule, loadOtherSim, loadLanguage } = await engineLoading;
+  const { engine, loadRest: loadModule, loadOtherSim, loadLanguage } = await engineLoading;
+  import('./around').catch(() => {}); // prefetch; the import below reports any error
   let workbench: Workbench | undefined;
   const loadWorkbench = async () => {
     if (MAY_EDIT && document.querySelector('.workbench'))
@@ -123,9 +126,7 @@ async function startSim(): Promise<void> {
         // Suspend the sim until the whole module has loaded. The queued input runs after that.
         isSuspended = true;
         syncVisibility();
-        import('./around').catch(() => {}); // prefetch; the import below reports any error
-        compileRest();
-        afterPaint(resolve);
+        resolve();
       };
       trackVisibility(main, (isVisible) => {
         visible = isVisible;

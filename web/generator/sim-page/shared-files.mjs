@@ -28,6 +28,13 @@ const LAZY_SCRIPTS = {
 };
 
 /**
+ * Asks Chromium to compile a whole script on another thread while it loads, instead of each function on the main thread
+ * when it is first called. That pays only for scripts whose functions mostly run at startup.
+ * @param {string} script
+ */
+const compiledEagerly = (script) => `//# allFunctionsCalledOnLoad\n${script}`;
+
+/**
  * The module that CMake has built, with its parts.
  * @param {string} buildFolder
  * @returns {Module}
@@ -65,15 +72,16 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, module, he
     ...['around', 'help/help', 'guide/guide'].map((name) => bundle(`web/page/${name}.css`, { minify })),
   ]);
   const define = { BUILD: module.build, MAY_EDIT: true, AROUND_CSS, HELP_CSS, GUIDE_CSS };
-  const files = { ...module.parts, 'microsims.js': module.script, ...workbench.files };
+  const files = { ...module.parts, 'microsims.js': compiledEagerly(module.script), ...workbench.files };
   const lazyUrls = { workbench: `./${hashedName('workbench.js', files['workbench.js'])}` };
   for (const [name, path] of Object.entries(LAZY_SCRIPTS)) {
-    files[`${name}.js`] = await bundle(path, { minify, format: 'esm', define, external: lazyUrls });
+    const script = await bundle(path, { minify, format: 'esm', define, external: lazyUrls });
+    files[`${name}.js`] = name === 'around' ? compiledEagerly(script) : script;
     lazyUrls[name] = `./${hashedName(`${name}.js`, files[`${name}.js`])}`;
   }
   const bundles = Object.entries({
-    'begin.js': bundle('web/page/boot/begin.ts', { minify }),
-    'page.js': bundle('web/page/page.ts', { minify, define, external: lazyUrls }),
+    'begin.js': bundle('web/page/boot/begin.ts', { minify }).then(compiledEagerly),
+    'page.js': bundle('web/page/page.ts', { minify, define, external: lazyUrls }).then(compiledEagerly),
     'page.css': bundle('web/page/page.css', { minify }),
     'lesson.js': bundle('web/site/lesson.ts', { minify }),
     'sheet.js': bundle('web/site/sheet.ts', { minify }),

@@ -42,13 +42,15 @@ export function trackVisibility(page: HTMLElement, setVisible: (visible: boolean
   update();
 }
 
-/** Runs `work` once the browser has painted, or after a short wait in a page that isn't being painted. */
-export function afterPaint(work: () => void): void {
-  const fallback = setTimeout(work, 50);
-  requestAnimationFrame(() => {
-    clearTimeout(fallback);
-    setTimeout(work);
-  });
+/**
+ * Resolves at once, unless this page is in an iframe outside its host's viewport. A host's iframes share one thread, so
+ * such a page lets the sims that the reader can see start first. A cross-origin iframe can't tell, and never waits.
+ */
+export async function yieldToVisibleSims(): Promise<void> {
+  const HEAD_START_MS = 300;
+  const frame = frameElement?.getBoundingClientRect();
+  if (frame && (frame.top > parent.innerHeight || frame.bottom < 0))
+    await new Promise((resolve) => setTimeout(resolve, HEAD_START_MS));
 }
 
 /** Advances time in the text-only view, which has no frames to do it. Stops while the page is hidden. */
