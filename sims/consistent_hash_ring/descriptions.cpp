@@ -109,8 +109,10 @@ std::string ConsistentHashRing::describe() const {
     append(text, {" ", fill(texts::vnodes_now, {{"count", vnodes_}})});
   std::vector<std::string> parts;
   std::size_t fewest = max_keys, most = 0;
+  std::vector<std::vector<std::size_t>> keys_by_node(max_nodes + 1);
+  for (std::size_t i = 0; i < keys_.size(); ++i) keys_by_node[holder(keys_[i])].push_back(i);
   for (const Node& node : nodes()) {
-    const std::vector<std::size_t> held = keys_at(node.id);
+    const std::vector<std::size_t>& held = keys_by_node[node.id];
     fewest = std::min(fewest, held.size());
     most = std::max(most, held.size());
     std::vector<std::string> names;

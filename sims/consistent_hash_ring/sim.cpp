@@ -105,10 +105,12 @@ class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
     } else {
       draw_ring_panel(canvas, layout.panel, model, focus.key);
     }
-    ring.draw(focus);
+    ring.draw(focus, key_directions_);
     ring.draw_callout();
     canvas.set_control_bounds("follow-key", layout.ring);
   }
+
+  KeyDirections key_directions_;
 };
 
 }  // namespace

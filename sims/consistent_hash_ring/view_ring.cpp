@@ -63,6 +63,14 @@ distributed::NodeId hot_spot_of(const ConsistentHashRing& model) {
   return model.neighbor() == model.busiest() ? model.neighbor() : 0;
 }
 
+ImVec2 KeyDirections::of(std::size_t index, std::uint32_t point) {
+  if (index >= entries_.size()) entries_.resize(index + 1);
+  Entry& entry = entries_[index];
+  if (entry.point != point)
+    entry = {point, {std::sin(angle_of(point)), -std::cos(angle_of(point))}};
+  return entry.direction;
+}
+
 RingPicture::RingPicture(Canvas& canvas, const ConsistentHashRing& model, const Box& square)
     : canvas_(canvas), model_(model), centre_(square.centre()), hot_spot_(hot_spot_of(model)) {
   const float outer = square.width / 2;
@@ -147,7 +155,7 @@ RingFocus RingPicture::handle_pointer() const {
   return touch.hovered ? RingFocus{.key = nearest} : RingFocus{};
 }
 
-void RingPicture::draw(const RingFocus& focus) {
+void RingPicture::draw(const RingFocus& focus, KeyDirections& directions) {
   focus_ = focus;
   std::vector<NodeId> emphasized;
   if (focus.node != 0) emphasized = {focus.node};
@@ -165,7 +173,8 @@ void RingPicture::draw(const RingFocus& focus) {
     if (labels_keys_) {
       draw_key(i);
     } else if (!is_in_flight(model_.keys()[i])) {
-      draw_dot(i, at(keys_[i].angle, keys_[i].radius));
+      const auto [x, y] = directions.of(i, model_.keys()[i].point);
+      draw_dot(i, {centre_.x + x * keys_[i].radius, centre_.y + y * keys_[i].radius});
     }
   }
   // Dots pass under the nodes. A labeled key comes last, so that it can keep clear of other labels.

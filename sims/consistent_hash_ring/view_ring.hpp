@@ -31,13 +31,28 @@ void draw_key_chip(const Canvas& canvas, ImVec2 centre, std::string_view label, 
 /// The node that the last removal overloaded, or 0.
 distributed::NodeId hot_spot_of(const ConsistentHashRing& model);
 
+/// The direction of each key from the center of the ring. The view keeps these between frames,
+/// because 10,000 sines and cosines would take a fifth of each frame.
+class KeyDirections {
+ public:
+  /// A unit vector toward `point`, which is the hash of the key with this index.
+  ImVec2 of(std::size_t index, std::uint32_t point);
+
+ private:
+  struct Entry {
+    std::uint32_t point = 0;
+    ImVec2 direction{0, -1};
+  };
+  std::vector<Entry> entries_;
+};
+
 class RingPicture {
  public:
   RingPicture(Canvas& canvas, const ConsistentHashRing& model, const Box& square);
 
   /// What is under the pointer. Clicking a key selects or deselects it.
   RingFocus handle_pointer() const;
-  void draw(const RingFocus& focus);
+  void draw(const RingFocus& focus, KeyDirections& directions);
   /// Call this last, so that the callout can keep clear of everything else.
   void draw_callout() const;
 

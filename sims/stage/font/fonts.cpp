@@ -129,12 +129,16 @@ class AtlasPainter {
     disc.from = atlas_point(place.x, place.y);
     disc.to = atlas_point(place.x + side, place.y + side);
     const float centre = disc.radius + Disc::margin - 0.5f;
-    for (int y = 0; y < side; ++y) {
-      for (int x = 0; x < side; ++x) {
+    // Compute one quadrant and mirror it.
+    for (int y = 0; y < side / 2; ++y) {
+      for (int x = 0; x < side / 2; ++x) {
         const float distance =
             std::hypot(static_cast<float>(x) - centre, static_cast<float>(y) - centre);
         const float coverage = std::clamp(disc.radius + 0.5f - distance, 0.f, 1.f);
-        packer_.pixel(place.x + x, place.y + y) = static_cast<std::uint8_t>(255 * coverage + 0.5f);
+        const int left = place.x + x, right = place.x + side - 1 - x;
+        const int top = place.y + y, bottom = place.y + side - 1 - y;
+        packer_.pixel(left, top) = packer_.pixel(right, top) = packer_.pixel(left, bottom) =
+            packer_.pixel(right, bottom) = static_cast<std::uint8_t>(255 * coverage + 0.5f);
       }
     }
   }

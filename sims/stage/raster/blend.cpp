@@ -71,7 +71,7 @@ void blend_textured_row(std::uint32_t* pixels, int count, ImU32 colour, const Im
                  8;
     const std::uint32_t alpha =
         multiply_255(static_cast<std::uint32_t>(coverage + 128) >> 8, opacity);
-    if (alpha) pixels[i] = blend_over(pixels[i], colour, alpha);
+    if (alpha) pixels[i] = alpha == 255 ? colour : blend_over(pixels[i], colour, alpha);
   }
 }
 
