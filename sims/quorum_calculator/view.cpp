@@ -52,6 +52,7 @@ class ShopPainter {
 
   void draw() {
     for (const Client client : clients) draw_links(client);
+    for (const Client client : clients) draw_worst_case(client);
     for (int node = 0; node < store_.size(); ++node) draw_replica(node);
     for (const Client client : clients) {
       draw_client(client);
@@ -116,9 +117,42 @@ class ShopPainter {
     }
   }
 
+  // The first W or the last R replicas that are up, which are the two quorums that overlap least.
+  // They are shown only in the story's last step, where the scene would otherwise ignore the sliders.
+  std::vector<int> worst_case_of(Client client) const {
+    const StoryProgress::Phase phase = model_.story().phase();
+    if (phase != StoryProgress::Phase::challenge && phase != StoryProgress::Phase::finished)
+      return {};
+    if (store_.last_write() || store_.last_read() || model_.refused()) return {};
+    const std::vector<int> live = store_.live();
+    const int count = client == Client::office ? model_.quorum().w : model_.quorum().r;
+    if (count > static_cast<int>(live.size())) return {};
+    const auto first = client == Client::office ? live.begin() : live.end() - count;
+    return {first, first + count};
+  }
+
+  void draw_worst_case(Client client) const {
+    const std::vector<int> nodes = worst_case_of(client);
+    if (nodes.empty()) return;
+    const bool is_office = client == Client::office;
+    const float reach = std::min(pitch_ / 2 - 1, radius_ + 14), pad = sizes_.pick(14, 7, 9);
+    const float left = centre_of(nodes.front()).x - reach,
+                right = centre_of(nodes.back()).x + reach;
+    const float top = stage_.centre().y - radius_ - pad - (is_office ? pad : 0);
+    const Box band{left, top, right - left, 2 * radius_ + 3 * pad};
+    canvas_.rounded(band, faded(colour_of(client).fill, 0.16f), 12);
+    kit::draw_pill(canvas_, is_office ? ImVec2{left, top - 7} : ImVec2{right, band.bottom() + 7},
+                   {.text = phrase({is_office ? texts::w : texts::r, " ", nodes.size()}),
+                    .hue = colour_of(client),
+                    .align = is_office ? Align::left : Align::right});
+  }
+
   void draw_replica(int node) {
-    const bool wrote = is_in_set(Client::office, node),
-               was_read = is_in_set(Client::checkout, node);
+    const auto is_member = [&](Client client) {
+      const std::vector<int> worst_case = worst_case_of(client);
+      return is_in_set(client, node) || std::count(worst_case.begin(), worst_case.end(), node) > 0;
+    };
+    const bool wrote = is_member(Client::office), was_read = is_member(Client::checkout);
     const int version = store_.version(node);
     // In a tight row, a crash marker would touch the next replica's number, so a word replaces it.
     const bool says_down = !store_.up(node) && pitch_ < 90;
@@ -162,6 +196,7 @@ class ShopPainter {
   }
 
   // The replicas that have responded so far: the write set on the left, and the read set on the right.
+  // A phone shows a complete set only through the replicas' colors.
   void draw_set(Client client) const {
     const auto& request = request_of(client);
     if (!request || has_failed(client)) return;
@@ -180,10 +215,9 @@ class ShopPainter {
     } else if (is_office && model_.must_meet() != model_.quorum().consistent()) {
       draw_note(at, texts::last_write, fill(texts::earlier_w, {{"needed", store_.waited_for()}}),
                 colour);
-    } else {
-      std::string members = set_notation(request->answered);
-      if (sizes_.is_phone() && request->answered.size() > 4) std::erase(members, ' ');
-      draw_note(at, is_office ? texts::write_set : texts::read_set, members, colour);
+    } else if (!sizes_.is_phone()) {
+      draw_note(at, is_office ? texts::write_set : texts::read_set, set_notation(request->answered),
+                colour);
     }
   }
 
@@ -194,15 +228,15 @@ class ShopPainter {
     const std::string note = fill(texts::in_flight, {{"count", store_.late()}});
     ImVec2 note_at = beside(Client::office, 1), button_at = note_at;
     kit::Pill button{.text = texts::deliver, .hue = theme_.accent, .look = kit::Look::tinted};
-    if (is_offered && sizes_.is_phone()) {
-      note_at.y -= 10;
-      button_at.y += 10;
-    } else if (is_offered) {
+    if (is_offered && !sizes_.is_phone()) {
       note_at.x -= kit::pill_bounds(canvas_, {}, button).width / 2 + 5;
       button_at.x += canvas_.text_width(note, sizes_.label()) / 2 + 5;
     }
-    canvas_.text(note_at, note,
-                 {sizes_.label(), theme_.text_soft, Align::centre, office_.x - stage_.x - 4});
+    // A phone has room for either the note or the button.
+    if (!is_offered || !sizes_.is_phone()) {
+      canvas_.text(note_at, note,
+                   {sizes_.label(), theme_.text_soft, Align::centre, office_.x - stage_.x - 4});
+    }
     if (!is_offered) return;
     const Box target = kit::pill_bounds(canvas_, button_at, button).inset_by(-6);
     if (kit::make_clickable(canvas_, model_, target,
@@ -218,8 +252,10 @@ class ShopPainter {
     return fill(texts::price_tag, {{"price", price_of(version)}, {"version", version}});
   }
 
-  // The responses stay on their links as evidence, with the winning version filled in.
+  // The responses stay on their links as evidence, with the winning version filled in. A small
+  // scene has no room for them, and the replicas show the same values.
   void draw_responses() const {
+    if (!sizes_.is_laptop()) return;
     const auto& read = store_.last_read();
     if (!read || !read->succeeded || rejection_of(Client::checkout)) return;
     const bool differ = std::any_of(read->answered.begin(), read->answered.end(), [&](int node) {
