@@ -110,9 +110,10 @@ Hint QuorumCalculator::next_step_after(const Request& read) const {
   }
   const std::string price = price_of(read.version);
   if (read.stale()) {
-    const std::string news =
-        fill(texts::stale, {{"old", price}, {"price", price_of(read.confirmed)}});
     // The settings can be consistent here if W was raised after the write that was missed.
+    const std::string news =
+        fill(quorum_.consistent() ? texts::stale_earlier_w : texts::stale,
+             {{"old", price}, {"price", price_of(read.confirmed)}, {"w", read.waited_for}});
     Hint hint = quorum_.consistent()
                     ? suggest_write("stale", news)
                     : suggest_setting("stale", news, texts::raise_r, "r", n - w + 1);

@@ -52,6 +52,9 @@ void QuorumCalculator::declare() {
   arrive.when([this] { return store_.late() > 0 && store_.last_write()->over; },
               texts::nothing_in_flight);
   arrive.place = ControlPlace::picture;
+  Control& worst = controls_.button("simulate-worst-read", texts::simulate_worst_read,
+                                    MarkKind::read, [this] { read_worst_case(); });
+  worst.place = ControlPlace::parameter;
   declare_exploration();
 }
 
@@ -145,6 +148,12 @@ void QuorumCalculator::write() {
 void QuorumCalculator::read() {
   if (!enough(false, quorum_.r)) return;
   store_.read(quorum_.r);
+  leap({.origin = -ahead_});
+}
+
+void QuorumCalculator::read_worst_case() {
+  if (!enough(false, quorum_.r)) return;
+  store_.read_oldest(quorum_.r);
   leap({.origin = -ahead_});
 }
 

@@ -92,6 +92,7 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   bool enough(bool is_write, int needed);
   void write();
   void read();
+  void read_worst_case();
   void read_past();
   void let_arrive();
   void catch_up() { store_.run((now() + ahead_).count()); }

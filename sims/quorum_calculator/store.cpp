@@ -89,6 +89,17 @@ void Store::read(int needed) {
   send_read(client_.trips(client_.some_of(live(), needed), now()));
 }
 
+void Store::read_oldest(int needed) {
+  std::vector<int> nodes = live();
+  const auto is_older = [this](int a, int b) { return version(a) < version(b); };
+  std::vector<int> oldest;
+  for (int i = 0; i < needed; ++i) {
+    oldest.push_back(*std::min_element(nodes.rbegin(), nodes.rend(), is_older));
+    std::erase(nodes, oldest.back());
+  }
+  send_read(client_.trips(oldest, now()));
+}
+
 void Store::read_past(int needed) {
   send_read(client_.trips(client_.some_of(missed(), needed), now()));
 }

@@ -71,6 +71,8 @@ class Store {
   // These require that enough replicas are up, and that only delayed writes are in flight.
   void write(int needed);
   void read(int needed);
+  /// Reads from the replicas with the oldest versions, preferring high numbers in a tie.
+  void read_oldest(int needed);
   /// Reads only from replicas in missed(), which must have at least `needed`.
   void read_past(int needed);
   /// Writes, pauses, and then reads from other replicas. Both sets must fit in live().

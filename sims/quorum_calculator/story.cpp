@@ -24,7 +24,9 @@ const Story& quorum_calculator_story() {
             .question = texts::read_question,
             .answers = {texts::guess_none, texts::guess_one, texts::guess_two},
             .correct = 1,
-            .moves = {press("simulate-read").say(texts::read_asking), wait_for_rest()},
+            .moves =
+                {press("simulate-worst-read").or_press("simulate-read").say(texts::read_asking),
+                 wait_for_rest()},
             .result = texts::read_result,
             .moment = texts::moment_fresh},
            {.id = "shrink",
@@ -40,11 +42,12 @@ const Story& quorum_calculator_story() {
            {.id = "crash",
             .title = texts::crash_title,
             .setup = texts::crash_setup,
+            .prepare = {set("w", "4")},
             .question = texts::crash_question,
             .answers = {texts::guess_reads, texts::guess_writes, texts::guess_both},
             .correct = 0,
-            .moves = {set("w", "4"), press("simulate-write").say(texts::crash_writing),
-                      wait_for_rest(), press("let-them-arrive"), wait_for_rest(),
+            .moves = {press("simulate-write").say(texts::crash_writing), wait_for_rest(),
+                      press("let-them-arrive"), wait_for_rest(),
                       set("node-2-down", "true").say(texts::crash_reading),
                       set("node-4-down", "true"), press("simulate-read"), wait_for_rest(),
                       press("simulate-write")},
@@ -57,11 +60,13 @@ const Story& quorum_calculator_story() {
             .checks = {{texts::turn_fresh,
                         [](const QuorumCalculator& model) { return model.quorum().consistent(); }},
                        {texts::turn_writes,
-                        [](const QuorumCalculator&
-                               model) { return model.quorum().write_tolerance() >= failures; }},
+                        [](
+                            const QuorumCalculator&
+                                model) { return model.quorum().write_tolerance() >= failures; }},
                        {texts::turn_reads,
-                        [](const QuorumCalculator&
-                               model) { return model.quorum().read_tolerance() >= failures; }}},
+                        [](
+                            const QuorumCalculator&
+                                model) { return model.quorum().read_tolerance() >= failures; }}},
             .solution = {set("n", "7"), set("w", "4"), set("r", "4")},
             .result = texts::turn_result,
             .moment = texts::moment_solved}},

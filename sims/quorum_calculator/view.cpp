@@ -136,15 +136,21 @@ class ShopPainter {
     if (nodes.empty()) return;
     const bool is_office = client == Client::office;
     const float reach = std::min(pitch_ / 2 - 1, radius_ + 14), pad = sizes_.pick(14, 7, 9);
-    const float left = centre_of(nodes.front()).x - reach,
-                right = centre_of(nodes.back()).x + reach;
     const float top = stage_.centre().y - radius_ - pad - (is_office ? pad : 0);
-    const Box band{left, top, right - left, 2 * radius_ + 3 * pad};
-    canvas_.rounded(band, faded(colour_of(client).fill, 0.16f), 12);
-    kit::draw_pill(canvas_, is_office ? ImVec2{left, top - 7} : ImVec2{right, band.bottom() + 7},
-                   {.text = phrase({is_office ? texts::w : texts::r, " ", nodes.size()}),
-                    .hue = colour_of(client),
-                    .align = is_office ? Align::left : Align::right});
+    const auto band = [&](int first, int last) {
+      const float left = centre_of(first).x - reach;
+      return Box{left, top, centre_of(last).x + reach - left, 2 * radius_ + 3 * pad};
+    };
+    // A replica that is down interrupts the band.
+    for (std::size_t from = 0, to = 0; from < nodes.size(); from = ++to) {
+      while (to + 1 < nodes.size() && nodes[to + 1] == nodes[to] + 1) ++to;
+      canvas_.rounded(band(nodes[from], nodes[to]), faded(colour_of(client).fill, 0.13f), 12);
+    }
+    const Box whole = band(nodes.front(), nodes.back());
+    const Text label = is_office ? texts::write_quorum : texts::read_quorum;
+    kit::draw_pill(
+        canvas_, is_office ? ImVec2{whole.x, top - 7} : ImVec2{whole.right(), whole.bottom() + 7},
+        {.text = label, .hue = colour_of(client), .align = is_office ? Align::left : Align::right});
   }
 
   void draw_replica(int node) {
@@ -228,15 +234,15 @@ class ShopPainter {
     const std::string note = fill(texts::in_flight, {{"count", store_.late()}});
     ImVec2 note_at = beside(Client::office, 1), button_at = note_at;
     kit::Pill button{.text = texts::deliver, .hue = theme_.accent, .look = kit::Look::tinted};
-    if (is_offered && !sizes_.is_phone()) {
+    if (is_offered && sizes_.is_phone()) {
+      note_at.y -= 10;
+      button_at.y += 10;
+    } else if (is_offered) {
       note_at.x -= kit::pill_bounds(canvas_, {}, button).width / 2 + 5;
       button_at.x += canvas_.text_width(note, sizes_.label()) / 2 + 5;
     }
-    // A phone has room for either the note or the button.
-    if (!is_offered || !sizes_.is_phone()) {
-      canvas_.text(note_at, note,
-                   {sizes_.label(), theme_.text_soft, Align::centre, office_.x - stage_.x - 4});
-    }
+    canvas_.text(note_at, note,
+                 {sizes_.label(), theme_.text_soft, Align::centre, office_.x - stage_.x - 4});
     if (!is_offered) return;
     const Box target = kit::pill_bounds(canvas_, button_at, button).inset_by(-6);
     if (kit::make_clickable(canvas_, model_, target,

@@ -12,7 +12,12 @@ Box draw_rule_strip(const Canvas& canvas, const Box& scene, const QuorumCalculat
   const distributed::Quorum& quorum = model.quorum();
   const std::vector<Fact> facts = model.facts();
   const bool is_stacked = scene.width < 660, is_roomy = scene.width >= 860 && sizes.is_laptop();
-  const Box strip = kit::draw_strip_rule(canvas, scene, is_stacked || is_roomy ? 56 : 42);
+  // The verdict is about the current W, which the last write may not have used.
+  const auto& write = model.store().last_write();
+  const bool is_pending = model.must_meet() != quorum.consistent() && !(write && !write->over);
+  const float extra = is_stacked && is_pending ? 16 : 0;
+  const Box strip =
+      kit::draw_strip_rule(canvas, scene, (is_stacked || is_roomy ? 56.f : 42.f) + extra);
   const auto at = [&](float across, float down) {
     return ImVec2{strip.x + strip.width * across, strip.centre().y + down};
   };
@@ -22,11 +27,11 @@ Box draw_rule_strip(const Canvas& canvas, const Box& scene, const QuorumCalculat
                                {{"sum", quorum.w + quorum.r}});
   const std::string verdict = QuorumCalculator::label_for(find_fact(facts, "consistent"));
   if (is_stacked) {
-    canvas.text(at(0.5f, -16), phrase({sum, " · ", verdict}),
+    canvas.text(at(0.5f, -16 - extra / 2), phrase({sum, " · ", verdict}),
                 {TextSize::small_strong, colour, Align::centre});
+    if (is_pending)
+      canvas.text(at(0.5f, -8), texts::remark_next_write, {TextSize::small, colour, Align::centre});
   } else {
-    const auto& write = model.store().last_write();
-    const bool is_pending = model.must_meet() != quorum.consistent() && !(write && !write->over);
     const bool has_remark = is_pending || quorum.consistent();
     canvas.text(at(0.11f, 0), sum,
                 {is_roomy ? TextSize::large : TextSize::strong, colour, Align::centre});
@@ -40,7 +45,7 @@ Box draw_rule_strip(const Canvas& canvas, const Box& scene, const QuorumCalculat
   }
 
   const float pitch = is_roomy ? 19 : 16;
-  ImVec2 line = is_stacked ? at(0.5f, 0.5f) : at(0.79f, -pitch / 2);
+  ImVec2 line = is_stacked ? at(0.5f, 0.5f + extra / 2) : at(0.79f, -pitch / 2);
   for (const char* id : {"writeTolerance", "readTolerance"}) {
     const Fact& fact = find_fact(facts, id);
     const bool is_exceeded = fact.tone == Tone::bad;

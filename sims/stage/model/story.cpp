@@ -16,6 +16,12 @@ Move Move::cue(const char* name) const {
   return move;
 }
 
+Move Move::or_press(const char* button) const {
+  Move move = *this;
+  move.alternative = button;
+  return move;
+}
+
 namespace moves {
 
 Move press(const char* control) {

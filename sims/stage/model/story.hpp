@@ -74,6 +74,7 @@ struct Move {
   Milliseconds duration = 0ms;
   Text caption{};
   const char* cue_name = nullptr;
+  const char* alternative = nullptr;
 
   bool is_command() const { return control || pick; }
 
@@ -81,6 +82,8 @@ struct Move {
   Move say(Text sentence) const;
   /// Sets Canvas::cue() from this move on, through the step's result.
   Move cue(const char* name) const;
+  /// Lets a press of this other button count as the move too, as in a link from an earlier release.
+  Move or_press(const char* button) const;
 };
 
 namespace moves {

@@ -30,6 +30,11 @@ std::optional<Command> MoveCursor::command(const Model& model) const {
   return Command{move.control, model.controls().value_of(move.control, move.value)};
 }
 
+bool MoveCursor::accepts(const Command& given, const Model& model) const {
+  const char* alternative = at_end() ? nullptr : moves_.front().alternative;
+  return command(model) == given || (alternative && given.id == alternative);
+}
+
 void MoveCursor::take_command(const Model& model) {
   marks_before_command_ = model.record().total_marks();
   next(model);
@@ -81,7 +86,7 @@ void StoryProgress::before_command(const Command& command, const Model& model) {
   if (!story_ || is_listed(command.id, story_->unrelated_controls)) return;
   just_finished_step_ = false;
   if (phase_ != Phase::ready && phase_ != Phase::running) return;
-  if ((has_drifted_ && !results_.empty()) || cursor_.command(model) != command) {
+  if ((has_drifted_ && !results_.empty()) || !cursor_.accepts(command, model)) {
     phase_ = Phase::away;
     return;
   }

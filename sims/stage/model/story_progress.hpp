@@ -33,6 +33,8 @@ class MoveCursor {
   bool at_end() const { return moves_.empty(); }
   /// The command that is due now, if any.
   std::optional<Command> command(const Model& model) const;
+  /// Whether this is the command that is due, or its alternative.
+  bool accepts(const Command& given, const Model& model) const;
   /// Moves past the command that is due. Call this just before it takes effect.
   void take_command(const Model& model);
   /// Moves past waits that are over and settings that are already in place. Returns false if the

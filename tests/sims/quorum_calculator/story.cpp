@@ -36,10 +36,10 @@ TEST_CASE("The Quorum Calculator's scene proves each step", "[quorum-calculator]
 
     finish_step("write");
     CHECK(model().store().missed().size() == 2);
-    check_scene_shows({texts::write_set, fill(texts::in_flight, {{"count", 2}})});
+    check_scene_shows({fill(texts::in_flight, {{"count", 2}})});
 
     finish_step("read", texts::guess_one);
-    CHECK_FALSE(model().overlap().empty());
+    CHECK(model().overlap().size() == 1);
     check_scene_shows(
         {checkout_shows(2), texts::callout_fresh, fill(texts::sum_above, {{"sum", 6}})});
 
@@ -54,9 +54,19 @@ TEST_CASE("The Quorum Calculator's scene proves each step", "[quorum-calculator]
 
     finish_step("your-turn");
     CHECK(model().quorum() == distributed::Quorum{7, 4, 4});
+    check_scene_shows({texts::write_quorum, texts::read_quorum});
     check_scene_shows({fill(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", 3}}),
                        fill(texts::can_lose, {{"fact", texts::read_tolerance}, {"count", 3}})});
   }
+}
+
+TEST_CASE("A link from 0.5.0, whose story made an ordinary read, is still in the story",
+          "[quorum-calculator][stories]") {
+  Session session{*find_sim("quorum-calculator"), 1};
+  play::finish_step(session, "write");
+  REQUIRE_FALSE(session.press("simulate-read"));
+  REQUIRE_FALSE(session.advance(5));
+  CHECK(session.model().story().results().size() == 2);
 }
 
 TEST_CASE("A sloppy quorum reads stale data after an outage, and a strict one fails the write",

@@ -198,6 +198,7 @@ TEST_CASE("After a stale read under an earlier W, the next step is a write",
   for (int i = 0; i < 20 && !model.hint().ending; ++i) {
     play::press_and_wait(model, "simulate-read", 5);
   }
-  CHECK_THAT(model.hint().news, HasSentence(texts::stale, {{"old", dollars(4)}}));
+  CHECK_THAT(model.hint().news,
+             HasSentence(texts::stale_earlier_w, {{"old", dollars(4)}, {"w", 1}}));
   CHECK(model.hint().control == "simulate-write");
 }
