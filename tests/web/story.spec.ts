@@ -4,6 +4,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { advance, button, followStory, FRAME, openHost, openSim, SIMS, state, storyAction, tab, tabTo, takeTurn, untilReady, widget } from './sim';
 import { complaints } from './site';
 import { fill } from '../sentence.mjs';
+import languages from '../../languages/languages.json';
 import glossary from '../../sims/glossary.json';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
@@ -77,6 +78,26 @@ for (const id of SIMS) {
       else expect((width * height) / (size.width * size.height)).toBeGreaterThanOrEqual(0.45);
     }
     expect(errors).toEqual([]);
+  });
+}
+
+for (const tag of Object.keys(languages).filter((tag) => tag !== 'en')) {
+  test(`every story fits a frame and a phone in ${tag}`, async ({ context }) => {
+    test.setTimeout(300_000);
+    // Following a story is mostly waiting, so several pages share the work.
+    const jobs = [FRAMED, PHONE].flatMap((size) => SIMS.map((id) => ({ size, id })));
+    const problems: string[] = [];
+    const work = async () => {
+      const page = await context.newPage();
+      for (let job = jobs.pop(); job; job = jobs.pop()) {
+        const { size, id } = job;
+        await page.setViewportSize(size);
+        await openSim(page, `?lang=${tag}`, `/sims/${id}/main.html`);
+        for (const problem of await problemsAlongStory(page)) problems.push(`${id} at ${size.width} px: ${problem}`);
+      }
+    };
+    await Promise.all([work(), work(), work(), work()]);
+    expect(problems).toEqual([]);
   });
 }
 
