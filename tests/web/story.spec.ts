@@ -82,7 +82,7 @@ for (const id of SIMS) {
 }
 
 for (const tag of Object.keys(languages).filter((tag) => tag !== 'en')) {
-  test(`every story fits a frame and a phone in ${tag}`, async ({ context }) => {
+  test(`every story fits a frame and a phone in ${tag}`, { tag: '@translated' }, async ({ context }) => {
     test.setTimeout(300_000);
     // Following a story is mostly waiting, so several pages share the work.
     const jobs = [FRAMED, PHONE].flatMap((size) => SIMS.map((id) => ({ size, id })));
