@@ -236,12 +236,24 @@ bool is_clear(const Canvas& canvas, const SpaceTime& view, const std::vector<Mes
   });
 }
 
+// Whether the event came just before a command at the same instant, as when a story's next step starts
+// right where the last one ended. Its name then goes on the left, away from that command's name.
+bool precedes_command(const std::vector<Mark>& marks, std::size_t index) {
+  bool is_followed = false;
+  for (std::size_t i = 0; i < marks.size(); ++i) {
+    if (!marks[i].command || marks[i].at != marks[index].at) continue;
+    if (i < index) return false;
+    is_followed = true;
+  }
+  return is_followed;
+}
+
 // Draws the events that the sim has a short name for, newest first, wherever the name fits.
 void draw_lane_marks(const Canvas& canvas, const Session& session, const SpaceTime& view,
                      const std::vector<MessageLine>& lines) {
   const Record& record = session.timeline().record();
   const std::span<const Named> names = session.sim().moments;
-  std::vector<ImVec2> dots;
+  std::vector<ImVec2> left_dots, right_dots;  // by the side that their name is on
   for (std::size_t i = record.marks().size(); i-- > 0;) {
     const Mark& mark = record.marks()[i];
     if (mark.command || mark.at < view.time.from ||
@@ -252,7 +264,9 @@ void draw_lane_marks(const Canvas& canvas, const Session& session, const SpaceTi
                                    [&](const Named& named) { return mark.id == named.id; });
     if (!y || name == names.end()) continue;
     const ImVec2 at{view.time.x(mark.at), *y};
-    // Two names beside one dot would read as a single event.
+    const bool is_on_left = precedes_command(record.marks(), i);
+    std::vector<ImVec2>& dots = is_on_left ? left_dots : right_dots;
+    // Two names on one side of a dot would read as a single event.
     if (std::any_of(dots.begin(), dots.end(), [&](ImVec2 dot) {
           return std::hypot(dot.x - at.x, dot.y - at.y) < mark_radius;
         }))
@@ -260,8 +274,9 @@ void draw_lane_marks(const Canvas& canvas, const Session& session, const SpaceTi
     const float width = canvas.text_width(name->label, TextSize::small_strong);
     const float centred = std::min(at.x - width / 2, view.plot.right() - width - 1);
     const float above = at.y - mark_radius - label_height - 1, below = at.y + mark_radius + 1;
-    for (const ImVec2 corner :
-         {ImVec2{centred, above}, ImVec2{at.x + 6, above}, ImVec2{at.x + 6, below}}) {
+    const float beside = is_on_left ? at.x - 10 - width : at.x + 6;
+    for (const ImVec2 corner : {ImVec2{is_on_left ? beside : centred, above}, ImVec2{beside, above},
+                                ImVec2{beside, below}}) {
       const Box label{corner.x, corner.y, width, label_height};
       if (!is_clear(canvas, view, lines, label)) continue;
       const Hue& hue = hue_of(canvas.theme(), mark.kind);
@@ -299,6 +314,11 @@ std::vector<MessageLine> draw_commands(const Canvas& canvas, const Session& sess
         mark.at > std::min(view.time.to, session.timeline().now()))
       continue;
     if (is_crash_toggle(mark, lanes)) continue;
+    // Only one name fits per instant, and a button explains the messages better than a setting does.
+    const auto is_press_then = [&](const Mark& other) {
+      return other.command && !other.value && other.at == mark.at;
+    };
+    if (mark.value && std::any_of(marks.begin(), marks.end(), is_press_then)) continue;
     const float x = view.time.x(mark.at), width = canvas.text_width(mark.words, TextSize::small);
     const Box label{std::min(x - 2, view.plot.right() - width), view.commands_y - label_height / 2,
                     width, label_height};

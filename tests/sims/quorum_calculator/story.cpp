@@ -2,10 +2,12 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../stage/draw/paper.hpp"
 #include "../story_walk.hpp"
 #include "quorum_calculator/model.hpp"
 #include "quorum_calculator/sloppy_quorum.hpp"
 #include "quorum_calculator/texts.hpp"
+#include "stage/scene/space_time.hpp"
 
 using namespace microsims;
 namespace texts = quorum_calculator_texts;
@@ -58,6 +60,22 @@ TEST_CASE("The Quorum Calculator's scene proves each step", "[quorum-calculator]
     check_scene_shows({fill(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", 3}}),
                        fill(texts::can_lose, {{"fact", texts::read_tolerance}, {"count", 3}})});
   }
+}
+
+TEST_CASE("In the Messages tab, a step's outcome is named left of the next step's command",
+          "[quorum-calculator][stories]") {
+  Session session{*find_sim("quorum-calculator"), 1};
+  for (const char* step : {"write", "read", "shrink"}) play::finish_step(session, step);
+  Paper paper{900, 500};
+  Canvas canvas = paper.canvas();
+  draw_space_time(canvas, session, {0, 0, 900, 500});
+  const auto box_of = [&](Text words) {
+    const auto& areas = canvas.occupied_areas();
+    const auto area = std::ranges::find(areas, words.view(), &Canvas::OccupiedArea::words);
+    REQUIRE(area != areas.end());
+    return area->box;
+  };
+  CHECK(box_of(texts::moment_fresh).right() <= box_of(texts::simulate_stale_read).x);
 }
 
 TEST_CASE("A link from 0.5.0, whose story made an ordinary read, is still in the story",
