@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "order/stable_sort.hpp"
+
 namespace microsims {
 
 using distributed::Trip;
@@ -91,13 +93,9 @@ void Store::read(int needed) {
 
 void Store::read_oldest(int needed) {
   std::vector<int> nodes = live();
-  const auto is_older = [this](int a, int b) { return version(a) < version(b); };
-  std::vector<int> oldest;
-  for (int i = 0; i < needed; ++i) {
-    oldest.push_back(*std::min_element(nodes.rbegin(), nodes.rend(), is_older));
-    std::erase(nodes, oldest.back());
-  }
-  send_read(client_.trips(oldest, now()));
+  std::reverse(nodes.begin(), nodes.end());
+  distributed::stable_sort(nodes, [this](int a, int b) { return version(a) < version(b); });
+  send_read(client_.trips({nodes.begin(), nodes.begin() + needed}, now()));
 }
 
 void Store::read_past(int needed) {
