@@ -7,6 +7,7 @@
 #include "quorum_calculator/model.hpp"
 #include "quorum_calculator/sloppy_quorum.hpp"
 #include "quorum_calculator/texts.hpp"
+#include "stage/diagrams/kit/sizes.hpp"
 #include "stage/scene/space_time.hpp"
 
 using namespace microsims;
@@ -39,6 +40,10 @@ TEST_CASE("The Quorum Calculator's scene proves each step", "[quorum-calculator]
     finish_step("write");
     CHECK(model().store().missed().size() == 2);
     check_scene_shows({fill(texts::in_flight, {{"count", 2}})});
+    for (const ImVec2 size : play::scene_sizes) {
+      const bool is_phone = kit::Sizes{{0, 0, size.x, size.y}}.is_phone();
+      CHECK(play::scene_shows(session, texts::write_set, size) == !is_phone);
+    }
 
     finish_step("read", texts::guess_one);
     CHECK(model().overlap().size() == 1);
