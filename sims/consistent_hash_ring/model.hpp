@@ -48,7 +48,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
     Milliseconds departs = 0ms, lands = 0ms;  // on clock(); both 0 if the key stays
 
     /// Whether it moves because of a join or a removal, as opposed to a rebuilt ring.
-    bool migrates() const { return lands.count() > 0; }
+    bool migrates() const { return lands.count() > 0; }  // -Oz makes `0ms` a function call
     /// How far clockwise its owner is.
     Point distance() const { return token - point; }
   };

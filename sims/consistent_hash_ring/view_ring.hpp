@@ -32,7 +32,7 @@ void draw_key_chip(const Canvas& canvas, ImVec2 centre, std::string_view label, 
 distributed::NodeId hot_spot_of(const ConsistentHashRing& model);
 
 /// The direction of each key from the center of the ring. The view keeps these between frames,
-/// because 10,000 sines and cosines would take a fifth of each frame.
+/// because 10,000 sines and cosines would take a sixth of each frame.
 class KeyDirections {
  public:
   /// A unit vector toward `point`, which is the hash of the key with this index.
