@@ -129,19 +129,18 @@ export class Lab {
    */
   start(program, options) {
     if (this.#isOver) throw new Error('the lab is over');
+    // The shell reports its own id to the janitor, because the lab could be killed before it gets to do so.
     // The janitor ends programs with SIGQUIT, which would otherwise leave core dumps.
-    const shell = ['-c', 'ulimit -c 0; exec "$@" 2>&1', 'sh', this.programs.path(program), ...options];
-    const child = spawn('/bin/sh', shell, {
+    const script = 'echo "+$$" >&3 && ulimit -c 0 && exec "$@" 2>&1 3>&-';
+    const child = spawn('/bin/sh', ['-c', script, 'sh', this.programs.path(program), ...options], {
       cwd: this.folder,
       env: this.programs.environment,
       detached: true,
+      stdio: ['pipe', 'pipe', 'pipe', this.#janitor.stdin],
       ...ACCOUNT,
     });
-    const tellJanitor = (/** @type {string} */ sign) =>
-      this.#isOver || this.#janitor.stdin.write(`${sign}${child.pid}\n`);
-    if (child.pid) tellJanitor('+');
-    child.on('exit', () => tellJanitor('-'));
-    return new Process(child);
+    child.on('exit', () => this.#isOver || this.#janitor.stdin.write(`-${child.pid}\n`));
+    return new Process(/** @type {import('node:child_process').ChildProcessWithoutNullStreams} */ (child));
   }
 
   /**
@@ -163,7 +162,7 @@ export class Lab {
   /** Ends all processes and deletes the folder. */
   async cleanUp() {
     this.#isOver = true;
-    this.#janitor.stdin.end();
+    this.#janitor.stdin.destroy(); // end() would also shut out a shell that has yet to report
     if (this.#janitor.exitCode === null) await once(this.#janitor, 'exit');
     rmSync(this.folder, { recursive: true, force: true });
   }

@@ -117,6 +117,16 @@ for (const signal of /** @type {const} */ (['SIGINT', 'SIGKILL'])) {
   });
 }
 
+test('a lab that is killed just as it starts a program leaves nothing behind', async (context) => {
+  const run = start(context, ['tools/lab', 'coordination-service'], {
+    NODE_OPTIONS: '--import ./tests/labs/kill-on-spawn.mjs',
+    KILL_ON_SPAWN: '--ttl=3', // etcdctl lock, which never ends by itself
+  });
+  await run.status;
+  assert.equal(run.child.signalCode, 'SIGKILL', run.output);
+  assert.deepEqual(run.leftovers(), []);
+});
+
 test('a claim that the server contradicts fails the lab, which still cleans up', async (context) => {
   const copy = scratchFolder(context);
   cpSync('labs', `${copy}/labs`, { recursive: true });
