@@ -1,6 +1,6 @@
 // The sim in somebody else's page.
 
-import { expect, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { FRAME, frames, middleOf, openHost, openSim, pixels, settle, state } from './sim';
 import { show } from './site';
 
@@ -12,7 +12,8 @@ test('the page that embeds a sim keeps its focus and its place on load', async (
   expect(await page.evaluate(() => scrollY)).toBe(0);
 });
 
-test('a sim below the fold waits for the ones in view, and then starts without being scrolled to', async ({ page }) => {
+/** Opens a book with one sim in view and one below the fold, and stops the clock while the second one waits. */
+async function openBookWithWaitingSim(page: Page): Promise<() => Promise<boolean[]>> {
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
   // The host has the sims' own origin, as in a book.
@@ -22,7 +23,18 @@ test('a sim below the fold waits for the ones in view, and then starts without b
   await expect.poll(isReady).toEqual([true, false]);
   await page.waitForLoadState('networkidle');
   expect(await isReady()).toEqual([true, false]);
+  return isReady;
+}
+
+test('a sim below the fold waits for the ones in view, and then starts without being scrolled to', async ({ page }) => {
+  const isReady = await openBookWithWaitingSim(page);
   await page.clock.resume();
+  await expect.poll(isReady).toEqual([true, true]);
+});
+
+test('a sim below the fold stops waiting when it is scrolled into view', async ({ page }) => {
+  const isReady = await openBookWithWaitingSim(page);
+  await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
   await expect.poll(isReady).toEqual([true, true]);
 });
 
