@@ -23,8 +23,9 @@ struct Layout {
   Box cards[columns];
   kit::Node nodes[columns];
   float floor = 0;  // the lowest point of the link between Nodes 1 and 3
+  bool is_phone;
 
-  Layout(const Box& stage, const kit::Sizes& sizes) {
+  Layout(const Box& stage, const kit::Sizes& sizes) : is_phone(sizes.is_phone()) {
     const Box field = stage.middle(920, sizes.margin());
     const float pitch = (field.width + (sizes.is_phone() ? 6.f : 0.f)) / columns;
     const float width =
@@ -262,7 +263,9 @@ void draw_traffic(Canvas& canvas, const Layout& layout, const ConsistencyLevels&
   for (const StoreCall& call : model.store().calls()) {
     if (call.kind != Operation::write || !model.store().is_held_back(call.write)) continue;
     for (NodeId to = 0; to < columns; ++to) {
-      if (to == call.node) continue;
+      // On a phone, the link between Nodes 2 and 3 is so short that the write would hide its cut.
+      const bool hides_cut = layout.is_phone && model.cut() && call.node != 0 && to != 0;
+      if (to == call.node || hides_cut) continue;
       kit::draw_traveling_pill(canvas, layout.node_link(call.node, to), 0,
                                {.text = call.key == 0 ? t::message_post : t::message_reply,
                                 .hue = canvas.theme().orange,
