@@ -129,7 +129,7 @@ export class Lab {
    */
   start(program, options) {
     if (this.#isOver) throw new Error('the lab is over');
-    // The shell reports its own id to the janitor, because the lab could be killed before it gets to do so.
+    // The shell sends its own PID to the janitor, because the lab could be killed as soon as spawn() returns.
     // The janitor ends programs with SIGQUIT, which would otherwise leave core dumps.
     const script = 'echo "+$$" >&3 && ulimit -c 0 && exec "$@" 2>&1 3>&-';
     const child = spawn('/bin/sh', ['-c', script, 'sh', this.programs.path(program), ...options], {
