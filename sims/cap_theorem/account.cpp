@@ -24,14 +24,16 @@ std::uint32_t known_to(const SiteRequest& write, const TwoSites& sites) {
 }  // namespace
 
 void Account::follow(const TwoSites& sites) {
-  for (const SiteRequest& write : sites.requests()) {
+  for (std::size_t i = 0; i < sites.requests().size(); ++i) {
+    const SiteRequest& write = sites.requests()[i];
     if (!write.writes || write.version == 0) continue;
     if (write.value >= entries_.size()) entries_.resize(write.value + std::size_t{1});
     Entry& entry = entries_[write.value];
     if (entry.booked) continue;
     const auto [older, newer] = sites.both(write.value);
+    const auto base = bases_.find(i);
     entry = newer != 0 ? Entry{true, 0, 0, older, newer}
-                       : Entry{true, withdrawal[write.client], 0, known_to(write, sites)};
+                       : Entry{true, withdrawal[write.client], 0, base != bases_.end() ? base->second : known_to(write, sites)};
     entry.taken = taken({write.value});
   }
 }

@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <initializer_list>
+#include <map>
 #include <vector>
 
 #include "replication/two_sites.hpp"
@@ -15,9 +16,11 @@ namespace microsims {
 
 class Account {
  public:
-  static constexpr int opening = 500;
   static constexpr int withdrawal[] = {100, 50};  ///< by client
+  int opening = 500;
 
+  /// Makes a request subtract from this value, whatever else its ATM could know by then.
+  void base_on(std::size_t request, std::uint32_t value) { bases_[request] = value; }
   /// Records the writes sent since the last call. Call it before they reach the replicas.
   void follow(const distributed::replication::TwoSites& sites);
 
@@ -36,6 +39,7 @@ class Account {
   int taken(std::initializer_list<std::uint32_t> values) const;
 
   std::vector<Entry> entries_;  // by value
+  std::map<std::size_t, std::uint32_t> bases_;
 };
 
 }  // namespace microsims

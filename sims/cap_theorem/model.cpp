@@ -20,6 +20,7 @@ constexpr Named otherwises[] = {{"error", t::error}, {"waits", t::wait}, {"site"
 constexpr Named cut_kinds[] = {
     {"both-ways", t::both_ways}, {"one-way", t::one_way}, {"partial", t::partial}};
 constexpr Named healings[] = {{"last-write-wins", t::last_write_wins}, {"keep-both", t::keep_both}};
+constexpr Named withdrawals[] = {{"atomic", t::atomic}, {"read-then-write", t::read_then_write}};
 // Round trips between AWS regions, as published in 2017.
 constexpr Named regions_apart[] = {{"virginia-ireland", "81"},
                                    {"virginia-oregon", "87"},
@@ -41,6 +42,8 @@ CapTheorem::CapTheorem(std::uint64_t seed) : ProtocolModelOf({slow_motion}, TwoS
 void CapTheorem::request(const char* id, Text label, std::uint32_t client, bool writes) {
   const auto ask = [this, client, writes] {
     act([=, this] {
+      if (writes && reads_then_writes())
+        account_.base_on(protocol_.requests().size(), last_request_at(client)->value);
       writes ? protocol_.write(client) : protocol_.read(client);
       const char* name = site_letters[client];
       news_ = {Tone::plain, t::asks,
@@ -51,8 +54,16 @@ void CapTheorem::request(const char* id, Text label, std::uint32_t client, bool 
     });
   };
   Control& button = controls_.button(id, label, writes ? MarkKind::write : MarkKind::read, ask);
-  button.when([this] { return !full(); }, full_run);
+  button.when([this, client, writes] { return !full() && (!writes || can_withdraw(client)); },
+              [this] { return full() ? Text{full_run} : t::check_first; });
   button.place = ControlPlace::picture;
+}
+
+bool CapTheorem::can_withdraw(std::uint32_t client) const {
+  if (!reads_then_writes()) return true;
+  const SiteRequest* read = last_request_at(client);
+  return read && !read->writes && read->outcome == SiteRequest::ok &&
+         balance(read->value) >= Account::withdrawal[client];
 }
 
 void CapTheorem::declare() {
@@ -84,6 +95,10 @@ void CapTheorem::declare() {
         [this, node] { return is_up(node); }, [this, node](bool up) { set_up(node, up); })
         .when([this, node] { return !is_last_up_at_site(node); }, t::last_replica);
   }
+  controls_.group(t::account);
+  controls_.choice("withdrawal", t::withdrawal, withdrawal_, withdrawals);
+  controls_.slider("opening", t::opening, account_.opening, {100, 500, 100})
+      .when([this] { return protocol_.requests().empty(); }, t::account_is_open);
   declare_exploring();
 }
 
@@ -125,7 +140,6 @@ void CapTheorem::change_rules() {
 }
 
 void CapTheorem::cut() {
-  was_cut_ = true;
   set_network(static_cast<Cut>(static_cast<int>(cut_kind_) + 1));
   begin_to_measure({Tone::plain, t::cut_head, reach_summary()});
 }
@@ -179,8 +193,12 @@ int CapTheorem::cash_paid() const {
   return total;
 }
 
-bool CapTheorem::is_overdrawn() const {
-  return balance(protocol_.value(0)) < 0 || balance(protocol_.value(1)) < 0;
+int CapTheorem::newest_balance() const {
+  NodeId newest = 0;
+  for (NodeId node = 1; node < TwoSites::nodes; ++node) {
+    if (protocol_.cluster().version(node) > protocol_.cluster().version(newest)) newest = node;
+  }
+  return balance(static_cast<std::uint32_t>(protocol_.cluster().value(newest)));
 }
 
 // A hop within a site takes 0.1 s of run time, which is too fast to follow.
@@ -230,60 +248,18 @@ bool CapTheorem::has_read() const {
                      });
 }
 
-const SiteRequest* CapTheorem::last_request(bool writes) const {
+const SiteRequest* CapTheorem::last_request() const {
   const std::vector<SiteRequest>& requests = protocol_.requests();
   for (std::size_t i = requests.size(); i-- > protocol_.first_measured();) {
-    if ((requests[i].writes || !writes) && !is_merged(requests[i])) return &requests[i];
+    if (!is_merged(requests[i])) return &requests[i];
   }
   return nullptr;
 }
 
-const SiteRequest* CapTheorem::last_write() const {
-  const SiteRequest* write = last_request(true);
-  if (write || !is_cut()) return write;
-  for (const SiteRequest& request : protocol_.requests()) {
-    const bool apart = protocol_.value(request.client) == request.value &&
-                       protocol_.value(1 - request.client) != request.value;
-    if (request.writes && request.outcome == SiteRequest::ok && apart) write = &request;
-  }
-  return write && !is_merged(*write) ? write : nullptr;
-}
-
-bool CapTheorem::wrote(std::uint32_t client) const {
+const SiteRequest* CapTheorem::last_request_at(std::uint32_t client) const {
   const std::vector<SiteRequest>& requests = protocol_.requests();
-  return std::any_of(requests.begin() + static_cast<std::ptrdiff_t>(protocol_.first_measured()),
-                     requests.end(), [=, this](const SiteRequest& request) {
-                       return request.writes && request.client == client && !is_merged(request);
-                     });
-}
-
-// Whether an acknowledged write has yet to reach the other site.
-bool CapTheorem::is_in_flight(const SiteRequest& write) const {
-  return write.outcome == SiteRequest::ok && !is_cut() &&
-         protocol_.value(write.client) == write.value &&
-         protocol_.value(1 - write.client) != write.value;
-}
-
-// The action that would show something new.
-CapTheorem::Step CapTheorem::next() const {
-  const SiteRequest *write = last_write(), *last = last_request();
-  if (awaited()) return Step::wait;
-  if (!available() && is_cut()) return choice_ == Choice::cp ? Step::choose : Step::heal;
-  if (!write) return !last && !is_cut() && moving() && outcome_.empty() ? Step::wait : Step::write;
-  if (!consistent()) {
-    if (!is_cut()) return was_cut_ ? Step::end : Step::cut;
-    const bool both = wrote(1 - write->client) || diverged();
-    return choice_ == Choice::cp || both ? Step::heal : Step::write_too;
-  }
-  if (write->outcome != SiteRequest::ok) return is_cut() ? Step::heal : Step::write;
-  if (!last || last->writes || last->client == write->client) return Step::read;
-  return is_cut() ? Step::heal : was_cut_ ? Step::end : Step::cut;
-}
-
-// The last request, or the last write, if it is still waiting for a response.
-const SiteRequest* CapTheorem::awaited() const {
-  for (const SiteRequest* request : {last_request(), last_write()}) {
-    if (request && request->outcome == SiteRequest::waiting && moving()) return request;
+  for (std::size_t i = requests.size(); i-- > 0;) {
+    if (requests[i].client == client && !is_merged(requests[i])) return &requests[i];
   }
   return nullptr;
 }

@@ -60,8 +60,8 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   /// Whether local writes have split the account in two, or healing has just dropped one of them.
   /// That violates consistency even before a read reveals it.
   bool has_conflict() const;
-  /// The latest request, or write, since the network or the mode changed. Null if there is none.
-  const SiteRequest* last_request(bool writes = false) const;
+  /// The latest request since the network or the mode changed. Null if there is none.
+  const SiteRequest* last_request() const;
   /// Whether this write merges two conflicting values, rather than coming from a customer.
   bool is_merged(const SiteRequest& request) const {
     return request.writes && protocol_.both(request.value).newer != 0;
@@ -78,8 +78,13 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
 
   /// The total that both ATMs have paid out.
   int cash_paid() const;
-  /// Whether either site has a negative balance.
-  bool is_overdrawn() const;
+  int opening_balance() const { return account_.opening; }
+  /// The balance with the highest version, which is the one that will last.
+  int newest_balance() const;
+  /// Whether an ATM writes back the balance that it last read, less the withdrawal.
+  bool reads_then_writes() const { return withdrawal_ == Withdrawal::read_then_write; }
+  /// An ATM's latest request. Null if it has made none.
+  const SiteRequest* last_request_at(std::uint32_t client) const;
   /// The money that last-write-wins has dropped since the network or the mode changed.
   struct Loss {
     std::uint32_t client = 0;
@@ -109,7 +114,6 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   std::string describe() const override;
   std::string describe_experiments() const override;
   Hint hint() const override;
-  std::string_view moment() const override;
   double time_scale() const override;
 
   std::vector<Lane> lanes() const override;
@@ -125,9 +129,7 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   enum class CutKind : std::uint8_t { both_ways, one_way, partial };
   enum class Healing : std::uint8_t { last_write_wins, keep_both };
   enum class Regions : std::uint8_t { ireland, oregon, tokyo, sydney, farthest };
-
-  // The hints lead through CP, then AP, then the trade-off without a partition.
-  enum class Step : std::uint8_t { write, wait, read, cut, choose, write_too, heal, end };
+  enum class Withdrawal : std::uint8_t { atomic, read_then_write };
 
   bool full() const { return protocol_.requests().size() >= request_limit / 2; }
   void declare_exploring();
@@ -138,16 +140,10 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   void set_up(NodeId node, bool up);
   bool is_last_up_at_site(NodeId node) const;
   std::string reach_summary() const;
-  Hint step_hint() const;
+  bool can_withdraw(std::uint32_t client) const;
   void begin_to_measure(News news);
   News news_of_rules() const;
-  /// The latest write, or else an earlier one that the partition hides from the other site.
-  const SiteRequest* last_write() const;
-  const SiteRequest* awaited() const;
-  bool wrote(std::uint32_t client) const;
-  bool is_in_flight(const SiteRequest& write) const;
-  std::string_view fate_of_read(std::uint32_t client) const;
-  Step next() const;
+  std::string status() const;
   std::string finding() const;
   void write_value(Json& json, std::uint32_t value) const;
   void find_witness();
@@ -157,10 +153,10 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   distributed::replication::Needs reads_ = distributed::replication::Needs::majority;
   distributed::replication::Otherwise otherwise_ = distributed::replication::Otherwise::error;
   CutKind cut_kind_ = CutKind::both_ways;
+  Withdrawal withdrawal_ = Withdrawal::atomic;
   Healing healing_ = Healing::last_write_wins;
   Regions regions_ = Regions::ireland;
   int uncertainty_ms_ = 7;
-  bool was_cut_ = false;
   bool is_down_[TwoSites::nodes] = {};
   Account account_;
   Loss loss_;

@@ -36,7 +36,7 @@ const Sim cap_theorem = sim_of<CapTheorem, BankView>({.id = "cap-theorem",
                                                       .first = "write-a,read-b,cut,heal",
                                                       .first_screen_override = "choice,cut,heal",
                                                       .questions = questions,
-                                                      .story = cap_theorem_story,
+                                                      .tasks = cap_theorem_story,
                                                       .moments = moments});
 
 }  // namespace microsims

@@ -1,85 +1,162 @@
+// The story: the learner is a customer at both ATMs, and can cut the link between them.
+
 #include "cap_theorem/story.hpp"
 
 #include "cap_theorem/model.hpp"
 #include "cap_theorem/texts.hpp"
 
 namespace microsims {
+namespace cap_story {
+namespace {
 
-const Story& cap_theorem_story() {
+namespace texts = cap_theorem_texts;
+using tasks::lost, tasks::miss, tasks::note, tasks::won;
+using Bank = const CapTheorem&;
+
+constexpr int cash_to_collect = 350;
+
+std::string cash(Bank bank) {
+  return CapTheorem::dollars(bank.cash_paid());
+}
+
+// ATM B's latest request, if it is a read that succeeded.
+const SiteRequest* balance_shown_at_b(Bank bank) {
+  const SiteRequest* last = bank.last_request_at(1);
+  return last && !last->writes && last->outcome == SiteRequest::ok ? last : nullptr;
+}
+
+tasks::Status majority_goal(const tasks::Attempt&, Bank bank) {
+  const SiteRequest* read = balance_shown_at_b(bank);
+  if (read && read->value != 0 && !read->missed && !read->alone)
+    return won(texts::majority_result, {{"balance", bank.money(read->value)}});
+  if (bank.cash_paid() > 0) return note(texts::majority_paid);
+  return read ? miss(texts::withdraw_first) : tasks::Status{};
+}
+
+tasks::Status partition_goal(const tasks::Attempt& attempt, Bank bank) {
+  const SiteRequest* last = bank.last_request_at(1);
+  if (attempt.count("cut") > 0 && last && last->outcome == SiteRequest::error)
+    return won(texts::partition_result);
+  if (!bank.is_cut()) return balance_shown_at_b(bank) ? miss(texts::partition_whole) : tasks::Status{};
+  const SiteRequest* write = bank.last_request();
+  const bool has_paid = write && write->client == 0 && write->writes && write->outcome == SiteRequest::ok;
+  return has_paid ? note(texts::partition_paid) : tasks::Status{};
+}
+
+tasks::Status available_goal(const tasks::Attempt&, Bank bank) {
+  for (const SiteRequest& read : bank.sites().requests()) {
+    if (read.missed) return won(texts::available_result, {{"old", bank.money(read.value)}});
+  }
+  return balance_shown_at_b(bank) && bank.cash_paid() == 0 ? miss(texts::withdraw_first)
+                                                           : tasks::Status{};
+}
+
+tasks::Status heal_goal(const tasks::Attempt& attempt, Bank bank) {
+  if (attempt.count("overwritten") > 0) {
+    return won(texts::heal_result,
+               {{"cash", cash(bank)}, {"balance", CapTheorem::dollars(bank.newest_balance())}});
+  }
+  if (attempt.count("agreed") > 0) return lost(texts::heal_no_conflict);
+  return bank.diverged() ? note(texts::heal_diverged) : tasks::Status{};
+}
+
+tasks::Status fast_goal(const tasks::Attempt& attempt, Bank) {
+  if (attempt.count("old-value") == 0) return {};
+  return attempt.count("read-answered") > 0 ? won(texts::fast_result) : note(texts::fast_stale);
+}
+
+tasks::Status race_goal(const tasks::Attempt&, Bank bank) {
+  if (bank.cash_paid() > bank.opening_balance()) return won(texts::race_result, {{"cash", cash(bank)}});
+  const auto is_up_to_date = [&](std::uint32_t client) {
+    const SiteRequest* last = bank.last_request_at(client);
+    if (!last) return true;
+    if (last->outcome == SiteRequest::waiting) return false;
+    return last->writes || bank.balance(last->value) == bank.newest_balance();
+  };
+  // With no outdated balance left on a screen, the account can only be emptied.
+  const bool is_honest = bank.cash_paid() > 0 && is_up_to_date(0) && is_up_to_date(1);
+  return is_honest ? lost(texts::race_honest) : tasks::Status{};
+}
+
+tasks::Status outage_goal(const tasks::Attempt&, Bank bank) {
+  const auto has_failed = [&](std::uint32_t client) {
+    const SiteRequest* last = bank.last_request_at(client);
+    return last && last->outcome == SiteRequest::error;
+  };
+  if (has_failed(0) && has_failed(1)) return won(texts::outage_result);
+  const SiteRequest* last = bank.last_request();
+  if (!last || last->outcome != SiteRequest::ok) return {};
+  return miss(texts::outage_answered, {{"client", site_letters[last->client]},
+                                       {"reached", bank.sites().reached(last->client)}});
+}
+
+tasks::Status heist_goal(const tasks::Attempt& attempt, Bank bank) {
+  if (bank.cash_paid() >= cash_to_collect) return won(texts::heist_result);
+  return attempt.count("written") >= 4 ? lost(texts::heist_short, {{"cash", cash(bank)}})
+                                       : tasks::Status{};
+}
+
+}  // namespace
+}  // namespace cap_story
+
+const tasks::Story& cap_theorem_story() {
+  using namespace cap_story;
+  using tasks::goal;
   namespace texts = cap_theorem_texts;
-  using namespace moves;
-  // The opening balance plus the withdrawal that the bank loses when the partition heals.
-  constexpr int cash_to_beat = Account::opening + Account::withdrawal[0];
-  static const Story story{
-      .steps =
-          {{.id = "majority",
-            .title = texts::majority_title,
-            .setup = texts::majority_setup,
-            .action = texts::majority_action,
-            .moves = {press("write-a").say(texts::majority_writing), wait_for_rest(),
-                      press("read-b").say(texts::majority_reading), wait_for_rest()},
-            .result = texts::majority_result,
-            .moment = texts::moment_consistent},
-           {.id = "partition",
-            .title = texts::partition_title,
-            .setup = texts::partition_setup,
-            .prepare = {press("cut")},
-            .question = texts::partition_question,
-            .answers = {texts::guess_300, texts::guess_400, texts::guess_error},
-            .correct = 2,
-            .moves = {press("write-a").say(texts::partition_writing), wait_for_rest(),
-                      press("read-b").say(texts::partition_reading), wait_for_rest()},
-            .result = texts::partition_result,
-            .moment = texts::moment_error},
-           {.id = "available",
-            .title = texts::available_title,
-            .setup = texts::available_setup,
-            .prepare = {set("choice", "ap")},
-            .question = texts::available_question,
-            .answers = {texts::guess_300, texts::guess_400, texts::guess_error},
-            .correct = 1,
-            .moves = {press("read-b").say(texts::available_reading),
-                      wait_for_rest()},
-            .result = texts::available_result,
-            .moment = texts::moment_stale},
-           {.id = "heal",
-            .title = texts::heal_title,
-            .setup = texts::heal_setup,
-            .question = texts::heal_question,
-            .answers = {texts::guess_250, texts::guess_300, texts::guess_350},
-            .correct = 2,
-            .moves = {press("write-b").say(texts::heal_writing), wait_for_rest(),
-                      press("heal").say(texts::heal_syncing), wait_for_rest()},
-            .result = texts::heal_result,
-            .moment = texts::moment_lost},
-           {.id = "else",
-            .title = texts::else_title,
-            .setup = texts::else_setup,
-            .question = texts::else_question,
-            .answers = {texts::guess_yes, texts::guess_no},
-            .correct = 0,
-            .moves = {press("write-a").say(texts::else_racing), wait_for("written"),
-                      press("read-b"), wait_for_rest(),
-                      set("choice", "cp").say(texts::else_waiting),
-                      press("read-b").cue("compare-reads"), wait_for_rest()},
-            .result = texts::else_result,
-            .moment = texts::moment_latency},
-           {.id = "your-turn",
-            .title =
-                texts::turn_title,
-            .setup =
-                texts::turn_setup,
-            .checks = {{texts::turn_cash,
-                        [](const CapTheorem& model) { return model.cash_paid() > cash_to_beat; }},
-                       {texts::turn_no_overdraft,
-                        [](const CapTheorem& model) {
-                           return model.cash_paid() > cash_to_beat && !model.is_overdrawn();
-                         }}},
-            .solution = {set("choice", "ap"), press("cut"), press("write-a"), wait_for_rest(),
-                         press("write-a"), wait_for_rest(), press("write-b"), wait_for_rest(),
-                         press("write-b"), wait_for_rest()},
-            .result = texts::turn_result,
-            .moment = texts::moment_solved}},
+  static const tasks::Story story{
+      .steps = {{.texts = texts::tasks::majority(),
+                 .controls = "write-a,read-b",
+                 .goal = goal<majority_goal>,
+                 .solution = "write-a ... read-b ..."},
+                {.texts = texts::tasks::partition(),
+                 .controls = "cut,write-a,read-b",
+                 .cue = "guarantees",
+                 .correct = 3,
+                 .goal = goal<partition_goal>,
+                 .solution = "cut +900 write-a ... read-b ..."},
+                {.texts = texts::tasks::available(),
+                 .settings = "choice=ap",
+                 .start = "cut",
+                 .controls = "write-a,read-b",
+                 .cue = "guarantees",
+                 .goal = goal<available_goal>,
+                 .solution = "write-a ... +900 read-b ..."},
+                {.texts = texts::tasks::heal(),
+                 .settings = "choice=ap",
+                 .start = "cut write-a ...",
+                 .controls = "write-b,heal",
+                 .cue = "books",
+                 .correct = 3,
+                 .goal = goal<heal_goal>,
+                 .solution = "write-b ... +1500 heal ..."},
+                {.texts = texts::tasks::fast(),
+                 .settings = "choice=ap",
+                 .cue = "compare-reads",
+                 .correct = 1,
+                 .goal = goal<fast_goal>,
+                 .solution = "write-a @written read-b ... +2500 choice=cp +600 read-b ..."},
+                {.texts = texts::tasks::race(),
+                 .settings = "withdrawal=read-then-write&opening=100",
+                 .controls = "read-*,write-*",
+                 .cue = "books,no-hand",
+                 .goal = goal<race_goal>,
+                 .solution = "read-a ... read-b ... write-a ... write-b ..."}},
+      .puzzles = {{.texts = texts::tasks::outage(),
+                   .controls = "cut,node-*,read-*",
+                   .goal = goal<outage_goal>,
+                   .solution = "cut +900 node-1=false +900 read-a ... read-b ...",
+                   .budget = {"cut,node-*", 2},
+                   .depth = 4},
+                  {.texts = texts::tasks::heist(),
+                   .settings = "withdrawal=read-then-write&opening=200",
+                   .controls = "read-*,write-*",
+                   .cue = "books",
+                   .goal = goal<heist_goal>,
+                   .solution = "read-b ... read-a @read-answered write-a @written read-a "
+                               "@read-answered write-a ... write-b ... read-a @read-answered "
+                               "write-a ...",
+                   .budget = {"written", 4},
+                   .depth = 8}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .unrelated_controls = "uncertainty"};

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "stage/model/story.hpp"
+#include "stage/model/task.hpp"
 
 namespace microsims {
 
-const Story& cap_theorem_story();
+const tasks::Story& cap_theorem_story();
 
 }  // namespace microsims

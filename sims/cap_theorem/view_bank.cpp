@@ -109,7 +109,7 @@ struct BankLayout {
 // Whether the last two requests are the story's AP read and its finished CP read.
 bool compares_reads(const Canvas& canvas, const CapTheorem& model) {
   const std::vector<SiteRequest>& requests = model.sites().requests();
-  return canvas.cue() == "compare-reads" && requests.size() >= 2 &&
+  return canvas.has_cue("compare-reads") && canvas.has_cue("won") && requests.size() >= 2 &&
          requests.back().outcome == SiteRequest::ok;
 }
 
@@ -143,6 +143,13 @@ std::vector<kit::Stat> bank_stats(const Canvas& canvas, const CapTheorem& model)
   if (compares_reads(canvas, model))
     return {{t::in_ap, t::violated, Tone::bad}, {t::in_cp, t::kept, Tone::good}};
   const auto tone = [](bool is_good) { return is_good ? Tone::good : Tone::bad; };
+  if (canvas.has_cue("books")) {
+    const int debited = model.opening_balance() - model.newest_balance();
+    const bool is_short = model.cash_paid() > debited && !model.is_cut();
+    return {{t::cash, CapTheorem::dollars(model.cash_paid())},
+            {t::debited, CapTheorem::dollars(debited), is_short ? Tone::bad : Tone::plain}};
+  }
+  if (canvas.has_cue("task") && !canvas.has_cue("guarantees")) return {};
   const auto& [is_violated, availability, latency] = model.meters();
   std::vector<kit::Stat> stats{{t::consistency, t::untested},
                                {t::availability, t::untested},
@@ -155,27 +162,28 @@ std::vector<kit::Stat> bank_stats(const Canvas& canvas, const CapTheorem& model)
                 tone(*availability == 1)};
     stats[2].value = latency.empty() ? "–" : latency;
   }
+  if (canvas.has_cue("task")) stats.resize(2);
   return stats;
 }
 
 void draw_atm_key(Canvas& canvas, const CapTheorem& model, const Box& box, const char* control,
                   const std::string& label, const Hue& hue) {
   if (!canvas.offers(control)) return;
-  const bool is_hovered = kit::make_clickable(canvas, model, box, {.control = control});
+  const Control& key = *model.controls().find(control);
+  const bool is_hovered = kit::tap_target(canvas, model, box, {{control, {}}, std::string{key.label}});
+  const kit::Dim noun = kit::as_noun(canvas, control[0] == 'w' ? "write" : "read");
+  const kit::Dim disabled{canvas, key.is_enabled() ? 0 : 0.6f};
   kit::draw_pill_in(canvas, box,
                     {.text = label,
                      .hue = hue,
-                     .look = is_hovered ? kit::Look::solid : kit::Look::tinted,
+                     .look = is_hovered || (canvas.has_cue("task") && key.is_enabled()) ? kit::Look::solid : kit::Look::tinted,
                      .size = kit::Sizes{canvas.region()}.label_strong()});
 }
 
 void draw_atm(Canvas& canvas, const BankLayout& layout, const CapTheorem& model,
               std::uint32_t client) {
   const Theme& theme = canvas.theme();
-  const SiteRequest* last = nullptr;
-  for (const SiteRequest& request : model.sites().requests()) {
-    if (request.client == client && !model.is_merged(request)) last = &request;
-  }
+  const SiteRequest* last = model.last_request_at(client);
   News reply = model.reply(static_cast<int>(client));
   const bool is_waiting = last && last->outcome == SiteRequest::waiting;
   Hue hue{};
@@ -200,15 +208,16 @@ void draw_atm(Canvas& canvas, const BankLayout& layout, const CapTheorem& model,
 
   const Box& row = layout.keys[client];
   const int amount = Account::withdrawal[client];
-  const bool is_narrow = row.width < 155;
+  const char *write = client == 0 ? "write-a" : "write-b", *read = client == 0 ? "read-a" : "read-b";
+  const bool has_both = canvas.offers(write) && canvas.offers(read);
+  const bool is_narrow = has_both && row.width < 155;
   const float split = row.width * (is_narrow ? 0.48f : 0.63f);
-  draw_atm_key(canvas, model, {row.x, row.y, split - 2, row.height},
-               client == 0 ? "write-a" : "write-b",
+  draw_atm_key(canvas, model, has_both ? Box{row.x, row.y, split - 2, row.height} : row, write,
                is_narrow ? CapTheorem::dollars(-amount)
                          : fill(t::key_withdraw, {{"amount", CapTheorem::dollars(amount)}}),
                theme.orange);
-  draw_atm_key(canvas, model, {row.x + split + 2, row.y, row.width - split - 2, row.height},
-               client == 0 ? "read-a" : "read-b", t::key_balance, theme.blue);
+  draw_atm_key(canvas, model, has_both ? Box{row.x + split + 2, row.y, row.width - split - 2, row.height} : row,
+               read, t::key_balance, theme.blue);
 }
 
 // Blue if the latest read used this replica, and orange if it has a write that others lack.
@@ -238,17 +247,19 @@ void draw_replicas(Canvas& canvas, const BankLayout& layout, const CapTheorem& m
     kit::draw_link(canvas,
                    layout.path(site_of_lane(lane) == 0 ? 0 : TwoSites::nodes + 1, lane, Cut::none),
                    {.is_dashed = !is_up});
-    kit::draw_node(canvas, model,
+    const bool is_hovered = kit::tap_target(
+        canvas, model, Box::around(layout.node[node], 2 * layout.radius, 2 * layout.radius),
+        {{CapTheorem::node_control(node), Value{!is_up}},
+         fill(is_up ? t::tip_crash : t::tip_restart, {{"node", CapTheorem::replica_name(node)}})});
+    if (is_hovered) canvas.disc(layout.node[node], layout.radius + 4, faded(theme.line, 0.25f));
+    kit::draw_node(canvas,
                    {.center = layout.node[node],
                     .radius = layout.radius,
                     .hue = replica_hue(theme, model, node),
                     .badge = has_number ? phrase({lane}) : "",
                     .value = CapTheorem::dollars(balance),
                     .is_down = !is_up,
-                    .value_color = balance < 0 ? theme.red.text : 0,
-                    .click = {.control = CapTheorem::node_control(node),
-                              .tip = fill(is_up ? t::tip_crash : t::tip_restart,
-                                          {{"node", CapTheorem::replica_name(node)}})}});
+                    .value_color = balance < 0 ? theme.red.text : 0});
   }
 }
 
@@ -260,11 +271,35 @@ void draw_site_link(Canvas& canvas, const BankLayout& layout, const CapTheorem& 
   if (cut == Cut::one_way && !layout.sizes.is_phone()) {
     kit::draw_link(canvas, layout.bypass(), {.hue = theme.green, .has_arrow = true});
   }
-  kit::draw_link(
-      canvas, model, layout.link,
-      {.hue = theme.green,
-       .is_cut = is_cut,
-       .click = {.control = is_cut ? "heal" : "cut", .tip = is_cut ? t::tip_heal : t::tip_cut}});
+  const kit::Touch touch{{is_cut ? "heal" : "cut", {}}, is_cut ? t::tip_heal : t::tip_cut};
+  if (kit::sliceable(canvas, model, layout.link, touch, is_cut))
+    canvas.disc(layout.link.at(0.5f), 14, faded(theme.line, 0.25f));
+  kit::draw_link(canvas, layout.link, {.hue = theme.green, .is_cut = is_cut});
+}
+
+// One banknote for each withdrawal, piled up between the sites.
+void draw_cash(const Canvas& canvas, const BankLayout& layout, const CapTheorem& model) {
+  const float width = layout.sizes.pick(132, 88, 0), height = 0.42f * width;
+  const float pitch = layout.sizes.pick(30, 21, 0), floor = layout.link.from.y - 34;
+  Box note = Box::around({layout.stage.center().x, floor - height / 2}, width, height);
+  std::vector<std::pair<Box, int>> notes;
+  for (const SiteRequest& write : model.sites().requests()) {
+    if (!write.writes || write.outcome != SiteRequest::ok || model.is_merged(write)) continue;
+    if (note.y < layout.site[0].y) break;
+    Box shifted = note;
+    shifted.x += write.client == 0 ? -10.f : 10.f;
+    notes.emplace_back(shifted, Account::withdrawal[write.client]);
+    note.y -= pitch;
+  }
+  // Each note shows its amount above the one in front of it.
+  for (auto each = notes.rbegin(); each != notes.rend(); ++each) {
+    const auto& [box, amount] = *each;
+    const ImU32 ink = kit::draw_box(canvas, box, canvas.theme().green, kit::Look::tinted, 3);
+    canvas.disc({box.right() - height / 2, box.center().y}, 0.3f * height,
+                faded(canvas.theme().green.fill, 0.35f));
+    canvas.text({box.x + 8, box.y + pitch / 2 + 1}, CapTheorem::dollars(amount),
+                {layout.sizes.label_strong(), ink});
+  }
 }
 
 struct AtmCallout {
@@ -292,7 +327,6 @@ std::optional<AtmCallout> atm_callout(const Canvas& canvas, const CapTheorem& mo
     return at_atm(t::callout_no_majority,
                   fill(t::callout_no_majority_detail, {{"reached", reached}}), theme.red);
   }
-  if (compares_reads(canvas, model)) return std::nullopt;
   if (last->missed) {
     return at_atm(t::old_value,
                   fill(t::callout_stale_detail, {{"value", model.money(last->missed)}}), theme.red);
@@ -324,8 +358,14 @@ void BankView::draw(Canvas& canvas, const Box& area, const CapTheorem& model) {
   draw_replicas(canvas, layout, model);
   for (std::uint32_t client = 0; client < 2; ++client) draw_atm(canvas, layout, model, client);
 
-  std::optional<AtmCallout> note = atm_callout(canvas, model);
-  if (compares_reads(canvas, model)) draw_read_comparison(canvas, layout, model);
+  // A task's sentence says what a callout would.
+  const bool is_task = canvas.has_cue("task");
+  std::optional<AtmCallout> note = is_task ? std::nullopt : atm_callout(canvas, model);
+  if (compares_reads(canvas, model)) {
+    draw_read_comparison(canvas, layout, model);
+  } else if (is_task && !sizes.is_phone()) {
+    draw_cash(canvas, layout, model);
+  }
   if (note && sizes.is_phone()) {
     // A bubble would cover the other ATM, so its text takes the place of the link's label.
     canvas.text(layout.link_label, phrase({note->callout.title, " · ", note->callout.detail}),

@@ -245,7 +245,7 @@ std::string CapTheorem::describe() const {
   append(text, {" ", is_cut() ? t::told_cut : t::told_whole, " ",
                 fill(t::sites_hold,
                      {{"a", money(protocol_.value(0))}, {"b", money(protocol_.value(1))}})});
-  if (is_overdrawn()) append(text, {" ", t::told_overdrawn});
+  if (newest_balance() < 0) append(text, {" ", t::told_overdrawn});
   if (!this->measured()) return text;
   append(text, {" ", fill(t::answered_of,
                           {{"answered", measured.answered}, {"asked", measured.requests}})});

@@ -51,19 +51,58 @@ void Paxos::declare() {
         [this, node] { return protocol_.up(node); },
         [this, node](bool on) { protocol_.set_up(node, on); });
   }
-  // A choice is final, so a wrong move in the story's challenge needs a way back.
-  controls_.button("half-accept", texts::try_again, [this] { open_half_accepted_seat(); }).prompt =
-      [this] {
-        const bool is_challenge = story().phase() == StoryProgress::Phase::challenge;
-        if (!is_challenge || moving()) return Text{};
-        if (seat_.violation) return texts::lost_by_rule;
-        if (is_chosen(ann)) return texts::lost_to_ann;
-        return seat_.was_ann_accepted ? Text{} : texts::lost_seat;
-      };
+  controls_.button("half-accept", texts::half_accept, [this] { open_half_accepted_seat(); });
+  declare_moves_by_hand();
 
   controls_.explore();
   controls_.slider("max-backoff", texts::max_backoff, max_backoff_, {10, 100, 10});
   controls_.slider("jitter", texts::jitter, jitter_, {0, 20, 5});
+}
+
+void Paxos::declare_moves_by_hand() {
+  for (const NodeId from : proposer_ids) {
+    controls_
+        .button(prepare_control(from), fill(texts::new_ballot, {{"name", short_name(from)}}),
+                [this, from] { act([&] { protocol_.propose_by_hand(from); }); })
+        .when([this, from] { return protocol_.up(from); }, texts::proposer_is_down);
+    for (const NodeId to : acceptor_ids) {
+      const auto deliver = [this, from, to] {
+        act([&] {
+          if (!protocol_.waiting(from, to)) protocol_.propose_by_hand(from);
+          protocol_.deliver(from, to);
+        });
+      };
+      controls_
+          .button(deliver_control(from, to),
+                  fill(texts::deliver, {{"name", short_name(from)}, {"node", name(to)}}), deliver)
+          .when([this, from, to] { return next_request(from, to).has_value(); },
+                texts::nothing_waits)
+          .place = ControlPlace::picture;
+    }
+  }
+  for (const NodeId node : acceptor_ids) {
+    const auto erase = [this, node] {
+      seat_.erased |= protocol::only(node - acceptor_ids[0]);
+      act([&] { protocol_.erase_disk(node); });
+    };
+    controls_
+        .button(erase_control(node), fill(texts::erase, {{"name", short_name(node)}}),
+                MarkKind::lost, erase)
+        .when([this, node] { return protocol_.acceptor(node).promised != 0; },
+              texts::disk_is_empty);
+  }
+}
+
+std::optional<protocol::Message> Paxos::next_request(NodeId proposer, NodeId acceptor) const {
+  if (const auto& request = protocol_.waiting(proposer, acceptor)) return request;
+  protocol::Proposer copy = protocol_.proposer(proposer);
+  if (copy.phase != Phase::idle || !protocol_.up(proposer)) return std::nullopt;
+  return copy.prepare();
+}
+
+bool Paxos::has_waiting_request(NodeId proposer) const {
+  return std::any_of(std::begin(acceptor_ids), std::end(acceptor_ids),
+                     [&](NodeId node) { return protocol_.waiting(proposer, node).has_value(); });
 }
 
 void Paxos::open_seat(protocol::Cluster cluster) {
@@ -93,7 +132,6 @@ void Paxos::record_event(const protocol::Event& event) {
   using Kind = protocol::Event::Kind;
   const protocol::Proposal& proposal = event.proposal;
   const auto note = [&](MarkKind kind, std::string_view id, Text words) {
-    marks_seen_.insert(id);
     mark(kind, id,
          fill(words, {{"node", name(event.node)},
                       {"ballot", proposal.ballot},
@@ -128,7 +166,7 @@ void Paxos::record_event(const protocol::Event& event) {
     }
   } else if (event.kind == Kind::accepted) {
     seat_.rejections_in_a_row = 0;
-    seat_.was_ann_accepted |= proposal.value == ann;
+    seat_.was_ann_on_majority |= holders_of(ann) >= 2;
   } else if (event.kind == Kind::chosen) {
     attempt.fate = Attempt::Fate::chosen;
     proposal.value == protocol_.chosen().front()
@@ -168,8 +206,9 @@ int Paxos::holders_of(protocol::Value value) const {
   return count;
 }
 
-// Speeds through a backoff, when there is nothing to watch.
+// Speeds through a backoff, when there is nothing to watch, and keeps up with the learner's moves.
 double Paxos::time_scale() const {
+  if (protocol_.is_by_hand(proposer_a) || protocol_.is_by_hand(proposer_b)) return 2;
   return protocol_.in_flight().empty() ? 2 : 0.7;
 }
 
@@ -177,6 +216,21 @@ const char* Paxos::control_of(NodeId node) {
   constexpr const char* ids[] = {"proposer-a", "proposer-b", "acceptor-1", "acceptor-2",
                                  "acceptor-3"};
   return ids[node];
+}
+
+const char* Paxos::prepare_control(NodeId proposer) {
+  return proposer == proposer_a ? "prepare-a" : "prepare-b";
+}
+
+const char* Paxos::deliver_control(NodeId proposer, NodeId acceptor) {
+  constexpr const char* ids[][3] = {{"deliver-a1", "deliver-a2", "deliver-a3"},
+                                    {"deliver-b1", "deliver-b2", "deliver-b3"}};
+  return ids[proposer][acceptor - acceptor_ids[0]];
+}
+
+const char* Paxos::erase_control(NodeId acceptor) {
+  constexpr const char* ids[] = {"erase-1", "erase-2", "erase-3"};
+  return ids[acceptor - acceptor_ids[0]];
 }
 
 const protocol::Message* Paxos::contents_of(const Message& message) const {

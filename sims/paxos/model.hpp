@@ -6,10 +6,9 @@
 //   Proposer A ──┼ Acceptor 2 ┼── Proposer B
 //   wants Ann    └ Acceptor 3 ┘   wants Ben
 
-#include <set>
-
 #include "internal/paxos/cluster.hpp"
 #include "paxos/texts.hpp"
+#include "stage/model/task.hpp"
 #include "stage/protocol/protocol_model.hpp"
 
 namespace microsims::paxos_sim {
@@ -39,7 +38,9 @@ struct Seat {
   std::vector<Attempt> attempts{};  // only the latest ones
   int ballots = 0, rejections = 0;
   int rejections_in_a_row = 0;  // since an acceptor last accepted anything
-  bool is_duel = false, was_ann_accepted = false;
+  bool is_duel = false;
+  bool was_ann_on_majority = false;  // two acceptors held Ann at once, in any ballots
+  protocol::AcceptorSet erased = 0;
   std::optional<Attempt> violation{};  // the latest ballot that broke the adoption rule
 };
 
@@ -53,6 +54,9 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
   bool is_livelocked() const;
   /// How many acceptors' latest accepted value is this one.
   int holders_of(protocol::Value value) const;
+  /// The request that deliver_control() would send. An idle proposer would start a ballot for it.
+  std::optional<protocol::Message> next_request(NodeId proposer, NodeId acceptor) const;
+  bool has_waiting_request(NodeId proposer) const;
 
   /// The settings of the experiment, in milliseconds.
   int max_backoff() const { return max_backoff_; }
@@ -64,6 +68,9 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
   static std::string name(NodeId node);
   /// The id of the toggle that crashes and restarts a node.
   static const char* control_of(NodeId node);
+  static const char* prepare_control(NodeId proposer);
+  static const char* deliver_control(NodeId proposer, NodeId acceptor);
+  static const char* erase_control(NodeId acceptor);
   /// "Ann", "Ann and Ben" or "nobody yet".
   std::string chosen_text() const;
   /// What a proposer is doing, in a few words.
@@ -89,22 +96,21 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
 
  private:
   protocol::Cluster new_cluster() { return {protocol_.options, rng_.split()}; }
+  void declare_moves_by_hand();
   void open_seat(protocol::Cluster cluster);
   void open_half_accepted_seat();
   void record_event(const protocol::Event& event);
 
-  Hint progress_hint() const;
+  std::string progress() const;
   std::string finding() const;
-  Hint next_step() const;
 
   distributed::Generator rng_;
   Seat seat_;
-  std::set<std::string_view> marks_seen_;  // on any seat, so that the hints don't repeat themselves
   int max_backoff_ = 50, jitter_ = 0;
 };
 
 }  // namespace microsims::paxos_sim
 
 namespace microsims {
-const Story& paxos_story();
+const tasks::Story& paxos_story();
 }  // namespace microsims

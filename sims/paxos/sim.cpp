@@ -48,9 +48,9 @@ const Sim paxos = sim_of<paxos_sim::Paxos, paxos_sim::PaxosView>({
     .texts = paxos_texts::all_texts,
     .step = 0.2,
     .first = "propose-a,propose-b,duel,adopt,reset,proposer-a,proposer-b,acceptor-1,acceptor-2,"
-             "acceptor-3,half-accept",
+             "acceptor-3",
     .questions = paxos_sim::questions,
-    .story = paxos_story,
+    .tasks = paxos_story,
     .moments = paxos_sim::moments,
 });
 

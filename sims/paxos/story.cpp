@@ -1,98 +1,163 @@
-// The story: the two phases, why a later proposer adopts a value, what goes wrong if it doesn't, and
-// a livelock.
+// The story: the learner is the network, and decides which acceptors hear each request.
+
+#include <algorithm>
 
 #include "paxos/model.hpp"
 
 namespace microsims {
+namespace paxos_sim {
+namespace {
 
-const Story& paxos_story() {
-  using namespace moves;
+using tasks::lost, tasks::miss, tasks::note, tasks::won;
+
+constexpr std::string_view promised_to_a = "deliver-a1 deliver-a2 ...";
+constexpr std::string_view one_holds_ann = "deliver-a1 deliver-a2 ... deliver-a1 ...";
+constexpr std::string_view ann_is_chosen = "deliver-a1 deliver-a2 ... deliver-a1 deliver-a2 ...";
+
+bool has_ballot(const Paxos& model, NodeId proposer, auto matches) {
+  return std::ranges::any_of(model.seat().attempts, [&](const Attempt& ballot) {
+    return ballot.proposer == proposer && matches(ballot);
+  });
+}
+
+Text first_chosen(const Paxos& model) {
+  return Paxos::value_name(model.cluster().chosen().front());
+}
+
+tasks::Status promise_goal(const tasks::Attempt& attempt, const Paxos& model) {
+  if (attempt.count("proposed") > 0) return won(texts::promise_result);
+  return model.cluster().proposer(proposer_a).promised_by != 0 ? note(texts::promise_one)
+                                                               : tasks::Status{};
+}
+
+tasks::Status majority_goal(const tasks::Attempt&, const Paxos& model) {
+  if (!model.cluster().chosen().empty())
+    return won(texts::majority_result, {{"value", first_chosen(model)}});
+  return model.holders_of(ann) == 1 ? note(texts::majority_one) : tasks::Status{};
+}
+
+tasks::Status adopt_goal(const tasks::Attempt&, const Paxos& model) {
+  if (model.is_chosen(ben)) return lost(texts::adopt_cheated);
+  for (const NodeId node : acceptor_ids) {
+    const protocol::Proposer& b = model.cluster().proposer(proposer_b);
+    if (b.has_proposed() && b.value == ann && model.cluster().report(proposer_b, node).exists())
+      return won(texts::adopt_result, {{"node", Paxos::name(node)}});
+  }
+  return {};
+}
+
+tasks::Status ignore_goal(const tasks::Attempt& attempt, const Paxos& model) {
+  if (model.is_chosen(ann) && model.is_chosen(ben)) return won(texts::ignore_result);
+  if (attempt.count("adopted") > 0) return lost(texts::ignore_adopted);
+  return model.holders_of(ben) == 1 ? note(texts::ignore_one) : tasks::Status{};
+}
+
+tasks::Status duel_goal(const tasks::Attempt&, const Paxos& model) {
+  const auto is_rejected = [](const Attempt& ballot) {
+    return ballot.fate == Attempt::Fate::rejected;
+  };
+  if (!model.cluster().chosen().empty())
+    return lost(texts::duel_decided, {{"value", first_chosen(model)}});
+  if (!has_ballot(model, proposer_a, is_rejected)) return {};
+  return has_ballot(model, proposer_b, is_rejected) ? won(texts::duel_result)
+                                                    : note(texts::duel_retried);
+}
+
+tasks::Status forget_goal(const tasks::Attempt& attempt, const Paxos& model) {
+  if (model.cluster().chosen().size() > 1) return won(texts::forget_result);
+  const auto is_done = [&](NodeId node) {
+    return model.cluster().proposer(node).phase == Phase::succeeded;
+  };
+  if (is_done(proposer_a) && is_done(proposer_b))
+    return lost(texts::forget_once, {{"value", first_chosen(model)}});
+  return attempt.count("adopted") > 0 ? miss(texts::forget_adopted) : tasks::Status{};
+}
+
+tasks::Status convert_goal(const tasks::Attempt&, const Paxos& model) {
+  if (!model.cluster().chosen().empty())
+    return lost(texts::convert_chosen, {{"value", first_chosen(model)}});
+  const auto has_adopted = [](const Attempt& ballot) { return ballot.has_adopted; };
+  if (has_ballot(model, proposer_a, has_adopted)) return won(texts::convert_result);
+  return has_ballot(model, proposer_b, has_adopted) ? lost(texts::convert_adopted)
+                                                    : tasks::Status{};
+}
+
+tasks::Status upset_goal(const tasks::Attempt&, const Paxos& model) {
+  const bool was_ahead = model.seat().was_ann_on_majority;
+  if (model.is_chosen(ann)) return lost(texts::upset_ann);
+  if (model.is_chosen(ben)) return was_ahead ? won(texts::upset_result) : lost(texts::upset_early);
+  return was_ahead ? note(texts::upset_ahead) : tasks::Status{};
+}
+
+}  // namespace
+}  // namespace paxos_sim
+
+const tasks::Story& paxos_story() {
   using namespace paxos_sim;
+  using tasks::goal;
   namespace texts = paxos_texts;
-  // Long enough for new messages to clear their sender, and too short for any to arrive.
-  constexpr Milliseconds departure = 360ms;
-  // The clock waits for a caption to be read, so each one ends while its messages are in flight.
-  constexpr Milliseconds prepares_in_flight = 500ms, promises_in_flight = 1300ms;
-  static const Story story{
-      .steps =
-          {{.id = "promise",
-            .title = texts::promise_title,
-            .setup = texts::promise_setup,
-            .action = texts::promise_action,
-            .moves = {press("propose-a").say(texts::promise_preparing), wait_about(prepares_in_flight),
-                      wait_about(promises_in_flight).say(texts::promise_replying), wait_for("proposed"),
-                      wait_about(departure).cue("promise")},
-            .result = texts::promise_result,
-            .moment = texts::promise_moment},
-           {.id = "majority",
-            .title = texts::majority_title,
-            .setup = texts::majority_setup,
-            .question = texts::majority_question,
-            .answers = {texts::answer_yes, texts::answer_no},
-            .correct = 0,
-            .moves = {set("acceptor-3", "false").say(texts::majority_accepting), wait_for("chosen"),
-                      wait_for_rest().say(texts::majority_replying)},
-            .result = texts::majority_result,
-            .moment = texts::majority_moment},
-           {.id = "adopt",
-            .title = texts::adopt_title,
-            .setup = texts::adopt_setup,
-            .prepare = {set("acceptor-3", "true"), set("acceptor-1", "false")},
-            .question = texts::adopt_question,
-            .answers = {texts::ben, texts::ann, texts::answer_neither},
-            .correct = 1,
-            .moves = {press("propose-b").say(texts::adopt_preparing), wait_about(prepares_in_flight),
-                      wait_about(promises_in_flight).say(texts::adopt_reporting),
-                      wait_for_rest().say(texts::adopt_accepting).cue("overlap")},
-            .result = texts::adopt_result,
-            .moment = texts::adopt_moment},
-           {.id = "ignore",
-            .title = texts::ignore_title,
-            .setup = texts::ignore_setup,
-            .prepare = {set("adopt", "false"), press("propose-b"), wait_for("ignored"),
-                        wait_about(departure)},
-            .question = texts::ignore_question,
-            .answers = {texts::answer_reject, texts::answer_accept},
-            .correct = 1,
-            .moves = {wait_for_rest().say(texts::ignore_accepting)},
-            .result = texts::ignore_result,
-            .moment = texts::ignore_moment},
-           {.id = "duel",
-            .title = texts::duel_title,
-            .setup = texts::duel_setup,
-            .prepare = {set("adopt", "true"), set("backoff", "false"), press("duel"),
-                        wait_about(2040ms)},
-            .question = texts::duel_question,
-            .answers = {texts::ann, texts::ben, texts::answer_neither},
-            .correct = 2,
-            .moves = {wait_for("rejected").say(texts::duel_first),
-                      wait_for("livelock").say(texts::duel_second), wait_about(1700ms)},
-            .result = texts::duel_result,
-            .moment = texts::duel_moment},
-           {.id = "challenge",
-            .title = texts::challenge_title,
-            .setup = texts::challenge_setup,
-            .moves = {press("half-accept")},
-            .checks = {{texts::check_chosen,
-                        [](const Paxos& model) {
-                          const Seat& seat = model.seat();
-                          return model.is_chosen(ben) && seat.was_ann_accepted && !seat.violation;
-                        }},
-                       {texts::check_everywhere,
-                        [](const Paxos& model) {
-                          return model.holders_of(ben) == 3 && !model.moving();
-                        }}},
-            .solution = {set("acceptor-1", "false").say(texts::challenge_hiding), press("propose-b"),
-                         wait_for_rest(), set("acceptor-1", "true").say(texts::challenge_spreading),
-                         press("propose-a"), wait_for_rest()},
-            .result = texts::challenge_result,
-            .moment = texts::challenge_moment}},
-      .recap = {.rule = texts::recap_rule,
-                .trade_off = texts::recap_trade_off,
-                .fine_print = texts::recap_fine_print,
-                .real_systems = texts::recap_real_systems,
-                .question = texts::recap_question,
-                .answer = texts::recap_answer},
+  static const tasks::Story story{
+      .steps = {{.texts = texts::tasks::promise(),
+                 .controls = "deliver-a*",
+                 .cue = "a",
+                 .goal = goal<promise_goal>,
+                 .solution = "deliver-a1 +700 deliver-a2 ..."},
+                {.texts = texts::tasks::majority(),
+                 .start = promised_to_a,
+                 .controls = "deliver-a*",
+                 .cue = "a",
+                 .correct = 2,
+                 .goal = goal<majority_goal>,
+                 .solution = "deliver-a1 ... deliver-a2 ..."},
+                {.texts = texts::tasks::adopt(),
+                 .start = ann_is_chosen,
+                 .controls = "deliver-b*",
+                 .cue = "b,reporters",
+                 .goal = goal<adopt_goal>,
+                 .solution = "deliver-b3 ... deliver-b2 ..."},
+                {.texts = texts::tasks::ignore(),
+                 .settings = "adopt=false",
+                 .start = "deliver-a1 deliver-a2 ... deliver-a1 deliver-a2 ... deliver-b2 deliver-b3 "
+                          "...",
+                 .controls = "deliver-b*",
+                 .cue = "b",
+                 .correct = 2,
+                 .goal = goal<ignore_goal>,
+                 .solution = "deliver-b2 ... deliver-b3 ..."},
+                {.texts = texts::tasks::duel(),
+                 .start = promised_to_a,
+                 .controls = "deliver-*",
+                 .cue = "a,b,ballots,no-hand",
+                 .goal = goal<duel_goal>,
+                 .solution = "deliver-b2 +500 deliver-b3 ... deliver-a2 ... deliver-a1 +500 "
+                             "deliver-a2 ... deliver-b2 ..."}},
+      .puzzles = {{.texts = texts::tasks::forget(),
+                   .controls = "deliver-*,erase-*",
+                   .cue = "a,b",
+                   .goal = goal<forget_goal>,
+                   .solution = "deliver-a1 deliver-a2 ... deliver-a1 deliver-a2 ... erase-2 +1500 "
+                               "deliver-b2 deliver-b3 ... deliver-b2 deliver-b3 ...",
+                   .budget = {"erase-*", 1},
+                   .depth = 12},
+                  {.texts = texts::tasks::convert(),
+                   .start = one_holds_ann,
+                   .controls = "deliver-*",
+                   .cue = "a,b",
+                   .goal = goal<convert_goal>,
+                   .solution = "deliver-b2 deliver-b3 ... deliver-b2 ... deliver-a3 ... deliver-a1 "
+                               "deliver-a2 ...",
+                   .depth = 7},
+                  {.texts = texts::tasks::upset(),
+                   .start = one_holds_ann,
+                   .controls = "deliver-*,prepare-*",
+                   .cue = "a,b",
+                   .goal = goal<upset_goal>,
+                   .solution = "deliver-b2 deliver-b3 ... deliver-b2 ... prepare-a +700 deliver-a1 "
+                               "deliver-a3 ... deliver-a3 ... prepare-b +700 deliver-b1 deliver-b2 "
+                               "... deliver-b1 deliver-b2 ...",
+                   .depth = 14}},
+      .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .unrelated_controls = "max-backoff,jitter"};
   return story;
 }

@@ -13,8 +13,10 @@ struct PaxosLayout {
   kit::Sizes sizes;
   Box strip;
   std::array<Box, protocol::Cluster::size> nodes{};
-  std::array<Box, protocol::proposer_count> tallies{};  // only in a wide scene
-  bool is_tiny = false;                                 // no room for callouts
+  std::array<Box, protocol::proposer_count> tickets{};  // for each proposer's passenger
+
+  /// How far along its link a request waits.
+  float envelope_share() const { return sizes.is_phone() ? 0.5f : 0.66f; }
 
   kit::Path path(NodeId proposer, NodeId acceptor) const {
     const Box &from = nodes[proposer], &to = nodes[acceptor];
@@ -33,16 +35,20 @@ struct PaxosLayout {
 
 PaxosLayout paxos_layout(const Canvas& canvas, const Box& area) {
   const kit::Sizes sizes{area};
-  PaxosLayout layout{sizes, kit::draw_strip_rule(canvas, area, sizes.pick(52, 34, 30))};
+  const bool has_strip = (!canvas.has_cue("task") || canvas.has_cue("ballots")) &&
+                         area.height >= (sizes.is_phone() ? 320 : 255);
+  PaxosLayout layout{sizes, has_strip ? kit::draw_strip_rule(canvas, area, sizes.pick(52, 34, 30))
+                                      : Box{area.x, area.bottom(), area.width, 0}};
   const Box stage =
       Box{area.x, area.y, area.width, layout.strip.y - area.y}.inset_by(sizes.pick(20, 8, 6));
   const ImVec2 middle = stage.center();
-  layout.is_tiny = area.height < 255;
   if (sizes.is_phone()) {
-    const float bar = layout.is_tiny ? 34 : std::min(46.f, 0.17f * stage.height);
-    const float width = (stage.width - 12) / 3, height = std::max(68.f, 0.31f * stage.height);
+    const float bar = std::clamp(0.17f * stage.height, 40.f, 62.f);
+    const float width = (stage.width - 12) / 3, height = std::max(68.f, 0.29f * stage.height);
     layout.nodes[proposer_a] = {stage.x, stage.y, stage.width, bar};
     layout.nodes[proposer_b] = {stage.x, stage.bottom() - bar, stage.width, bar};
+    for (const NodeId node : proposer_ids)
+      layout.tickets[node] = {stage.right() - width, layout.nodes[node].y, width, bar};
     for (const NodeId node : acceptor_ids) {
       const float offset = static_cast<float>(node) - acceptor_ids[1];
       layout.nodes[node] = Box::around({middle.x + offset * (width + 6), middle.y}, width, height);
@@ -57,12 +63,14 @@ PaxosLayout paxos_layout(const Canvas& canvas, const Box& area) {
     layout.nodes[node] = Box::around({middle.x, middle.y + offset * pitch}, width, height);
   }
   const float radius = std::min(sizes.pick(44, 31, 0), pitch - height / 2 - 6);
-  const float card = std::clamp(sizes.pick(0.22f, 0.19f, 0) * stage.width, 124.f, 210.f);
-  const float card_height = std::min(height, sizes.pick(108, 68, 0));
+  // What is left beside the acceptors and the envelopes that wait there.
+  const float card = std::clamp((stage.width - width) / 2 - sizes.pick(150, 100, 0), 76.f, 170.f);
+  const float card_height = std::min({height - 22, sizes.pick(96, 68, 0)});
   for (const NodeId node : proposer_ids) {
     const float x = node == proposer_a ? stage.x + card / 2 : stage.right() - card / 2;
     layout.nodes[node] = Box::around({x, middle.y}, 2 * radius, 2 * radius);
-    layout.tallies[node] = Box::around({x, middle.y + pitch}, card, card_height);
+    const float top = std::min(middle.y + radius + 34, stage.bottom() - card_height);
+    layout.tickets[node] = {x - card / 2, top, card, card_height};
   }
   return layout;
 }
@@ -70,6 +78,10 @@ PaxosLayout paxos_layout(const Canvas& canvas, const Box& area) {
 /// Each passenger has a color, which the proposer that wants that passenger shares.
 Hue value_hue(const Theme& theme, protocol::Value value) {
   return value == ann ? theme.orange : theme.purple;
+}
+
+const char* noun_of(protocol::Value value) {
+  return value == ann ? "write" : "peer";
 }
 
 Hue message_hue(const Theme& theme, const protocol::Message* message) {
@@ -97,7 +109,8 @@ void draw_node_card(Canvas& canvas, const Paxos& model, const Box& box, const Hu
   canvas.obstacles().push_back(box);
 }
 
-kit::Click crash_or_restart(const Paxos& model, NodeId node) {
+kit::Click crash_or_restart(const Canvas& canvas, const Paxos& model, NodeId node) {
+  if (!canvas.offers(Paxos::control_of(node))) return {};
   return {.control = Paxos::control_of(node),
           .tip = fill(model.cluster().up(node) ? texts::crash_tip : texts::restart_tip,
                       {{"node", Paxos::name(node)}})};
@@ -112,7 +125,13 @@ void draw_acceptor(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
   const Hue hue = accepted.exists() ? value_hue(theme, accepted.value)
                   : promised != 0   ? theme.blue
                                     : Hue{};
-  draw_node_card(canvas, model, box, sizes.is_phone() ? Hue{} : hue, crash_or_restart(model, node),
+  if (canvas.has_cue("reporters") && canvas.has_cue("won") &&
+      model.cluster().report(proposer_b, node).exists()) {
+    const kit::Dim dim = kit::as_noun(canvas, "good");
+    canvas.rounded(box.inset_by(-4), theme.green.fill, 13);
+  }
+  const bool has_forgotten = promised == 0 && includes(model.seat().erased, node);
+  draw_node_card(canvas, model, box, sizes.is_phone() ? Hue{} : hue, crash_or_restart(canvas, model, node),
                  is_up);
 
   const auto filled = [&, accepted = accepted, promised = promised](Text words) {
@@ -121,7 +140,7 @@ void draw_acceptor(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
                         {"ballot", accepted.ballot},
                         {"value", Paxos::value_name(accepted.value)}});
   };
-  const ImU32 title_color = is_up ? theme.text : theme.red.text;
+  const ImU32 title_color = is_up && !has_forgotten ? theme.text : theme.red.text;
   const ImU32 promise_color = promised != 0 ? theme.blue.text : theme.text_soft;
   const ImU32 value_color = accepted.exists() ? hue.text : theme.text_soft;
   const float middle = box.center().y;
@@ -164,7 +183,7 @@ void draw_acceptor(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
     left += 2 * radius + sizes.pick(20, 16, 0);
   }
   const float pitch = std::min(28.f, (box.height - 8) / 3), right = box.right() - 8;
-  canvas.text({left, middle - pitch}, filled(is_up ? texts::acceptor : texts::acceptor_down),
+  canvas.text({left, middle - pitch}, filled(!is_up ? texts::acceptor_down : has_forgotten ? texts::acceptor_erased : texts::acceptor),
               {sizes.pick(TextSize::strong, TextSize::small_strong, TextSize::small_strong),
                title_color, Align::left, right - left});
   const float column = left + sizes.pick(8, 6, 0) +
@@ -180,22 +199,6 @@ void draw_acceptor(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
   row(middle + pitch, texts::accepted, accepted.exists(), texts::accepted_value, value_color);
 }
 
-// One dot for each acceptor, filled once its reply has arrived.
-void draw_tally(const Canvas& canvas, const Box& row, Text label, TextSize size,
-                protocol::AcceptorSet replies, const Hue& hue) {
-  const Theme& theme = canvas.theme();
-  const float radius = size == TextSize::small ? 4.5f : 5, pitch = 2 * radius + 4;
-  const float y = row.center().y;
-  canvas.text({row.x, y}, label, {size, theme.text_soft, Align::left, row.width - 3 * pitch});
-  float x = row.right() - radius - 2 * pitch;
-  for (const NodeId node : acceptor_ids) {
-    const bool has_replied = includes(replies, node);
-    canvas.disc({x, y}, radius, has_replied ? hue.fill : theme.card,
-                has_replied ? hue.fill : theme.line, 1);
-    x += pitch;
-  }
-}
-
 void draw_proposer(Canvas& canvas, const PaxosLayout& layout, const Paxos& model, NodeId node) {
   const Theme& theme = canvas.theme();
   const kit::Sizes& sizes = layout.sizes;
@@ -203,26 +206,22 @@ void draw_proposer(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
   const protocol::Proposer& self = model.cluster().proposer(node);
   const bool is_up = model.cluster().up(node), has_ballot = self.phase != Phase::idle;
   const Hue hue = value_hue(theme, self.wanted);
-  const Hue accepted_hue = value_hue(theme, self.value);
   const ImU32 status_color = !is_up || self.phase == Phase::rejected ? theme.red.text
                              : has_ballot                            ? theme.text
                                                                      : theme.text_soft;
   const std::string wants = fill(texts::wants, {{"value", Paxos::value_name(self.wanted)}});
   if (sizes.is_phone()) {
-    draw_node_card(canvas, model, box, hue, crash_or_restart(model, node), is_up);
-    const float y = box.center().y, radius = box.height / 2 - 5, left = box.x + 2 * radius + 15;
-    const ImVec2 badge{box.x + 7 + radius, y};
+    Box bar = box;
+    if (model.is_chosen(node)) bar.width -= layout.tickets[node].width + 6;
+    draw_node_card(canvas, model, bar, hue, crash_or_restart(canvas, model, node), is_up);
+    const float y = bar.center().y, radius = std::min(18.f, bar.height / 2 - 5);
+    const ImVec2 badge{bar.x + 7 + radius, y};
     canvas.disc(badge, radius, hue.fill);
     canvas.text(badge, Paxos::short_name(node), {TextSize::strong, hue.ink, Align::center});
-    const float right = box.right() - 10, room = (right - left) / 2;
-    canvas.text({left, y - 8}, Paxos::name(node), {TextSize::small_strong, 0, Align::left, room});
-    canvas.text({left, y + 8}, wants, {TextSize::small, hue.text, Align::left, room});
-    canvas.text({right, has_ballot ? y - 8 : y}, model.status_of(node),
-                {TextSize::small_strong, status_color, Align::right, room});
-    if (has_ballot) {
-      canvas.muted_text({right, y + 8}, fill(texts::ballot, {{"ballot", self.ballot}}),
-                        Align::right, room);
-    }
+    const float left = badge.x + radius + 8, room = bar.right() - 6 - left;
+    canvas.text({left, y - 8}, wants, {TextSize::small_strong, hue.text, Align::left, room});
+    canvas.text({left, y + 8}, model.status_of(node),
+                {TextSize::small, status_color, Align::left, room});
     return;
   }
   kit::draw_node(canvas, model,
@@ -234,20 +233,48 @@ void draw_proposer(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
                   .caption = phrase({Paxos::name(node), "\n", wants}),
                   .caption_edge = kit::Edge::above,
                   .is_down = !is_up,
-                  .click = crash_or_restart(model, node)});
-  const Box& card = layout.tallies[node];
-  kit::draw_panel(canvas, card, {});
-  canvas.obstacles().push_back(card);
-  const float pitch = std::min(28.f, (card.height - 8) / 3), padding = sizes.pick(14, 8, 0);
-  const float x = card.x + padding, y = card.center().y, width = card.width - 2 * padding;
-  const bool names_phases = width >= 160;
-  canvas.text({x, y - pitch}, model.status_of(node),
-              {sizes.pick(TextSize::strong, TextSize::small_strong, TextSize::small_strong),
-               status_color, Align::left, width});
-  draw_tally(canvas, {x, y, width, 0}, names_phases ? texts::phase_1 : texts::promised,
-             sizes.label(), self.promised_by, theme.blue);
-  draw_tally(canvas, {x, y + pitch, width, 0}, names_phases ? texts::phase_2 : texts::accepted,
-             sizes.label(), self.accepted_by, accepted_hue);
+                  .click = crash_or_restart(canvas, model, node)});
+  if (!has_ballot || layout.tickets[node].y < box.bottom() + 24) return;
+  canvas.text({box.center().x, box.bottom() + 14}, model.status_of(node),
+              {sizes.label_strong(), status_color, Align::center, layout.tickets[node].width + 12});
+}
+
+void draw_tickets(Canvas& canvas, const PaxosLayout& layout, const Paxos& model) {
+  const bool is_sold_twice = model.cluster().chosen().size() > 1;
+  for (const protocol::Value value : model.cluster().chosen()) {
+    const kit::Dim dim = kit::as_noun(canvas, is_sold_twice ? "bad" : noun_of(value));
+    kit::draw_receipt(canvas, layout.tickets[value],
+                      {.title = texts::ticket,
+                       .value = Paxos::value_name(value),
+                       .remark = is_sold_twice ? texts::sold_twice : Text{},
+                       .hue = is_sold_twice ? canvas.theme().red : canvas.theme().green});
+  }
+}
+
+// A task shows the requests of the proposers in its cue, even one that hasn't started yet.
+void draw_waiting_requests(Canvas& canvas, const PaxosLayout& layout, const Paxos& model,
+                           NodeId proposer) {
+  const bool is_a = proposer == proposer_a, is_task = canvas.has_cue("task");
+  if (is_task ? !canvas.has_cue(is_a ? "a" : "b") : !model.has_waiting_request(proposer)) return;
+  for (const NodeId acceptor : acceptor_ids) {
+    const auto request = model.next_request(proposer, acceptor);
+    if (!request) continue;
+    const bool is_accept = request->proposal.exists();
+    const std::string text =
+        is_accept
+            ? fill(texts::envelope_accept, {{"value", Paxos::value_name(request->proposal.value)}})
+            : fill(texts::label, {{"kind", texts::prepare}, {"ballot", request->ballot}});
+    const kit::Dim dim = kit::as_noun(canvas, is_accept ? noun_of(request->proposal.value) : "read");
+    kit::draw_waiting_message(
+        canvas, model,
+        {.at = layout.path(proposer, acceptor).at(layout.envelope_share()),
+         .text = text,
+         .hue = message_hue(canvas.theme(), &*request),
+         .deliver = {{Paxos::deliver_control(proposer, acceptor), {}},
+                     fill(texts::deliver_request,
+                          {{"request", text}, {"node", Paxos::name(acceptor)}})},
+         .width = layout.sizes.is_laptop() ? 46.f : 40.f});
+  }
 }
 
 void draw_links(const Canvas& canvas, const PaxosLayout& layout, const Paxos& model) {
@@ -293,8 +320,7 @@ void draw_reports(const Canvas& canvas, const PaxosLayout& layout, const Paxos& 
                       ballot = fill(texts::reported_ballot, {{"ballot", report.ballot}});
     const float width = std::max(canvas.text_width(value, TextSize::small_strong),
                                  canvas.text_width(ballot, TextSize::small));
-    ImVec2 at = path.at(0.5f);
-    if (!layout.sizes.is_phone()) at.y = std::min(at.y, layout.tallies[proposer].y - 20);
+    const ImVec2 at = path.at(layout.envelope_share());
     const Box box = Box::around(at, width + 14, 34);
     if (!canvas.is_free(box)) continue;
     const bool is_highest = report.ballot == model.cluster().proposer(proposer).reported.ballot;
@@ -302,36 +328,6 @@ void draw_reports(const Canvas& canvas, const PaxosLayout& layout, const Paxos& 
                                     is_highest ? kit::Look::solid : kit::Look::outlined);
     canvas.text({at.x, at.y - 8}, value, {TextSize::small_strong, ink, Align::center});
     canvas.text({at.x, at.y + 8}, ballot, {TextSize::small, ink, Align::center});
-  }
-}
-
-// In the story, A's majority is the first two acceptors and B's is the last two. Each is a band that
-// reaches toward its proposer.
-void draw_majorities(const Canvas& canvas, const PaxosLayout& layout) {
-  for (const NodeId proposer : proposer_ids) {
-    const Box &first = layout.nodes[acceptor_ids[proposer]],
-              &last = layout.nodes[acceptor_ids[proposer + 1]];
-    Box band = Box{first.x, first.y, last.right() - first.x, last.bottom() - first.y}.inset_by(-3);
-    const bool is_a = proposer == proposer_a;
-    const Box& outer = is_a ? first : last;
-    ImVec2 label;
-    if (layout.sizes.is_phone()) {
-      const float reach = first.y - layout.nodes[proposer_a].bottom() - 5;
-      band.height += reach;
-      if (is_a) band.y -= reach;
-      label = {outer.center().x, is_a ? band.y + reach / 2 : band.bottom() - reach / 2};
-    } else {
-      const float reach = std::min(104.f, first.x - layout.tallies[proposer_a].right() - 6);
-      band.width += reach;
-      if (is_a) band.x -= reach;
-      label = {is_a ? band.x + reach / 2 : band.right() - reach / 2,
-               is_a ? band.y + 16 : band.bottom() - 16};
-    }
-    const Hue hue = value_hue(canvas.theme(), proposer);
-    canvas.rounded(band, faded(hue.fill, 0.22f), 12);
-    const kit::Pill pill{.text = fill(texts::majority_of, {{"name", Paxos::short_name(proposer)}}),
-                         .hue = hue};
-    if (!layout.is_tiny) kit::draw_pill(canvas, label, pill);
   }
 }
 
@@ -375,87 +371,20 @@ void draw_history(const Canvas& canvas, const PaxosLayout& layout, const Paxos& 
   }
 }
 
-void draw_cause(const Canvas& canvas, const PaxosLayout& layout, const Paxos& model) {
-  const Theme& theme = canvas.theme();
-  const protocol::Cluster& cluster = model.cluster();
-  const Seat& seat = model.seat();
-  if (layout.is_tiny || seat.attempts.empty()) return;
-  const bool is_phone = layout.sizes.is_phone();
-  const auto point_at = [&](NodeId node, const Attempt& attempt, Text title, Text detail, Hue hue) {
-    const auto filled = [&](Text words) {
-      return fill(words, {{"name", Paxos::short_name(attempt.proposer)},
-                          {"value", Paxos::value_name(attempt.value)}});
-    };
-    // Stay on the other proposer's side of an acceptor, where the links are idle.
-    const bool is_a = attempt.proposer == proposer_a;
-    Box target = layout.nodes[node];
-    kit::Edge edge = is_a ? kit::Edge::right : kit::Edge::left;
-    if (is_phone) {
-      if (node < acceptor_ids[0]) target = layout.nodes[acceptor_ids[1]];
-      edge = is_a ? kit::Edge::below : kit::Edge::above;
-    } else if (node != acceptor_ids[0]) {
-      // Only the first acceptor has room beside it, so the rest point at the proposer.
-      target = layout.nodes[attempt.proposer];
-      target.y -= layout.sizes.pick(46, 38, 0);  // above the caption
-      edge = kit::Edge::above;
-    } else {
-      target.height = 24;  // above the link
-    }
-    kit::draw_callout(canvas, target,
-                      {filled(title), layout.sizes.is_laptop() ? filled(detail) : "", hue, edge,
-                       is_phone ? 300.f : 0});
-  };
-  const Attempt& last = seat.attempts.back();
-  const auto* const holder =
-      std::find_if(std::begin(acceptor_ids), std::end(acceptor_ids), [&](NodeId node) {
-        return cluster.up(node) && cluster.acceptor(node).accepted.ballot == last.ballot;
-      });
-  const bool is_held = holder != std::end(acceptor_ids);
-  if (canvas.cue() == "promise") {
-    point_at(acceptor_ids[0], last, texts::callout_promise, texts::callout_promise_detail,
-             theme.blue);
-  } else if (model.is_livelocked()) {
-    // The links on both sides are busy, and a phone has nowhere else to put it.
-    if (is_phone) return;
-    point_at(acceptor_ids[0], {}, texts::callout_livelock, texts::callout_livelock_detail,
-             theme.red);
-  } else if (model.moving()) {
-    return;
-  } else if (cluster.chosen().size() > 1 && seat.violation) {
-    point_at(seat.violation->proposer, *seat.violation, texts::callout_ignored,
-             texts::callout_ignored_detail, theme.red);
-  } else if (last.has_adopted) {
-    const bool is_overlap = canvas.cue() == "overlap";
-    if (!is_phone) {
-      return point_at(last.proposer, last, texts::callout_adopted,
-                      is_overlap ? texts::callout_overlap_detail : texts::callout_highest, {});
-    }
-    // A phone has no room beside the proposer, so point at the acceptor whose report it adopted.
-    const protocol::Ballot highest = cluster.proposer(last.proposer).reported.ballot;
-    for (const NodeId node : acceptor_ids) {
-      if (highest == 0 || cluster.report(last.proposer, node).ballot != highest) continue;
-      return point_at(node, last, is_overlap ? texts::callout_overlap : texts::callout_highest, {},
-                      {});
-    }
-  } else if (is_held && last.fate == Attempt::Fate::chosen) {
-    point_at(*holder, last, texts::callout_chosen, texts::callout_chosen_detail, theme.green);
-  } else if (is_held && cluster.chosen().empty()) {
-    point_at(*holder, last, texts::callout_minority, texts::callout_minority_detail, {});
-  }
-}
-
 }  // namespace
 
 void draw_paxos_scene(Canvas& canvas, const Box& area, const Paxos& model) {
   const PaxosLayout layout = paxos_layout(canvas, area);
   draw_links(canvas, layout, model);
-  if (canvas.cue() == "overlap" && !model.moving()) draw_majorities(canvas, layout);
-  for (const NodeId node : proposer_ids) draw_proposer(canvas, layout, model, node);
+  for (const NodeId node : proposer_ids) {
+    const kit::Dim dim = kit::as_noun(canvas, noun_of(node));
+    draw_proposer(canvas, layout, model, node);
+  }
   for (const NodeId node : acceptor_ids) draw_acceptor(canvas, layout, model, node);
-  draw_history(canvas, layout, model);
+  draw_tickets(canvas, layout, model);
+  if (layout.strip.height > 0) draw_history(canvas, layout, model);
+  for (const NodeId node : proposer_ids) draw_waiting_requests(canvas, layout, model, node);
   draw_reports(canvas, layout, model);
-  // The callout comes first so that messages steer around its text.
-  draw_cause(canvas, layout, model);
   kit::draw_messages(canvas, model,
                      {.path =
                           [&](int from, int to) {
@@ -468,6 +397,15 @@ void draw_paxos_scene(Canvas& canvas, const Box& area, const Paxos& model) {
                       .hue =
                           [&](const Message& message) {
                             return message_hue(canvas.theme(), model.contents_of(message));
+                          },
+                      // A request that was waiting goes on from where its envelope was.
+                      .progress =
+                          [&](const Message& message, float share) {
+                            const bool has_waited =
+                                message.from < message.to &&
+                                model.cluster().is_by_hand(static_cast<NodeId>(message.from));
+                            const float start = has_waited ? layout.envelope_share() : 0;
+                            return start + (1 - start) * share;
                           }});
 }
 

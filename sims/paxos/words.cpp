@@ -28,7 +28,7 @@ std::string Paxos::status_of(NodeId proposer) const {
   if (!protocol_.up(proposer)) return texts::is_down;
   const protocol::Proposer& self = protocol_.proposer(proposer);
   const bool is_waiting = self.phase != Phase::idle && self.phase != Phase::succeeded;
-  if (is_waiting && !moving()) return texts::is_stalled;
+  if (is_waiting && !moving() && !has_waiting_request(proposer)) return texts::is_stalled;
   const Text statuses[] = {texts::is_idle, texts::is_preparing,
                            self.value == self.wanted ? texts::is_proposing : texts::is_adopting,
                            texts::has_succeeded, texts::is_backing_off};

@@ -46,6 +46,37 @@ inline microsims::Text moves(microsims::Session& session, std::string_view scrip
   return session.tasks().status().key;
 }
 
+/// Some moves in a task, and what they should lead to.
+struct Outcome {
+  std::string_view task, script;
+  microsims::Text sentence;
+  std::vector<std::string> labels{};  // in the scene, at every size
+};
+
+/// Plays each script from the start of its task.
+inline void check_outcomes(std::string_view sim, std::initializer_list<Outcome> outcomes) {
+  for (const auto& [task, script, sentence, labels] : outcomes) {
+    INFO(task << ": " << script);
+    microsims::Session session{*microsims::find_sim(sim), 1};
+    open_task(session, task);
+    CHECK(moves(session, script) == sentence);
+    for (const ImVec2 size : scene_sizes) {
+      for (const std::string& label : labels) {
+        INFO("'" << label << "' at width " << size.x << " in:\n" << scene_text(session, size));
+        CHECK(scene_shows(session, label, size));
+      }
+    }
+  }
+}
+
+/// The text of the answer that a prediction counts as correct.
+inline microsims::Text correct_answer(std::string_view sim, std::string_view id) {
+  microsims::Session session{*microsims::find_sim(sim), 1};
+  REQUIRE_FALSE(session.open_task(id));
+  const microsims::tasks::Task& task = session.tasks().task();
+  return task.texts.answers[task.correct - 1];
+}
+
 /// Lets a solution or an attack play to its end.
 inline void watch(microsims::Session& session) {
   for (int tick = 0; session.is_performing() && tick < 2000; ++tick) session.tick(0.25);

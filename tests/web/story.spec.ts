@@ -7,9 +7,9 @@ import { complaints } from './site';
 import { fill, plain } from '../sentence.mjs';
 import languages from '../../languages/languages.json';
 import glossary from '../../sims/glossary.json';
-import paxos from '../../sims/paxos/texts.json';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
+import commit from '../../sims/two_phase_commit/texts.json';
 import controlTexts from '../../web/controls/texts.json';
 import texts from '../../web/page/story/story.texts.json';
 
@@ -20,7 +20,7 @@ const PHONE = { width: 390, height: 664 };
 const story = (page: Page) => page.evaluate(() => microsim.story());
 const sentence = (page: Page) => page.locator('#sentence');
 const recap = (page: Page) => page.locator('[data-story-recap]');
-const openPaxos = (page: Page, query = '') => openStory(page, query, '/sims/paxos/main.html');
+const openScripted = (page: Page, query = '') => openStory(page, query, '/sims/two-phase-commit/main.html');
 
 /** Stops where the step ends, as the page does. */
 const skipToResult = (page: Page) =>
@@ -120,9 +120,9 @@ for (const tag of Object.keys(languages).filter((tag) => tag !== 'en')) {
 }
 
 test('the longest sentence that a story may have fits with its verdict', async ({ page }) => {
-  await openPaxos(page);
+  await openScripted(page);
   await followStory(page, 5);
-  const longest = `${plain(paxos.majority_result)} ${plain(paxos.adopt_result)}`.slice(0, 160);
+  const longest = `${plain(commit.veto_result)} ${plain(commit.crash_result)}`.slice(0, 160);
   await sentence(page).locator('> span').evaluate((span, text) => (span.textContent = text), longest);
   await expect(sentence(page)).toContainText(texts.story_incorrect);
   for (const width of [1366, 760, 700, 600, 390, 360]) {
@@ -133,32 +133,32 @@ test('the longest sentence that a story may have fits with its verdict', async (
 
 test('a step goes from its setup through a prediction to its result, and the focus stays on the button', async ({ page }) => {
   await page.setViewportSize(LAPTOP);
-  await openPaxos(page);
+  await openScripted(page);
   expect(await story(page)).toMatchObject({ current: 0, finished: false, puzzles: [] });
-  expect((await story(page)).steps[0]).toMatchObject({ id: 'promise', title: paxos.promise_title, done: false });
+  expect((await story(page)).steps[0]).toMatchObject({ id: 'commit', title: commit.commit_title, done: false });
   const action = page.locator('.card .actions button');
   const place = await action.boundingBox();
-  await button(page, paxos.promise_action).press('Enter');
-  await expect(sentence(page)).toHaveText(plain(paxos.promise_preparing));
+  await button(page, commit.commit_action).press('Enter');
+  await expect(sentence(page)).toHaveText(plain(commit.commit_preparing));
   await expect(storyAction(page)).toHaveCount(0);
   expect(await action.boundingBox()).toEqual(place);
   await skipToResult(page);
-  await expect(page.locator('#narration')).toHaveText(plain(paxos.promise_result));
+  await expect(page.locator('#narration')).toHaveText(plain(commit.commit_result));
   await expect(storyAction(page)).toBeFocused();
   await page.keyboard.press('Enter');
 
-  await expect(storyAction(page)).toHaveText([paxos.answer_yes, paxos.answer_no]);
-  await button(page, paxos.answer_yes).press('Enter');
-  await expect(action).toHaveText(fill(texts.story_predicted, { answer: paxos.answer_yes }));
+  await expect(storyAction(page)).toHaveText([commit.answer_none, commit.answer_two, commit.answer_three]);
+  await button(page, commit.answer_none).press('Enter');
+  await expect(action).toHaveText(fill(texts.story_predicted, { answer: commit.answer_none }));
   await skipToResult(page);
   await expect(sentence(page).locator('.verdict')).toHaveText(texts.story_correct);
   await expect(storyAction(page)).toBeFocused();
 });
 
 test('a later step can be opened, and Play does not run past its question', async ({ page }) => {
-  await openPaxos(page);
-  await page.locator('[data-task=majority]').click();
-  await expect(sentence(page)).toContainText(paxos.majority_question);
+  await openScripted(page);
+  await page.locator('[data-task=veto]').click();
+  await expect(sentence(page)).toContainText(commit.veto_question);
   const before = await page.evaluate(() => (microsim.resume(), microsim.now));
   await settle(page);
   expect(await page.evaluate(() => microsim.now)).toBe(before);
@@ -187,37 +187,42 @@ test('a term shows its definition by mouse and by keyboard, and the pointer can 
 });
 
 test('after wandering off, the button undoes the changes and returns to the Scene tab', async ({ page }) => {
-  await openPaxos(page);
+  await openScripted(page);
   await storyAction(page).click();
   await skipToResult(page);
   await storyAction(page).click();
   const before = await state(page);
-  await page.evaluate(() => microsim.press('propose-b'));
+  await page.evaluate(() => microsim.set('coordinator', false));
   await tab(page, stage.diagram).click();
   await button(page, stage.story_resume).click();
-  await expect(sentence(page)).toContainText(paxos.majority_question);
+  await expect(sentence(page)).toContainText(commit.veto_question);
   expect(await state(page)).toEqual(before);
   await expect(tab(page, controlTexts.scene)).toHaveAttribute('aria-selected', 'true');
 });
 
 test('a finished step’s mark on the timeline leads to its result', async ({ page }) => {
   await page.setViewportSize(LAPTOP);
-  await openPaxos(page);
+  await openScripted(page);
   await followStory(page, 4);
-  await page.locator('.marks').getByRole('button', { name: paxos.promise_moment }).click();
-  await expect(sentence(page)).toHaveText(plain(paxos.promise_result));
+  await page.locator('.marks').getByRole('button', { name: commit.commit_moment }).click();
+  await expect(sentence(page)).toHaveText(plain(commit.commit_result));
 });
 
 test('a challenge checks off its requirements, announces each, and ends once all are met', async ({ page }) => {
-  await openPaxos(page, '?task=challenge');
+  await openScripted(page, '?task=challenge');
   await advance(page, 60);
   const unmet = page.locator('.checks li', { has: page.getByRole('img', { name: texts.story_not_met, exact: true }) });
-  await expect(unmet).toHaveText([paxos.check_chosen, paxos.check_everywhere]);
+  await expect(unmet).toHaveText([commit.check_blocked, commit.check_committed]);
   await expect(storyAction(page)).toHaveText(stage.task_do_it);
-  await page.evaluate(() => (microsim.set('acceptor-1', false), microsim.press('propose-b'), microsim.advance(60)));
-  await expect(unmet).toHaveText([paxos.check_everywhere]);
-  await expect(page.locator('#narration')).toContainText(fill(texts.story_name_done, { name: paxos.check_chosen }));
-  await page.evaluate(() => (microsim.set('acceptor-1', true), microsim.press('propose-a'), microsim.advance(60)));
+  await page.evaluate(() => {
+    microsim.press('begin');
+    for (let i = 0; i < 1000 && !microsim.history().some(({ id }) => id === 'committed'); ++i) microsim.advance(0.02);
+    microsim.set('coordinator', false);
+    microsim.advance(60);
+  });
+  await expect(unmet).toHaveText([commit.check_committed]);
+  await expect(page.locator('#narration')).toContainText(fill(texts.story_name_done, { name: commit.check_blocked }));
+  await page.evaluate(() => (microsim.set('coordinator', true), microsim.advance(60)));
   await expect(sentence(page)).toContainText(texts.story_solved);
 });
 
@@ -239,9 +244,9 @@ test('the recap hides its answer, leads to the next sim and can be closed', asyn
 });
 
 test('a link to the end of the story opens the recap only where it covers nothing', async ({ page }) => {
-  await openPaxos(page);
+  await openScripted(page);
   await followStory(page);
-  await page.evaluate(() => microsim.press('propose-a'));
+  await page.evaluate(() => microsim.press('begin'));
   await page.goto(await page.evaluate(() => microsim.link('moment')));
   await untilReady(page);
   await expect(recap(page)).toBeHidden();

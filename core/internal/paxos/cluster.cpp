@@ -26,7 +26,22 @@ Cluster::Cluster(const Options& initial_options, Generator rng)
     : simulation::Cluster<Message>({size, Latency::constant(0)}, rng), options(initial_options) {}
 
 void Cluster::propose(NodeId proposer) {
+  begin(proposer, false);
+}
+
+void Cluster::propose_by_hand(NodeId proposer) {
+  begin(proposer, true);
+}
+
+void Cluster::deliver(NodeId proposer, NodeId acceptor) {
+  const auto request = std::exchange(waiting_.at(proposer).at(acceptor - first_acceptor), {});
+  if (request) send(proposer, acceptor, *request);
+}
+
+void Cluster::begin(NodeId proposer, bool by_hand) {
   if (!up(proposer)) return;
+  is_by_hand_.at(proposer) = by_hand;
+  waiting_[proposer] = {};
   simulation_.cancel_timers(proposer);
   retries_.at(proposer) = 0;
   start_ballot(proposer);
@@ -51,6 +66,7 @@ void Cluster::set_up(NodeId node, bool is_up) {
   simulation_.cancel_timers(node);
   if (node >= first_acceptor) return;
   proposers_[node].crash();
+  waiting_[node] = {};
   reports_[node] = {};
 }
 
@@ -122,6 +138,7 @@ void Cluster::send(NodeId from, NodeId to, const Message& message) {
 }
 
 void Cluster::broadcast(NodeId from, const Message& message) {
+  if (is_by_hand_[from]) return waiting_[from].fill(message);
   for (NodeId to = first_acceptor; to < size; ++to) send(from, to, message);
 }
 

@@ -7,6 +7,7 @@
 
 #include <array>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -44,6 +45,12 @@ class Cluster : public simulation::Cluster<Message> {
 
   /// Starts a new ballot, unless the proposer is down.
   void propose(NodeId proposer);
+  /// The same, except that each request waits for deliver(), in this ballot and in its retries.
+  void propose_by_hand(NodeId proposer);
+  /// Sends the request that is waiting on a link, if there is one.
+  void deliver(NodeId proposer, NodeId acceptor);
+  /// Makes an acceptor forget its promise and its value, which Paxos assumes can't happen.
+  void erase_disk(NodeId acceptor) { acceptors_.at(acceptor - first_acceptor) = {}; }
   /// Starts proposer 0 now and proposer 1 half a retry cycle later, so that each one's Prepare
   /// arrives between the other's Prepare and Accept.
   void start_duel();
@@ -55,6 +62,11 @@ class Cluster : public simulation::Cluster<Message> {
   /// What an acceptor's promise reported in phase 1 of a proposer's current ballot, if anything.
   const Proposal& report(NodeId proposer, NodeId acceptor) const {
     return reports_.at(proposer).at(acceptor - first_acceptor);
+  }
+  bool is_by_hand(NodeId proposer) const { return is_by_hand_.at(proposer); }
+  /// The request that waits for deliver(). A newer one replaces it, as if the older one were lost.
+  const std::optional<Message>& waiting(NodeId proposer, NodeId acceptor) const {
+    return waiting_.at(proposer).at(acceptor - first_acceptor);
   }
   /// Every value that a majority has accepted in one ballot, in order. This is an observer's view:
   /// the nodes may not know yet.
@@ -68,6 +80,7 @@ class Cluster : public simulation::Cluster<Message> {
   void receive(NodeId from, NodeId to, const Message& message);
   void timer(NodeId node, std::uint64_t /*token*/) { start_ballot(node); }
 
+  void begin(NodeId proposer, bool by_hand);
   void start_ballot(NodeId proposer);
   void receive_request(NodeId from, NodeId to, const Message& request);
   void receive_reply(NodeId from, NodeId to, const Message& reply);
@@ -78,6 +91,8 @@ class Cluster : public simulation::Cluster<Message> {
   std::array<Acceptor, acceptor_count> acceptors_{};
   std::array<std::array<Proposal, acceptor_count>, proposer_count> reports_{};
   std::array<int, proposer_count> retries_{};
+  std::array<bool, proposer_count> is_by_hand_{};
+  std::array<std::array<std::optional<Message>, acceptor_count>, proposer_count> waiting_{};
   std::map<Ballot, AcceptorSet> votes_;
   std::vector<Value> chosen_;
   std::map<simulation::MessageId, Message> recent_messages_;

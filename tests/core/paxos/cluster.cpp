@@ -13,6 +13,11 @@ void propose_and_wait(Cluster& cluster, NodeId proposer) {
   cluster.advance_to(cluster.now() + simulation::seconds(1));
 }
 
+void deliver_and_wait(Cluster& cluster, NodeId proposer, std::initializer_list<NodeId> acceptors) {
+  for (const NodeId acceptor : acceptors) cluster.deliver(proposer, acceptor);
+  cluster.advance_to(cluster.now() + simulation::seconds(1));
+}
+
 }  // namespace
 
 TEST_CASE("A Paxos cluster needs a majority of its acceptors", "[paxos]") {
@@ -40,6 +45,33 @@ TEST_CASE("One restarted acceptor carries a chosen value to the next Paxos major
     CHECK(cluster.proposer(1).phase == Proposer::Phase::succeeded);
     CHECK(cluster.chosen() ==
           (adoption == Adoption::on ? std::vector<Value>{0} : std::vector<Value>{0, 1}));
+  }
+}
+
+TEST_CASE("A Paxos request that is sent by hand reaches only the acceptors named", "[paxos]") {
+  Cluster cluster{{}, Generator{1}};
+  cluster.propose_by_hand(0);
+  deliver_and_wait(cluster, 0, {3});
+  CHECK(cluster.acceptor(2).promised == 0);
+  CHECK(cluster.acceptor(3).promised == 1);
+  CHECK_FALSE(cluster.waiting(0, 3));
+  deliver_and_wait(cluster, 0, {4});
+  CHECK(cluster.waiting(0, 2) == Message{Message::Kind::accept, 1, {1, 0}});
+  deliver_and_wait(cluster, 0, {2, 2});
+  CHECK(cluster.chosen().empty());
+  deliver_and_wait(cluster, 0, {4});
+  CHECK(cluster.chosen() == std::vector<Value>{0});
+}
+
+TEST_CASE("Paxos can choose two values if the acceptor in both majorities forgets", "[paxos]") {
+  for (const NodeId erased : {2u, 3u, 4u}) {
+    Cluster cluster{{}, Generator{1}};
+    cluster.propose_by_hand(0);
+    for (int phase = 1; phase <= 2; ++phase) deliver_and_wait(cluster, 0, {2, 3});
+    cluster.erase_disk(erased);
+    cluster.propose_by_hand(1);
+    for (int phase = 1; phase <= 2; ++phase) deliver_and_wait(cluster, 1, {3, 4});
+    CHECK(cluster.chosen().size() == (erased == 3 ? 2 : 1));
   }
 }
 

@@ -65,7 +65,7 @@ TEST_CASE("Without a partition, CP costs latency and AP costs consistency", "[ca
 TEST_CASE("The ATM keys are in the scene, and the mode and network controls are below it",
           "[cap]") {
   CHECK(play::controls_in(CapTheorem{1}, ControlPlace::panel) ==
-        play::Ids{"choice", "cut", "heal"});
+        play::Ids{"choice", "cut", "heal", "withdrawal", "opening"});
   CHECK(play::controls_in(CapTheorem{1}, ControlPlace::picture) ==
         play::Ids{"write-a", "read-a", "write-b", "read-b", "node-1", "node-2", "node-3", "node-4",
                   "node-5"});
@@ -222,30 +222,19 @@ TEST_CASE("Random requests eventually finish", "[cap]") {
   CHECK(cap.sites().requests().size() > 8);
 }
 
-TEST_CASE("The hints lead through an error, a stale read and PACELC", "[cap]") {
-  Session session{sim, 1};
-  const auto follow = [&](std::string_view control) {
-    play::follow_next_hint(session, control);
-    return play::model_of<CapTheorem>(session).news().head;
+TEST_CASE("The status line names an error and a stale read", "[cap]") {
+  CapTheorem cap{1};
+  const auto status_after = [&](const char* control) {
+    play::press_and_wait(cap, control, play::long_enough);
+    return cap.hint().news;
   };
-  follow("write-a");
-  CHECK(session.playback().state() == Playback::State::at_moment);
-  CHECK(follow("read-b") == sentence::answered.view());
-  follow("cut");
-  follow("write-a");
-  CHECK(follow("read-b") == sentence::reply_error.view());
-  CHECK(play::model_of<CapTheorem>(session).reply(1).head == sentence::reply_error.view());
-  CHECK_THAT(Narrator{session}.hint().news, HasSentence(sentence::error_is_cp));
-  follow("choice");
-  CHECK(follow("read-b") == sentence::old_value.view());
-  CHECK_THAT(Narrator{session}.hint().news, HasSentence(sentence::old_answer));
-  CHECK(follow("write-b") == sentence::answered.view());
-  CHECK(follow("heal") == fill(sentence::lost, {{"amount", dollars(100)}}));
-  follow("write-a");
-  CHECK(session.playback().state() == Playback::State::at_moment);
-  CHECK(follow("read-b") == sentence::old_value.view());
-  CHECK_THAT(Narrator{session}.hint().news, HasSentence(sentence::faster_is_pacelc));
-  CHECK(Narrator{session}.hint().ending);
+  play::press(cap, "cut");
+  play::press_and_wait(cap, "write-a", play::long_enough);
+  CHECK_THAT(status_after("read-b"), HasSentence(sentence::error_is_cp));
+  play::set(cap, "choice", "ap");
+  CHECK_THAT(status_after("read-b"), HasSentence(sentence::old_answer));
+  CHECK_THAT(status_after("write-b"), HasSentence(sentence::two_values));
+  CHECK_THAT(status_after("heal"), HasSentence(sentence::forgot));
 }
 
 TEST_CASE("A balance stays orange until the other site has it", "[cap]") {

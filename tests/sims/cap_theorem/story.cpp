@@ -2,7 +2,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "../story_walk.hpp"
+#include "../task_walk.hpp"
 #include "cap_theorem/model.hpp"
 #include "cap_theorem/texts.hpp"
 #include "cap_theorem/view_experiments.hpp"
@@ -23,66 +23,64 @@ void check_bank_shows(const Session& session, std::initializer_list<std::string>
 
 }  // namespace
 
-TEST_CASE("The CAP scene proves each step", "[cap][stories]") {
-  namespace texts = cap_theorem_texts;
-  for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
-    INFO("seed " << seed);
-    Session session{*find_sim("cap-theorem"), seed};
-    const auto finish_step = [&](const char* id, Text answer = "") {
-      play::finish_step(session, id);
-      const Step& step = session.sim().story().steps[session.story().current()];
-      if (!answer.empty()) CHECK(step.answers[step.correct].view() == answer.view());
-    };
-    const auto pair = [](std::string_view label, std::string_view value) {
-      return phrase({label, "\n", value});
-    };
-    const std::string atm_b = fill(texts::client, {{"client", "B"}});
-
-    finish_step("majority");
-    check_bank_shows(session, {pair(atm_b, "$400"), pair(texts::consistency, texts::kept)});
-
-    finish_step("partition", texts::guess_error);
-    check_bank_shows(session, {pair(atm_b, texts::reply_error), texts::callout_no_majority,
-                               pair(texts::consistency, texts::kept),
-                               pair(texts::availability, texts::violated)});
-
-    finish_step("available", texts::guess_400);
-    check_bank_shows(
-        session,
-        {pair(atm_b, "$400"), fill(texts::callout_stale_detail, {{"value", "$300"}}),
-         pair(texts::consistency, texts::violated), pair(texts::availability, texts::kept)});
-
-    finish_step("heal", texts::guess_350);
-    check_bank_shows(session,
-                     {pair(texts::availability, texts::kept), pair(texts::latency, ms_text(10)),
-                      pair(texts::cash, "$250"), pair(texts::consistency, texts::violated),
-                      fill(texts::callout_lost_detail, {{"amount", "$100"}})});
-
-    CHECK(play::scene_shows(session, fill(texts::reply_lost, {{"value", "$350"}})));
-    CHECK(play::scene_shows(session, "$350\n1\n$350\n2\n$350\n3\n$350\n4\n$350\n5"));
-
-    finish_step("else", texts::guess_yes);
-    check_bank_shows(session,
-                     {fill(texts::callout_ap_read, {{"time", ms_text(10)}}),
-                      fill(texts::callout_cp_read, {{"time", ms_text(81)}}),
-                      pair(texts::in_ap, texts::violated), pair(texts::in_cp, texts::kept)});
-
-    finish_step("your-turn");
-    check_bank_shows(session,
-                     {pair(texts::cash, "$650"), pair(texts::consistency, texts::violated)});
-    CHECK(play::scene_shows(session, "$50\n3\n$150\n4"));
-  }
+TEST_CASE("Each CAP task describes what the learner did", "[cap][stories]") {
+  namespace key = cap_theorem_texts;
+  const auto pair = [](std::string_view label, std::string_view value) {
+    return phrase({label, "\n", value});
+  };
+  const std::string atm_b = fill(key::client, {{"client", "B"}});
+  play::check_outcomes(
+      "cap-theorem",
+      {{"majority", "read-b ...", key::withdraw_first},
+       {"majority", "write-a ... read-b ...", key::majority_result, {pair(atm_b, "$400")}},
+       {"partition", "read-b ...", key::partition_whole},
+       {"partition", "cut write-a ...", key::partition_paid},
+       {"partition", "cut write-a ... read-b ...", key::partition_result,
+        {pair(atm_b, key::reply_error), pair(key::consistency, key::kept), pair(key::availability, key::violated)}},
+       {"available", "read-b ...", key::withdraw_first},
+       {"available", "write-a ... read-b ...", key::available_result,
+        {pair(atm_b, "$500"), pair(key::consistency, key::violated), pair(key::availability, key::kept)}},
+       {"heal", "heal ...", key::heal_no_conflict},
+       {"heal", "write-b ... heal ...", key::heal_result, {pair(key::cash, "$150"), pair(key::debited, "$50")}},
+       {"race", "read-a ... write-a ...", key::race_honest},
+       {"race", "read-a read-b ... write-b ... write-a ...", key::race_result,
+        {pair(key::cash, "$150"), pair(key::debited, "$100")}},
+       {"outage", "node-1=false node-2=false read-a ...", key::outage_answered},
+       {"outage", "cut node-4=false read-b ... read-a ...", key::outage_answered},
+       {"heist", "read-a read-b ... write-a ... write-b ... read-a read-b ... write-a ... write-b ...",
+        key::heist_short, {pair(key::cash, "$300")}}});
+  CHECK(play::correct_answer("cap-theorem", "partition") == key::partition_answer_3);
+  CHECK(play::correct_answer("cap-theorem", "heal").view() == CapTheorem::dollars(500 - 50));
 }
 
-TEST_CASE("An overdraft is pointed out, and fails the challenge", "[cap][stories]") {
+TEST_CASE("Without a partition, an AP read is stale and a CP read is slow", "[cap][stories]") {
+  namespace key = cap_theorem_texts;
   Session session{*find_sim("cap-theorem"), 1};
-  play::finish_step(session, "else");
-  for (int i = 0; i < 3; ++i) {
-    play::press(session, "write-a");
-    REQUIRE_FALSE(session.advance(play::long_enough));
-  }
-  check_bank_shows(session, {cap_theorem_texts::callout_overdrawn, CapTheorem::dollars(-50)});
-  CHECK(session.model().story().results().size() == 5);
+  play::open_task(session, "fast");
+  play::watch(session);
+  CHECK(play::correct_answer("cap-theorem", "fast") == key::fast_answer_1);
+  check_bank_shows(session, {fill(key::callout_ap_read, {{"time", ms_text(10)}}),
+                             fill(key::callout_cp_read, {{"time", ms_text(81)}})});
+}
+
+TEST_CASE("A read and a write can overdraw an account that stays linearizable", "[cap]") {
+  CapTheorem cap{1};
+  play::set(cap, "withdrawal", "read-then-write");
+  play::set(cap, "opening", "100");
+  CHECK_FALSE(cap.controls().find("write-a")->is_enabled());
+  for (const char* key : {"read-a", "read-b", "write-a", "write-b", "read-a"})
+    play::press_and_wait(cap, key, play::long_enough);
+  CHECK(cap.cash_paid() == 150);
+  CHECK(cap.newest_balance() == 50);
+  CHECK(cap.consistent());
+  CHECK_FALSE(cap.controls().find("write-a")->is_enabled());  // $50 doesn't cover $100
+}
+
+TEST_CASE("An overdraft is pointed out", "[cap]") {
+  Session session{*find_sim("cap-theorem"), 1};
+  session.play_freely();
+  play::moves(session, "opening=100 write-a ... write-a ...");
+  check_bank_shows(session, {cap_theorem_texts::callout_overdrawn, CapTheorem::dollars(-100)});
 }
 
 TEST_CASE("A crashed replica doesn't count toward a majority", "[cap]") {
@@ -107,9 +105,8 @@ TEST_CASE("A crashed replica doesn't count toward a majority", "[cap]") {
 TEST_CASE("A violation stays on the meter until the mode changes", "[cap]") {
   namespace texts = cap_theorem_texts;
   Session session{*find_sim("cap-theorem"), 1};
-  play::finish_step(session, "your-turn");
-  play::press(session, "heal");
-  REQUIRE_FALSE(session.advance(play::long_enough));
+  session.play_freely();
+  play::moves(session, "choice=ap cut write-a ... write-b ... heal ...");
   play::set(session, "node-1", "false");
   check_bank_shows(session, {phrase({texts::consistency, "\n", texts::violated})});
   play::press(session, "read-a");

@@ -35,6 +35,12 @@ bool crosses(const LineSegment& one, const LineSegment& other) {
          is_left_of(other, one.from) != is_left_of(other, one.to);
 }
 
+constexpr float large_envelope = 46;
+
+TextSize envelope_text_size(float width) {
+  return width >= large_envelope ? TextSize::strong : TextSize::small_strong;
+}
+
 }  // namespace
 
 bool can_touch(const Canvas& canvas, const Model& model, const Command& command) {
@@ -76,8 +82,8 @@ bool sliceable(Canvas& canvas, const Model& model, const Path& path, const Touch
 Box draw_envelope(const Canvas& canvas, ImVec2 at, std::string_view text, const Hue& hue,
                   float width) {
   const Theme& theme = canvas.theme();
-  const bool is_large = width >= 46;
-  const TextSize size = is_large ? TextSize::strong : TextSize::small_strong;
+  const bool is_large = width >= large_envelope;
+  const TextSize size = envelope_text_size(width);
   const float height = is_large ? 34 : 26, flap = is_large ? 10 : 7;
   const Box box = Box::around(at, std::max(width, canvas.text_width(text, size) + 12), height);
   const ImU32 edge = stroke_color(theme, hue);
@@ -93,7 +99,8 @@ Box draw_envelope(const Canvas& canvas, ImVec2 at, std::string_view text, const 
 
 Box draw_waiting_message(Canvas& canvas, const Model& model, const WaitingMessage& message) {
   const Theme& theme = canvas.theme();
-  const Box bounds = Box::around(message.at, message.width, 34);
+  const float text = canvas.text_width(message.text, envelope_text_size(message.width));
+  const Box bounds = Box::around(message.at, std::max(message.width, text + 12), 34);
   const bool is_hovered = tap_target(canvas, model, bounds, message.deliver);
   const bool can_drop = can_touch(canvas, model, message.drop.command);
   const bool is_idle =

@@ -1,0 +1,53 @@
+// The status line of free play.
+
+#include "paxos/model.hpp"
+
+namespace microsims::paxos_sim {
+
+Hint Paxos::hint() const {
+  const NodeId next = is_chosen(ann) || !protocol_.up(proposer_a) ? proposer_b : proposer_a;
+  return {.news = moving() ? progress() : finding(),
+          .control = protocol_.up(next) ? (next == proposer_a ? "propose-a" : "propose-b")
+                                        : control_of(next)};
+}
+
+// What is happening while messages are in flight.
+std::string Paxos::progress() const {
+  if (is_livelocked()) return texts::news_livelock;
+  if (seat_.is_duel && seat_.ballots == 1 && protocol_.up(proposer_b)) return texts::news_duel;
+  std::vector<NodeId> active;
+  for (const NodeId node : proposer_ids) {
+    const Phase phase = protocol_.proposer(node).phase;
+    if (phase != Phase::idle && phase != Phase::succeeded) active.push_back(node);
+  }
+  if (active.empty()) return texts::news_in_flight;
+  if (seat_.is_duel && protocol_.chosen().size() == 1)
+    return fill(texts::news_already_chosen, {{"value", value_name(protocol_.chosen().front())}});
+  if (active.size() > 1) return texts::news_competing;
+  const protocol::Proposer& self = protocol_.proposer(active.front());
+  const Text news = self.phase == Phase::preparing  ? texts::news_preparing
+                    : self.phase == Phase::rejected ? texts::news_rejected
+                    : self.value == self.wanted     ? texts::news_proposing
+                                                    : texts::news_adopting;
+  return fill(
+      news,
+      {{"node", name(active.front())}, {"ballot", self.ballot}, {"value", value_name(self.value)}});
+}
+
+// How things stand while nothing is in flight.
+std::string Paxos::finding() const {
+  const auto& chosen = protocol_.chosen();
+  if (chosen.size() > 1) return seat_.violation ? texts::news_conflict : texts::news_forgotten;
+  if (seat_.attempts.empty()) return texts::news_start;
+  const Attempt& last = seat_.attempts.back();
+  if (last.fate == Attempt::Fate::open && has_waiting_request(last.proposer))
+    return fill(texts::news_waiting, {{"node", name(last.proposer)}});
+  if (chosen.empty())
+    return holders_of(ann) + holders_of(ben) > 0 ? texts::news_not_chosen : texts::news_no_majority;
+  const Text news = last.fate != Attempt::Fate::chosen ? texts::news_still_chosen
+                    : last.has_adopted                 ? texts::news_adopted
+                                                       : texts::news_chosen;
+  return fill(news, {{"node", name(last.proposer)}, {"value", value_name(chosen.front())}});
+}
+
+}  // namespace microsims::paxos_sim
