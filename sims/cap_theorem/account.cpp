@@ -33,7 +33,8 @@ void Account::follow(const TwoSites& sites) {
     const auto [older, newer] = sites.both(write.value);
     const auto base = bases_.find(i);
     entry = newer != 0 ? Entry{true, 0, 0, older, newer}
-                       : Entry{true, withdrawal[write.client], 0, base != bases_.end() ? base->second : known_to(write, sites)};
+                       : Entry{true, withdrawal[write.client], 0,
+                               base != bases_.end() ? base->second : known_to(write, sites)};
     entry.taken = taken({write.value});
   }
 }

@@ -45,7 +45,9 @@ std::string CapTheorem::status() const {
   const char* client = site_letters[last->client];
   if (last->outcome == SiteRequest::waiting && moving()) {
     const bool is_local = last->alone || protocol_.rules().reads == Needs::site;
-    return fill(last->writes ? t::waits_to_pay : is_local ? t::asks_site : t::asks_majority,
+    return fill(last->writes ? t::waits_to_pay
+                : is_local   ? t::asks_site
+                             : t::asks_majority,
                 {{"client", client}});
   }
   if (is_cut() && diverged() && available()) return t::two_values;
@@ -58,7 +60,9 @@ Hint CapTheorem::hint() const {
   if (full()) return {.words = full_run, .control = "reset", .id = "full"};
   const SiteRequest* last = last_request();
   return {.news = status(),
-          .control = last && last->writes ? "read-b" : can_withdraw(0) ? "write-a" : "read-a"};
+          .control = last && last->writes ? "read-b"
+                     : can_withdraw(0)    ? "write-a"
+                                          : "read-a"};
 }
 
 }  // namespace microsims

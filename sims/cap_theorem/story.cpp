@@ -37,9 +37,11 @@ tasks::Status partition_goal(const tasks::Attempt& attempt, Bank bank) {
   const SiteRequest* last = bank.last_request_at(1);
   if (attempt.count("cut") > 0 && last && last->outcome == SiteRequest::error)
     return won(texts::partition_result);
-  if (!bank.is_cut()) return balance_shown_at_b(bank) ? miss(texts::partition_whole) : tasks::Status{};
+  if (!bank.is_cut())
+    return balance_shown_at_b(bank) ? miss(texts::partition_whole) : tasks::Status{};
   const SiteRequest* write = bank.last_request();
-  const bool has_paid = write && write->client == 0 && write->writes && write->outcome == SiteRequest::ok;
+  const bool has_paid =
+      write && write->client == 0 && write->writes && write->outcome == SiteRequest::ok;
   return has_paid ? note(texts::partition_paid) : tasks::Status{};
 }
 
@@ -66,7 +68,8 @@ tasks::Status fast_goal(const tasks::Attempt& attempt, Bank) {
 }
 
 tasks::Status race_goal(const tasks::Attempt&, Bank bank) {
-  if (bank.cash_paid() > bank.opening_balance()) return won(texts::race_result, {{"cash", cash(bank)}});
+  if (bank.cash_paid() > bank.opening_balance())
+    return won(texts::race_result, {{"cash", cash(bank)}});
   const auto is_up_to_date = [&](std::uint32_t client) {
     const SiteRequest* last = bank.last_request_at(client);
     if (!last) return true;

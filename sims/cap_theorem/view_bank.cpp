@@ -170,14 +170,17 @@ void draw_atm_key(Canvas& canvas, const CapTheorem& model, const Box& box, const
                   const std::string& label, const Hue& hue) {
   if (!canvas.offers(control)) return;
   const Control& key = *model.controls().find(control);
-  const bool is_hovered = kit::tap_target(canvas, model, box, {{control, {}}, std::string{key.label}});
+  const bool is_hovered =
+      kit::tap_target(canvas, model, box, {{control, {}}, std::string{key.label}});
   const kit::Dim noun = kit::as_noun(canvas, control[0] == 'w' ? "write" : "read");
   const kit::Dim disabled{canvas, key.is_enabled() ? 0 : 0.6f};
-  kit::draw_pill_in(canvas, box,
-                    {.text = label,
-                     .hue = hue,
-                     .look = is_hovered || (canvas.has_cue("task") && key.is_enabled()) ? kit::Look::solid : kit::Look::tinted,
-                     .size = kit::Sizes{canvas.region()}.label_strong()});
+  kit::draw_pill_in(
+      canvas, box,
+      {.text = label,
+       .hue = hue,
+       .look = is_hovered || (canvas.has_cue("task") && key.is_enabled()) ? kit::Look::solid
+                                                                          : kit::Look::tinted,
+       .size = kit::Sizes{canvas.region()}.label_strong()});
 }
 
 void draw_atm(Canvas& canvas, const BankLayout& layout, const CapTheorem& model,
@@ -208,7 +211,8 @@ void draw_atm(Canvas& canvas, const BankLayout& layout, const CapTheorem& model,
 
   const Box& row = layout.keys[client];
   const int amount = Account::withdrawal[client];
-  const char *write = client == 0 ? "write-a" : "write-b", *read = client == 0 ? "read-a" : "read-b";
+  const char *write = client == 0 ? "write-a" : "write-b",
+             *read = client == 0 ? "read-a" : "read-b";
   const bool has_both = canvas.offers(write) && canvas.offers(read);
   const bool is_narrow = has_both && row.width < 155;
   const float split = row.width * (is_narrow ? 0.48f : 0.63f);
@@ -216,7 +220,8 @@ void draw_atm(Canvas& canvas, const BankLayout& layout, const CapTheorem& model,
                is_narrow ? CapTheorem::dollars(-amount)
                          : fill(t::key_withdraw, {{"amount", CapTheorem::dollars(amount)}}),
                theme.orange);
-  draw_atm_key(canvas, model, has_both ? Box{row.x + split + 2, row.y, row.width - split - 2, row.height} : row,
+  draw_atm_key(canvas, model,
+               has_both ? Box{row.x + split + 2, row.y, row.width - split - 2, row.height} : row,
                read, t::key_balance, theme.blue);
 }
 
@@ -252,14 +257,13 @@ void draw_replicas(Canvas& canvas, const BankLayout& layout, const CapTheorem& m
         {{CapTheorem::node_control(node), Value{!is_up}},
          fill(is_up ? t::tip_crash : t::tip_restart, {{"node", CapTheorem::replica_name(node)}})});
     if (is_hovered) canvas.disc(layout.node[node], layout.radius + 4, faded(theme.line, 0.25f));
-    kit::draw_node(canvas,
-                   {.center = layout.node[node],
-                    .radius = layout.radius,
-                    .hue = replica_hue(theme, model, node),
-                    .badge = has_number ? phrase({lane}) : "",
-                    .value = CapTheorem::dollars(balance),
-                    .is_down = !is_up,
-                    .value_color = balance < 0 ? theme.red.text : 0});
+    kit::draw_node(canvas, {.center = layout.node[node],
+                            .radius = layout.radius,
+                            .hue = replica_hue(theme, model, node),
+                            .badge = has_number ? phrase({lane}) : "",
+                            .value = CapTheorem::dollars(balance),
+                            .is_down = !is_up,
+                            .value_color = balance < 0 ? theme.red.text : 0});
   }
 }
 

@@ -27,22 +27,25 @@ LeaderElection::LeaderElection(distributed::Generator rng)
 // Starts a new cluster that is already in the situation. Earlier messages aren't recorded.
 void LeaderElection::begin(Situation situation) {
   replace(Electorate{settings_, rng_.split(), situation});
-  fault_injected_ = is_idling_ = false;
+  fault_injected_ = is_idling_ = is_by_hand_ = false;
   history_ = {};
   history_.update(protocol_);
   past_downtime_ = 0;
   down_since_.reset();
   // Settings from the URL don't count as a reset, because the user hasn't seen anything yet.
   episode_ = {.is_new = situation != Situation::leader_leads || now() > Milliseconds{0}};
-  if (situation == Situation::two_sides) (is_raft() ? raft_cut_ : bully_cut_) = true;
   act([] {});
 }
 
-// Spreads the timeouts across their usual range, so that the story's first election has one candidate.
+void LeaderElection::begin_episode() {
+  episode_ = {};
+  is_idling_ = is_by_hand_ = false;
+}
+
+// Spreads the timeouts across their usual range, so that the election has one candidate.
 void LeaderElection::crash_with_staggered_timeouts() {
   const NodeId leader = protocol_.leader().value_or(0), size = protocol_.size();
-  episode_ = {};
-  is_idling_ = false;
+  begin_episode();
   act([&] {
     protocol_.crash_leader();
     for (NodeId i = 1; i < size; ++i) {
@@ -55,8 +58,9 @@ void LeaderElection::crash_with_staggered_timeouts() {
 Control& LeaderElection::action(const char* id, Text label, MarkKind kind,
                                 void (Electorate::*what)()) {
   return controls_.button(id, label, kind, [this, what] {
+    is_by_hand_ = false;
     is_idling_ = what == &Electorate::wake;
-    if (!is_idling_) episode_ = {};
+    if (!is_idling_) begin_episode();
     act([&] { (protocol_.*what)(); });
   });
 }
@@ -81,6 +85,7 @@ void LeaderElection::declare() {
         return !is_raft() ? texts::no_log : full() ? texts::log_is_full : texts::no_leader_now;
       });
   declare_nodes();
+  declare_moves_by_hand();
   declare_exploration();
   declare_links();
   Control& staggered = controls_.button("staggered-crash", texts::staggered_crash, MarkKind::cut,
@@ -96,11 +101,22 @@ void LeaderElection::declare_nodes() {
         node_id(number), fill(texts::node_is_up, {{"node", node_name(number)}}),
         [this, node] { return node < protocol_.size() && protocol_.up(node); },
         [this, node](bool on) {
-          episode_ = {};
-          is_idling_ = false;
+          begin_episode();
           protocol_.set_up(node, on);
         })
         .when([this, node] { return node < protocol_.size(); }, texts::no_such_node);
+  }
+  for (int number = 1; number <= links_with_controls; ++number) {
+    const auto cut = [this, number](bool on) {
+      begin_episode();
+      act([&] { protocol_.cut(link(number).a, link(number).b, on); });
+    };
+    controls_
+        .toggle(
+            link_control(number), fill(texts::tip_cut, {{"link", link_words(number)}}),
+            [this, number] { return number <= links() && is_cut(number); }, cut)
+        .in_scene(MarkKind::cut, MarkKind::heal)
+        .when([this, number] { return number <= links(); }, texts::no_such_node);
   }
   Control& heal = action("heal", texts::mend_all, MarkKind::heal, &Electorate::heal);
   heal.when([this] { return !protocol_.is_whole(); }, texts::no_link_cut);
@@ -147,8 +163,7 @@ void LeaderElection::declare_links() {
       .value_text = [this] { return link_words(link_); };
   const auto is_cut = [this] { return this->is_cut(link_); };
   const auto cut = [this](bool on) {
-    episode_ = {};
-    is_idling_ = false;
+    begin_episode();
     act([this, on] { protocol_.cut(link(link_).a, link(link_).b, on); });
   };
   Control& cut_link = controls_.toggle("cut-link", texts::cut, is_cut, cut);
@@ -160,6 +175,10 @@ LeaderElection::Link LeaderElection::link(int number) {
   int a = number - 1, b = 1;
   while (a >= b) a -= b++;
   return {static_cast<NodeId>(a), static_cast<NodeId>(b)};
+}
+
+std::string LeaderElection::link_control(int number) {
+  return phrase({"cut-", link(number).a + 1, "-", link(number).b + 1});
 }
 
 std::string LeaderElection::link_words(int link) const {

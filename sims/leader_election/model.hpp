@@ -9,8 +9,10 @@
 
 #include "election/electorate.hpp"
 #include "election/failover_times.hpp"
+#include "internal/raft_turns/raft_turns.hpp"
 #include "leader_election/vote_history.hpp"
 #include "stage/model/news.hpp"
+#include "stage/model/task.hpp"
 #include "stage/protocol/protocol_model.hpp"
 #include "stage/protocol/requests.hpp"
 
@@ -20,6 +22,16 @@ using distributed::election::ElectionMessage;
 using distributed::election::Electorate;
 using distributed::election::FailoverTimes;
 using distributed::election::Situation;
+
+namespace raft_turns = distributed::raft_turns;
+
+/// A second cluster, in which the learner makes every move.
+struct LogsByHand {
+  raft_turns::Cluster cluster{};
+  std::optional<raft_turns::Election> election{};  // if that was the last move
+  raft_turns::Log overwritten{};                   // by the last move
+  std::string news{};
+};
 
 class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
  public:
@@ -31,6 +43,8 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
 
   const Electorate& nodes() const { return protocol_; }
   bool is_raft() const { return protocol_.is_raft(); }
+  /// Null unless the scene shows this cluster instead.
+  const LogsByHand* by_hand() const { return is_by_hand_ ? &by_hand_ : nullptr; }
   /// The failover experiment, once it has been run, and how many of its five nodes are down.
   const std::optional<FailoverTimes>& experiment() const { return experiment_; }
   std::uint32_t experiment_down() const { return second_down_ ? 2 : 1; }
@@ -99,6 +113,9 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   static Link link(int number);
   bool is_cut(int link) const { return !protocol_.linked(this->link(link).a, this->link(link).b); }
   std::string link_words(int link) const;
+  /// The id of the toggle that cuts one of the first five nodes' links: "cut-1-3".
+  static std::string link_control(int link);
+  static constexpr int links_with_controls = 10;
   int chosen_link() const { return link_; }
 
   void state(Json& json) const override;
@@ -133,6 +150,13 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   void declare_nodes();
   void declare_exploration();
   void declare_links();
+  void declare_moves_by_hand();
+  /// Makes a move by hand, and records what it commits.
+  void take_turn(Callback<void()> move);
+  void write_logs_by_hand(Json& json) const;
+  std::string describe_logs_by_hand() const;
+  /// Call this before a fault or a repair.
+  void begin_episode();
   News news_without_leader() const;
   bool is_missed_for_ever(NodeId leader) const;
   /// A Raft leader that has lost its majority and hasn't accepted a write since.
@@ -143,9 +167,6 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   std::string what_goes_on_without_leader() const;
   std::string how_it_fares(NodeId candidate) const;
   std::string finding() const;
-  Hint step_undecided() const;
-  Hint step_while_cut() const;
-  Hint step_while_whole() const;
   void begin(Situation situation);
   void crash_with_staggered_timeouts();
   void record_event(const distributed::election::ElectionEvent& event);
@@ -169,9 +190,10 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   VoteHistory history_;
   Time past_downtime_ = 0;
   std::optional<Time> down_since_;
-  bool raft_cut_ = false, bully_cut_ = false;  // whether each has been partitioned in two
+  LogsByHand by_hand_;
+  bool is_by_hand_ = false;
 };
 
-const Story& leader_election_story();
+const tasks::Story& leader_election_story();
 
 }  // namespace microsims

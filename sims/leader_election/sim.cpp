@@ -141,7 +141,7 @@ const Sim leader_election = sim_of<LeaderElection, LeaderElectionView>(
      .first = "crash-leader,restart,reset",
      .first_screen_override = "crash-leader,restart,write,heal,reset",
      .questions = questions,
-     .story = leader_election_story,
+     .tasks = leader_election_story,
      .moments = moments});
 
 }  // namespace microsims

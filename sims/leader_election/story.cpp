@@ -1,128 +1,166 @@
-// The story: heartbeats, a clean election, and then three things that can go wrong.
+// The story: three elections in a cluster that runs by itself, and then Raft's log, move by move.
 
 #include "leader_election/model.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
-
-namespace texts = leader_election_texts;
-
+namespace election_story {
 namespace {
 
-std::string fill_in_cluster(Text sentence, const LeaderElection& model) {
-  const NodeId leader = model.nodes().leader().value_or(0);
-  // A caption about a candidate stays up for a moment after it has won.
-  const NodeId candidate = model.front_runner().value_or(leader);
-  return fill(sentence, {{"leader", node_name(static_cast<int>(leader))},
-                         {"candidate", node_name(static_cast<int>(candidate))},
-                         {"term", model.nodes().allegiance(leader)}});
+namespace texts = leader_election_texts;
+using tasks::lost, tasks::miss, tasks::note, tasks::won;
+using Cluster = const LeaderElection&;
+
+// The result of a task that ends with an election.
+tasks::Status elected(Text result, Cluster model) {
+  const auto& elections = model.nodes().elections();
+  if (elections.empty()) return {};
+  return won(result, {{"node", node_name(static_cast<int>(elections.front().winner))}});
 }
 
-// Whether the three other running nodes have all turned down the leading candidate.
-bool is_rejected_by_all(const LeaderElection& model) {
-  const auto candidate = model.front_runner();
-  return candidate && model.ballots(*candidate).no == 3;
+tasks::Status crash_goal(const tasks::Attempt& attempt, Cluster model) {
+  if (attempt.count("elected") > 0) return elected(texts::crash_result, model);
+  if (!model.is_electable()) return miss(texts::crash_too_many);
+  if (!model.nodes().leader()) return note(texts::crash_waiting);
+  return model.nodes().all_up() ? tasks::Status{} : miss(texts::crash_follower);
 }
 
-bool has_doomed_write(const LeaderElection& model) {
-  for (NodeId node = 0; node < model.nodes().size(); ++node) {
-    if (model.has_doomed_write(node)) return true;
+tasks::Status tie_goal(const tasks::Attempt& attempt, Cluster model) {
+  if (attempt.count("split-vote") == 0) return {};
+  if (attempt.count("elected") > 0) return elected(texts::tie_result, model);
+  return attempt.count("stood") >= 4 ? note(texts::tie_voting) : tasks::Status{};
+}
+
+tasks::Status depose_goal(const tasks::Attempt& attempt, Cluster model) {
+  if (!model.nodes().all_up()) return miss(texts::depose_crashed);
+  if (attempt.count("elected") > 0) return elected(texts::depose_result, model);
+  if (!model.is_electable()) return miss(texts::depose_too_many);
+  const auto leader = model.nodes().leader();
+  const bool is_heard = leader && model.reached(*leader) == model.nodes().size();
+  return is_heard && !model.nodes().is_whole() ? miss(texts::depose_followers) : tasks::Status{};
+}
+
+tasks::Status commit_goal(const tasks::Attempt& attempt, Cluster) {
+  if (attempt.count("entry-committed") > 0) return won(texts::commit_result);
+  return attempt.count("append") > 0 ? note(texts::commit_alone) : tasks::Status{};
+}
+
+tasks::Status stale_goal(const tasks::Attempt& attempt, Cluster) {
+  return attempt.count("election-lost") > 0 ? won(texts::stale_result) : tasks::Status{};
+}
+
+tasks::Status repair_goal(const tasks::Attempt& attempt, Cluster) {
+  if (attempt.count("overwritten") > 0) return won(texts::repair_result);
+  return attempt.count("append") > 0 ? note(texts::repair_conflict) : tasks::Status{};
+}
+
+tasks::Status stall_goal(const tasks::Attempt& attempt, Cluster model) {
+  if (model.running() < 3) return lost(texts::stall_too_many);
+  if (!model.is_electable()) return won(texts::stall_result);
+  if (attempt.count("node-*,cut-*") < 4) return {};
+  NodeId survivor = 0;
+  while (!model.reaches_majority(survivor) && survivor + 1 < model.nodes().size()) ++survivor;
+  return lost(texts::stall_electable, {{"node", node_name(static_cast<int>(survivor))}});
+}
+
+tasks::Status longest_goal(const tasks::Attempt&, Cluster model) {
+  const LogsByHand* logs = model.by_hand();
+  if (!logs || !logs->election) return {};
+  const std::size_t candidate = logs->election->candidate;
+  bool is_longest = true;
+  for (std::size_t node = 0; node < raft_turns::node_count; ++node) {
+    is_longest &=
+        node == candidate || logs->cluster.log(node).size() < logs->cluster.log(candidate).size();
   }
-  return false;
+  const std::string name = node_name(static_cast<int>(candidate));
+  if (logs->election->is_won)
+    return is_longest ? miss(texts::longest_won, {{"node", name}}) : tasks::Status{};
+  return is_longest ? won(texts::longest_result, {{"node", name}})
+                    : miss(texts::longest_shorter, {{"node", name}});
+}
+
+tasks::Status erase_goal(const tasks::Attempt&, Cluster model) {
+  const LogsByHand* logs = model.by_hand();
+  if (!logs) return {};
+  if (!logs->cluster.erased().empty())
+    return won(texts::erase_result, {{"write", logs->cluster.erased().front().write}});
+  if (!logs->overwritten.empty()) return miss(texts::erase_uncommitted);
+  return logs->election && !logs->election->is_won ? miss(texts::erase_refused) : tasks::Status{};
 }
 
 }  // namespace
+}  // namespace election_story
 
-const Story& leader_election_story() {
-  using namespace moves;
-  using Cluster = const LeaderElection&;
-  static const Story story{
-      .steps =
-          {
-              {.id = "heartbeat",
-               .title = texts::heartbeat_title,
-               .setup = texts::heartbeat_setup,
-               .cue = "timer",
-               .action = texts::heartbeat_action,
-               .moves = {press("go-on").say(texts::heartbeat_running).cue("heartbeat"),
-                         wait_for_rest()},
-               .result = texts::heartbeat_result,
-               .moment = texts::heartbeat_moment},
-              {.id = "crash",
-               .title = texts::crash_title,
-               .setup = texts::crash_setup,
-               .cue = "votes",
-               .question = texts::crash_question,
-               .answers = {texts::answer_two, texts::answer_three, texts::answer_four},
-               .correct = 0,
-               .moves = {press("staggered-crash").say(texts::crash_waiting), wait_for("stood"),
-                         wait_for_rest().say(texts::crash_voting)},
-               .result = texts::crash_result,
-               .moment = texts::crash_moment},
-              {.id = "tie",
-               .title = texts::tie_title,
-               .setup = texts::tie_setup,
-               .cue = "votes",
-               .prepare = {press("split-vote")},
-               .question = texts::tie_question,
-               .answers = {texts::answer_lowest, texts::answer_fastest, texts::answer_nobody},
-               .correct = 2,
-               .moves = {wait_for("stood"), wait_until([](Cluster model) {
-                                              return is_rejected_by_all(model);
-                                            }).say(texts::tie_voting),
-                         wait_for_rest().say(texts::tie_retrying)},
-               .result = texts::tie_result,
-               .moment = texts::tie_moment},
-              {.id = "stale",
-               .title = texts::stale_title,
-               .setup = texts::stale_setup,
-               .prepare = {press("stale-candidate")},
-               .question = texts::stale_question,
-               .answers = {texts::answer_none, texts::answer_one, texts::answer_all},
-               .correct = 0,
-               // Ends before another node wins and fills the gap in the log.
-               .moves = {wait_for("behind").say(texts::stale_waiting),
-                         wait_until([](Cluster model) {
-                           return is_rejected_by_all(model);
-                         }).say(texts::stale_voting)},
-               .result = texts::stale_result,
-               .moment = texts::stale_moment},
-              {.id = "minority",
-               .title = texts::minority_title,
-               .setup = texts::minority_setup,
-               .cue = "partitioned",
-               .prepare = {press("two-sides")},
-               .question = texts::minority_question,
-               .answers = {texts::answer_committed, texts::answer_discarded},
-               .correct = 1,
-               .moves = {press("write").say(texts::minority_writing).cue("write"),
-                         wait_for("stood"), wait_until([](Cluster model) {
-                                              return has_doomed_write(model);
-                                            }).say(texts::minority_electing),
-                         press("heal").say(texts::minority_healing), wait_for_rest()},
-               .result = texts::minority_result,
-               .moment = texts::minority_moment},
-              {.id = "challenge",
-               .title = texts::challenge_title,
-               .setup = texts::challenge_setup,
-               .cue = "challenge",
-               .checks =
-                   {{texts::check_no_leader, [](Cluster model) { return !model.nodes().leader(); }},
-                    {texts::check_unelectable,
-                     [](Cluster model) { return model.running() >= 3 && !model.is_electable(); }}},
-               .solution = {set("node-4", "false").say(texts::challenge_solving),
-                            set("node-5", "false"), set("link", "1"), set("cut-link", "true"),
-                            set("link", "2"), set("cut-link", "true"), wait_for_rest()},
-               .result = texts::challenge_result,
-               .moment = texts::challenge_moment}},
-      .recap = {.rule = texts::recap_rule,
-                .trade_off = texts::recap_trade_off,
-                .fine_print = texts::recap_fine_print,
-                .real_systems = texts::recap_real_systems,
-                .question = texts::recap_question,
-                .answer = texts::recap_answer},
-      .fill = [](Text sentence, Cluster model) { return fill_in_cluster(sentence, model); },
+const tasks::Story& leader_election_story() {
+  using namespace election_story;
+  using tasks::goal;
+  namespace texts = leader_election_texts;
+  constexpr std::string_view by_hand = "by-hand=true";
+  static const tasks::Story story{
+      .steps = {{.texts = texts::tasks::crash(),
+                 .controls = "node-*",
+                 .cue = "votes,no-hand",
+                 .goal = goal<crash_goal>,
+                 .solution = "staggered-crash ..."},
+                {.texts = texts::tasks::tie(),
+                 .cue = "votes",
+                 .correct = 3,
+                 .goal = goal<tie_goal>,
+                 .solution = "split-vote ..."},
+                {.texts = texts::tasks::depose(),
+                 .seed = 1,  // Node 2 leads
+                 .controls = "cut-1-*,cut-2-*,cut-3-*,cut-4-*",
+                 .cue = "no-hand",
+                 .goal = goal<depose_goal>,
+                 .solution =
+                     "cut-1-2=true +200 cut-2-3=true +200 cut-2-4=true +200 cut-2-5=true ..."},
+                {.texts = texts::tasks::commit(),
+                 .settings = by_hand,
+                 .controls = "append,copy-*",
+                 .goal = goal<commit_goal>,
+                 .solution = "append +1500 copy-2"},
+                {.texts = texts::tasks::stale(),
+                 .settings = by_hand,
+                 .start = "append copy-2",
+                 .controls = "elect-3",
+                 .correct = 1,
+                 .goal = goal<stale_goal>,
+                 .solution = "elect-3"},
+                {.texts = texts::tasks::repair(),
+                 .settings = by_hand,
+                 .start = "append copy-2 copy-3 append append elect-3",
+                 .controls = "append,copy-*",
+                 .correct = 2,
+                 .goal = goal<repair_goal>,
+                 .solution = "append +1500 copy-2 +1500 copy-1"}},
+      .puzzles = {{.texts = texts::tasks::stall(),
+                   .seed = 1,
+                   .controls = "node-*,cut-1-*,cut-2-*,cut-3-*,cut-4-*",
+                   .goal = goal<stall_goal>,
+                   .solution = "node-4=false +500 node-5=false +500 cut-1-2=true +500 cut-1-3=true",
+                   .budget = {"node-*,cut-*", 4},
+                   .depth = 4,
+                   .pace = 1ms},
+                  {.texts = texts::tasks::longest(),
+                   .settings = by_hand,
+                   .controls = "append,copy-*,elect-*",
+                   .goal = goal<longest_goal>,
+                   .solution = "append +1000 append +1200 elect-2 +1200 append +1200 copy-3 +1200 "
+                               "elect-1",
+                   .budget = {"elect-*", 2},
+                   .depth = 6},
+                  {.texts = texts::tasks::erase(),
+                   .settings = by_hand,
+                   .start = "append",
+                   .controls = "append,copy-*,elect-*,term-rule",
+                   .goal = goal<erase_goal>,
+                   .solution = "term-rule=false +1200 elect-3 +1400 append +1400 elect-1 +1400 "
+                               "copy-2 +1800 elect-3 +1400 copy-2",
+                   .budget = {"elect-*", 3},
+                   .depth = 7}},
+      .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .unrelated_controls = "second-down"};
   return story;
 }

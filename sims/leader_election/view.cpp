@@ -21,7 +21,7 @@ std::vector<kit::Stat> key_figures(const LeaderElection& model) {
     return fill(texts::part_of, {{"part", part}, {"nodes", size}});
   };
   std::vector<kit::Stat> stats{{texts::stat_leader,
-                                leaders.empty() ? std::string{texts::answer_none.view()}
+                                leaders.empty() ? std::string{texts::none.view()}
                                                 : node_names({leaders.begin(), leaders.end()}),
                                 leaders.size() == 1 ? Tone::plain : Tone::bad},
                                {texts::stat_running, share(model.running())}};
@@ -40,20 +40,25 @@ std::string short_node_name(NodeId node) {
 }
 
 void LeaderElectionView::draw(Canvas& canvas, const Box& area, const LeaderElection& model) {
+  if (model.by_hand()) return draw_logs_by_hand(canvas, area, model);
   const kit::Sizes sizes{area};
+  const bool is_task = canvas.has_cue("task");
+  if (is_task && !canvas.has_cue("votes"))
+    return draw_election_cluster(canvas, area.inset_by(sizes.pick(16, 8, 5)), model);
   Box ring, table;
   if (sizes.is_phone()) {
     const float height = area.height >= 260 ? 72 : 50;
     table = {area.x + 6, area.bottom() - height - 5, area.width - 12, height};
     ring = {area.x + 5, area.y + 2, area.width - 10, table.y - area.y - 4};
   } else {
-    const Box stage =
-        kit::draw_facts_strip(canvas, area, key_figures(model)).inset_by(sizes.pick(16, 8, 8));
+    const Box stage = (is_task ? area : kit::draw_facts_strip(canvas, area, key_figures(model)))
+                          .inset_by(sizes.pick(16, 8, 8));
     const float width = std::clamp(0.28f * stage.width, 190.f, 270.f);
     table = {stage.right() - width, stage.y, width, stage.height};
     ring = {stage.x, stage.y, stage.width - width - sizes.margin(), stage.height};
   }
-  draw_election_table(canvas, table, model);
+  if (!is_task || !model.nodes().leader() || !model.nodes().elections().empty())
+    draw_election_table(canvas, table, model);
   draw_election_cluster(canvas, ring, model);
 }
 

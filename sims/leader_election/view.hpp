@@ -17,6 +17,8 @@ class LeaderElectionView : public ViewOf<LeaderElection> {
 std::string short_node_name(NodeId node);
 
 void draw_election_cluster(Canvas& canvas, const Box& box, const LeaderElection& model);
+/// One row for each node, with its log and the moves that it can make.
+void draw_logs_by_hand(Canvas& canvas, const Box& area, const LeaderElection& model);
 /// Raft's recent votes, or Bully's message counts.
 void draw_election_table(const Canvas& canvas, const Box& box, const LeaderElection& model);
 

@@ -45,10 +45,7 @@ kit::Node node_at(const Canvas& canvas, ImVec2 center, float radius, NodeId node
           .detail = model.is_raft() ? fill(texts::term, {{"term", nodes.allegiance(node)}}) : "",
           .is_leader = role == Role::leader,
           .is_down = role == Role::down,
-          .timer = static_cast<float>(nodes.waited(node)),
-          .click = {.control = node_id(static_cast<int>(node)),
-                    .tip = fill(nodes.up(node) ? texts::tip_crash : texts::tip_restart,
-                                {{"node", name}})}};
+          .timer = static_cast<float>(nodes.waited(node))};
 }
 
 Ring arrange(const Canvas& canvas, const Box& box, const LeaderElection& model) {
@@ -63,7 +60,8 @@ Ring arrange(const Canvas& canvas, const Box& box, const LeaderElection& model) 
                        : size > 5 ? 22.f
                                   : 25.f;
   Ring ring{.slots = box.width < 420 ? 2u : box.width < (is_roomy ? 700 : 560) ? 3u : 4u};
-  const float log_width = static_cast<float>(ring.slots) * (is_roomy ? 46.f : 33.f) - 3;
+  const float log_width =
+      canvas.has_cue("task") ? 68 : static_cast<float>(ring.slots) * (is_roomy ? 46.f : 33.f) - 3;
   const float log_height = is_roomy ? 28 : 20, gap = radius + (is_roomy ? 14.f : 10.f);
   // An odd number of nodes has none at the very bottom, so the ring can extend lower.
   const float lowest = size % 2 ? std::cos(pi / count) : 1;
@@ -97,10 +95,37 @@ void draw_links(const Canvas& canvas, const Ring& ring, const LeaderElection& mo
   for (int link = 1; link <= model.links(); ++link) {
     const auto [a, b] = LeaderElection::link(link);
     const kit::Dim dim{canvas, model.nodes().up(a) && model.nodes().up(b) ? 0 : 0.55f};
-    kit::draw_link(canvas, ring.path(link), {.is_cut = model.is_cut(link)});
+    const bool can_cut = canvas.has_cue("task") && link <= LeaderElection::links_with_controls &&
+                         kit::can_touch(canvas, model, {LeaderElection::link_control(link), {}});
+    kit::draw_link(canvas, ring.path(link),
+                   {.hue = can_cut ? canvas.theme().green : Hue{}, .is_cut = model.is_cut(link)});
     if (model.is_cut(link))
       canvas.obstacles().push_back(Box::around(ring.path(link).at(0.5f), 16, 16));
   }
+}
+
+// In a task, each link has a target of its own, and one stroke can cut several.
+void offer_links(Canvas& canvas, const Ring& ring, const LeaderElection& model) {
+  for (int link = 1; link <= std::min(model.links(), LeaderElection::links_with_controls); ++link) {
+    const bool is_cut = model.is_cut(link);
+    const kit::Touch touch{
+        {LeaderElection::link_control(link), Value{!is_cut}},
+        fill(is_cut ? texts::tip_heal : texts::tip_cut, {{"link", model.link_words(link)}})};
+    if (kit::sliceable(canvas, model, ring.path(link), touch, is_cut))
+      canvas.disc(ring.path(link).at(0.5f), 12, faded(canvas.theme().line, 0.3f));
+  }
+}
+
+void draw_ring_node(Canvas& canvas, const kit::Node& drawn, NodeId node,
+                    const LeaderElection& model) {
+  const int number = static_cast<int>(node);
+  const kit::Touch touch{
+      {node_id(number), Value{drawn.is_down}},
+      fill(drawn.is_down ? texts::tip_restart : texts::tip_crash, {{"node", node_name(number)}})};
+  if (kit::tap_target(canvas, model, drawn.bounds(), touch))
+    canvas.disc(drawn.center, drawn.radius + 4, faded(canvas.theme().line, 0.25f));
+  const kit::Dim dim = kit::as_noun(canvas, drawn.is_leader ? "lead" : "peer");
+  kit::draw_node(canvas, drawn);
 }
 
 // Links cross each other, so the one nearest the pointer gets the click. Call this after drawing the
@@ -139,10 +164,9 @@ void draw_timer_track(const Canvas& canvas, const kit::Node& node) {
                                faded(canvas.theme().line, 0.22f), 48, 3);
 }
 
-// The story leaves the logs out until the step that explains them.
+// The story explains logs in a scene of their own.
 bool shows_logs(const Canvas& canvas, const LeaderElection& model) {
-  const std::string_view cue = canvas.cue();
-  return model.is_raft() && cue != "timer" && cue != "heartbeat" && cue != "votes";
+  return model.is_raft() && !canvas.has_cue("task");
 }
 
 void draw_role(const Canvas& canvas, const Ring& ring, NodeId node, const LeaderElection& model) {
@@ -210,8 +234,7 @@ std::string label_of(Kind kind, bool names_heartbeats) {
 
 void draw_traffic(Canvas& canvas, const Ring& ring, const LeaderElection& model) {
   const Theme& theme = canvas.theme();
-  const bool names_heartbeats =
-      canvas.cue() == "heartbeat" || kit::Sizes{canvas.region()}.is_laptop();
+  const bool names_heartbeats = kit::Sizes{canvas.region()}.is_laptop();
   const bool is_crowded =
       !kit::Sizes{canvas.region()}.is_laptop() && model.nodes().cluster().in_flight().size() > 6;
   kit::draw_messages(
@@ -259,9 +282,7 @@ std::optional<Finding> raft_finding(const Canvas& canvas, const LeaderElection& 
     return fill(texts::callout_reach_detail,
                 {{"part", model.reached(node)}, {"nodes", nodes.size()}});
   };
-  if (canvas.cue() == "partitioned") return std::nullopt;  // it would give the answer away
   if (model.gave_up()) {
-    if (canvas.cue() == "challenge") return std::nullopt;
     return Finding{model.discarded_by(),
                    {fill(texts::callout_discarded, {{"write", model.gave_up()}}),
                     texts::callout_discarded_detail, theme.red}};
@@ -296,13 +317,6 @@ std::optional<Finding> raft_finding(const Canvas& canvas, const LeaderElection& 
   }
   if (const auto node = model.failed_pre_voter(); node && nodes.cluster().in_flight().empty()) {
     return Finding{*node, {texts::callout_pre_vote, texts::callout_pre_vote_detail, theme.green}};
-  }
-  if (canvas.cue() == "timer" || canvas.cue() == "heartbeat") {
-    const NodeId follower = nodes.leader() == 0u ? nodes.size() - 1 : 0;
-    return Finding{
-        follower,
-        {texts::callout_timer,
-         canvas.cue() == "timer" ? "" : std::string{texts::callout_timer_detail.view()}}};
   }
   return std::nullopt;
 }
@@ -343,13 +357,15 @@ void draw_election_cluster(Canvas& canvas, const Box& box, const LeaderElection&
   draw_links(canvas, ring, model);
   for (NodeId node = 0; node < model.nodes().size(); ++node) {
     draw_timer_track(canvas, ring.nodes[node]);
-    kit::draw_node(canvas, model, ring.nodes[node]);
+    draw_ring_node(canvas, ring.nodes[node], node, model);
     draw_role(canvas, ring, node, model);
     if (shows_logs(canvas, model)) draw_node_log(canvas, ring, node, model);
   }
-  draw_finding(canvas, ring, model);
+  // A task's sentence says what a callout would.
+  const bool is_task = canvas.has_cue("task");
+  if (!is_task) draw_finding(canvas, ring, model);
   draw_traffic(canvas, ring, model);
-  handle_link_clicks(canvas, ring, model);
+  is_task ? offer_links(canvas, ring, model) : handle_link_clicks(canvas, ring, model);
 }
 
 }  // namespace microsims

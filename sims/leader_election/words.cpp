@@ -272,6 +272,7 @@ void LeaderElection::state(Json& json) const {
   }
   json.member("term", is_raft() ? term : 0);
   json.member("undecided", protocol_.undecided());
+  if (is_by_hand_) write_logs_by_hand(json);
   json.objects("nodes", all, [&](NodeId node) {
     json.member("id", id(node));
     json.member("role", roles[static_cast<int>(protocol_.role(node))]);
@@ -304,6 +305,7 @@ void LeaderElection::state(Json& json) const {
 }
 
 std::string LeaderElection::describe() const {
+  if (is_by_hand_) return describe_logs_by_hand();
   const News now = news();
   std::string text = phrase({now.head, " ", now.words, now.words.empty() ? "" : " "});
   const auto standing = [this](const std::vector<int>& nodes) {

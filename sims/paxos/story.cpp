@@ -117,8 +117,9 @@ const tasks::Story& paxos_story() {
                  .solution = "deliver-b3 ... deliver-b2 ..."},
                 {.texts = texts::tasks::ignore(),
                  .settings = "adopt=false",
-                 .start = "deliver-a1 deliver-a2 ... deliver-a1 deliver-a2 ... deliver-b2 deliver-b3 "
-                          "...",
+                 .start =
+                     "deliver-a1 deliver-a2 ... deliver-a1 deliver-a2 ... deliver-b2 deliver-b3 "
+                     "...",
                  .controls = "deliver-b*",
                  .cue = "b",
                  .correct = 2,

@@ -131,8 +131,8 @@ void draw_acceptor(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
     canvas.rounded(box.inset_by(-4), theme.green.fill, 13);
   }
   const bool has_forgotten = promised == 0 && includes(model.seat().erased, node);
-  draw_node_card(canvas, model, box, sizes.is_phone() ? Hue{} : hue, crash_or_restart(canvas, model, node),
-                 is_up);
+  draw_node_card(canvas, model, box, sizes.is_phone() ? Hue{} : hue,
+                 crash_or_restart(canvas, model, node), is_up);
 
   const auto filled = [&, accepted = accepted, promised = promised](Text words) {
     return fill(words, {{"name", Paxos::short_name(node)},
@@ -148,9 +148,13 @@ void draw_acceptor(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
     const float x = box.center().x, spread = box.height / 2 - 12, room = box.width - 8;
     canvas.text({x, middle - spread}, filled(texts::acceptor),
                 {TextSize::small_strong, title_color, Align::center, room});
+    const bool has_room =
+        canvas.text_width(filled(texts::promised_long), TextSize::small) <= room + 4;
     canvas.text({x, middle + spread},
-                filled(promised != 0 ? texts::promised_short : texts::no_promise),
-                {TextSize::small, promise_color, Align::center, room});
+                filled(promised == 0 ? texts::no_promise
+                       : has_room    ? texts::promised_long
+                                     : texts::promised_short),
+                {TextSize::small, promise_color, Align::center, room + 4});
     if (!is_up) {
       const ImVec2 corner{box.right() - 7, box.y + 1};
       canvas.disc(corner, 8, theme.red.fill);
@@ -183,7 +187,10 @@ void draw_acceptor(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
     left += 2 * radius + sizes.pick(20, 16, 0);
   }
   const float pitch = std::min(28.f, (box.height - 8) / 3), right = box.right() - 8;
-  canvas.text({left, middle - pitch}, filled(!is_up ? texts::acceptor_down : has_forgotten ? texts::acceptor_erased : texts::acceptor),
+  canvas.text({left, middle - pitch},
+              filled(!is_up          ? texts::acceptor_down
+                     : has_forgotten ? texts::acceptor_erased
+                                     : texts::acceptor),
               {sizes.pick(TextSize::strong, TextSize::small_strong, TextSize::small_strong),
                title_color, Align::left, right - left});
   const float column = left + sizes.pick(8, 6, 0) +
@@ -219,7 +226,9 @@ void draw_proposer(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
     canvas.disc(badge, radius, hue.fill);
     canvas.text(badge, Paxos::short_name(node), {TextSize::strong, hue.ink, Align::center});
     const float left = badge.x + radius + 8, room = bar.right() - 6 - left;
-    canvas.text({left, y - 8}, wants, {TextSize::small_strong, hue.text, Align::left, room});
+    const std::string ballot = fill(texts::ballot, {{"ballot", self.ballot}});
+    canvas.text({left, y - 8}, has_ballot ? phrase({wants, " · ", ballot}) : wants,
+                {TextSize::small_strong, hue.text, Align::left, room});
     canvas.text({left, y + 8}, model.status_of(node),
                 {TextSize::small, status_color, Align::left, room});
     return;
@@ -264,7 +273,8 @@ void draw_waiting_requests(Canvas& canvas, const PaxosLayout& layout, const Paxo
         is_accept
             ? fill(texts::envelope_accept, {{"value", Paxos::value_name(request->proposal.value)}})
             : fill(texts::label, {{"kind", texts::prepare}, {"ballot", request->ballot}});
-    const kit::Dim dim = kit::as_noun(canvas, is_accept ? noun_of(request->proposal.value) : "read");
+    const kit::Dim dim =
+        kit::as_noun(canvas, is_accept ? noun_of(request->proposal.value) : "read");
     kit::draw_waiting_message(
         canvas, model,
         {.at = layout.path(proposer, acceptor).at(layout.envelope_share()),
@@ -385,28 +395,27 @@ void draw_paxos_scene(Canvas& canvas, const Box& area, const Paxos& model) {
   if (layout.strip.height > 0) draw_history(canvas, layout, model);
   for (const NodeId node : proposer_ids) draw_waiting_requests(canvas, layout, model, node);
   draw_reports(canvas, layout, model);
-  kit::draw_messages(canvas, model,
-                     {.path =
-                          [&](int from, int to) {
-                            const kit::Path path =
-                                layout.path(static_cast<NodeId>(std::min(from, to)),
-                                            static_cast<NodeId>(std::max(from, to)));
-                            return from < to ? path : path.back();
-                          },
-                      .label = [&](const Message& message) { return model.label_of(message); },
-                      .hue =
-                          [&](const Message& message) {
-                            return message_hue(canvas.theme(), model.contents_of(message));
-                          },
-                      // A request that was waiting goes on from where its envelope was.
-                      .progress =
-                          [&](const Message& message, float share) {
-                            const bool has_waited =
-                                message.from < message.to &&
-                                model.cluster().is_by_hand(static_cast<NodeId>(message.from));
-                            const float start = has_waited ? layout.envelope_share() : 0;
-                            return start + (1 - start) * share;
-                          }});
+  kit::draw_messages(
+      canvas, model,
+      {.path =
+           [&](int from, int to) {
+             const kit::Path path = layout.path(static_cast<NodeId>(std::min(from, to)),
+                                                static_cast<NodeId>(std::max(from, to)));
+             return from < to ? path : path.back();
+           },
+       .label = [&](const Message& message) { return model.label_of(message); },
+       .hue =
+           [&](const Message& message) {
+             return message_hue(canvas.theme(), model.contents_of(message));
+           },
+       // A request that was waiting goes on from where its envelope was.
+       .progress =
+           [&](const Message& message, float share) {
+             const bool has_waited = message.from < message.to &&
+                                     model.cluster().is_by_hand(static_cast<NodeId>(message.from));
+             const float start = has_waited ? layout.envelope_share() : 0;
+             return start + (1 - start) * share;
+           }});
 }
 
 }  // namespace microsims::paxos_sim

@@ -69,7 +69,8 @@ TEST_CASE("Four nodes tolerate no more failures than three, and neither half can
 TEST_CASE("The main panel has its released controls", "[leader-election]") {
   const LeaderElection model{1};
   CHECK(play::controls_in(model, ControlPlace::panel) ==
-        play::Ids{"algorithm", "nodes", "crash-leader", "restart", "write", "heal"});
+        play::Ids{"algorithm", "nodes", "crash-leader", "restart", "write", "heal", "by-hand",
+                  "term-rule"});
 }
 
 TEST_CASE("A crash, an election, a write and a restart are recorded as events",
@@ -90,20 +91,6 @@ TEST_CASE("A crash, an election, a write and a restart are recorded as events",
   CHECK(model.nodes().up(old));
   CHECK(model.nodes().raft().log(old) == model.nodes().raft().log(*model.nodes().leader()));
   CHECK(figure(model, "promisesKept") == 1);
-}
-
-TEST_CASE("The hints lead from a crash to a partition, and then to Bully", "[leader-election]") {
-  LeaderElection model{1};
-  play::follow_hints(model,
-                     {{"crash-leader", texts::saves_orders, long_enough, {{"node", "Node 2"}}},
-                      {"two-sides", texts::won, 0.1},
-                      {"write", texts::cut_off_leads, long_enough},
-                      {"heal", texts::press_mend_doomed, long_enough},
-                      {"algorithm", texts::write_is_gone, 0, {{"write", 3}}},
-                      {"two-sides", texts::highest_leads, long_enough},
-                      {"heal", texts::bully_has_several, long_enough, {{"count", 2}}}});
-  CHECK(model.hint().control.empty());
-  CHECK_THAT(model.prompt(), HasSentence(texts::told_to_the_end));
 }
 
 TEST_CASE("The hint announces a new cluster until something happens in it", "[leader-election]") {
@@ -144,14 +131,12 @@ TEST_CASE("An election that nobody can win says why", "[leader-election]") {
   LeaderElection model{1};
   for (const char* node : {"node-1", "node-2", "node-3"}) set(model, node, "false");
   model.advance(long_enough);
-  CHECK(model.hint().ending);
   CHECK_THAT(model.hint().news, HasSentence(texts::stuck, {{"needed", 3}, {"nodes", 5}}));
 }
 
 TEST_CASE("One cut link deposes healthy leaders, unless pre-vote is on", "[leader-election]") {
   const Hint without = play::open(sim, "?nodes=3&seed=1&do=cut-link=true@0&at=16")->model().hint();
   CHECK_THAT(without.news, HasSentence(texts::leaders_fell, {{"count", 2}}));
-  CHECK(without.control == "pre-vote");
   const auto with =
       play::open(sim, "?nodes=3&pre-vote=true&seed=1&do=cut-link=true@0,go-on@4.5&at=8");
   CHECK_THAT(with->model().prompt(), HasSentence(texts::leader_stayed));

@@ -19,7 +19,10 @@ TEST_CASE("Paxos: each step describes what the learner did", "[paxos]") {
        {"adopt", "deliver-b1 deliver-b3 ...", key::adopt_result, {accept_ann}},
        {"adopt", "deliver-b2 deliver-b3 ...", key::adopt_result, {accept_ann}},
        {"ignore", "deliver-b2 ...", key::ignore_one},
-       {"ignore", "deliver-b1 deliver-b2 ...", key::ignore_result, {ticket(key::ann), ticket(key::ben)}},
+       {"ignore",
+        "deliver-b1 deliver-b2 ...",
+        key::ignore_result,
+        {ticket(key::ann), ticket(key::ben)}},
        {"duel", "deliver-a1 deliver-a2 ...", key::duel_decided},
        {"duel", "deliver-b1 ... deliver-a1 ...", key::duel_retried},
        {"duel", "deliver-b1 ... deliver-a1 ... deliver-a2 ... deliver-b2 ...", key::duel_result}});
@@ -32,7 +35,8 @@ TEST_CASE("Paxos: the obvious first try at each puzzle fails, with its reason", 
   play::check_outcomes(
       "paxos",
       {{"forget",
-        "deliver-a1 deliver-a2 ... deliver-a1 deliver-a2 deliver-a3 ... erase-2 deliver-b2 deliver-b3 ...",
+        "deliver-a1 deliver-a2 ... deliver-a1 deliver-a2 deliver-a3 ... erase-2 deliver-b2 "
+        "deliver-b3 ...",
         key::forget_adopted},
        {"convert", "deliver-b1 deliver-b2 ...", key::convert_adopted},
        {"convert", "deliver-b2 deliver-b3 ... deliver-b2 deliver-b3 ...", key::convert_chosen},
@@ -53,7 +57,8 @@ TEST_CASE("Paxos: a duel by hand can go on and on", "[paxos]") {
   CHECK(model.cluster().chosen().empty());
 }
 
-TEST_CASE("Paxos: the status line names the winner of a duel while the loser is still trying", "[paxos]") {
+TEST_CASE("Paxos: the status line names the winner of a duel while the loser is still trying",
+          "[paxos]") {
   Session session{*find_sim("paxos"), 1};
   play::press(session, "duel");
   play::set(session, "proposer-b", "false");

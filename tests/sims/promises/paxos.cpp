@@ -12,7 +12,8 @@ namespace {
 std::string broken(const paxos_sim::Paxos& sim) {
   namespace key = paxos_texts;
   const std::size_t chosen = sim.cluster().chosen().size();
-  if (chosen > 1 && !sim.seat().violation && sim.seat().erased == 0) return "two values are chosen under the adoption rule";
+  if (chosen > 1 && !sim.seat().violation && sim.seat().erased == 0)
+    return "two values are chosen under the adoption rule";
   for (const NodeId node : paxos_sim::acceptor_ids) {
     const auto& acceptor = sim.cluster().acceptor(node);
     if (acceptor.accepted.ballot > acceptor.promised)

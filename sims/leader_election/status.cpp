@@ -1,5 +1,4 @@
-// The hints shown outside the story. They lead from a crash to a partition that strands the leader,
-// and then to the same partition under Bully.
+// The status line of free play, and the pace of playback.
 
 #include <algorithm>
 
@@ -80,6 +79,8 @@ double LeaderElection::time_scale() const {
 }
 
 Hint LeaderElection::hint() const {
+  if (is_by_hand_)
+    return {.news = by_hand_.news.empty() ? std::string{texts::hand_start.view()} : by_hand_.news};
   if (full())
     return {
         .news = texts::run_is_full, .words = texts::press_reset, .control = "reset", .id = "full"};
@@ -87,27 +88,20 @@ Hint LeaderElection::hint() const {
   const auto with_context = [before](const std::string& news) {
     return phrase({before, before.empty() ? "" : " ", news});
   };
-  if (const auto leader = cut_off_leader()) {
-    return {.news = with_context(said_of(texts::cut_off_leads, *leader)),
-            .words = texts::write_to_cut_off,
-            .control = "write",
-            .id = "stranded"};
-  }
-  if (!protocol_.rests())
-    return {.news = what_goes_on(), .id = working_leader() ? "replicating" : "electing"};
-  Hint hint = protocol_.undecided()  ? step_undecided()
-              : protocol_.is_whole() ? step_while_whole()
-                                     : step_while_cut();
-  if (std::string found = finding(); !found.empty()) {
-    hint.news = std::move(found);
-    hint.ending = true;
-  } else if (hint.news.empty()) {
+  if (const auto leader = cut_off_leader())
+    return {.news = with_context(said_of(texts::cut_off_leads, *leader)), .control = "write"};
+  if (!protocol_.rests()) return {.news = what_goes_on()};
+  std::string news = finding();
+  if (news.empty()) {
     const auto leader = working_leader();
-    hint.news = !leader ? texts::not_decided
-                        : said_of(is_raft() ? texts::saves_orders : texts::highest_leads, *leader);
+    news = !leader ? texts::not_decided
+                   : said_of(is_raft() ? texts::saves_orders : texts::highest_leads, *leader);
   }
-  hint.news = with_context(hint.news);
-  return hint;
+  return {.news = with_context(news),
+          .control = !protocol_.is_whole() ? "heal"
+                     : !protocol_.all_up() ? "restart"
+                     : protocol_.leader()  ? "crash-leader"
+                                           : "go-on"};
 }
 
 std::string LeaderElection::what_goes_on() const {
@@ -185,7 +179,6 @@ std::string LeaderElection::finding() const {
     if (const std::size_t count = protocol_.leaders().size(); count > 1) {
       return fill(texts::bully_has_several, {{"count", count}});
     }
-    if (raft_cut_ && bully_cut_ && protocol_.is_whole()) return texts::told_to_the_end;
     return episode_.elected ? said_of(texts::bully_won, *leader) : "";
   }
   if (!episode_.elected)
@@ -196,70 +189,6 @@ std::string LeaderElection::finding() const {
   if (!protocol_.is_whole()) return said_of(texts::larger_side_won, *leader);
   const double took = distributed::simulation::to_milliseconds(protocol_.elections().back().took);
   return fill(texts::won, {{"node", called(*leader)}, {"time", ms_text(took)}});
-}
-
-// For a cluster that would repeat the same failed elections forever.
-Hint LeaderElection::step_undecided() const {
-  if (running() < (is_raft() ? protocol_.size() / 2 + 1 : 1)) {
-    return {.words = texts::press_restart, .control = "restart", .id = "restart"};
-  }
-  if (!protocol_.is_whole()) return step_while_cut();
-  return {.words = texts::press_let_run, .control = "go-on", .id = "go-on"};
-}
-
-Hint LeaderElection::step_while_cut() const {
-  if (episode_.unseated && !settings_.pre_vote) {
-    return {.words = texts::try_pre_votes, .control = "pre-vote", .value = true, .id = "pre-vote"};
-  }
-  Hint hint{.words = texts::press_mend, .control = "heal", .id = "heal"};
-  if (!is_raft()) return hint;
-  const auto leader = working_leader();
-  for (NodeId node = 0; node < protocol_.size(); ++node) {
-    if (!protocol_.up(node)) continue;
-    // With pre-vote, the cluster counts as idle before this node times out.
-    if (leader && reaches_majority(node) && !protocol_.linked(node, *leader) && !episode_.asked &&
-        settings_.pre_vote) {
-      return {.news = said_of(texts::cannot_hear, node),
-              .words = texts::press_let_run,
-              .control = "go-on",
-              .id = "go-on"};
-    }
-    if (!leader || !has_doomed_write(node)) continue;
-    hint.words = texts::press_mend_doomed;
-    hint.expected_mark = "given-up";
-  }
-  return hint;
-}
-
-Hint LeaderElection::step_while_whole() const {
-  if (episode_.unseated && !episode_.gave_up && !raft_cut_) {
-    if (settings_.pre_vote)
-      return {.words = texts::flap_again, .control = "flapping-node", .id = "flap"};
-    return {.words = texts::try_pre_votes, .control = "pre-vote", .value = true, .id = "pre-vote"};
-  }
-  const bool untouched = protocol_.elections().empty() && protocol_.all_up();
-  if (untouched && (is_raft() || !raft_cut_)) {
-    return {.words = texts::press_crash,
-            .control = "crash-leader",
-            .expected_mark = "elected",
-            .id = "crash"};
-  }
-  if (!(is_raft() ? raft_cut_ : bully_cut_)) {
-    return {.words = texts::cut_leader_off, .control = "two-sides", .id = "partition"};
-  }
-  if (!bully_cut_) {
-    return {.words = texts::choose_bully,
-            .control = "algorithm",
-            .value = std::string{"bully"},
-            .id = "bully"};
-  }
-  if (!protocol_.all_up())
-    return {.words = texts::press_restart, .control = "restart", .id = "restart"};
-  if (!finding().empty()) return {.id = "done"};
-  return {.words = texts::press_crash,
-          .control = "crash-leader",
-          .expected_mark = "elected",
-          .id = "crash"};
 }
 
 }  // namespace microsims

@@ -1,0 +1,83 @@
+#include "raft_turns.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace distributed::raft_turns {
+namespace {
+
+// Orders logs by how up to date they are.
+std::pair<std::uint32_t, std::size_t> recency(const Log& log) {
+  return {log.empty() ? 0 : log.back().term, log.size()};
+}
+
+}  // namespace
+
+Election Cluster::elect(std::size_t candidate) {
+  Election election{candidate};
+  std::size_t votes = 0;
+  for (std::size_t voter = 0; voter < node_count; ++voter) {
+    election.votes[voter] = recency(log(candidate)) >= recency(logs_[voter]);
+    votes += election.votes[voter];
+  }
+  election.is_won = 2 * votes > node_count;
+  ++term_;
+  leader_.reset();
+  if (election.is_won) leader_ = candidate;
+  commit();
+  return election;
+}
+
+void Cluster::append() {
+  if (can_append()) logs_[*leader_].push_back({term_, ++writes_});
+}
+
+Log Cluster::copy_to(std::size_t follower) {
+  const std::optional<Entry> entry = next_entry(follower);
+  if (!entry) return {};
+  Log& own = logs_[follower];
+  const auto conflict = own.begin() + static_cast<std::ptrdiff_t>(matching(follower));
+  Log overwritten{conflict, own.end()};
+  own.erase(conflict, own.end());
+  own.push_back(*entry);
+  for (const Entry& each : overwritten) {
+    if (is_committed(each) && std::ranges::count(erased_, each) == 0) erased_.push_back(each);
+  }
+  commit();
+  return overwritten;
+}
+
+void Cluster::set_term_rule(bool is_on) {
+  has_term_rule_ = is_on;
+  commit();
+}
+
+std::optional<Entry> Cluster::next_entry(std::size_t node) const {
+  if (!leader_ || matching(node) == logs_[*leader_].size()) return std::nullopt;
+  return logs_[*leader_][matching(node)];
+}
+
+bool Cluster::is_committed(const Entry& entry) const {
+  return std::ranges::count(committed_, entry) > 0;
+}
+
+std::size_t Cluster::matching(std::size_t node) const {
+  const Log& own = log(node);
+  return static_cast<std::size_t>(std::ranges::mismatch(own, logs_[*leader_]).in1 - own.begin());
+}
+
+void Cluster::commit() {
+  if (!leader_) return;
+  // With three nodes, the leader and its closest follower are a majority.
+  std::size_t on_majority = 0;
+  for (std::size_t node = 0; node < node_count; ++node) {
+    if (node != *leader_) on_majority = std::max(on_majority, matching(node));
+  }
+  const Log& own = logs_[*leader_];
+  if (on_majority == 0 || (has_term_rule_ && own[on_majority - 1].term != term_)) return;
+  for (std::size_t i = 0; i < on_majority; ++i) {
+    if (!is_committed(own[i])) committed_.push_back(own[i]);
+  }
+}
+
+}  // namespace distributed::raft_turns
