@@ -42,7 +42,7 @@ class LogsScene {
   }
   bool leads(int node) const { return logs_.cluster.leader() == static_cast<std::size_t>(node); }
   bool is_erased(const Entry& entry) const {
-    return std::ranges::count(logs_.cluster.erased(), entry) > 0;
+    return std::count(logs_.cluster.erased().begin(), logs_.cluster.erased().end(), entry) > 0;
   }
   float log_left() const { return stage_.x + 2 * radius_ + sizes_.pick(28, 20, 12); }
 

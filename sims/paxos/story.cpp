@@ -15,9 +15,9 @@ constexpr std::string_view one_holds_ann = "deliver-a1 deliver-a2 ... deliver-a1
 constexpr std::string_view ann_is_chosen = "deliver-a1 deliver-a2 ... deliver-a1 deliver-a2 ...";
 
 bool has_ballot(const Paxos& model, NodeId proposer, auto matches) {
-  return std::ranges::any_of(model.seat().attempts, [&](const Attempt& ballot) {
-    return ballot.proposer == proposer && matches(ballot);
-  });
+  return std::any_of(
+      model.seat().attempts.begin(), model.seat().attempts.end(),
+      [&](const Attempt& ballot) { return ballot.proposer == proposer && matches(ballot); });
 }
 
 Text first_chosen(const Paxos& model) {

@@ -32,12 +32,7 @@ Retries::Retries(std::uint64_t seed)
 }
 
 void Retries::declare() {
-  const auto pay = [this] {
-    start_over();
-    ++orders_;
-    act([this] { protocol_.pay(item_ != Item::none); });
-  };
-  controls_.button("pay", texts::pay, MarkKind::write, pay)
+  controls_.button("pay", texts::pay, MarkKind::write, [this] { start_order(); })
       .when([this] { return !moving(); },
             [this] { return protocol_.up(retries::payment_server) ? texts::busy : texts::down; });
   controls_.toggle(
@@ -56,6 +51,8 @@ void Retries::declare() {
   const auto clear = [this] { start_over(); };
   controls_.choice("dedupe", texts::dedupe, dedupe_, dedupe_options).changed = clear;
   controls_.choice("item", texts::item, item_, item_options).changed = clear;
+  controls_.toggle("unique-key", texts::unique_key, has_unique_key_).changed = clear;
+  declare_moves_by_hand();
   node_toggle(
       "server", texts::payment_server, [this] { return protocol_.up(retries::payment_server); },
       [this](bool up) {
@@ -71,10 +68,19 @@ void Retries::declare() {
   };
 }
 
+void Retries::start_order() {
+  start_over();
+  ++orders_;
+  act([this] { protocol_.pay(item_ != Item::none); });
+}
+
 void Retries::start_over() {
+  is_by_hand_ = false;
+  stops_.clear();
   act([this] {
     retries::Settings settings = protocol_.settings();
     settings.dedupe = dedupe_;
+    settings.has_unique_key = has_unique_key_;
     settings.stock = item_ == Item::in_stock ? 5 : 0;
     const bool was_down = !protocol_.up(retries::payment_server);
     replace(Checkout{settings, rng_.split()});
@@ -89,8 +95,11 @@ std::optional<Status> Retries::status() const {
 
 Outcome Retries::outcome() const {
   if (!status() || status() == Status::waiting) return Outcome::none;
-  if (count(Operation::charge) > 1)
-    return dedupe_ == Dedupe::none ? Outcome::double_charge : Outcome::key_lost;
+  if (count(Operation::charge) > 1) {
+    if (dedupe_ == Dedupe::none) return Outcome::double_charge;
+    const bool has_lost_key = dedupe_ == Dedupe::key && has_write(Write::Progress::interrupted);
+    return has_lost_key ? Outcome::key_lost : Outcome::overlapped;
+  }
   if (count(Operation::reserve) > 1 || count(Operation::refund) > 1) return Outcome::repeated_step;
   if (status() == Status::unknown) return Outcome::unknown;
   if (status() == Status::refunded) return Outcome::refunded;
@@ -111,16 +120,6 @@ bool Retries::has_write(Write::Progress progress) const {
     return write.progress == progress &&
            protocol_.attempts()[write.attempt].operation != Operation::reserve;
   });
-}
-
-bool Retries::has_lost_reply() const {
-  for (const Attempt& attempt : protocol_.attempts()) {
-    for (const retries::MessageId id : attempt.replies) {
-      const Message* reply = message(id);
-      if (reply && !reply->is_in_flight() && reply->fate != Delivery::arrived) return true;
-    }
-  }
-  return false;
 }
 
 const Message* Retries::message(retries::MessageId id) const {
@@ -190,18 +189,14 @@ std::vector<MessageKind> Retries::message_kinds() const {
 
 // Slows down while the server writes, because that is the user's chance to crash it.
 double Retries::time_scale() const {
-  if (has_write(Write::Progress::running)) {
-    const bool needs_crash = story().phase() == StoryProgress::Phase::challenge &&
-                             !has_write(Write::Progress::interrupted);
-    return needs_crash ? 0.15 : 0.8;
-  }
+  if (is_by_hand_) return 2;
+  if (has_write(Write::Progress::running)) return 0.8;
   return protocol_.in_flight().empty() ? 1.5 : 0.9;
 }
 
 void Retries::record_new_events(Milliseconds /*at*/) {
   for (const retries::Event& event : protocol_.take_events()) record_event(event);
-  if (next_event_time() == distributed::simulation::never)
-    outcomes_seen_ |= 1u << static_cast<unsigned>(outcome());
+  add_stops();
 }
 
 void Retries::record_event(const retries::Event& event) {

@@ -4,6 +4,7 @@
 
 #include "internal/retries/checkout.hpp"
 #include "retries_and_idempotency/texts.hpp"
+#include "stage/model/task.hpp"
 #include "stage/protocol/protocol_model.hpp"
 
 namespace microsims::retries_sim {
@@ -26,6 +27,7 @@ enum class Outcome : std::uint8_t {
   none,           ///< there is no order, or the client is still waiting
   double_charge,  ///< without keys
   key_lost,       ///< a double charge in spite of keys, because of a crash
+  overlapped,     ///< a double charge in spite of keys, because they aren't unique
   repeated_step,  ///< a reservation or a refund took effect more than once
   unknown,
   refunded,
@@ -53,7 +55,14 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   bool is_total_wrong() const;
   /// Whether the payment server has a write in this state.
   bool has_write(Write::Progress progress) const;
-  bool has_lost_reply() const;
+  bool has_unique_key() const { return has_unique_key_; }
+  /// In an order made by hand, time stops halfway through each message until the learner decides its
+  /// fate. This is that message, or 0.
+  retries::MessageId waiting_message() const;
+  /// Whether time has stopped in the middle of the server's write instead.
+  bool is_write_paused() const;
+  /// How far a message in an order made by hand has come, from 0 to 1.
+  std::optional<float> share_by_hand(const Message& message) const;
   /// The record of one of the protocol's messages, or null.
   const Message* message(retries::MessageId id) const;
   /// The idempotency key for one of this order's operations, such as "a7f3".
@@ -71,33 +80,45 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   std::vector<MessageKind> message_kinds() const override;
   std::string describe() const override;
   Hint hint() const override;
-  std::string_view moment() const override;
   double time_scale() const override;
 
  protected:
   void declare() override;
+  Time next_event_time() const override;
   void record_new_events(Milliseconds at) override;
 
  private:
+  void declare_moves_by_hand();
   void start_over();
+  void start_order();
+  /// Lets time go on, after a fault for the waiting message if there is one.
+  void decide(std::optional<Fault> fault);
+  /// Notes where time must stop for the messages and writes that have just begun.
+  void add_stops();
   void record_event(const retries::Event& event);
   void record_write(const Attempt& attempt);
 
-  struct Lesson;
-  /// The first lesson whose outcome the user hasn't seen, or null.
-  const Lesson* next_lesson() const;
-  Hint next_step() const;
-  Hint progress() const;
+  Text progress() const;
   std::string finding() const;
 
   distributed::Generator rng_;
   Dedupe dedupe_ = Dedupe::none;
   Item item_ = Item::none;
   int orders_ = 0;
-  unsigned outcomes_seen_ = 0;  // one bit per Outcome
+  bool has_unique_key_ = true;
+  struct Stop {
+    Time at = 0;
+    retries::MessageId message = 0;  // 0 for the server's write
+    bool is_passed = false;
+  };
+  /// The first one that is still to be passed, or null.
+  const Stop* next_stop() const;
+  const Stop* stop_for(retries::MessageId message) const;
+  std::vector<Stop> stops_;
+  bool is_by_hand_ = false, pauses_write_ = false;
   int loss_rate_ = 10, crash_rate_ = 5;
 };
 
-const Story& retries_story();
+const tasks::Story& retries_story();
 
 }  // namespace microsims::retries_sim

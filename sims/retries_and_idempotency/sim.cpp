@@ -35,7 +35,7 @@ const Sim retries_and_idempotency = sim_of<retries_sim::Retries, retries_sim::Re
     .first = "pay,retry,lose,dedupe,reset,server",
     .first_screen_override = "pay,lose,dedupe,reset,server",
     .questions = retries_sim::questions,
-    .story = retries_sim::retries_story,
+    .tasks = retries_sim::retries_story,
     .moments = retries_sim::moments,
 });
 

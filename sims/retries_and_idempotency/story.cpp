@@ -1,105 +1,124 @@
-// The story: a retry charges twice, and each fix leaves a smaller gap until none is left.
+// The story: the learner is the network. Each fix leaves a smaller gap for a second charge.
 
 #include "retries_and_idempotency/model.hpp"
 
 namespace microsims::retries_sim {
+namespace {
 
-const Story& retries_story() {
-  using namespace moves;
-  // Long enough for a request to get clear of the client, and too short for it to be lost.
-  constexpr Milliseconds under_way = 300ms;
-  const Condition is_reserving = [](const Retries& model) {
-    return model.checkout().attempts().size() == 2;
-  };
-  static const Story story{
-      .steps =
-          {{.id = "retry",
-            .title = texts::retry_title,
-            .setup = texts::retry_setup,
-            .question = texts::total_question,
-            .answers = {texts::answer_0, texts::answer_20, texts::answer_40},
-            .correct = 2,
-            .moves = {set("lose", "reply"), press("pay").say(texts::retry_charging),
-                      wait_for("lost"), wait_for("retried").say(texts::retry_waiting),
-                      wait_for_rest()},
-            .result = texts::retry_result,
-            .moment = texts::moment_double_charge},
-           {.id = "give-up",
-            .title = texts::give_up_title,
-            .setup = texts::give_up_setup,
-            .prepare = {set("retry", "false"), set("lose", "request"), press("pay"),
-                        wait_about(under_way)},
-            .question = texts::give_up_question,
-            .answers = {texts::answer_yes, texts::answer_no},
-            .correct = 1,
-            .moves = {wait_for_rest().say(texts::give_up_waiting)},
-            .result = texts::give_up_result,
-            .moment = texts::give_up_moment},
-           {.id = "key",
-            .title = texts::key_title,
-            .setup = texts::key_setup,
-            .prepare = {set("retry", "true"), set("dedupe", "key"), set("lose", "reply"),
-                        press("pay"), wait_for("lost")},
-            .question = texts::key_question,
-            .answers = {texts::answer_replies, texts::answer_ignores, texts::answer_rejects},
-            .correct = 0,
-            .moves = {wait_for("replayed").say(texts::key_retrying),
-                      wait_for_rest().say(texts::key_found)},
-            .result = texts::key_result,
-            .moment = texts::moment_replayed},
-           {.id = "crash",
-            .title = texts::crash_title,
-            .setup = texts::crash_setup,
-            .prepare = {press("pay"), wait_for("charged"), wait_about(under_way)},
-            .question = texts::total_question,
-            .answers = {texts::answer_0, texts::answer_20, texts::answer_40},
-            .correct = 2,
-            .moves = {set("server", "false").say(texts::crash_restarting), wait_for("retried"),
-                      wait_for_rest().say(texts::crash_retrying)},
-            .result = texts::crash_result,
-            .moment = texts::crash_moment},
-           {.id = "saga",
-            .title = texts::saga_title,
-            .setup = texts::saga_setup,
-            .prepare = {set("item", "sold-out"), press("pay"),
-                        wait_until(is_reserving), wait_about(under_way)},
-            .question = texts::saga_question,
-            .answers = {texts::answer_rolled_back, texts::answer_refunded},
-            .correct = 1,
-            .moves = {wait_until([](const Retries& model) {
-                        return model.checkout().attempts().size() == 3;
-                      }).say(texts::saga_reserving),
-                      wait_for_rest().say(texts::saga_refunding)},
-            .result = texts::saga_result,
-            .moment = texts::moment_refunded},
-           {.id = "challenge",
-            .title = texts::challenge_title,
-            .setup = texts::challenge_setup,
-            .cue = "challenge",
-            .moves = {set("item", "none"), set("dedupe", "none")},
-            .checks = {{texts::check_crash,
-                        [](const Retries& model) {
-                          return model.has_write(Write::Progress::interrupted);
-                        }},
-                       {texts::check_lost,
-                        [](const Retries& model) { return model.has_lost_reply(); }},
-                       {texts::check_once,
-                        [](const Retries& model) {
-                          return model.status() == Status::paid && !model.moving() &&
-                                 model.count(Operation::charge) == 1;
-                        }}},
-            .solution = {set("dedupe", "key-in-transaction").say(texts::challenge_choosing), set("lose", "reply"), press("pay"),
-                         wait_for("charged"), wait_about(under_way),
-                         set("server", "false").say(texts::challenge_crashing), wait_for("lost"),
-                         wait_for_rest().say(texts::challenge_replaying)},
-            .result = texts::challenge_result,
-            .moment = texts::challenge_moment}},
-      .recap = {.rule = texts::recap_rule,
-                .trade_off = texts::recap_trade_off,
-                .fine_print = texts::recap_fine_print,
-                .real_systems = texts::recap_real_systems,
-                .question = texts::recap_question,
-                .answer = texts::recap_answer},
+using tasks::lost, tasks::note, tasks::won;
+using Shop = const Retries&;
+
+bool is_over(Shop shop) {
+  return shop.status() && shop.status() != Status::waiting;
+}
+
+tasks::Status retry_goal(const tasks::Attempt& attempt, Shop shop) {
+  if (shop.count(Operation::charge) > 1)
+    return won(texts::retry_result, {{"total", Retries::dollars(shop.total())}});
+  if (is_over(shop)) return lost(texts::retry_paid);
+  if (attempt.count("retried") == 0) return {};
+  return note(shop.total() == 0 ? texts::retry_nothing_yet : texts::retry_again);
+}
+
+tasks::Status give_up_goal(const tasks::Attempt&, Shop shop) {
+  if (!is_over(shop)) return {};
+  if (shop.status() != Status::unknown) return lost(texts::give_up_paid);
+  return shop.total() > 0 ? won(texts::give_up_result) : lost(texts::give_up_unpaid);
+}
+
+tasks::Status key_goal(const tasks::Attempt& attempt, Shop shop) {
+  if (attempt.count("replayed") == 0) return {};
+  return shop.status() == Status::paid ? won(texts::key_result) : note(texts::key_found);
+}
+
+tasks::Status crash_goal(const tasks::Attempt& attempt, Shop shop) {
+  if (shop.count(Operation::charge) > 1) return won(texts::crash_result);
+  if (attempt.count("key-stored") > 0) return lost(texts::crash_too_late);
+  return attempt.count("interrupted") > 0 ? note(texts::crash_no_key) : tasks::Status{};
+}
+
+tasks::Status atomic_goal(const tasks::Attempt& attempt, Shop shop) {
+  if (attempt.count("interrupted") == 0)
+    return attempt.count("key-stored") > 0 ? lost(texts::atomic_too_late) : tasks::Status{};
+  return shop.outcome() == Outcome::rolled_back ? won(texts::atomic_result)
+                                                : note(texts::atomic_rolled_back);
+}
+
+tasks::Status saga_goal(const tasks::Attempt&, Shop shop) {
+  return shop.outcome() == Outcome::refunded ? won(texts::saga_result) : tasks::Status{};
+}
+
+tasks::Status profit_goal(const tasks::Attempt&, Shop shop) {
+  if (shop.total() < 0) return won(texts::profit_result);
+  return is_over(shop) ? lost(texts::profit_none, {{"total", Retries::dollars(shop.total())}})
+                       : tasks::Status{};
+}
+
+tasks::Status overlap_goal(const tasks::Attempt& attempt, Shop shop) {
+  if (is_over(shop) && shop.count(Operation::charge) > 1) return won(texts::overlap_result);
+  if (shop.count(Operation::charge) > 1 || shop.has_write(Write::Progress::running)) return {};
+  if (attempt.count("key-stored") == 0) return {};
+  return lost(texts::overlap_committed);
+}
+
+}  // namespace
+
+const tasks::Story& retries_story() {
+  using tasks::goal;
+  static const tasks::Story story{
+      .steps = {{.texts = texts::tasks::retry(),
+                 .controls = "deliver,discard",
+                 .goal = goal<retry_goal>,
+                 .solution = "deliver ... +900 discard ... +900 deliver ..."},
+                {.texts = texts::tasks::give_up(),
+                 .settings = "retry=false",
+                 .controls = "deliver,discard",
+                 .correct = 3,
+                 .goal = goal<give_up_goal>,
+                 .solution = "deliver ... +900 discard ..."},
+                {.texts = texts::tasks::key(),
+                 .settings = "dedupe=key",
+                 .start = "deliver ... discard ...",
+                 .controls = "deliver,discard",
+                 .correct = 1,
+                 .goal = goal<key_goal>,
+                 .solution = "deliver ... +900 deliver ..."},
+                {.texts = texts::tasks::crash(),
+                 .settings = "dedupe=key&pause-write=true",
+                 .start = "deliver ...",
+                 .controls = "server,deliver",
+                 .cue = "no-hand",
+                 .goal = goal<crash_goal>,
+                 .solution = "server=false ... +900 deliver ..."},
+                {.texts = texts::tasks::atomic(),
+                 .settings = "dedupe=key-in-transaction&pause-write=true",
+                 .start = "deliver ...",
+                 .controls = "server,deliver",
+                 .cue = "no-hand",
+                 .goal = goal<atomic_goal>,
+                 .solution = "server=false ... +900 deliver ... +900 deliver ..."},
+                {.texts = texts::tasks::saga(),
+                 .settings = "dedupe=key-in-transaction&item=sold-out",
+                 .correct = 2,
+                 .goal = goal<saga_goal>,
+                 .solution = "pay ..."}},
+      .puzzles = {{.texts = texts::tasks::profit(),
+                   .settings = "item=sold-out",
+                   .controls = "deliver,discard",
+                   .goal = goal<profit_goal>,
+                   .solution = "deliver ... deliver ... deliver ... deliver ... deliver ... +900 "
+                               "discard ... +900 deliver ...",
+                   .budget = {"discard", 1},
+                   .depth = 8},
+                  {.texts = texts::tasks::overlap(),
+                   .settings = "dedupe=key-in-transaction&unique-key=false",
+                   .controls = "deliver,discard,hold",
+                   .cue = "no-hand",
+                   .goal = goal<overlap_goal>,
+                   .solution = "hold ... +900 deliver ... +900 deliver ... deliver ...",
+                   .depth = 4}},
+      .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .unrelated_controls = "loss-rate,crash-rate"};
   return story;
 }

@@ -100,18 +100,21 @@ void draw_participants(Canvas& canvas, const Layout& layout, const Retries& mode
               : status == Status::unknown ? theme.red
                                           : theme.green});
   const bool is_up = model.checkout().up(retries::payment_server);
-  kit::draw_node(
-      canvas, model,
-      {.center = {layout.server_x, y},
-       .radius = layout.radius,
-       .hue = model.has_write(Write::Progress::running) ? theme.orange : Hue{},
-       .value = texts::server_symbol,
-       .caption = layout.is_narrow ? texts::payment_server_short : texts::payment_server,
-       .caption_edge = layout.is_large    ? kit::Edge::above
-                       : layout.is_narrow ? kit::Edge::right
-                                          : kit::Edge::left,
-       .is_down = !is_up,
-       .click = {.control = "server", .tip = is_up ? texts::crash_tip : texts::restart_tip}});
+  const kit::Touch touch{{"server", Value{!is_up}}, is_up ? texts::crash_tip : texts::restart_tip};
+  if (kit::tap_target(canvas, model,
+                      Box::around({layout.server_x, y}, 2 * layout.radius, 2 * layout.radius),
+                      touch))
+    canvas.disc({layout.server_x, y}, layout.radius + 4, faded(theme.line, 0.25f));
+  kit::draw_node(canvas,
+                 {.center = {layout.server_x, y},
+                  .radius = layout.radius,
+                  .hue = model.has_write(Write::Progress::running) ? theme.orange : Hue{},
+                  .value = texts::server_symbol,
+                  .caption = layout.is_narrow ? texts::payment_server_short : texts::payment_server,
+                  .caption_edge = layout.is_large    ? kit::Edge::above
+                                  : layout.is_narrow ? kit::Edge::right
+                                                     : kit::Edge::left,
+                  .is_down = !is_up});
   if (model.item() == Item::none) return;
   draw_lifeline(layout.stock_x);
   kit::draw_node(canvas, {.center = {layout.stock_x, y},
@@ -237,15 +240,12 @@ void draw_attempt(const Canvas& canvas, const Layout& layout, const Retries& mod
   if (const Message* request = model.message(attempt.request)) {
     const bool is_lost = !request->is_in_flight() && request->fate != Delivery::arrived;
     // In a small scene, the previous attempt's timeout reaches down to this label.
-    const bool follows_timeout =
-        !layout.is_large && index > layout.first && checkout.attempts()[index - 1].has_timed_out;
+    const bool follows_timeout = (!layout.is_large || layout.pitch < 70) && index > layout.first &&
+                                 checkout.attempts()[index - 1].has_timed_out;
     const float clearance =
         follows_timeout ? canvas.text_width(texts::timeout, layout.label()) / 2 + 8 : 0;
     const Text loss =
-        request->fate == Delivery::dropped ? texts::request_lost
-        : canvas.cue() == "challenge" && !model.has_write(Write::Progress::interrupted)
-            ? texts::too_early
-            : texts::server_was_down;
+        request->fate == Delivery::dropped ? texts::request_lost : texts::server_was_down;
     draw_trail(canvas, layout, out, *request,
                is_lost ? std::string{loss.view()}
                        : request_label(canvas, layout, model, attempt,
@@ -274,6 +274,40 @@ void draw_attempt(const Canvas& canvas, const Layout& layout, const Retries& mod
   if (attempt.operation != Operation::reserve) draw_server_notes(canvas, layout, model, index);
 }
 
+std::string envelope_text(const Layout& layout, const Retries& model, std::size_t kind) {
+  if (kind != static_cast<std::size_t>(retries::Message::Kind::charge))
+    return model.message_kinds()[kind].label;
+  const std::string price = Retries::dollars(Retries::price);
+  return layout.server_x - layout.client_x < 240 ? price
+                                                 : fill(texts::charge_amount, {{"price", price}});
+}
+
+// The message that waits for the learner, halfway along its line.
+void draw_waiting(Canvas& canvas, const Layout& layout, const Retries& model, ImVec2 at,
+                  const std::string& text, const Hue& hue) {
+  const Box envelope = kit::draw_waiting_message(canvas, model,
+                                                 {.at = at,
+                                                  .text = text,
+                                                  .hue = hue,
+                                                  .deliver = {{"deliver", {}}, texts::deliver},
+                                                  .drop = {{"discard", {}}, texts::discard},
+                                                  .width = layout.is_narrow ? 44.f : 56.f});
+  if (!kit::can_touch(canvas, model, {"hold", {}})) return;
+  const kit::Pill pill{.text = texts::hold_short, .size = layout.label(), .align = Align::right};
+  const ImVec2 end{envelope.x - 8, at.y};
+  kit::tap_target(canvas, model, kit::pill_bounds(canvas, end, pill), {{"hold", {}}, texts::hold});
+  kit::draw_pill(canvas, end, pill);
+}
+
+void draw_paused_write(Canvas& canvas, const Layout& layout, const Retries& model) {
+  if (!model.is_write_paused() || !kit::can_touch(canvas, model, {"deliver", {}})) return;
+  const kit::Pill pill{.text = texts::finish, .size = layout.label(), .align = Align::right};
+  const ImVec2 end{layout.server_x - 10, layout.reply_y(model.checkout().attempts().size() - 1)};
+  kit::tap_target(canvas, model, kit::pill_bounds(canvas, end, pill),
+                  {{"deliver", {}}, texts::finish});
+  kit::draw_pill(canvas, end, pill);
+}
+
 // Draws the messages in flight that belong to an attempt, including the user's duplicates.
 void draw_traffic(Canvas& canvas, const Layout& layout, const Retries& model, std::size_t index) {
   const Attempt& attempt = model.checkout().attempts()[index];
@@ -295,22 +329,33 @@ void draw_traffic(Canvas& canvas, const Layout& layout, const Retries& model, st
       return model.message_kinds()[message.kind].label;
     return request_label(canvas, layout, model, attempt, (layout.server_x - layout.client_x) / 2);
   };
+  const Message* waiting =
+      model.waiting_message() ? model.message(model.waiting_message()) : nullptr;
   const auto shown = [&](const Message& message) {
-    return message.is_in_flight() && belongs(message);
+    return message.is_in_flight() && belongs(message) && &message != waiting;
   };
-  kit::draw_messages(canvas, model, {.path = path, .label = label, .shown = shown});
+  const auto progress = [&](const Message& message, float share) {
+    return model.share_by_hand(message).value_or(share);
+  };
+  // The envelope comes first so that the other messages steer around it.
+  if (waiting && belongs(*waiting)) {
+    const Theme& theme = canvas.theme();
+    const bool is_refusal = waiting->kind == static_cast<int>(retries::Message::Kind::sold_out);
+    draw_waiting(canvas, layout, model, path(waiting->from, waiting->to).at(0.5f),
+                 envelope_text(layout, model, waiting->kind),
+                 waiting->from == retries::client ? hue_of(theme, attempt.operation)
+                 : is_refusal                     ? theme.red
+                                                  : theme.green);
+  }
+  kit::draw_messages(canvas, model,
+                     {.path = path, .label = label, .shown = shown, .progress = progress});
 }
 
 void draw_cause(const Canvas& canvas, const Layout& layout, const Retries& model) {
   const Theme& theme = canvas.theme();
-  const bool awaits_crash = canvas.cue() == "challenge" &&
-                            model.has_write(Write::Progress::running) &&
-                            !model.has_write(Write::Progress::interrupted);
   const Outcome outcome = model.moving() ? Outcome::none : model.outcome();
   kit::Callout callout;
-  if (awaits_crash) {
-    callout = {texts::callout_now, texts::callout_now_detail};
-  } else if (outcome == Outcome::double_charge) {
+  if (outcome == Outcome::double_charge) {
     callout = {texts::callout_twice, texts::callout_twice_detail, theme.red};
   } else if (outcome == Outcome::key_lost) {
     callout = {texts::callout_no_key, texts::callout_no_key_detail, theme.red};
@@ -339,7 +384,7 @@ void draw_cause(const Canvas& canvas, const Layout& layout, const Retries& model
   if (model.count(Operation::charge) > 1 &&
       model.checkout().attempts()[last].operation != Operation::charge)
     return;
-  const float y = awaits_crash ? layout.request_y(last) + 12 : layout.reply_y(last);
+  const float y = layout.reply_y(last);
   const bool is_at_client = outcome == Outcome::unknown;
   const Box target =
       Box::around({is_at_client ? layout.client_x : layout.server_x, y}, 2, is_at_client ? 20 : 2);
@@ -356,6 +401,7 @@ void draw_cause(const Canvas& canvas, const Layout& layout, const Retries& model
 void draw_checkout(Canvas& canvas, const Box& area, const Retries& model) {
   const Layout layout = layout_for(canvas, area, model);
   const std::size_t attempts = model.checkout().attempts().size();
+  const bool is_task = canvas.has_cue("task");
   draw_participants(canvas, layout, model);
   draw_database(canvas, layout.database, model);
   canvas.obstacles().push_back(layout.database);
@@ -370,13 +416,20 @@ void draw_checkout(Canvas& canvas, const Box& area, const Retries& model) {
   if (attempts == 0) {
     const LineSegment line = request_line(layout, {}, layout.request_y(0));
     draw_dashes(canvas, line, canvas.theme().line, 1.5f, 4);
-    kit::draw_pill(
-        canvas, line.at(0.5f),
-        {.text = fill(texts::charge_amount, {{"price", Retries::dollars(Retries::price)}}),
-         .look = kit::Look::dashed,
-         .size = layout.label()});
+    if (is_task) {
+      draw_waiting(canvas, layout, model, line.at(0.5f), envelope_text(layout, model, 0),
+                   canvas.theme().orange);
+    } else {
+      kit::draw_pill(
+          canvas, line.at(0.5f),
+          {.text = fill(texts::charge_amount, {{"price", Retries::dollars(Retries::price)}}),
+           .look = kit::Look::dashed,
+           .size = layout.label()});
+    }
   }
-  draw_cause(canvas, layout, model);
+  // A task's sentence says what a callout would.
+  if (!is_task) draw_cause(canvas, layout, model);
+  draw_paused_write(canvas, layout, model);
   for (std::size_t i = layout.first; i < attempts; ++i) draw_traffic(canvas, layout, model, i);
 }
 

@@ -41,7 +41,8 @@ Log Cluster::copy_to(std::size_t follower) {
   own.erase(conflict, own.end());
   own.push_back(*entry);
   for (const Entry& each : overwritten) {
-    if (is_committed(each) && std::ranges::count(erased_, each) == 0) erased_.push_back(each);
+    if (is_committed(each) && std::count(erased_.begin(), erased_.end(), each) == 0)
+      erased_.push_back(each);
   }
   commit();
   return overwritten;
@@ -58,12 +59,13 @@ std::optional<Entry> Cluster::next_entry(std::size_t node) const {
 }
 
 bool Cluster::is_committed(const Entry& entry) const {
-  return std::ranges::count(committed_, entry) > 0;
+  return std::count(committed_.begin(), committed_.end(), entry) > 0;
 }
 
 std::size_t Cluster::matching(std::size_t node) const {
-  const Log& own = log(node);
-  return static_cast<std::size_t>(std::ranges::mismatch(own, logs_[*leader_]).in1 - own.begin());
+  const Log &own = log(node), &leading = logs_[*leader_];
+  return static_cast<std::size_t>(
+      std::mismatch(own.begin(), own.end(), leading.begin(), leading.end()).first - own.begin());
 }
 
 void Cluster::commit() {

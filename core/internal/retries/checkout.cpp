@@ -140,7 +140,8 @@ void Checkout::receive_request(AttemptId id) {
       return send_reply(id, write.is_sold_out);
     }
     // The key is locked in memory until it is stored, so a crash releases it.
-    if (settings_.dedupe != Dedupe::none && write.progress == Write::Progress::running) return;
+    const bool is_locked = settings_.dedupe != Dedupe::none && settings_.has_unique_key;
+    if (is_locked && write.progress == Write::Progress::running) return;
   }
   writes_.push_back({.attempt = id,
                      .is_sold_out = attempt.operation == Operation::reserve && items_left() <= 0,
@@ -156,9 +157,9 @@ void Checkout::finish(Write& write) {
   write.has_key = settings_.dedupe != Dedupe::none;
   if constexpr (checks_invariants) {
     const Attempt& attempt = attempts_[write.attempt];
-    invariant(settings_.dedupe != Dedupe::key_in_transaction ||
+    invariant(settings_.dedupe != Dedupe::key_in_transaction || !settings_.has_unique_key ||
                   count(attempt.order, attempt.operation) <= 1,
-              "a write that commits with its key takes effect at most once");
+              "a write that commits with a unique key takes effect at most once");
     invariant(items_left() >= std::min(settings_.stock, 0), "no item is reserved twice");
   }
   if (write.has_key) events_.push_back({Event::What::stored_key, write.attempt});

@@ -14,7 +14,8 @@
 //   key_in_transaction   write without committing  commit the write and the key, and reply
 //
 // The idempotency key of a request is its order and its operation. A server that finds the key
-// repeats its earlier reply. It ignores a duplicate of a request that it is still working on.
+// repeats its earlier reply. It ignores a duplicate of a request that it is still working on, unless
+// Settings::has_unique_key is off.
 //
 // An order for an item is a saga (H. Garcia-Molina and K. Salem, "Sagas", SIGMOD 1987): charge the
 // card, reserve the item, and refund the charge if the item is sold out. The client keeps its orders
@@ -53,6 +54,8 @@ struct Settings {
   /// Loses the next message of this kind halfway, and then goes back to `nothing`.
   Lose lose = Lose::nothing;
   int stock = 0;  ///< how many items can be reserved
+  /// Without a unique constraint, two overlapping attempts both find no key, and both go ahead.
+  bool has_unique_key = true;
 };
 
 /// An order, as the client knows it.

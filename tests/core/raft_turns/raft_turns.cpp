@@ -12,7 +12,9 @@ bool can_lose_committed_entry(const Cluster& cluster, int moves) {
   if (const auto leader = cluster.leader()) {
     const Log& log = cluster.log(*leader);
     const Log& committed = cluster.committed();
-    if (std::ranges::mismatch(committed, log).in1 != committed.end()) return true;
+    if (std::mismatch(committed.begin(), committed.end(), log.begin(), log.end()).first !=
+        committed.end())
+      return true;
   }
   if (moves == 0) return false;
   const auto after = [&](auto move) {

@@ -11,12 +11,15 @@ std::string broken(const Retries& sim) {
   const bool is_safe =
       sim.dedupe() == Dedupe::key_in_transaction ||
       (sim.dedupe() == Dedupe::key && !sim.has_write(Write::Progress::interrupted));
-  if (is_safe && (charges > 1 || refunds > 1 || sim.count(Operation::reserve) > 1))
+  if (is_safe && sim.has_unique_key() &&
+      (charges > 1 || refunds > 1 || sim.count(Operation::reserve) > 1))
     return "a request took effect twice in spite of its key";
   if (sim.status() == Status::paid && charges == 0) return "the order is paid without a charge";
   if (refunds > 0 && (charges == 0 || sim.item() != Item::sold_out))
     return "there is a refund with nothing to compensate";
-  if (sim.status() == Status::waiting && !sim.moving()) return "the client waits forever";
+  const bool waits_for_learner = sim.waiting_message() != 0 || sim.is_write_paused();
+  if (sim.status() == Status::waiting && !sim.moving() && !waits_for_learner)
+    return "the client waits forever";
   const std::string news = sim.hint().news;
   const auto says = [&](Text sentence) { return play::says(news, sentence); };
   if ((says(texts::found_paid) || says(texts::found_replayed) || says(texts::found_rolled_back)) &&

@@ -1,0 +1,118 @@
+// An order in which the learner is the network. The protocol's clock stops for each decision, so no
+// timeout can expire while the learner thinks.
+
+#include <algorithm>
+
+#include "retries_and_idempotency/model.hpp"
+
+namespace microsims::retries_sim {
+namespace {
+
+using distributed::simulation::milliseconds;
+
+// A message takes at least twice as long, and a write five times.
+constexpr Time into_message = milliseconds(20), into_write = milliseconds(10);
+// A request that is held this long arrives just before its retry does.
+constexpr FaultDelays hold_up{milliseconds(180), 0};
+
+}  // namespace
+
+void Retries::declare_moves_by_hand() {
+  // With no order yet, a move starts one and applies to its first request.
+  const auto is_request_waiting = [this] {
+    return !status() ||
+           std::any_of(protocol_.attempts().begin(), protocol_.attempts().end(),
+                       [this](const Attempt& attempt) {
+                         return attempt.request != 0 && attempt.request == waiting_message();
+                       });
+  };
+  controls_.button("deliver", texts::deliver, [this] { decide(std::nullopt); })
+      .when([this] { return !status() || waiting_message() != 0 || is_write_paused(); },
+            texts::nothing_waits)
+      .place = ControlPlace::picture;
+  controls_.button("discard", texts::discard, MarkKind::lost, [this] { decide(Fault::drop); })
+      .when([this] { return !status() || waiting_message() != 0; }, texts::nothing_waits)
+      .place = ControlPlace::picture;
+  controls_.button("hold", texts::hold, [this] { decide(Fault::delay); })
+      .when(is_request_waiting, texts::no_request_waits)
+      .place = ControlPlace::picture;
+  controls_.toggle("pause-write", texts::pause_write, pauses_write_).place =
+      ControlPlace::parameter;
+}
+
+void Retries::decide(std::optional<Fault> fault) {
+  if (!status()) {
+    start_order();
+    is_by_hand_ = true;
+    add_stops();
+  }
+  act([&] {
+    Stop& stop = stops_[static_cast<std::size_t>(next_stop() - stops_.data())];
+    stop.is_passed = true;
+    if (fault) microsims::inject_fault(protocol_, stop.message, *fault, hold_up);
+  });
+}
+
+void Retries::add_stops() {
+  if (!is_by_hand_) return;
+  const auto add = [this](retries::MessageId message, Time after) {
+    if (!stop_for(message)) stops_.push_back({protocol_.now() + after, message});
+  };
+  const auto in_flight = protocol_.in_flight();
+  for (const auto& message : in_flight) add(message.id, into_message);
+  if (pauses_write_ && has_write(Write::Progress::running)) add(0, into_write);
+  // There is nothing to decide about a message that is gone, or a write that a crash has ended.
+  for (Stop& stop : stops_) {
+    stop.is_passed |=
+        stop.message == 0
+            ? !has_write(Write::Progress::running)
+            : std::none_of(in_flight.begin(), in_flight.end(),
+                           [&](const auto& message) { return message.id == stop.message; });
+  }
+}
+
+const Retries::Stop* Retries::stop_for(retries::MessageId message) const {
+  for (const Stop& stop : stops_) {
+    if (stop.message == message) return &stop;
+  }
+  return nullptr;
+}
+
+const Retries::Stop* Retries::next_stop() const {
+  const Stop* next = nullptr;
+  for (const Stop& stop : stops_) {
+    if (!stop.is_passed && (!next || stop.at < next->at)) next = &stop;
+  }
+  return next;
+}
+
+Time Retries::next_event_time() const {
+  const Stop* stop = next_stop();
+  if (!stop) return protocol_.next_event();
+  return stop->at <= protocol_.now() ? distributed::simulation::never
+                                     : std::min(stop->at, protocol_.next_event());
+}
+
+retries::MessageId Retries::waiting_message() const {
+  const Stop* stop = next_stop();
+  return stop && stop->at <= protocol_.now() ? stop->message : 0;
+}
+
+bool Retries::is_write_paused() const {
+  const Stop* stop = next_stop();
+  return stop && stop->at <= protocol_.now() && stop->message == 0;
+}
+
+std::optional<float> Retries::share_by_hand(const Message& shown) const {
+  for (const auto& flight : protocol_.in_flight()) {
+    const Stop* stop = stop_for(flight.id);
+    if (!stop || message(flight.id) != &shown) continue;
+    const auto halves = [](Time time) { return 0.5f * static_cast<float>(time) / into_message; };
+    const Time now = protocol_.now();
+    return now < stop->at ? 0.5f - halves(stop->at - now)
+                          : std::max(0.5f, 1 - halves(flight.arrives_at - now));
+  }
+  return std::nullopt;
+}
+
+}  // namespace microsims::retries_sim

@@ -1,0 +1,51 @@
+// The status line of free play, and the description for screen readers.
+
+#include "retries_and_idempotency/model.hpp"
+
+namespace microsims::retries_sim {
+
+// How the latest order ended. Empty if there is none.
+std::string Retries::finding() const {
+  constexpr Text findings[] = {"",
+                               texts::found_double_charge,
+                               texts::found_key_lost,
+                               texts::found_overlapped,
+                               texts::found_repeated_step,
+                               texts::found_unknown,
+                               texts::found_refunded,
+                               texts::found_rolled_back,
+                               texts::found_replayed,
+                               texts::found_paid};
+  return fill(findings[static_cast<std::size_t>(outcome())], {{"total", dollars(total())}});
+}
+
+// Empty if nothing is under way.
+Text Retries::progress() const {
+  if (waiting_message() != 0) return texts::message_waits;
+  if (is_write_paused())
+    return dedupe_ == Dedupe::key_in_transaction ? texts::before_commit : texts::before_reply;
+  if (!moving()) return {};
+  if (!protocol_.up(retries::payment_server)) return texts::down;
+  if (status() != Status::waiting) return texts::late_messages;
+  const Attempt& attempt = protocol_.attempts().back();
+  if (attempt.number > 1) return texts::retrying;
+  constexpr Text steps[] = {texts::charging, texts::reserving, texts::refunding};
+  return steps[static_cast<std::size_t>(attempt.operation)];
+}
+
+Hint Retries::hint() const {
+  if (moving()) return {.news = progress()};
+  if (!progress().empty()) return {.news = progress(), .control = "deliver"};
+  return {.news = status() ? finding() : fill(texts::ready, {{"price", dollars(price)}}),
+          .control = "pay"};
+}
+
+std::string Retries::describe() const {
+  std::string text =
+      fill(texts::summary, {{"status", client_status()}, {"total", dollars(total())}});
+  if (!protocol_.up(retries::payment_server)) append(text, {" ", texts::down});
+  if (!moving() && status()) append(text, {" ", hint().news});
+  return text;
+}
+
+}  // namespace microsims::retries_sim
