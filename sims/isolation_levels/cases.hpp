@@ -24,7 +24,6 @@ inline constexpr Named levels[] = {{"read-committed", texts::read_committed},
 
 struct Case {
   tx::Scenario (*scenario)();
-  tx::Level prevented_at;  // the weakest level that rules out the anomaly
   std::array<Text, 2> roles;
   Text introduction;
   Text rule;

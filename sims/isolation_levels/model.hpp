@@ -11,6 +11,7 @@
 #include "internal/transactions/serializability.hpp"
 #include "isolation_levels/cases.hpp"
 #include "stage/model/model.hpp"
+#include "stage/model/task.hpp"
 
 namespace microsims::isolation_levels_sim {
 
@@ -40,7 +41,7 @@ class IsolationLevels : public ModelOf<IsolationLevels> {
   /// A finished statement's place in the order in which statements took effect, starting at 1.
   int effect_number(int execution) const;
 
-  // The wording that the scene, the hints and the screen reader share (words.cpp).
+  // The wording that the scene, the status line and the screen reader share (words.cpp).
 
   /// "T1" or "T2".
   static std::string name(int client);
@@ -89,7 +90,6 @@ class IsolationLevels : public ModelOf<IsolationLevels> {
   int tally(const std::vector<tx::Row>& rows) const;
   std::string event_text(const tx::Execution& execution) const;
   std::string ending_text() const;
-  int suggested_client() const;
 
   Anomaly scenario_ = Anomaly::lost_update;
   tx::Level level_ = tx::Level::read_committed;
@@ -100,6 +100,6 @@ class IsolationLevels : public ModelOf<IsolationLevels> {
   std::vector<Flight> flights_;  // in order of arrival
 };
 
-const Story& isolation_story();
+const tasks::Story& isolation_story();
 
 }  // namespace microsims::isolation_levels_sim

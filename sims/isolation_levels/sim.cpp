@@ -66,7 +66,7 @@ const Sim isolation_levels =
         .first = "step-1,step-2,retry,start-over,level,scenario,reset",
         .first_screen_override = "step-1,step-2,retry,start-over,level,reset",
         .questions = isolation_levels_sim::questions,
-        .story = isolation_levels_sim::isolation_story,
+        .tasks = isolation_levels_sim::isolation_story,
         .moments = isolation_levels_sim::moments,
     });
 

@@ -1,115 +1,134 @@
-// The story: three broken rules, and the isolation level that repairs each.
+// The story: the learner is the scheduler, and looks for an order of statements that breaks each rule.
 
 #include "isolation_levels/model.hpp"
 
 namespace microsims::isolation_levels_sim {
 namespace {
 
-// Lets each statement finish before the next one, so that the timeline shows them apart.
-std::vector<Move> one_by_one(std::initializer_list<Move> commands) {
-  std::vector<Move> paced;
-  for (const Move& command : commands) {
-    paced.push_back(command);
-    paced.push_back(moves::wait_for_rest());
+using tasks::lost, tasks::note, tasks::won;
+using Run = const IsolationLevels&;
+
+// The client that ran the first write, or -1.
+int first_writer(Run run) {
+  for (const tx::Execution& execution : run.database().log()) {
+    if (execution.statement.writes()) return run.schedule().client_of(execution.transaction);
   }
-  return paced;
+  return -1;
 }
 
-// A retry comes after the other transaction has committed, so it never counts two.
-bool both_counted_two(const IsolationLevels& model) {
-  int count = 0;
-  for (const tx::Execution& execution : model.database().log()) {
-    count += execution.statement.kind == tx::Statement::Kind::count && execution.reply &&
-             execution.reply->rows.size() == 2;
-  }
-  return model.scenario() == Anomaly::write_skew && count == 2;
+tasks::Status outcome_of(Run run, Text anomaly, Text no_anomaly) {
+  if (!run.verdict()) return {};
+  return run.shows_anomaly() ? won(anomaly, {{"outcome", run.outcome_text()}}) : lost(no_anomaly);
+}
+
+tasks::Status lost_goal(const tasks::Attempt& attempt, Run run) {
+  const tasks::Status outcome = outcome_of(run, texts::lost_result, texts::lost_serial);
+  if (outcome.is_final() || attempt.count("waiting") == 0) return outcome;
+  return note(texts::lost_waiting);
+}
+
+tasks::Status raise_goal(const tasks::Attempt& attempt, Run) {
+  return attempt.count("aborted") > 0 ? won(texts::raise_result) : tasks::Status{};
+}
+
+tasks::Status report_goal(const tasks::Attempt&, Run run) {
+  return outcome_of(run, texts::report_result, texts::report_fine);
+}
+
+tasks::Status snapshot_goal(const tasks::Attempt& attempt, Run run) {
+  const bool has_read = attempt.count("read") > 0 && run.scenario() == Anomaly::read_skew;
+  return has_read && run.outcome() == 1000 ? won(texts::snapshot_result) : tasks::Status{};
+}
+
+tasks::Status doctors_goal(const tasks::Attempt&, Run run) {
+  return outcome_of(run, texts::doctors_result, texts::doctors_serial);
+}
+
+tasks::Status strict_goal(const tasks::Attempt& attempt, Run run) {
+  if (attempt.count("aborted") > 0) return won(texts::strict_result);
+  return run.verdict() ? lost(texts::doctors_serial) : tasks::Status{};
+}
+
+tasks::Status quiet_goal(const tasks::Attempt& attempt, Run run) {
+  const auto& log = run.database().log();
+  if (!log.empty() && run.schedule().client_of(log.front().transaction) != 0)
+    return lost(texts::quiet_order);
+  if (attempt.count("waiting") > 0) return lost(texts::quiet_waited);
+  if (!run.verdict()) return {};
+  return run.outcome() == 150 ? won(texts::quiet_result)
+                              : lost(texts::quiet_balance, {{"outcome", run.outcome_text()}});
+}
+
+tasks::Status queue_goal(const tasks::Attempt&, Run run) {
+  if (first_writer(run) == 1) return lost(texts::queue_order);
+  if (run.count_transactions(tx::Status::committed) < 2)
+    return run.aborted_client() ? note(texts::queue_aborted) : tasks::Status{};
+  const bool is_alice_on_call = run.database().committed_rows().front().value != 0;
+  return is_alice_on_call ? won(texts::queue_result) : lost(texts::queue_left);
 }
 
 }  // namespace
 
-const Story& isolation_story() {
-  using namespace moves;
-  using Run = const IsolationLevels&;
-  const Move t1 = press("step-1"), t2 = press("step-2");
-  // The scene hides snapshots until the story gets to them.
-  constexpr const char* before_snapshots = "before-snapshots";
-  static const Story story{
-      .steps =
-          {{.id = "lost-update",
-            .title = texts::lost_title,
-            .setup = texts::lost_setup,
-            .cue = before_snapshots,
-            .action = texts::lost_action,
-            .moves = one_by_one({t1.say(texts::lost_reading), t2, t1.say(texts::lost_locking), t2,
-                                 t1.say(texts::lost_committing), t2}),
-            .result = texts::lost_result,
-            .moment = texts::moment_lost_update},
-           {.id = "repeatable-read",
-            .title = texts::raise_title,
-            .setup = texts::raise_setup,
-            .cue = before_snapshots,
-            .prepare = one_by_one({set("level", "repeatable-read"), t1, t2, t1, t2}),
-            .question = texts::raise_question,
-            .answers = {texts::answer_overwrites, texts::answer_aborts, texts::answer_adds},
-            .correct = 1,
-            .moves = one_by_one({t1.say(texts::raise_committing)}),
-            .result = texts::raise_result,
-            .moment = texts::moment_aborted},
-           {.id = "read-skew",
-            .title = texts::report_title,
-            .setup = texts::report_setup,
-            .cue = before_snapshots,
-            .prepare = one_by_one({set("level", "read-committed"), set("scenario", "read-skew"), t1}),
-            .question = texts::report_question,
-            .answers = {texts::answer_900, texts::answer_1000, texts::answer_1100},
-            .correct = 2,
-            .moves = one_by_one(
-                {t2.say(texts::report_moving), t2, t2, t1.say(texts::report_reading), t1}),
-            .result = texts::report_result,
-            .moment = texts::moment_read_skew},
-           {.id = "snapshot",
-            .title = texts::snapshot_title,
-            .setup = texts::snapshot_setup,
-            .cue = before_snapshots,
-            .prepare = one_by_one({set("level", "repeatable-read"), t1, t2, t2, t2}),
-            .question = texts::snapshot_question,
-            .answers = {texts::answer_500, texts::answer_600, texts::answer_error},
-            .correct = 0,
-            .moves = one_by_one({t1.say(texts::snapshot_reading).cue("snapshots"), t1}),
-            .result = texts::snapshot_result,
-            .moment = texts::moment_snapshot},
-           {.id = "write-skew",
-            .title = texts::doctors_title,
-            .setup = texts::doctors_setup,
-            .prepare = one_by_one({set("scenario", "write-skew"), t1, t2}),
-            .question = texts::doctors_question,
-            .answers = {texts::answer_two, texts::answer_one, texts::answer_none},
-            .correct = 2,
-            .moves = one_by_one(
-                {t1.say(texts::doctors_writing), t2, t1.say(texts::doctors_committing), t2}),
-            .result = texts::doctors_result,
-            .moment = texts::moment_write_skew},
-           {.id = "challenge",
-            .title = texts::challenge_title,
-            .setup = texts::challenge_setup,
-            .moves = {press("start-over")},
-            .checks = {{texts::check_counted, [](Run model) { return both_counted_two(model); }},
-                       {texts::check_on_call,
-                        [](Run model) {
-                          return model.scenario() == Anomaly::write_skew && model.outcome() > 0 &&
-                                 model.count_transactions(tx::Status::committed) == 2;
-                        }}},
-            .solution = one_by_one({set("level", "serializable").say(texts::challenge_counting), t1,
-                                    t2, t1, t2, t1.say(texts::challenge_aborting), t2,
-                                    press("retry").say(texts::challenge_retrying), t2, t2}),
-            .result = texts::challenge_result,
-            .moment = texts::moment_challenge}},
-      .recap = {.rule = texts::recap_rule,
-                .trade_off = texts::recap_trade_off,
-                .fine_print = texts::recap_fine_print,
-                .real_systems = texts::recap_real_systems,
-                .question = texts::recap_question,
-                .answer = texts::recap_answer}};
+const tasks::Story& isolation_story() {
+  using tasks::goal;
+  constexpr std::string_view steps = "step-*", early = "before-snapshots";
+  constexpr std::string_view taking_turns =
+      "step-1 ... step-2 ... step-1 ... step-2 ... step-1 ... step-2 ...";
+  static const tasks::Story story{
+      .steps = {{.texts = texts::tasks::lost(),
+                 .controls = steps,
+                 .cue = early,
+                 .goal = goal<lost_goal>,
+                 .solution = taking_turns},
+                {.texts = texts::tasks::raise(),
+                 .settings = "level=repeatable-read",
+                 .start = "step-1 ... step-2 ... step-1 ... step-2 ...",
+                 .controls = steps,
+                 .cue = early,
+                 .correct = 2,
+                 .goal = goal<raise_goal>,
+                 .solution = "step-1 ..."},
+                {.texts = texts::tasks::report(),
+                 .settings = "scenario=read-skew",
+                 .controls = steps,
+                 .cue = "before-snapshots,no-hand",
+                 .goal = goal<report_goal>,
+                 .solution = "step-1 ... step-2 ... step-2 ... step-2 ... step-1 ... step-1 ..."},
+                {.texts = texts::tasks::snapshot(),
+                 .settings = "level=repeatable-read&scenario=read-skew",
+                 .start = "step-1 ... step-2 ... step-2 ... step-2 ...",
+                 .controls = steps,
+                 .cue = early,
+                 .correct = 1,
+                 .goal = goal<snapshot_goal>,
+                 .solution = "step-1 ..."},
+                {.texts = texts::tasks::doctors(),
+                 .settings = "level=repeatable-read&scenario=write-skew",
+                 .controls = steps,
+                 .cue = "no-hand",
+                 .goal = goal<doctors_goal>,
+                 .solution = taking_turns},
+                {.texts = texts::tasks::strict(),
+                 .settings = "level=serializable&scenario=write-skew",
+                 .controls = steps,
+                 .cue = "no-hand",
+                 .goal = goal<strict_goal>,
+                 .solution = taking_turns}},
+      .puzzles = {{.texts = texts::tasks::quiet(),
+                   .controls = steps,
+                   .cue = early,
+                   .goal = goal<quiet_goal>,
+                   .solution = "step-1 ... step-2 ... step-2 ... step-2 ... step-1 ... step-1 ...",
+                   .depth = 6},
+                  {.texts = texts::tasks::queue(),
+                   .settings = "level=serializable&scenario=write-skew",
+                   .controls = "step-*,retry",
+                   .goal = goal<queue_goal>,
+                   .solution = "step-1 ... step-1 ... step-2 ... step-2 ... step-2 ... step-1 ... "
+                               "+900 retry +900 step-1 ... step-1 ...",
+                   .depth = 9}},
+      .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer}};
   return story;
 }
 

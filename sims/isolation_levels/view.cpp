@@ -46,7 +46,10 @@ class ScheduleScene {
   }
 
  private:
-  bool shows_snapshots() const { return canvas_.cue() != "before-snapshots"; }
+  bool shows_snapshots() const {
+    return !canvas_.has_cue("before-snapshots") ||
+           (canvas_.has_cue("won") && model_.scenario() == Anomaly::read_skew);
+  }
 
   // The versions form a column between the transactions. On a phone, they sit side by side under the
   // transactions, with one panel for each row.
@@ -254,20 +257,25 @@ class ScheduleScene {
 
   void draw_statement(int client, std::size_t index, const tx::LineState& line, const Box& card,
                       bool is_next, bool shows_sql) {
-    const bool is_hovered = kit::make_clickable(
-        canvas_, model_, card,
-        {.control = is_next ? step_controls[client] : "", .tip = shows_sql ? "" : line.sql});
+    const kit::Touch touch{
+        {step_controls[client], {}},
+        fill(texts::run_statement, {{"name", IsolationLevels::name(client)},
+                                    {"statement", model_.line_text(client, index)}})};
+    const bool can_run = is_next && kit::can_touch(canvas_, model_, touch.command);
+    const bool is_hovered = can_run && kit::tap_target(canvas_, model_, card, touch);
+    if (!shows_sql && !can_run && canvas_.is_hovered(card)) canvas_.tooltip(line.sql);
     kit::Pill result = result_of(line);
     const bool has_run = line.execution >= 0;
     const float radius = sizes_.pick(8, 6, 5);
-    if (sizes_.is_phone()) {
+    if (can_run) {
+      canvas_.framed(card, is_hovered ? theme_.hover : theme_.card, theme_.accent.fill, radius, 2);
+    } else if (sizes_.is_phone()) {
       // Six more boxes would crowd a phone, so only the next statement gets one.
       if (is_next) canvas_.rounded(card, theme_.hover, radius);
     } else if (has_run) {
       kit::draw_box(canvas_, card, result.hue, kit::Look::tinted, radius);
     } else {
-      canvas_.framed(card, is_hovered ? theme_.hover : theme_.card,
-                     is_next ? theme_.line : theme_.card_edge, radius);
+      canvas_.framed(card, theme_.card, is_next ? theme_.line : theme_.card_edge, radius);
     }
 
     const float badge = sizes_.pick(11, 8, 8), pad = sizes_.pick(10, 5, 3);

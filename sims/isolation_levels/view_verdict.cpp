@@ -128,7 +128,7 @@ Box draw_verdict(const Canvas& canvas, const Box& scene, const IsolationLevels& 
     const ImU32 ink = kit::draw_box(canvas, card, theme.green, kit::Look::tinted, 8);
     draw_heading(canvas, card, texts::verdict_fine,
                  aborted ? texts::verdict_rolled_back : texts::verdict_serial, ink, ink);
-  } else {
+  } else if (!canvas.has_cue("task")) {
     draw_heading(canvas, card, texts::verdict, texts::verdict_pending, theme.text, theme.text_soft);
   }
 

@@ -1,4 +1,4 @@
-// Puts the schedule into words: labels, events, the description for screen readers, and hints.
+// Puts the schedule into words: labels, events, the description for screen readers, and the status line.
 
 #include "stage/model/words.hpp"
 
@@ -125,38 +125,15 @@ std::string IsolationLevels::describe() const {
   return joined(joined(text, fill(texts::describe_rows, {{"rows", list_of(rows)}})), ending_text());
 }
 
-// Leads to the anomaly: the whole transfer falls between the report's reads, and in the other
-// scenarios the clients take turns.
-int IsolationLevels::suggested_client() const {
-  if (!schedule_.can_step(0)) return 1;
-  if (!schedule_.can_step(1) || database().log().empty()) return 0;
-  if (scenario_ == Anomaly::read_skew) return snapshots_[0].empty() ? 0 : 1;
-  return 1 - schedule_.client_of(database().log().back().transaction);
-}
-
 Hint IsolationLevels::hint() const {
-  if (aborted_client())
-    return {.news = ending_text(), .words = texts::hint_retry, .control = "retry"};
-  const tx::Level safe_level = current_case().prevented_at;
-  if (shows_anomaly()) {
-    return {.news = ending_text(),
-            .words = safe_level == tx::Level::serializable ? texts::hint_serializable
-                                                           : texts::hint_repeatable_read,
-            .control = "level",
-            .value = Value{std::string{id_of(levels, safe_level)}}};
-  }
-  if (verdict_ && level_ < safe_level && !is_atomic_)
-    return {.news = ending_text(), .words = texts::hint_overlap, .control = "start-over"};
-  if (verdict_) return {.news = ending_text(), .ending = true};
-
-  const int next = suggested_client();
+  if (aborted_client()) return {.news = ending_text(), .control = "retry"};
+  if (verdict_) return {.news = ending_text(), .control = "start-over"};
   Hint hint{.news = current_case().introduction,
-            .words = fill(texts::hint_step, {{"name", name(next)}}),
-            .control = step_controls[next]};
-  if (schedule_.attempt(next) > 1 && snapshots_[next].empty()) {
-    hint.news = fill(texts::news_retrying, {{"name", name(next)}});
-  } else if (!database().log().empty()) {
-    hint.news = as_sentence(event_text(database().log().back()));
+            .control = step_controls[schedule_.can_step(0) ? 0 : 1]};
+  if (!database().log().empty()) hint.news = as_sentence(event_text(database().log().back()));
+  for (const int client : {0, 1}) {
+    if (schedule_.attempt(client) > 1 && snapshots_[client].empty())
+      hint.news = fill(texts::news_retrying, {{"name", name(client)}});
   }
   return hint;
 }

@@ -7,9 +7,14 @@
 //
 // A shard that has voted yes can't commit or abort until it hears the decision. A node's state
 // survives a crash, as if it were on disk.
+//
+// In a transfer by hand, each of the coordinator's messages waits until the learner delivers it, and no
+// timer expires until the learner says so.
 
+#include <map>
 #include <set>
 
+#include "stage/model/task.hpp"
 #include "stage/protocol/nodes_model.hpp"
 #include "two_phase_commit/texts.hpp"
 
@@ -45,6 +50,8 @@ struct CommitNode {
   // For the coordinator only.
   std::set<NodeId> awaited{};  // the shards that still owe it a vote or an ack
   std::set<NodeId> yes_votes{};
+  std::map<NodeId, CommitMessage::Kind> waiting{};  // for the learner to deliver
+  bool is_by_hand = false;
   bool notified_one = false;  // only Shard 1 has been sent the commit
   bool was_refused = false;   // a shard voted no
   bool has_restarted = false;
@@ -69,8 +76,7 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
       : NodesModelOf({.nodes = 3,
                       .names = texts::shard_names,
                       .count = texts::shard_count,
-                      .top_node = {"coordinator", texts::coordinator},
-                      .restart_top_hint = texts::start_coordinator},
+                      .top_node = {"coordinator", texts::coordinator}},
                      seed) {
     declare();
   }
@@ -93,6 +99,10 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
   bool is_locked(NodeId shard) const {
     return phase_of(shard) == Phase::prepared || phase_of(shard) == Phase::blocked;
   }
+
+  bool is_by_hand() const { return node(coordinator).is_by_hand; }
+  /// What the control `deliver-N` would send. Before the first transfer, it would start one by hand.
+  std::optional<Kind> next_message(NodeId shard) const;
 
   static Text owner(NodeId shard) {
     constexpr Text owners[] = {texts::owner_1, texts::owner_2, texts::owner_3, texts::owner_4,
@@ -181,10 +191,11 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
         if (up(shard)) time_out(shard);
       }
     };
-    controls_.button("begin", texts::begin, [this] { begin_transaction(); })
+    controls_.button("begin", texts::begin, [this] { begin_transaction(false); })
         .when([this] { return up(coordinator) && node(coordinator).awaited.empty(); },
               [this] { return up(coordinator) ? texts::not_finished : texts::is_stopped; });
-    // Lets the story's challenge start without the money that the previous step lost.
+    controls_.toggle("ask-peers", texts::ask_peers, asks_peers_);
+    declare_moves_by_hand();
     controls_.button("reset-accounts", texts::reset_accounts, [this] { reset_nodes(); }).place =
         ControlPlace::parameter;
   }
@@ -214,7 +225,7 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
 
   void restarted(NodeId id) override {
     const bool gives_up = aborts_alone_ && node(id).phase == Phase::blocked;
-    if (node(id).phase == Phase::prepared || gives_up) set_timer(id, decision_time);
+    if (node(id).phase == Phase::prepared || gives_up) start_timer(id, decision_time);
     if (id != coordinator) return;
     nodes_[id].has_restarted = true;
     if (node(id).phase == Phase::asking) nodes_[id].was_undecided = true;
@@ -224,7 +235,22 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
  private:
   std::string owners_of(const std::vector<NodeId>& shards) const;
   std::string finding() const;
-  Hint next_step() const;
+  Text progress() const;
+  void declare_moves_by_hand();
+  void expire_timers();
+  /// Cooperative termination. Returns whether a running shard could settle the outcome.
+  bool learn_from_peers(NodeId id);
+
+  void start_timer(NodeId id, Microseconds after) {
+    if (!is_by_hand()) set_timer(id, after);
+  }
+  void post(NodeId shard, Kind kind) {
+    if (is_by_hand()) {
+      nodes_[coordinator].waiting[shard] = kind;
+    } else {
+      send(coordinator, shard, {kind, node(coordinator).transaction});
+    }
+  }
 
   // The coordinator.
 
@@ -232,12 +258,13 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     for (NodeId id = 1; id < size(); ++id) nodes_[coordinator].awaited.insert(id);
   }
 
-  void begin_transaction() {
+  void begin_transaction(bool by_hand) {
     CommitNode& self = nodes_[coordinator];
     self = {Phase::asking, self.transaction + 1};
+    self.is_by_hand = by_hand;
     await_all();
-    send_to_others(coordinator, {Kind::prepare, self.transaction});
-    set_timer(coordinator, answer_time);
+    for (NodeId shard = 1; shard < size(); ++shard) post(shard, Kind::prepare);
+    start_timer(coordinator, answer_time);
   }
 
   void receive_reply(NodeId from, Kind answer) {
@@ -272,6 +299,7 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     mark(commits ? MarkKind::write : MarkKind::lost, commits ? "committed" : "aborted", words,
          coordinator);
     await_all();
+    if (is_by_hand()) return notify_from(1);
     notify(1);
     nodes_[coordinator].notified_one = commits;
     set_timer(coordinator, notify_time);
@@ -288,8 +316,8 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
   void notify(NodeId shard) {
     const CommitNode& self = node(coordinator);
     const Kind decision = self.phase == Phase::committed ? Kind::commit : Kind::abort;
-    send(coordinator, shard, {decision, self.transaction});
-    retry(coordinator, shard, answer_time, shard);
+    post(shard, decision);
+    if (!is_by_hand()) retry(coordinator, shard, answer_time, shard);
   }
 
   // The shards.
@@ -302,12 +330,13 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     if (refuses) {
       mark(MarkKind::lost, "refused", fill(texts::shard_refused, {{"shard", name(id)}}), id);
     } else {
-      set_timer(id, decision_time);
+      start_timer(id, decision_time);
     }
   }
 
   /// The shard voted yes, and no decision has arrived.
   void time_out(NodeId id) {
+    if (asks_peers_ && learn_from_peers(id)) return;
     nodes_[id].phase = aborts_alone_ ? Phase::alone : Phase::blocked;
     nodes_[coordinator].has_blocked = true;
     mark(aborts_alone_ ? MarkKind::lost : MarkKind::act, aborts_alone_ ? "alone" : "blocked",
@@ -338,11 +367,11 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     mark(MarkKind::conflict, "half", texts::half_has_changed);
   }
 
-  bool refuses_ = false, aborts_alone_ = false;
+  bool refuses_ = false, aborts_alone_ = false, asks_peers_ = false;
 };
 
 }  // namespace microsims::two_phase_commit_sim
 
 namespace microsims {
-const Story& two_phase_commit_story();
+const tasks::Story& two_phase_commit_story();
 }  // namespace microsims

@@ -1,98 +1,133 @@
-// The story: a commit, an abort, a coordinator crash and its recovery, and why a timeout is no cure.
+// The story: the learner delivers the coordinator's messages, and chooses who crashes and when.
 
 #include "two_phase_commit/model.hpp"
 
 namespace microsims {
+namespace two_phase_commit_sim {
+namespace {
 
-const Story& two_phase_commit_story() {
-  using namespace moves;
+using tasks::lost, tasks::miss, tasks::note, tasks::won;
+using Bank = const TwoPhaseCommit&;
+using Progress = CommitNode::Phase;
+
+constexpr std::string_view all_voted = "deliver-1 deliver-2 deliver-3 ...";
+constexpr int total_to_forge = 1050;
+
+bool any_in(Bank bank, Progress phase) {
+  return !bank.shards_in(phase).empty();
+}
+
+bool is_settled(Bank bank) {
+  for (NodeId shard = 1; shard < bank.size(); ++shard) {
+    if (bank.phase_of(shard) == Progress::idle || bank.is_locked(shard)) return false;
+  }
+  return true;
+}
+
+tasks::Status commit_goal(const tasks::Attempt& attempt, Bank bank) {
+  if (attempt.count("done") > 0) return won(texts::commit_result);
+  if (attempt.count("aborted") > 0) return lost(texts::was_aborted);
+  if (attempt.count("committed") > 0) return note(texts::commit_decided);
+  return any_in(bank, Progress::prepared) ? note(texts::commit_voted) : tasks::Status{};
+}
+
+tasks::Status veto_goal(const tasks::Attempt& attempt, Bank bank) {
+  if (attempt.count("aborted") == 0) return {};
+  return bank.all_shards_in(Progress::aborted) ? won(texts::veto_result)
+                                               : note(texts::veto_decided);
+}
+
+tasks::Status crash_goal(const tasks::Attempt& attempt, Bank bank) {
+  if (bank.up(0))
+    return attempt.count("blocked") > 0 ? miss(texts::crash_still_up) : tasks::Status{};
+  return attempt.count("blocked") > 0 ? won(texts::crash_result) : note(texts::crash_now_wait);
+}
+
+tasks::Status recover_goal(const tasks::Attempt& attempt, Bank bank) {
+  if (attempt.count("aborted") == 0) return {};
+  return bank.all_shards_in(Progress::aborted) ? won(texts::recover_result)
+                                               : note(texts::recover_decided);
+}
+
+tasks::Status vanish_goal(const tasks::Attempt&, Bank bank) {
+  if (!is_settled(bank)) return {};
+  const std::string total = TwoPhaseCommit::dollars(bank.money().sum);
+  return bank.money().missing > 0 ? won(texts::vanish_result, {{"total", total}})
+                                  : lost(texts::vanish_none, {{"total", total}});
+}
+
+tasks::Status forge_goal(const tasks::Attempt& attempt, Bank bank) {
+  if (attempt.count("aborted") > 0) return lost(texts::was_aborted);
+  if (!is_settled(bank)) return {};
+  if (bank.money().sum == total_to_forge) return won(texts::forge_result);
+  return lost(texts::forge_total, {{"total", TwoPhaseCommit::dollars(bank.money().sum)}});
+}
+
+tasks::Status silence_goal(const tasks::Attempt& attempt, Bank bank) {
+  if (attempt.count("aborted") > 0) return lost(texts::was_aborted);
+  if (attempt.count("blocked") > 0)
+    return any_in(bank, Progress::committed) ? won(texts::silence_result)
+                                             : lost(texts::silence_early);
+  return attempt.count("learned") > 0 || bank.all_shards_in(Progress::committed)
+             ? lost(texts::silence_learned)
+             : tasks::Status{};
+}
+
+}  // namespace
+}  // namespace two_phase_commit_sim
+
+const tasks::Story& two_phase_commit_story() {
+  using namespace two_phase_commit_sim;
+  using tasks::goal;
   namespace texts = two_phase_commit_texts;
-  using Cluster = const two_phase_commit_sim::TwoPhaseCommit&;
-  using Phase = two_phase_commit_sim::CommitNode::Phase;
-  // The last vote is still in flight at this point, so the coordinator can't have decided.
-  const Condition all_voted_yes = [](Cluster model) {
-    return model.all_shards_in(Phase::prepared);
-  };
-  // Long enough to see the first Commit leave, and well before the others do.
-  constexpr Milliseconds after_first_commit = 400ms;
-  static const Story story{
-      .steps =
-          {{.id = "commit",
-            .title = texts::commit_title,
-            .setup = texts::commit_setup,
-            .action = texts::commit_action,
-            .moves = {press("begin").say(texts::commit_preparing), wait_about(500ms),
-                      wait_until(all_voted_yes).say(texts::commit_voting), wait_about(400ms),
-                      wait_for_rest().say(texts::commit_deciding)},
-            .result = texts::commit_result,
-            .moment = texts::commit_moment},
-           {.id = "veto",
-            .title = texts::veto_title,
-            .setup = texts::veto_setup,
-.prepare = {set("refuse", "true"), press("begin"), wait_about(300ms)},
-            .question = texts::veto_question,
-            .answers = {texts::answer_none, texts::answer_two, texts::answer_three},
-            .correct = 0,
-            .moves = {wait_for("aborted").say(texts::veto_voting), wait_for_rest().say(texts::veto_deciding)},
-            .result = texts::veto_result,
-            .moment = texts::veto_moment},
-           {.id = "crash",
-            .title = texts::crash_title,
-            .setup = texts::crash_setup,
-.prepare = {set("refuse", "false"), press("begin"), wait_until(all_voted_yes), wait_about(400ms)},
-            .question = texts::crash_question,
-            .answers = {texts::answer_commit, texts::answer_abort, texts::answer_wait},
-            .correct = 2,
-            .moves = {set("coordinator", "false").say(texts::crash_waiting), wait_for_rest()},
-            .result = texts::crash_result,
-            .moment = texts::crash_moment},
-           {.id = "recover",
-            .title = texts::recover_title,
-            .setup = texts::recover_setup,
-            .question = texts::recover_question,
-            .answers = {texts::answer_commit, texts::answer_abort, texts::answer_wait},
-            .correct = 1,
-            .moves = {set("coordinator", "true").say(texts::recover_reading), wait_for_rest()},
-            .result = texts::recover_result,
-            .moment = texts::recover_moment},
-           {.id = "timeout",
-            .title = texts::timeout_title,
-            .setup = texts::timeout_setup,
-.prepare = {set("abort-alone", "true"), press("begin"), wait_for("committed"), wait_about(after_first_commit)},
-            .question = texts::timeout_question,
-            .answers = {texts::answer_900, texts::answer_1000, texts::answer_1100},
-            .correct = 0,
-            .moves = {set("coordinator", "false").say(texts::timeout_waiting), wait_until([](Cluster model) { return !model.shards_in(Phase::committed).empty(); }), wait_for_rest().say(texts::timeout_aborting)},
-            .result = texts::timeout_result,
-            .moment = texts::timeout_moment},
-           {.id = "challenge",
-            .title = texts::challenge_title,
-            .setup = texts::challenge_setup,
-            .moves = {press("reset-accounts"), set("abort-alone", "false")},
-            .checks = {{texts::check_blocked,
-                        [](Cluster model) {
-                          return model.node(0).has_blocked && model.shards_in(Phase::alone).empty() &&
-                                 model.events_in_step("blocked") > 0;
-                        }},
-                       {texts::check_committed,
-                        [](Cluster model) {
-                          return model.node(0).has_blocked &&
-                                 model.all_shards_in(Phase::committed) && !model.moving();
-                        }}},
-            .solution = {press("begin").say(texts::challenge_starting),
-                         wait_for("committed"), wait_about(after_first_commit),
-                         set("coordinator", "false").say(texts::challenge_crashing),
-                         wait_for_rest(),
-                         set("coordinator", "true").say(texts::challenge_restarting),
-                         wait_for_rest()},
-            .result = texts::challenge_result,
-            .moment = texts::challenge_moment}},
-      .recap = {.rule = texts::recap_rule,
-                .trade_off = texts::recap_trade_off,
-                .fine_print = texts::recap_fine_print,
-                .real_systems = texts::recap_real_systems,
-                .question = texts::recap_question,
-                .answer = texts::recap_answer}};
+  static const tasks::Story story{
+      .steps = {{.texts = texts::tasks::commit(),
+                 .controls = "deliver-*",
+                 .goal = goal<commit_goal>,
+                 .solution = "deliver-1 +400 deliver-2 +400 deliver-3 ... +1200 deliver-1 +400 "
+                             "deliver-2 +400 deliver-3 ..."},
+                {.texts = texts::tasks::veto(),
+                 .settings = "refuse=true",
+                 .start = "deliver-2 deliver-3 ...",
+                 .controls = "deliver-*",
+                 .correct = 1,
+                 .goal = goal<veto_goal>,
+                 .solution = "deliver-1 ... +1200 deliver-2 +400 deliver-3 ..."},
+                {.texts = texts::tasks::crash(),
+                 .start = all_voted,
+                 .controls = "coordinator,time-out",
+                 .correct = 3,
+                 .goal = goal<crash_goal>,
+                 .solution = "coordinator=false +1500 time-out"},
+                {.texts = texts::tasks::recover(),
+                 .start = "deliver-1 deliver-2 deliver-3 coordinator=false ...",
+                 .controls = "coordinator,deliver-*",
+                 .correct = 2,
+                 .goal = goal<recover_goal>,
+                 .solution = "coordinator=true +1500 deliver-1 +400 deliver-2 +400 deliver-3 ..."},
+                {.texts = texts::tasks::vanish(),
+                 .settings = "abort-alone=true",
+                 .start = all_voted,
+                 .controls = "deliver-*,time-out",
+                 .cue = "no-hand",
+                 .goal = goal<vanish_goal>,
+                 .solution = "deliver-1 ... +900 time-out"}},
+      .puzzles = {{.texts = texts::tasks::forge(),
+                   .settings = "abort-alone=true",
+                   .controls = "deliver-*,time-out",
+                   .goal = goal<forge_goal>,
+                   .solution = "deliver-1 deliver-2 deliver-3 ... +900 deliver-2 ... +900 time-out",
+                   .depth = 6},
+                  {.texts = texts::tasks::silence(),
+                   .settings = "ask-peers=true",
+                   .controls = "deliver-*,node-*,time-out",
+                   .goal = goal<silence_goal>,
+                   .solution = "deliver-1 deliver-2 deliver-3 ... +900 deliver-1 ... node-1=false "
+                               "+1200 time-out",
+                   .budget = {"node-*", 1},
+                   .depth = 6}},
+      .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer}};
   return story;
 }
 

@@ -71,10 +71,17 @@ Hue hue_of_phase(const Theme& theme, Phase phase) {
   return phase == Phase::blocked || phase == Phase::alone ? theme.red : Hue{};
 }
 
-kit::Click crash_or_restart(const TwoPhaseCommit& model, NodeId node) {
-  return {.control = model.node_control_id(node),
-          .tip = fill(model.up(node) ? texts::crash_tip : texts::restart_tip,
-                      {{"node", model.name(node)}})};
+// Draws a node that can be crashed and restarted.
+void draw_live_node(Canvas& canvas, const TwoPhaseCommit& model, NodeId id, const kit::Node& node) {
+  const kit::Touch touch{
+      {model.node_control_id(id), Value{node.is_down}},
+      fill(node.is_down ? texts::restart_tip : texts::crash_tip, {{"node", model.name(id)}})};
+  if (kit::tap_target(canvas, model, node.bounds(), touch))
+    canvas.disc(node.center, node.radius + 4, faded(canvas.theme().line, 0.25f));
+  const kit::Dim dim = kit::as_noun(canvas, id == 0               ? "lead"
+                                            : model.is_locked(id) ? "bad"
+                                                                  : "peer");
+  kit::draw_node(canvas, node);
 }
 
 std::vector<kit::Stat> money_stats(const TwoPhaseCommit& model, bool shows_terms) {
@@ -151,8 +158,7 @@ void draw_coordinator(Canvas& canvas, const CommitLayout& layout, const TwoPhase
   }
   node.caption = node.is_down ? texts::coordinator_down : texts::coordinator;
   node.caption_edge = kit::Edge::above;
-  node.click = crash_or_restart(model, 0);
-  kit::draw_node(canvas, model, node);
+  draw_live_node(canvas, model, 0, node);
 }
 
 Text shard_status(const TwoPhaseCommit& model, NodeId shard) {
@@ -195,8 +201,7 @@ void draw_shard(Canvas& canvas, const CommitLayout& layout, const TwoPhaseCommit
   node.value = TwoPhaseCommit::dollars(model.balance(shard));
   node.detail = TwoPhaseCommit::owner(shard);
   node.is_down = !model.up(shard);
-  node.click = crash_or_restart(model, shard);
-  kit::draw_node(canvas, model, node);
+  draw_live_node(canvas, model, shard, node);
 
   const Text status = shard_status(model, shard);
   const bool is_bad =
@@ -215,6 +220,29 @@ void draw_shard(Canvas& canvas, const CommitLayout& layout, const TwoPhaseCommit
                Align::center, room});
   if (layout.is_tiny()) return;
   draw_change(canvas, layout, model, shard, {x, status_at.y + layout.line + sizes.pick(8, 5, 5)});
+}
+
+void draw_waiting_messages(Canvas& canvas, const CommitLayout& layout,
+                           const TwoPhaseCommit& model) {
+  const Theme& theme = canvas.theme();
+  if (!model.is_by_hand() && !canvas.has_cue("task")) return;
+  for (NodeId shard = 1; shard < model.size(); ++shard) {
+    const auto kind = model.next_message(shard);
+    if (!kind) continue;
+    const Text text = model.message_kinds()[static_cast<std::size_t>(*kind)].label;
+    const bool is_large = layout.sizes.is_laptop();
+    const Box node = layout.nodes[shard].bounds();
+    kit::draw_waiting_message(
+        canvas, model,
+        {.at = {node.center().x, node.y - (is_large ? 30.f : 19.f)},
+         .text = text,
+         .hue = kind == CommitMessage::Kind::prepare  ? theme.blue
+                : kind == CommitMessage::Kind::commit ? theme.green
+                                                      : theme.red,
+         .deliver = {{phrase({"deliver-", shard}), {}},
+                     fill(texts::deliver_kind, {{"kind", text}, {"shard", model.name(shard)}})},
+         .width = is_large ? 46.f : 40.f});
+  }
 }
 
 // Puts a callout in the margin beside its target if there is room, to keep it off the links.
@@ -262,8 +290,10 @@ void draw_cause(const Canvas& canvas, const CommitLayout& layout, const TwoPhase
 }  // namespace
 
 void draw_commit_scene(Canvas& canvas, const Box& area, const TwoPhaseCommit& model) {
-  const Box stage =
-      kit::draw_facts_strip(canvas, area, money_stats(model, !kit::Sizes{area}.is_phone()));
+  const bool is_task = canvas.has_cue("task");
+  std::vector<kit::Stat> stats = money_stats(model, is_task || !kit::Sizes{area}.is_phone());
+  if (is_task) stats = {stats[1]};
+  const Box stage = kit::draw_facts_strip(canvas, area, stats);
   const CommitLayout layout = commit_layout(area, stage, model.size() - 1);
   for (NodeId shard = 1; shard < model.size(); ++shard) {
     const bool is_live = model.up(0) && model.up(shard);
@@ -277,11 +307,20 @@ void draw_commit_scene(Canvas& canvas, const Box& area, const TwoPhaseCommit& mo
   draw_coordinator(canvas, layout, model);
   for (NodeId shard = 1; shard < model.size(); ++shard) draw_shard(canvas, layout, model, shard);
   // The callout comes first so that messages steer around its text.
-  draw_cause(canvas, layout, model);
-  kit::draw_messages(canvas, model, {.path = [&](int from, int to) {
-                       const auto shard = static_cast<NodeId>(std::max(from, to));
-                       return from == 0 ? layout.path_to(shard) : layout.path_to(shard).back();
-                     }});
+  if (!is_task && !model.is_by_hand()) draw_cause(canvas, layout, model);
+  draw_waiting_messages(canvas, layout, model);
+  kit::draw_messages(canvas, model,
+                     {.path =
+                          [&](int from, int to) {
+                            const auto shard = static_cast<NodeId>(std::max(from, to));
+                            return from == 0 ? layout.path_to(shard) : layout.path_to(shard).back();
+                          },
+                      // A message that was waiting goes on from where its envelope was.
+                      .progress =
+                          [&](const Message& message, float share) {
+                            const float start = model.is_by_hand() && message.from == 0 ? 0.8f : 0;
+                            return start + (1 - start) * share;
+                          }});
 }
 
 }  // namespace microsims::two_phase_commit_sim

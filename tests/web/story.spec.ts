@@ -9,7 +9,7 @@ import languages from '../../languages/languages.json';
 import glossary from '../../sims/glossary.json';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
-import commit from '../../sims/two_phase_commit/texts.json';
+import repair from '../../sims/replica_repair/texts.json';
 import controlTexts from '../../web/controls/texts.json';
 import texts from '../../web/page/story/story.texts.json';
 
@@ -20,7 +20,7 @@ const PHONE = { width: 390, height: 664 };
 const story = (page: Page) => page.evaluate(() => microsim.story());
 const sentence = (page: Page) => page.locator('#sentence');
 const recap = (page: Page) => page.locator('[data-story-recap]');
-const openScripted = (page: Page, query = '') => openStory(page, query, '/sims/two-phase-commit/main.html');
+const openScripted = (page: Page, query = '') => openStory(page, query, '/sims/replica-repair/main.html');
 
 /** Stops where the step ends, as the page does. */
 const skipToResult = (page: Page) =>
@@ -122,7 +122,7 @@ for (const tag of Object.keys(languages).filter((tag) => tag !== 'en')) {
 test('the longest sentence that a story may have fits with its verdict', async ({ page }) => {
   await openScripted(page);
   await followStory(page, 5);
-  const longest = `${plain(commit.veto_result)} ${plain(commit.crash_result)}`.slice(0, 160);
+  const longest = `${plain(repair.read_result)} ${plain(repair.tree_result)}`.slice(0, 160);
   await sentence(page).locator('> span').evaluate((span, text) => (span.textContent = text), longest);
   await expect(sentence(page)).toContainText(texts.story_incorrect);
   for (const width of [1366, 760, 700, 600, 390, 360]) {
@@ -135,21 +135,21 @@ test('a step goes from its setup through a prediction to its result, and the foc
   await page.setViewportSize(LAPTOP);
   await openScripted(page);
   expect(await story(page)).toMatchObject({ current: 0, finished: false, puzzles: [] });
-  expect((await story(page)).steps[0]).toMatchObject({ id: 'commit', title: commit.commit_title, done: false });
+  expect((await story(page)).steps[0]).toMatchObject({ id: 'handoff', title: repair.handoff_title, done: false });
   const action = page.locator('.card .actions button');
   const place = await action.boundingBox();
-  await button(page, commit.commit_action).press('Enter');
-  await expect(sentence(page)).toHaveText(plain(commit.commit_preparing));
+  await button(page, repair.handoff_action).press('Enter');
+  await expect(sentence(page)).toHaveText(plain(repair.handoff_writing));
   await expect(storyAction(page)).toHaveCount(0);
   expect(await action.boundingBox()).toEqual(place);
   await skipToResult(page);
-  await expect(page.locator('#narration')).toHaveText(plain(commit.commit_result));
+  await expect(page.locator('#narration')).toHaveText(plain(repair.handoff_result));
   await expect(storyAction(page)).toBeFocused();
   await page.keyboard.press('Enter');
 
-  await expect(storyAction(page)).toHaveText([commit.answer_none, commit.answer_two, commit.answer_three]);
-  await button(page, commit.answer_none).press('Enter');
-  await expect(action).toHaveText(fill(texts.story_predicted, { answer: commit.answer_none }));
+  await expect(storyAction(page)).toHaveText([repair.guess_none, repair.guess_two, repair.guess_three]);
+  await button(page, repair.guess_two).press('Enter');
+  await expect(action).toHaveText(fill(texts.story_predicted, { answer: repair.guess_two }));
   await skipToResult(page);
   await expect(sentence(page).locator('.verdict')).toHaveText(texts.story_correct);
   await expect(storyAction(page)).toBeFocused();
@@ -157,8 +157,8 @@ test('a step goes from its setup through a prediction to its result, and the foc
 
 test('a later step can be opened, and Play does not run past its question', async ({ page }) => {
   await openScripted(page);
-  await page.locator('[data-task=veto]').click();
-  await expect(sentence(page)).toContainText(commit.veto_question);
+  await page.locator('[data-task=read-repair]').click();
+  await expect(sentence(page)).toContainText(repair.read_question);
   const before = await page.evaluate(() => (microsim.resume(), microsim.now));
   await settle(page);
   expect(await page.evaluate(() => microsim.now)).toBe(before);
@@ -192,10 +192,10 @@ test('after wandering off, the button undoes the changes and returns to the Scen
   await skipToResult(page);
   await storyAction(page).click();
   const before = await state(page);
-  await page.evaluate(() => microsim.set('coordinator', false));
+  await page.evaluate(() => microsim.press('write'));
   await tab(page, stage.diagram).click();
   await button(page, stage.story_resume).click();
-  await expect(sentence(page)).toContainText(commit.veto_question);
+  await expect(sentence(page)).toContainText(repair.read_question);
   expect(await state(page)).toEqual(before);
   await expect(tab(page, controlTexts.scene)).toHaveAttribute('aria-selected', 'true');
 });
@@ -204,25 +204,20 @@ test('a finished step’s mark on the timeline leads to its result', async ({ pa
   await page.setViewportSize(LAPTOP);
   await openScripted(page);
   await followStory(page, 4);
-  await page.locator('.marks').getByRole('button', { name: commit.commit_moment }).click();
-  await expect(sentence(page)).toHaveText(plain(commit.commit_result));
+  await page.locator('.marks').getByRole('button', { name: repair.moment_handoff }).click();
+  await expect(sentence(page)).toHaveText(plain(repair.handoff_result));
 });
 
 test('a challenge checks off its requirements, announces each, and ends once all are met', async ({ page }) => {
-  await openScripted(page, '?task=challenge');
+  await openScripted(page, '?task=your-turn');
   await advance(page, 60);
   const unmet = page.locator('.checks li', { has: page.getByRole('img', { name: texts.story_not_met, exact: true }) });
-  await expect(unmet).toHaveText([commit.check_blocked, commit.check_committed]);
+  await expect(unmet).toHaveText([repair.turn_synced, repair.turn_gone, repair.turn_purged]);
   await expect(storyAction(page)).toHaveText(stage.task_do_it);
-  await page.evaluate(() => {
-    microsim.press('begin');
-    for (let i = 0; i < 1000 && !microsim.history().some(({ id }) => id === 'committed'); ++i) microsim.advance(0.02);
-    microsim.set('coordinator', false);
-    microsim.advance(60);
-  });
-  await expect(unmet).toHaveText([commit.check_committed]);
-  await expect(page.locator('#narration')).toContainText(fill(texts.story_name_done, { name: commit.check_blocked }));
-  await page.evaluate(() => (microsim.set('coordinator', true), microsim.advance(60)));
+  await page.evaluate(() => (microsim.set('node-2-down', false), microsim.press('compare'), microsim.advance(60)));
+  await expect(unmet).toHaveText([repair.turn_purged]);
+  await expect(page.locator('#narration')).toContainText(fill(texts.story_name_done, { name: repair.turn_gone }));
+  await page.evaluate(() => (microsim.press('days-later'), microsim.advance(60)));
   await expect(sentence(page)).toContainText(texts.story_solved);
 });
 
@@ -246,7 +241,7 @@ test('the recap hides its answer, leads to the next sim and can be closed', asyn
 test('a link to the end of the story opens the recap only where it covers nothing', async ({ page }) => {
   await openScripted(page);
   await followStory(page);
-  await page.evaluate(() => microsim.press('begin'));
+  await page.evaluate(() => microsim.press('write'));
   await page.goto(await page.evaluate(() => microsim.link('moment')));
   await untilReady(page);
   await expect(recap(page)).toBeHidden();

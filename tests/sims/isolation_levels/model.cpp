@@ -79,17 +79,19 @@ TEST_CASE("Isolation Levels: atomic updates belong to the deposits", "[isolation
   CHECK(sim.database().log().empty());
 }
 
-TEST_CASE("Isolation Levels: the level that a hint recommends is the weakest that works",
+TEST_CASE("Isolation Levels: only write skew and phantoms need serializable",
           "[isolation-levels]") {
   using namespace isolation_levels_sim;
   for (const Anomaly anomaly :
        {Anomaly::lost_update, Anomaly::read_skew, Anomaly::write_skew, Anomaly::phantom}) {
     const Case& each = case_of(anomaly);
+    const tx::Level needed =
+        anomaly <= Anomaly::read_skew ? tx::Level::repeatable_read : tx::Level::serializable;
     for (const tx::Level level :
          {tx::Level::read_committed, tx::Level::repeatable_read, tx::Level::serializable}) {
       const Census census = census_of(each.scenario(), level);
       CHECK(census.anomalous < census.schedules);
-      CHECK((census.anomalous == 0) == (level >= each.prevented_at));
+      CHECK((census.anomalous == 0) == (level >= needed));
     }
   }
 }

@@ -20,8 +20,10 @@ std::string broken(const isolation_levels_sim::IsolationLevels& sim) {
     is_kept = sim.outcome() == 100 + (committed(0) ? 50 : 0) + (committed(1) ? 20 : 0);
   if (sim.scenario() == Anomaly::read_skew) is_kept = sim.outcome() == 1000;
   if (is_kept == sim.shows_anomaly()) return "the verdict disagrees with the rule";
-  const bool is_protected =
-      sim.is_atomic() || sim.schedule().level() >= sim.current_case().prevented_at;
+  using isolation_levels_sim::Anomaly, distributed::transactions::Level;
+  const Level needed =
+      sim.scenario() <= Anomaly::read_skew ? Level::repeatable_read : Level::serializable;
+  const bool is_protected = sim.is_atomic() || sim.schedule().level() >= needed;
   return !is_kept && is_protected ? "the rule is broken despite the fix" : "";
 }
 

@@ -169,15 +169,6 @@ TEST_CASE("Two-phase commit: nodes agree on the outcome under any failure", "[tw
   CHECK(ended > 300);
 }
 
-TEST_CASE("Two-phase commit: the hints end with the partial commit", "[two-phase-commit]") {
-  const play::ShowKeys keys{*find_sim("two-phase-commit")};
-  TwoPhaseCommit sim{1};
-  for (int step = 0; step < 1000 && (sim.moving() || !sim.hint().control.empty()); ++step) {
-    sim.hint().control.empty() ? void(sim.advance(0.1)) : play::follow(sim, sim.hint());
-  }
-  CHECK(play::says(sim.hint().news, two_phase_commit_texts::half_done));
-}
-
 TEST_CASE("Two-phase commit: a blocked shard that is down is not described as waiting",
           "[two-phase-commit]") {
   TwoPhaseCommit sim{1};

@@ -1,4 +1,4 @@
-// Describes the current state and suggests a next step, for when the story isn't on screen.
+// The status line of free play, and the pace of playback.
 
 #include <algorithm>
 #include <cstdlib>
@@ -20,9 +20,8 @@ std::string TwoPhaseCommit::describe() const {
 
 // Speeds through timeouts, and slows down after the commit point so that the user has time to act.
 double TwoPhaseCommit::time_scale() const {
-  if (up(coordinator) && node(coordinator).notified_one) {
-    return story().phase() == StoryProgress::Phase::challenge ? 0.25 : 0.55;
-  }
+  if (is_by_hand()) return 2;
+  if (up(coordinator) && node(coordinator).notified_one) return 0.55;
   const auto& messages = record_.messages();
   const bool in_flight = std::any_of(messages.rbegin(), messages.rend(),
                                      [](const Message& message) { return message.is_in_flight(); });
@@ -40,7 +39,8 @@ std::string TwoPhaseCommit::finding() const {
           texts::blocked_and_down,
           {{"owners", owners_of(blocked)}, {"count", blocked.size()}, {"shards", names(blocked)}});
     }
-    const bool one_knows = !committed.empty() || !shards_in(Phase::aborted).empty();
+    const bool one_knows =
+        !asks_peers_ && (!committed.empty() || !shards_in(Phase::aborted).empty());
     return fill(one_knows ? texts::do_not_ask : texts::must_wait,
                 {{"owners", owners_of(blocked)}, {"count", blocked.size()}});
   }
@@ -58,57 +58,24 @@ std::string TwoPhaseCommit::finding() const {
   return self.was_refused ? texts::one_is_enough : texts::yes_was_missing;
 }
 
-Hint TwoPhaseCommit::next_step() const {
-  for (NodeId id = 0; id < size(); ++id) {
-    if (up(id)) continue;
-    Hint restart = restart_hint();
-    if (id != coordinator) restart.words = fill(texts::start_shard, {{"shard", name(id)}});
-    restart.id = "restart";
-    return restart;
-  }
-  const Hint agree{.words = texts::let_agree, .control = "refuse", .value = false, .id = "agree"};
-  const Hint wait{.words = texts::let_wait, .control = "abort-alone", .value = false, .id = "wait"};
-  const auto transfer = [](Text words, std::string_view mark) {
-    return Hint{.words = words, .control = "begin", .expected_mark = mark, .id = mark};
-  };
-  return first_pending_hint(
-      {agree,
-       wait,
-       transfer(texts::begin_one, "done"),
-       {.words = texts::let_refuse, .control = "refuse", .value = true, .id = "refuse"},
-       transfer(texts::begin_refused, "refused"),
-       agree,
-       wait,
-       transfer(texts::begin_another, "blocked"),
-       agree,
-       {.words = texts::let_abort, .control = "abort-alone", .value = true, .id = "abort-alone"},
-       transfer(texts::begin_to_stop, "half"),
-       {.id = "finished"}});
+Text TwoPhaseCommit::progress() const {
+  const CommitNode& self = node(coordinator);
+  if (!up(coordinator)) return texts::hear_nothing;
+  if (self.phase == Phase::asking) return texts::asks_first;
+  if (self.phase != Phase::committed) return texts::tells_abort;
+  return self.has_blocked ? texts::repeats_commit : texts::tells_commit;
 }
 
 Hint TwoPhaseCommit::hint() const {
-  const CommitNode& self = node(coordinator);
-  if (!moment().empty()) {
-    return {.news = texts::decided,
-            .words = texts::stop_coordinator,
-            .control = node_control_id(coordinator),
-            .value = false,
-            .expected_mark = aborts_alone_ ? "half" : "blocked",
-            .id = "commit-point"};
+  if (!moment().empty()) return {.news = texts::decided, .control = node_control_id(coordinator)};
+  if (moving()) return {.news = progress()};
+  Hint hint{.news = finding(), .control = "begin"};
+  for (NodeId id = size(); id-- > 0;) {
+    if (!up(id)) hint.control = node_control_id(id);
   }
-  if (moving()) {
-    if (!up(coordinator)) return {.news = texts::hear_nothing, .id = "coordinator-down"};
-    if (self.phase == Phase::asking) return {.news = texts::asks_first, .id = "voting"};
-    if (self.phase != Phase::committed) return {.news = texts::tells_abort, .id = "aborting"};
-    if (self.has_blocked) return {.news = texts::repeats_commit, .id = "resending"};
-    return {.news = texts::tells_commit, .id = "committing"};
-  }
-  Hint hint = next_step();
-  hint.news = finding();
-  hint.ending = !hint.news.empty();
-  if (hint.ending) return hint;
-  if (self.phase != Phase::idle) {
-    hint.news = texts::not_all_know;
+  if (!hint.news.empty()) return hint;
+  if (node(coordinator).phase != Phase::idle) {
+    hint.news = node(coordinator).phase == Phase::asking ? progress() : texts::not_all_know;
     return hint;
   }
   std::vector<NodeId> paid;
@@ -118,10 +85,6 @@ Hint TwoPhaseCommit::hint() const {
                     {"amount", dollars(payment)},
                     {"owners", owners_of(paid)},
                     {"count", size() - 1}});
-  if (hint.control.empty()) {
-    hint.words = texts::begin_one;
-    hint.control = "begin";
-  }
   return hint;
 }
 
