@@ -53,14 +53,16 @@ struct BankLayout {
     const float top = stage.y + (is_phone ? 4 : (stage.height - height) / 2);
     const float width = is_phone ? all.width / 2 - 4 : all.width * 0.35f;
     const float atm_width = std::min(width - 8, sizes.pick(250, 210, 200));
-    radius = std::min(sizes.pick(36, 24, is_low ? 21 : 22), std::max(19.f, width * 0.138f));
+    const bool is_short = height < 300;
+    radius = std::min(sizes.pick(is_short ? 27 : 36, 24, is_low ? 21 : 22),
+                      std::max(19.f, width * 0.138f));
     if (sizes.is_laptop() && height >= 340 && width > atm_width + 32) chin = 26;
-    const float node_y = top + height - radius - sizes.pick(24, 10, 8);
+    const float node_y = top + height - radius - sizes.pick(is_short ? 12 : 24, 10, 8);
     for (std::uint32_t side = 0; side < 2; ++side) {
       site[side] = {side == 0 ? all.x : all.right() - width, top, width, height};
       const float middle = site[side].center().x;
-      screen[side] = {middle - atm_width / 2, top + sizes.pick(52, 28, 6), atm_width,
-                      is_low ? 32 : sizes.pick(88, 62, 62)};
+      screen[side] = {middle - atm_width / 2, top + sizes.pick(is_short ? 44 : 52, 28, 6),
+                      atm_width, is_low ? 32 : sizes.pick(is_short ? 76 : 88, 62, 62)};
       keys[side] = {screen[side].x, screen[side].bottom() + sizes.pick(6, 4, 4), atm_width,
                     sizes.pick(32, 24, 26)};
       const std::uint32_t count = side == 0 ? TwoSites::larger : TwoSites::nodes - TwoSites::larger;
@@ -354,7 +356,8 @@ void BankView::draw(Canvas& canvas, const Box& area, const CapTheorem& model) {
     kit::Panel panel;
     if (!sizes.is_phone()) {
       panel.title = fill(t::site, {{"client", site_letters[side]}});
-      panel.note = fill(t::reaches, {{"reached", reached}});
+      if (layout.site[side].width >= sizes.pick(250, 0, 0))
+        panel.note = fill(t::reaches, {{"reached", reached}});
     }
     kit::draw_panel(canvas, layout.site[side], panel);
   }

@@ -265,7 +265,8 @@ const tasks::Story& consistent_hash_ring_story() {
             return fill(sentence,
                         {{"key", key_label(ring.probe(std::min(ring.found(), 1)).index)}});
           },
-      .unrelated_controls = "follow-key"};
+      .unrelated_controls = "follow-key",
+      .shows_main_controls = true};
   return story;
 }
 

@@ -52,7 +52,8 @@ void draw_heading(const Canvas& canvas, const Box& box, std::string_view title,
   std::vector<std::string_view> lines{detail};
   if (box.height >= 3 * pitch) lines = canvas.wrap_lines(detail, room, sizes.label());
   // In a task, the sentence has the detail, so it's left out rather than cut short.
-  if (canvas.has_cue("task") && lines.size() == 1 && canvas.text_width(detail, sizes.label()) > room)
+  if (canvas.has_cue("task") && lines.size() == 1 &&
+      canvas.text_width(detail, sizes.label()) > room)
     lines.clear();
   if (lines.size() > 2) lines = {lines[0], detail.substr(lines[1].data() - detail.data())};
   float y = box.center().y - pitch * static_cast<float>(lines.size()) / 2;

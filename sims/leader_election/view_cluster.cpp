@@ -48,6 +48,12 @@ kit::Node node_at(const Canvas& canvas, ImVec2 center, float radius, NodeId node
           .timer = static_cast<float>(nodes.waited(node))};
 }
 
+// A phone needs its whole width to keep the links' targets apart.
+bool shows_roles(const Canvas& canvas) {
+  return !canvas.has_cue("task") || canvas.has_cue("votes") ||
+         !kit::Sizes{canvas.region()}.is_phone();
+}
+
 Ring arrange(const Canvas& canvas, const Box& box, const LeaderElection& model) {
   constexpr float pi = 3.1415927f;
   const kit::Sizes sizes{canvas.region()};
@@ -69,8 +75,9 @@ Ring arrange(const Canvas& canvas, const Box& box, const LeaderElection& model) 
   const float above = std::max(radius, 20.f) + (is_roomy ? 22.f : 15.f);
   const float below = size % 2 ? radius + 7 : log_height + 16;
   const float high = (box.height - above - below) / (1 + lowest);
-  const float wide =
-      std::min((box.width / 2 - gap - std::max(log_width, 68.f)) / widest, 1.5f * high);
+  const float wide = std::min(
+      (box.width / 2 - gap - (shows_roles(canvas) ? std::max(log_width, 68.f) : 0)) / widest,
+      1.5f * high);
   ring.center = {box.center().x, box.y + above + high};
   std::size_t longest = 0;
   for (NodeId node = 0; node < size; ++node) {
@@ -358,7 +365,7 @@ void draw_election_cluster(Canvas& canvas, const Box& box, const LeaderElection&
   for (NodeId node = 0; node < model.nodes().size(); ++node) {
     draw_timer_track(canvas, ring.nodes[node]);
     draw_ring_node(canvas, ring.nodes[node], node, model);
-    draw_role(canvas, ring, node, model);
+    if (shows_roles(canvas)) draw_role(canvas, ring, node, model);
     if (shows_logs(canvas, model)) draw_node_log(canvas, ring, node, model);
   }
   // A task's sentence says what a callout would.

@@ -18,7 +18,7 @@ class LogsScene {
   LogsScene(Canvas& canvas, const Box& area, const LeaderElection& model)
       : canvas_(canvas), model_(model), logs_(*model.by_hand()), sizes_(area) {
     strip_ = kit::draw_strip_rule(canvas, area, sizes_.pick(56, 40, 34));
-    stage_ = Box{area.x, area.y, area.width, strip_.y - area.y}.middle(940, sizes_.pick(20, 12, 4));
+    stage_ = Box{area.x, area.y, area.width, strip_.y - area.y}.middle(940, sizes_.pick(20, 12, 7));
     pitch_ = std::min((stage_.height - 10) / 3, 140.f);
     radius_ = std::min(sizes_.pick(36, 27, 19), 0.34f * pitch_);
     moves_width_ = sizes_.pick(250, 190, 62);
@@ -135,7 +135,7 @@ class LogsScene {
            .width = is_phone ? 44.f : 56.f});
     }
     draw_button(second, phrase({"elect-", node + 1}),
-                is_phone ? texts::run_short : texts::run_for_leader, theme.teal);
+                is_phone ? texts::run_short : texts::run_for_leader, theme.blue);
   }
 
   void draw_acknowledgments() {

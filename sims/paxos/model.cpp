@@ -88,8 +88,8 @@ void Paxos::declare_moves_by_hand() {
     controls_
         .button(erase_control(node), fill(texts::erase, {{"name", short_name(node)}}),
                 MarkKind::lost, erase)
-        .when([this, node] { return protocol_.acceptor(node).promised != 0; },
-              texts::disk_is_empty);
+        .when([this, node] { return protocol_.acceptor(node).promised != 0; }, texts::disk_is_empty)
+        .place = ControlPlace::picture;
   }
 }
 

@@ -134,7 +134,7 @@ const tasks::Story& paxos_story() {
                              "deliver-a2 ... deliver-b2 ..."}},
       .puzzles = {{.texts = texts::tasks::forget(),
                    .controls = "deliver-*,erase-*",
-                   .cue = "a,b",
+                   .cue = "a,b,disks",
                    .goal = goal<forget_goal>,
                    .solution = "deliver-a1 deliver-a2 ... deliver-a1 deliver-a2 ... erase-2 +1500 "
                                "deliver-b2 deliver-b3 ... deliver-b2 deliver-b3 ...",

@@ -81,7 +81,7 @@ Hue value_hue(const Theme& theme, protocol::Value value) {
 }
 
 const char* noun_of(protocol::Value value) {
-  return value == ann ? "write" : "peer";
+  return value == ann ? "write" : "conflict";
 }
 
 Hue message_hue(const Theme& theme, const protocol::Message* message) {
@@ -130,6 +130,10 @@ void draw_acceptor(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
     const kit::Dim dim = kit::as_noun(canvas, "good");
     canvas.rounded(box.inset_by(-4), theme.green.fill, 13);
   }
+  const kit::Touch erase{{Paxos::erase_control(node), {}},
+                         fill(texts::erase, {{"name", Paxos::short_name(node)}})};
+  if (canvas.has_cue("disks") && kit::tap_target(canvas, model, box, erase))
+    canvas.rounded(box.inset_by(-3), faded(theme.red.fill, 0.4f), 12);
   const bool has_forgotten = promised == 0 && includes(model.seat().erased, node);
   draw_node_card(canvas, model, box, sizes.is_phone() ? Hue{} : hue,
                  crash_or_restart(canvas, model, node), is_up);
@@ -268,11 +272,13 @@ void draw_waiting_requests(Canvas& canvas, const PaxosLayout& layout, const Paxo
   for (const NodeId acceptor : acceptor_ids) {
     const auto request = model.next_request(proposer, acceptor);
     if (!request) continue;
-    const bool is_accept = request->proposal.exists();
+    const bool is_accept = request->proposal.exists(), has_room = canvas.region().width >= 900;
     const std::string text =
-        is_accept
-            ? fill(texts::envelope_accept, {{"value", Paxos::value_name(request->proposal.value)}})
-            : fill(texts::label, {{"kind", texts::prepare}, {"ballot", request->ballot}});
+        is_accept ? fill(has_room ? texts::label_with_value : texts::envelope_accept,
+                         {{"kind", texts::accept},
+                          {"ballot", request->ballot},
+                          {"value", Paxos::value_name(request->proposal.value)}})
+                  : fill(texts::label, {{"kind", texts::prepare}, {"ballot", request->ballot}});
     const kit::Dim dim =
         kit::as_noun(canvas, is_accept ? noun_of(request->proposal.value) : "read");
     kit::draw_waiting_message(

@@ -220,7 +220,8 @@ const tasks::Story& quorum_calculator_story() {
             const auto& [n, w, r] = shop.quorum();
             return fill(sentence, {{"n", n}, {"w", w}, {"r", r}});
           },
-      .unrelated_controls = "latency,node-availability,quorum-kind"};
+      .unrelated_controls = "latency,node-availability,quorum-kind",
+      .shows_main_controls = true};
   return story;
 }
 

@@ -120,6 +120,8 @@ struct Story {
   ModelFunction<std::string, Text> fill{};
   /// The controls that can't affect a goal, such as a chart's settings. A puzzle doesn't lock them.
   std::string_view unrelated_controls{};
+  /// Whether a task shows the sim's main controls as well as its own, as a specification may require.
+  bool shows_main_controls = false;
 
   /// The steps, then the puzzles.
   std::size_t size() const { return steps.size() + puzzles.size(); }

@@ -161,9 +161,11 @@ void write_page_state(Json& json, const Session& session) {
       if (control->warning) json.member(control->id, control->warning().view());
     }
   });
+  const bool shows_main =
+      !session.tasks().is_in_task() || session.tasks().story()->shows_main_controls;
   json.key("first").array([&] {
     for (const Control* control : session.controls()) {
-      if (session.page().on_first_screen(*control) || is_wanted(session, *control))
+      if ((shows_main && session.page().on_first_screen(*control)) || is_wanted(session, *control))
         json.value(control->id);
     }
   });

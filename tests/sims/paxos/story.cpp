@@ -8,16 +8,16 @@ using namespace microsims;
 TEST_CASE("Paxos: each step describes what the learner did", "[paxos]") {
   namespace key = paxos_texts;
   const auto ticket = [](Text name) { return phrase({key::ticket, "\n", name}); };
-  const std::string accept_ann = fill(key::envelope_accept, {{"value", key::ann}});
+  const std::string adopting = fill(key::is_adopting, {{"value", key::ann}});
   play::check_outcomes(
       "paxos",
       {{"promise", "deliver-a3 ...", key::promise_one},
-       {"promise", "deliver-a3 deliver-a1 ...", key::promise_result, {accept_ann}},
+       {"promise", "deliver-a3 deliver-a1 ...", key::promise_result},
        {"majority", "deliver-a3 ...", key::majority_one},
        {"majority", "deliver-a3 deliver-a1 ...", key::majority_result, {ticket(key::ann)}},
-       {"adopt", "deliver-b1 deliver-b2 ...", key::adopt_result, {accept_ann}},
-       {"adopt", "deliver-b1 deliver-b3 ...", key::adopt_result, {accept_ann}},
-       {"adopt", "deliver-b2 deliver-b3 ...", key::adopt_result, {accept_ann}},
+       {"adopt", "deliver-b1 deliver-b2 ...", key::adopt_result, {adopting}},
+       {"adopt", "deliver-b1 deliver-b3 ...", key::adopt_result, {adopting}},
+       {"adopt", "deliver-b2 deliver-b3 ...", key::adopt_result, {adopting}},
        {"ignore", "deliver-b2 ...", key::ignore_one},
        {"ignore",
         "deliver-b1 deliver-b2 ...",

@@ -62,14 +62,16 @@ Box draw_loss(const Canvas& canvas, ImVec2 at, float opacity) {
 void respond_to_pointer(Canvas& canvas, const Model& model, const Message& message,
                         const Box& drawn) {
   const Box box = Box::around(drawn.center(), std::max(drawn.width, 26.f), 26);
+  // In a task, a message sets off from under the pointer, and its tooltip would cover the result.
+  const bool has_tooltip = !canvas.has_cue("task");
   if (!message.is_in_flight()) {
-    if (canvas.is_hovered(box)) canvas.tooltip(model.description_of(message));
+    if (has_tooltip && canvas.is_hovered(box)) canvas.tooltip(model.description_of(message));
     return;
   }
   const Interaction touch = canvas.touch(phrase({"message ", message.number}), box);
   if (touch.hovered) {
     canvas.highlight_message(message.number);
-    canvas.tooltip(model.description_of(message));
+    if (has_tooltip) canvas.tooltip(model.description_of(message));
   }
   if (touch.clicked) canvas.open_menu(message.number);
 }
