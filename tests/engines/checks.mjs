@@ -107,7 +107,7 @@ export const CHECKS = {
   },
 
   async 'a click in the scene stops a node'(page) {
-    await page.open('two-phase-commit');
+    await page.open('two-phase-commit', '?story=0');
     await page.mouse(await middleOf(page, 'coordinator'));
     await eventually('it is down', () => page.evaluate(() => !microsim.controls().find(({ id }) => id === 'coordinator').value));
   },

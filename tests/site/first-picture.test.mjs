@@ -101,7 +101,7 @@ test('the sentences can be exchanged while a sim runs', async () => {
 
 test('a click in the scene is kept if a frame comes while the sim waits for the rest of its module', async () => {
   const { engine, open, runFrame } = await wholePage();
-  open('two-phase-commit');
+  open('two-phase-commit', { only: 'begin,coordinator' });
   const [x, y, width, height] = JSON.parse(engine.controls()).find(({ id }) => id === 'coordinator').rect;
   engine.setVisible(true); // requests a frame, which a busy machine delivers after the press
   engine.setVisible(false);

@@ -36,6 +36,7 @@ export function openLink(engine, id, query) {
   if (params.has('program')) results.push(engine.beginWith('program', params.get('program')));
   if (params.has('do')) results.push(...JSON.parse(engine.play(params.get('do'), params.get('at') ?? '')));
   if (params.has('task')) results.push(engine.loadTask(params.get('task')));
+  if (params.get('story') === '0') engine.pinStory(false);
   const errors = results.filter(Boolean);
   if (errors.length) throw new Error(`${id}?${query}: ${errors.join('; ')}`);
 }
