@@ -9,7 +9,7 @@ namespace election_story {
 namespace {
 
 namespace texts = leader_election_texts;
-using tasks::lost, tasks::miss, tasks::note, tasks::won;
+using tasks::miss, tasks::note, tasks::won;
 using Cluster = const LeaderElection&;
 
 // The result of a task that ends with an election.
@@ -53,15 +53,6 @@ tasks::Status stale_goal(const tasks::Attempt& attempt, Cluster) {
 tasks::Status repair_goal(const tasks::Attempt& attempt, Cluster) {
   if (attempt.count("overwritten") > 0) return won(texts::repair_result);
   return attempt.count("append") > 0 ? note(texts::repair_conflict) : tasks::Status{};
-}
-
-tasks::Status stall_goal(const tasks::Attempt& attempt, Cluster model) {
-  if (model.running() < 3) return lost(texts::stall_too_many);
-  if (!model.is_electable()) return won(texts::stall_result);
-  if (attempt.count("node-*,cut-*") < 4) return {};
-  NodeId survivor = 0;
-  while (!model.reaches_majority(survivor) && survivor + 1 < model.nodes().size()) ++survivor;
-  return lost(texts::stall_electable, {{"node", node_name(static_cast<int>(survivor))}});
 }
 
 tasks::Status longest_goal(const tasks::Attempt&, Cluster model) {
@@ -134,15 +125,7 @@ const tasks::Story& leader_election_story() {
                  .correct = 2,
                  .goal = goal<repair_goal>,
                  .solution = "append +1500 copy-2 +1500 copy-1"}},
-      .puzzles = {{.texts = texts::tasks::stall(),
-                   .seed = 1,
-                   .controls = "node-*,cut-1-*,cut-2-*,cut-3-*,cut-4-*",
-                   .goal = goal<stall_goal>,
-                   .solution = "node-4=false +500 node-5=false +500 cut-1-2=true +500 cut-1-3=true",
-                   .budget = {"node-*,cut-*", 4},
-                   .depth = 4,
-                   .pace = 1ms},
-                  {.texts = texts::tasks::longest(),
+      .puzzles = {{.texts = texts::tasks::longest(),
                    .settings = by_hand,
                    .controls = "append,copy-*,elect-*",
                    .goal = goal<longest_goal>,

@@ -153,7 +153,7 @@ class LogsScene {
       const kit::Dim dim = kit::as_noun(canvas_, is_erased(entry) ? "bad" : "good");
       const kit::Pill pill{.text = name_of(entry),
                            .hue = is_erased(entry) ? theme.red : theme.green,
-                           .look = kit::Look::solid,
+                           .look = is_erased(entry) ? kit::Look::tinted : kit::Look::solid,
                            .is_struck = is_erased(entry),
                            .size = sizes_.label_strong(),
                            .align = Align::left};

@@ -30,7 +30,9 @@ struct CommitLayout {
 };
 
 CommitLayout commit_layout(const Box& area, const Box& stage, NodeId shards) {
-  CommitLayout layout{kit::Sizes{area}, stage};
+  // Large nodes in a short stage would leave no room between the rows for an envelope.
+  const float sized_for = stage.height < 370 ? std::min(area.height, 300.f) : area.height;
+  CommitLayout layout{kit::Sizes{Box{area.x, area.y, area.width, sized_for}}, stage};
   const kit::Sizes& sizes = layout.sizes;
   const float middle = stage.center().x, width = stage.width - 2 * sizes.margin();
   const float spare = std::max(0.f, stage.height - sizes.pick(404, 260, 260)) / 4;

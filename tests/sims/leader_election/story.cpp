@@ -9,16 +9,12 @@ using namespace microsims;
 namespace texts = leader_election_texts;
 
 TEST_CASE("Each election task describes what the learner did", "[leader-election][story]") {
-  play::check_outcomes(
-      "leader-election",
-      {{"crash", "node-1=false ...", texts::crash_follower},
-       {"crash", "node-1=false node-2=false node-3=false ...", texts::crash_too_many},
-       {"crash", "node-2=false ...", texts::crash_result},
-       {"depose", "cut-1-3=true ...", texts::depose_followers},
-       {"depose", "cut-2-5=true ...", texts::depose_result},
-       {"stall", "node-4=false node-5=false node-3=false", texts::stall_too_many},
-       {"stall", "cut-1-5=true cut-2-5=true cut-3-5=true cut-4-5=true", texts::stall_electable},
-       {"stall", "node-1=false node-2=false cut-3-4=true cut-4-5=true", texts::stall_result}});
+  play::check_outcomes("leader-election", {{"crash", "node-1=false ...", texts::crash_follower},
+                                           {"crash", "node-1=false node-2=false node-3=false ...",
+                                            texts::crash_too_many},
+                                           {"crash", "node-2=false ...", texts::crash_result},
+                                           {"depose", "cut-1-3=true ...", texts::depose_followers},
+                                           {"depose", "cut-2-5=true ...", texts::depose_result}});
 }
 
 TEST_CASE("Each task about logs describes what the learner did", "[leader-election][story]") {
