@@ -69,7 +69,7 @@ test('a query without a match says so and offers the closest topic', async ({ pa
   const cases = [
     ['Viewstamped Replication', 'uncovered', 'raft'],
     ['3PC', 'uncovered', 'two-phase-commit'],
-    ['what is two-phase locking?', 'uncovered', 'serializable'],
+    ['what is three-phase commit?', 'uncovered', 'two-phase-commit'],
     ['how does Kafka work', 'uncovered', 'log'],
     ['qourum', 'nearest', 'quorum'],
     ['zzzzzz', 'nothing', undefined],

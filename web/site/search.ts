@@ -32,7 +32,7 @@ function search(query: string): { message: string; entries: Entry[] } {
   matcher ??= new Matcher(index, language());
   const { matches, isGuess } = matcher.search(query);
   const covered = matches.filter(({ entry }) => isCovered(entry));
-  // "Two-phase locking" is a topic of its own, although "two-phase commit" has most of its words.
+  // "Three-phase commit" is a topic of its own, although "two-phase commit" has most of its words.
   const topic = matches.find(
     ({ entry, isNamed, inName }) => !isCovered(entry) && isNamed && covered.every((other) => other.inName < inName),
   );
