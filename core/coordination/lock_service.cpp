@@ -201,6 +201,12 @@ void LockService::resume(NodeId worker) {
   }
 }
 
+void LockService::finish_work(NodeId worker) {
+  if (!workers_.at(worker).works) return;
+  inner_[worker].task_is_due = true;
+  if (!workers_[worker].paused) do_task(worker);
+}
+
 void LockService::plan(NodeId worker, Task task, Time delay) {
   inner_[worker].task = task;
   inner_[worker].task_is_due = false;

@@ -128,6 +128,10 @@ class LockService : public simulation::Cluster<LockMessage> {
   void pause(NodeId worker);
   /// The worker continues what it was doing, and reads its messages afterwards.
   void resume(NodeId worker);
+  /// How long workers that get the lock from now on take to write.
+  void set_work(Time work) { options_.work = work; }
+  /// A worker that has yet to write does so now, or as soon as it is resumed.
+  void finish_work(NodeId worker);
   void check_tokens(bool on) { options_.check_tokens = on; }
 
   /// More than half of them must be up for the lock to change hands.

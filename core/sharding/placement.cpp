@@ -132,6 +132,15 @@ std::optional<std::size_t> Placement::move_logical(const Users& users) {
   return shard;
 }
 
+void Placement::move_value(std::uint32_t value, NodeId shard) {
+  if (scheme_.strategy < Strategy::directory || value >= owners_.size() || shard < 1 ||
+      shard > shards_) {
+    throw_invalid_argument("placement: only a lookup table can move a value, which must be below ",
+                           owners_.size(), ", to a shard from 1 to ", shards_);
+  }
+  owners_[value] = shard;
+}
+
 std::vector<NodeId> Placement::owners_of_rows(const Users& users) const {
   const Column column = scheme_.column();
   std::vector<NodeId> owners(users.size());

@@ -72,6 +72,10 @@ class Placement {
   /// the fewest rows. Returns which one. Does nothing unless rows are placed by logical shards.
   std::optional<std::size_t> move_logical(const Users& users);
 
+  /// Moves all rows with one value to a shard. Throws std::invalid_argument unless a table places the
+  /// rows (directory or geographic), and both the value and the shard exist.
+  void move_value(std::uint32_t value, NodeId shard);
+
   /// The shard of a value that some user has or may have.
   NodeId owner(std::uint32_t value) const { return owners_[value]; }
   /// The shard of each value, and of each row.

@@ -26,6 +26,12 @@ bool ShardedTable::move_logical() {
   return true;
 }
 
+void ShardedTable::move_value(std::uint32_t value, NodeId shard) {
+  Placement next = *placement_;
+  next.move_value(value, shard);
+  take(next, {.kind = Change::Kind::moved_by_hand});
+}
+
 void ShardedTable::insert(std::uint32_t rows) {
   Users more = *users_;
   more.add(rows);

@@ -34,6 +34,8 @@ class ShardedTable {
   void change_shards(bool joins);
   /// False if there is no logical shard to be moved (Placement::move_logical).
   bool move_logical();
+  /// Throws as Placement::move_value does.
+  void move_value(std::uint32_t value, NodeId shard);
   void insert(std::uint32_t rows);
 
   const Users& users() const { return *users_; }

@@ -42,6 +42,8 @@ class Cluster : public Base {
   Disturbance duplicate(MessageId message, Time behind = 0) {
     return simulation_.duplicate(message, behind);
   }
+  Disturbance hold(MessageId message) { return simulation_.hold(message); }
+  void release(MessageId message, Time after = 0) { simulation_.release(message, after); }
   void record(bool on) { simulation_.record(on); }
   std::vector<TraceEvent<Kind>> take_trace() { return simulation_.take_trace(); }
 

@@ -201,6 +201,24 @@ class Simulation {
     return found;
   }
 
+  /// Keeps the message in flight until release(). Meanwhile, it arrives `never`.
+  Disturbance hold(MessageId message) {
+    const auto [event, found] = find(message);
+    if (event) queue_.move(event, event->flight.arrives_at = never);
+    return found;
+  }
+
+  /// Lets a held message arrive `after` from now. Does nothing to any other message.
+  void release(MessageId message, Time after = 0) {
+    notice_cuts();
+    Event* const event = queue_.find([&](const Event& waiting) {
+      return waiting.flight.id == message && waiting.flight.arrives_at == never;
+    });
+    if (!event) return;
+    queue_.move(event, event->flight.arrives_at = later(now_, after));
+    if (!event->flight.lost()) note(What::delayed, *event);
+  }
+
   /// Begins or ends recording what happens to messages; ending keeps the trace.
   void record(bool on) {
     notice_cuts();

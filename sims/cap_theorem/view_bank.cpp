@@ -254,18 +254,17 @@ void draw_replicas(Canvas& canvas, const BankLayout& layout, const CapTheorem& m
     kit::draw_link(canvas,
                    layout.path(site_of_lane(lane) == 0 ? 0 : TwoSites::nodes + 1, lane, Cut::none),
                    {.is_dashed = !is_up});
-    const bool is_hovered = kit::tap_target(
-        canvas, model, Box::around(layout.node[node], 2 * layout.radius, 2 * layout.radius),
-        {{CapTheorem::node_control(node), Value{!is_up}},
-         fill(is_up ? t::tip_crash : t::tip_restart, {{"node", CapTheorem::replica_name(node)}})});
-    if (is_hovered) canvas.disc(layout.node[node], layout.radius + 4, faded(theme.line, 0.25f));
-    kit::draw_node(canvas, {.center = layout.node[node],
-                            .radius = layout.radius,
-                            .hue = replica_hue(theme, model, node),
-                            .badge = has_number ? phrase({lane}) : "",
-                            .value = CapTheorem::dollars(balance),
-                            .is_down = !is_up,
-                            .value_color = balance < 0 ? theme.red.text : 0});
+    kit::draw_node(canvas, model,
+                   {.center = layout.node[node],
+                    .radius = layout.radius,
+                    .hue = replica_hue(theme, model, node),
+                    .badge = has_number ? phrase({lane}) : "",
+                    .value = CapTheorem::dollars(balance),
+                    .is_down = !is_up,
+                    .value_color = balance < 0 ? theme.red.text : 0,
+                    .click = {.control = CapTheorem::node_control(node),
+                              .tip = fill(is_up ? t::tip_crash : t::tip_restart,
+                                          {{"node", CapTheorem::replica_name(node)}})}});
   }
 }
 

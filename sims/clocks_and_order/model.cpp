@@ -66,7 +66,10 @@ void ClocksAndOrder::declare() {
   controls_.choice("node", texts::node, node_, node_choices);
   controls_
       .button("write", texts::write, MarkKind::write,
-              [this] { act_and_track_send([this] { protocol_.write(chosen(), broadcast_); }); })
+              [this] {
+                is_by_hand_ = false;
+                act_and_track_send([this] { protocol_.write(chosen(), broadcast_); });
+              })
       .when([this] { return !full(); }, texts::run_is_full);
   controls_.choice("stamp", texts::stamp, stamp_, stamp_names).changed = [this] {
     act([this] { protocol_.let_writers_wait(stamp_ == Stamp::bounded); });
@@ -76,6 +79,7 @@ void ClocksAndOrder::declare() {
   skew.changed = [this] {
     act([this] { protocol_.set_clocks(offsets_of(skew_), bounds_of(skew_)); });
   };
+  declare_moves();
   controls_.explore(texts::section_messages);
   controls_.toggle("tell", texts::tell, broadcast_);
   controls_.choice("to", texts::to, to_, receiver_choices);
@@ -83,8 +87,45 @@ void ClocksAndOrder::declare() {
       .button("send", texts::send,
               [this] { act_and_track_send([this] { protocol_.send(chosen(), receivers()); }); })
       .when([this] { return !protocol_.known(chosen()).empty(); }, texts::knows_nothing);
-  // The story uses this to start each race from empty nodes.
+  // Links from earlier releases use this.
   controls_.button("clear", texts::clear, [this] { clear(); }).place = ControlPlace::parameter;
+}
+
+void ClocksAndOrder::declare_moves() {
+  const std::size_t first = controls_.all().size();
+  for (NodeId from = 0; from < nodes; ++from) {
+    const auto save = [this, from] {
+      act([&] {
+        is_by_hand_ = true;
+        protocol_.write(from, false);
+        next_turn_ = protocol_.now() + milliseconds(20);
+      });
+    };
+    controls_
+        .button(save_id(from), fill(texts::save_as, {{"editor", editor(from)}}), MarkKind::write,
+                save)
+        .when([this] { return !moving() && !full(); },
+              [this] { return full() ? texts::run_is_full : texts::not_yet; });
+    for (NodeId to = 0; to < nodes; ++to) {
+      if (to == from) continue;
+      controls_
+          .button(send_id(from, to),
+                  fill(texts::send_to, {{"editor", editor(from)}, {"other", editor(to)}}),
+                  [this, from, to] { act_and_track_send([&] { protocol_.send(from, {to}); }); })
+          .when([this, from] { return !moving() && !protocol_.known(from).empty(); },
+                [this] { return moving() ? texts::not_yet : texts::knows_nothing; });
+    }
+  }
+  controls_.place(ControlPlace::picture, first);
+}
+
+Time ClocksAndOrder::next_event_time() const {
+  const Time next = protocol_.next_event();
+  return next_turn_ > protocol_.now() ? std::min(next, next_turn_) : next;
+}
+
+NodeId ClocksAndOrder::participants() const {
+  return is_by_hand_ && protocol_.known(2).empty() ? 2 : nodes;
 }
 
 void ClocksAndOrder::clear() {
@@ -93,6 +134,7 @@ void ClocksAndOrder::clear() {
     protocol_.let_writers_wait(stamp_ == Stamp::bounded);
     cleared_at_ms_ = record_.displayed_time(in_milliseconds(now()));
     events_recorded_ = 0;
+    next_turn_ = 0;
     sends_.clear();
     shown_.assign(nodes, {});
   });
@@ -134,7 +176,8 @@ std::vector<MessageKind> ClocksAndOrder::message_kinds() const {
 
 bool ClocksAndOrder::replicas_agree() const {
   const Writes first = protocol_.values(0, stamp_);
-  return first == protocol_.values(1, stamp_) && first == protocol_.values(2, stamp_);
+  return first == protocol_.values(1, stamp_) &&
+         (participants() == 2 || first == protocol_.values(2, stamp_));
 }
 
 ClocksAndOrder::Writes ClocksAndOrder::gone() const {
@@ -184,9 +227,9 @@ NodeId ClocksAndOrder::second_writer() const {
   return chosen() != first ? chosen() : first == 1 ? 0 : 1;
 }
 
-// Waits 20 ms so that the second write is clearly later. The story's challenge needs no race.
+// Waits 20 ms so that the second write is clearly later.
 std::string_view ClocksAndOrder::moment() const {
-  if (story().phase() == StoryProgress::Phase::challenge) return {};
+  if (is_by_hand_) return {};
   const auto packets = protocol_.in_flight();
   if (packets.empty() || full() || kept_a_conflict()) return {};
   const Writes writes = protocol_.events().writes();

@@ -9,6 +9,7 @@
 
 #include "clocks/stamp_study.hpp"
 #include "clocks/stamped_copies.hpp"
+#include "stage/model/task.hpp"
 #include "stage/model/words.hpp"
 #include "stage/protocol/protocol_model.hpp"
 #include "stage/text/text.hpp"
@@ -59,7 +60,14 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   Writes gone() const;
   /// Every write that has lost to an earlier one, even if the value has changed since.
   Writes ever_gone(Stamp stamp) const;
-  /// Whether all nodes store the same values.
+  /// How many editors take part. When playing by hand, Cleo doesn't until she has an event.
+  NodeId participants() const;
+  /// The buttons for moves by hand, which take turns and replicate nothing: "save-1" and "send-1-2".
+  static std::string save_id(NodeId node) { return phrase({"save-", node + 1}); }
+  static std::string send_id(NodeId from, NodeId to) {
+    return phrase({"send-", from + 1, "-", to + 1});
+  }
+  /// Whether the participants store the same values.
   bool replicas_agree() const;
   /// The headlines of these writes, as a list in a sentence.
   std::string quoted_headlines(const Writes& writes) const;
@@ -71,12 +79,14 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   Hint hint() const override;
   /// Pauses once per clock type while a write is in flight, so the user can make a concurrent one.
   std::string_view moment() const override;
+  double time_scale() const override { return is_by_hand_ ? 3 : 1; }
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
 
  protected:
   void declare() override;
   void record_new_events(Milliseconds at) override;
+  Time next_event_time() const override;
 
  private:
   enum class Node : std::uint8_t { first, second, third };
@@ -90,6 +100,7 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   std::vector<NodeId> receivers() const;
   bool full() const { return protocol_.events().writes().size() >= max_writes; }
   void clear();
+  void declare_moves();
   void act_and_track_send(Callback<void()> action);
   /// The timestamp as state() reports it, which is the same in every language.
   std::string stamp_text(std::size_t event) const;
@@ -98,7 +109,8 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   bool last_two_concurrent() const;
   NodeId second_writer() const;
   Text writer(std::size_t write) const { return editor(event(write).node); }
-  Hint hint_at_rest() const;
+  std::string status_at_rest() const;
+  std::string status() const;
   void record_change(Milliseconds at, NodeId of, const Writes& before);
   static std::string node(NodeId node) { return node_name(static_cast<int>(node)); }
 
@@ -108,13 +120,14 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   Receiver to_ = Receiver::others;
   static constexpr int initial_skew = 40;  // fixed: see Sim::defaults
   int skew_ = initial_skew;                // milliseconds
-  bool broadcast_ = true;
+  bool broadcast_ = true, is_by_hand_ = false;
+  Time next_turn_ = 0;        // a save by hand takes time, so that the next one is really later
   double cleared_at_ms_ = 0;  // on the displayed clock
   std::vector<Send> sends_;
   std::size_t events_recorded_ = 0;
   std::vector<Writes> shown_ = std::vector<Writes>(nodes);  // by node
 };
 
-const Story& clocks_and_order_story();
+const tasks::Story& clocks_and_order_story();
 
 }  // namespace microsims

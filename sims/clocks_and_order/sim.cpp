@@ -105,7 +105,7 @@ const Sim clocks_and_order =
                                         .first = "node,write,stamp,reset",
                                         .first_screen_override = "node,write,stamp,skew,reset",
                                         .questions = questions,
-                                        .story = clocks_and_order_story,
+                                        .tasks = clocks_and_order_story,
                                         .moments = moments});
 
 }  // namespace microsims

@@ -1,6 +1,7 @@
-// The story: lose writes to wall clocks, then order them with Lamport and vector clocks.
+// The story: the learner saves and sends each headline, and finds out what each clock can order.
 
 #include <algorithm>
+#include <optional>
 
 #include "clocks_and_order/model.hpp"
 #include "clocks_and_order/texts.hpp"
@@ -11,114 +12,147 @@ namespace texts = clocks_and_order_texts;
 
 namespace {
 
-// Ana's writes that wall clocks lose because her own clock jumped backward.
-ClocksAndOrder::Writes lost_to_clock_jump(const ClocksAndOrder& model) {
-  const ClocksAndOrder::Writes writes = model.copies().events().writes();
-  ClocksAndOrder::Writes lost;
-  for (const std::size_t write : model.ever_gone(Stamp::wall)) {
-    const auto beats_it = [&](std::size_t other) {
-      return other < write && model.event(other).node == 0 &&
-             model.event(other).wall > model.event(write).wall;
-    };
-    if (model.event(write).node == 0 && std::any_of(writes.begin(), writes.end(), beats_it))
-      lost.push_back(write);
+using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
+using Editors = const ClocksAndOrder&;
+
+constexpr NodeId ben = 1, cleo = 2;
+
+struct Reversal {
+  std::size_t kept, later;
+};
+
+// A node that keeps one write although it has a later one. With `is_causal`, the later one had seen it.
+std::optional<Reversal> find_reversal(Editors editors, bool is_causal = false) {
+  for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
+    const auto kept = editors.copies().values(node, editors.stamp());
+    for (const std::size_t write : editors.copies().known(node)) {
+      if (write > kept.back() &&
+          (!is_causal || editors.copies().events().happened_before(kept.back(), write)))
+        return Reversal{kept.back(), write};
+    }
   }
-  return lost;
+  return std::nullopt;
 }
 
-bool is_rescued(const ClocksAndOrder& model) {
-  if (model.stamp() != Stamp::hybrid || model.moving()) return false;
-  const auto lost = lost_to_clock_jump(model), still_lost = model.ever_gone(Stamp::hybrid);
-  return !lost.empty() && std::count(still_lost.begin(), still_lost.end(), lost.back()) == 0;
+Status race(Editors editors, Text result, Text in_order) {
+  if (const auto reversal = find_reversal(editors)) {
+    return won(result, {{"kept", editors.headline(reversal->kept)},
+                        {"later", editors.headline(reversal->later)},
+                        {"high", editors.timestamp(reversal->kept)},
+                        {"low", editors.timestamp(reversal->later)}});
+  }
+  const auto& events = editors.copies().events().events();
+  if (events.empty() || editors.moving()) return {};
+  const bool has_compared =
+      events.back().sent && editors.copies().known(events.back().node).size() > 1;
+  return has_compared ? miss(in_order) : note(texts::skew_sending);
+}
+
+Status skew_goal(const Attempt&, Editors editors) {
+  return race(editors, texts::skew_result, texts::skew_in_order);
+}
+
+Status concurrent_goal(const Attempt&, Editors editors) {
+  return race(editors, texts::concurrent_result, texts::concurrent_in_order);
+}
+
+// Ben's first write, if any.
+std::optional<std::size_t> correction(Editors editors) {
+  for (const std::size_t write : editors.copies().events().writes()) {
+    if (editors.event(write).node == ben) return write;
+  }
+  return std::nullopt;
+}
+
+Status lamport_goal(const Attempt&, Editors editors) {
+  const auto write = correction(editors);
+  if (!write) return editors.copies().known(ben).empty() ? Status{} : note(texts::lamport_received);
+  if (!editors.copies().events().happened_before(0, *write)) return lost(texts::lamport_unseen);
+  return won(texts::lamport_result, {{"stamp", editors.timestamp(*write)}});
+}
+
+Status vector_goal(const Attempt&, Editors editors) {
+  return editors.copies().values(ben, editors.stamp()).size() > 1 ? won(texts::vector_result)
+                                                                  : Status{};
+}
+
+Status hybrid_goal(const Attempt&, Editors editors) {
+  return correction(editors) ? won(texts::hybrid_result) : Status{};
+}
+
+Status cause_goal(const Attempt& attempt, Editors editors) {
+  if (find_reversal(editors, true)) return won(texts::cause_result);
+  return attempt.count("save-*,send-*") >= 3 && !editors.moving() ? lost(texts::cause_missed)
+                                                                  : Status{};
+}
+
+Status target_goal(const Attempt& attempt, Editors editors) {
+  for (const std::size_t write : editors.copies().events().writes()) {
+    if (editors.event(write).node != cleo) continue;
+    const std::string stamp = editors.timestamp(write);
+    return stamp == "[2,3,2]" ? won(texts::target_result)
+                              : lost(texts::target_other, {{"stamp", stamp}});
+  }
+  return attempt.count("save-*,send-*") >= 5 ? lost(texts::target_unsaved) : Status{};
 }
 
 }  // namespace
 
-const Story& clocks_and_order_story() {
-  using namespace moves;
-  constexpr Milliseconds gap{20 * ClocksAndOrder::slow_motion};  // 20 ms on the nodes' clocks
-  static const Story story{
-      .steps =
-          {{.id = "skew",
-            .title = texts::skew_title,
-            .setup = texts::skew_setup,
-            .cue = "two-writes",
-            .question = texts::skew_question,
-            .answers = {texts::headline_1, texts::headline_2, texts::answer_both},
-            .correct = 0,
-            .moves = {press("write").say(texts::skew_first), wait_about(gap),
-                      set("node", "2").say(texts::skew_second), press("write"), wait_for_rest()},
-            .result = texts::skew_result,
-            .moment = texts::skew_moment},
-           {.id = "cause",
-            .title = texts::cause_title,
-            .setup = texts::cause_setup,
-            .prepare = {press("clear"), set("skew", "100"), set("node", "1"), press("write"),
-                        wait_for_rest()},
-            .question = texts::cause_question,
-            .answers = {texts::answer_yes, texts::answer_no},
-            .correct = 1,
-            .moves = {set("node", "2").say(texts::cause_second), press("write"), wait_for_rest()},
-            .result = texts::cause_result,
-            .moment = texts::cause_moment},
-           {.id = "lamport",
-            .title = texts::lamport_title,
-            .setup = texts::lamport_setup,
-            .cue = "one-message",
-            .prepare = {press("clear"), set("stamp", "lamport"), set("node", "1")},
-            .question = texts::lamport_question,
-            .answers = {texts::answer_1, texts::answer_2, texts::answer_3},
-            .correct = 2,
-            .moves = {press("write").say(texts::lamport_first), wait_for_rest(),
-                      set("node", "2").say(texts::lamport_second), press("write"), wait_for_rest()},
-            .result = texts::lamport_result,
-            .moment = texts::lamport_moment},
-           {.id = "concurrent",
-            .title = texts::concurrent_title,
-            .setup = texts::concurrent_setup,
-            .cue = "three-writes",
-            .prepare = {press("clear"), set("node", "1")},
-            .question = texts::concurrent_question,
-            .answers = {texts::answer_1, texts::answer_3, texts::answer_5},
-            .correct = 0,
-            .moves = {press("write").say(texts::concurrent_first), wait_about(gap), press("write"),
-                      wait_about(gap), set("node", "2").say(texts::concurrent_second),
-                      press("write"), wait_for_rest()},
-            .result = texts::concurrent_result,
-            .moment = texts::concurrent_moment},
-           {.id = "vector",
-            .title = texts::vector_title,
-            .setup = texts::vector_setup,
-            .cue = "three-writes",
-            .prepare = {press("clear"), set("stamp", "vector"), set("node", "1")},
-            .question = texts::vector_question,
-            .answers = {texts::answer_one, texts::answer_two, texts::answer_three},
-            .correct = 1,
-            .moves = {press("write").say(texts::vector_first), wait_about(gap), press("write"),
-                      wait_about(gap), set("node", "2").say(texts::vector_second), press("write"),
-                      wait_for_rest()},
-            .result = texts::vector_result,
-            .moment = texts::vector_moment},
-           {.id = "challenge",
-            .title = texts::challenge_title,
-            .setup = texts::challenge_setup,
-            .moves = {press("clear"), set("stamp", "wall"), set("node", "1"), press("write"),
-                      wait_for_rest()},
-            .checks =
-                {{texts::check_lost,
-                  [](const ClocksAndOrder& model) { return !lost_to_clock_jump(model).empty(); }},
-                 {texts::check_rescued,
-                  [](const ClocksAndOrder& model) { return is_rescued(model); }}},
-            .solution = {set("skew", "0").say(texts::challenge_correcting), press("write"),
-                         wait_for_rest(), set("stamp", "hybrid").say(texts::challenge_switching)},
-            .result = texts::challenge_result,
-            .moment = texts::challenge_moment}},
-      .recap = {.rule = texts::recap_rule,
-                .trade_off = texts::recap_trade_off,
-                .fine_print = texts::recap_fine_print,
-                .real_systems = texts::recap_real_systems,
-                .question = texts::recap_question,
-                .answer = texts::recap_answer}};
+const tasks::Story& clocks_and_order_story() {
+  using tasks::goal;
+  constexpr std::string_view two_editors = "save-1,save-2,send-1-2,send-2-1";
+  static const tasks::Story story{
+      .steps = {{.texts = texts::tasks::skew(),
+                 .controls = two_editors,
+                 .goal = goal<skew_goal>,
+                 .solution = "save-1 ... +2400 save-2 ... +2400 send-1-2 ..."},
+                {.texts = texts::tasks::lamport(),
+                 .settings = "stamp=lamport",
+                 .start = "save-1 ...",
+                 .controls = "send-1-2,save-2",
+                 .cue = "no-hand",
+                 .correct = 3,
+                 .goal = goal<lamport_goal>,
+                 .solution = "send-1-2 ... +3600 save-2 ..."},
+                {.texts = texts::tasks::concurrent(),
+                 .settings = "stamp=lamport",
+                 .controls = two_editors,
+                 .cue = "no-hand",
+                 .goal = goal<concurrent_goal>,
+                 .solution = "save-1 ... +2400 save-1 ... +2400 save-2 ... +2400 send-1-2 ..."},
+                {.texts = texts::tasks::vector(),
+                 .settings = "stamp=vector",
+                 .start = "save-1 ... save-1 ... save-2 ...",
+                 .controls = "send-1-2",
+                 .correct = 2,
+                 .goal = goal<vector_goal>,
+                 .solution = "send-1-2 ..."},
+                {.texts = texts::tasks::hybrid(),
+                 .settings = "stamp=hybrid&skew=100",
+                 .start = "save-1 ... send-1-2 ...",
+                 .controls = "save-2",
+                 .correct = 1,
+                 .goal = goal<hybrid_goal>,
+                 .solution = "save-2 ..."}},
+      .puzzles = {{.texts = texts::tasks::cause(),
+                   .settings = "skew=100",
+                   .controls = "save-*,send-*",
+                   .cue = "no-hand,three-editors",
+                   .goal = goal<cause_goal>,
+                   .solution = "save-1 ... +2400 send-1-2 ... +2400 save-2 ...",
+                   .budget = {"save-*,send-*", 3},
+                   .depth = 3},
+                  {.texts = texts::tasks::target(),
+                   .settings = "stamp=vector",
+                   .controls = "save-*,send-*",
+                   .cue = "no-hand,three-editors",
+                   .goal = goal<target_goal>,
+                   .solution = "save-1 ... +1800 send-1-2 ... +1800 save-2 ... +1800 send-2-3 ... "
+                               "+1800 save-3 ...",
+                   .budget = {"save-*,send-*", 5},
+                   .depth = 5}},
+      .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer}};
   return story;
 }
 

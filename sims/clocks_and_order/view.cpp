@@ -29,16 +29,19 @@ std::string clock_note(const ClocksAndOrder& model, NodeId node) {
   return model.stamp() == Stamp::lamport ? fill(texts::clock_counter, {{"count", value}}) : value;
 }
 
-void draw_node_card(const Canvas& canvas, const Box& card, const ClocksAndOrder& model, NodeId node,
-                    bool is_one_row) {
+// Returns the space for the headlines.
+Box draw_node_card(const Canvas& canvas, const Box& card, const ClocksAndOrder& model, NodeId node,
+                   bool is_one_row) {
   const Theme& theme = canvas.theme();
   const kit::Sizes sizes{canvas.region()};
-  kit::draw_panel(canvas, card, {.hue = model.chosen() == node ? theme.accent : Hue{}});
+  kit::draw_panel(
+      canvas, card,
+      {.hue = model.chosen() == node && !canvas.has_cue("task") ? theme.accent : Hue{}});
   canvas.obstacles().push_back(card);
   const Box inside = card.inset_by(is_one_row ? sizes.pick(7, 4, 4) : sizes.pick(12, 7, 6));
   const float row = sizes.pick(28, 20, 19), y = inside.y + 8;
   const std::string title =
-      sizes.is_phone() || is_one_row
+      sizes.is_phone() || is_one_row || canvas.has_cue("task")
           ? std::string{model.editor(node)}
           : fill(texts::card_title,
                  {{"editor", model.editor(node)}, {"node", node_name(static_cast<int>(node))}});
@@ -52,26 +55,62 @@ void draw_node_card(const Canvas& canvas, const Box& card, const ClocksAndOrder&
                 {sizes.label(), is_skewed ? theme.red.text : theme.text_soft, Align::right,
                  std::max(1.f, inside.width - canvas.text_width(title, sizes.label_strong()) - 4)});
 
-  const Box values = is_one_row ? Box{inside.x + 50, inside.y, inside.width - 50, inside.height}
-                                : Box{inside.x, inside.y + row, inside.width, inside.height - row};
+  return is_one_row ? Box{inside.x + 50, inside.y, inside.width - 50, inside.height}
+                    : Box{inside.x, inside.y + row, inside.width, inside.height - row};
+}
+
+void draw_headlines(const Canvas& canvas, const Box& values, const ClocksAndOrder& model,
+                    NodeId node, kit::Look look = kit::Look::tinted) {
+  const Theme& theme = canvas.theme();
+  const kit::Sizes sizes{canvas.region()};
   const auto kept = model.copies().values(node, model.stamp());
-  if (kept.empty()) return canvas.muted_text(values.center(), texts::no_headline, Align::center);
+  if (kept.empty())
+    return canvas.muted_text(values.center(), values.width < 80 ? "–" : texts::no_headline.view(),
+                             Align::center);
+  const kit::Dim noun = kit::as_noun(canvas, kept.size() > 1 ? "conflict" : "write");
   const Hue& hue = kept.size() > 1          ? theme.purple
                    : model.replicas_agree() ? theme.green
                                             : theme.orange;
   const float gap = sizes.pick(4, 4, 1);
   const TextSize size = kept.size() > 2 ? TextSize::small
-                        : is_one_row
+                        : values.height < 28 || values.width < 70 * static_cast<float>(kept.size())
                             ? sizes.label_strong()
                             : sizes.pick(TextSize::large, TextSize::strong, TextSize::small_strong);
   const float pitch = (values.width + gap) / static_cast<float>(kept.size());
   float x = values.x;
   for (const std::size_t write : kept) {
-    kit::draw_pill_in(
-        canvas, {x, values.y, pitch - gap, values.height},
-        {.text = model.headline(write), .hue = hue, .look = kit::Look::tinted, .size = size});
+    kit::draw_pill_in(canvas, {x, values.y, pitch - gap, values.height},
+                      {.text = model.headline(write), .hue = hue, .look = look, .size = size});
     x += pitch;
   }
+}
+
+// In a task, each card has a Save button, and its headline can be dragged to another card.
+void draw_moves(Canvas& canvas, std::span<const Box> cards, Box values, const ClocksAndOrder& model,
+                NodeId node) {
+  if (canvas.offers(model.save_id(node))) {
+    const float width = std::max(40.f, 0.36f * values.width);
+    values.width -= width + 4;
+    const Box button{values.right() + 4, values.y, width, values.height};
+    if (!kit::draw_button(canvas, model, button, {{model.save_id(node), {}}}, texts::save_short,
+                          canvas.theme().accent))
+      kit::draw_pill_in(canvas, button, {.text = texts::save_short, .look = kit::Look::tinted});
+  }
+  kit::Draggable headline{phrase({"headline-", node + 1}),
+                          fill(texts::headline_of, {{"editor", model.editor(node)}}),
+                          values,
+                          {}};
+  bool can_send = false;
+  for (NodeId to = 0; to < cards.size(); ++to) {
+    if (to == node) continue;
+    headline.spots.push_back({cards[to], {{model.send_id(node, to), {}}, model.editor(to)}});
+    can_send |= kit::can_touch(canvas, model, headline.spots.back().touch.command);
+  }
+  const kit::Drag drag = kit::draggable(canvas, model, headline);
+  draw_headlines(canvas, values.inset_by(drag.is_hovered || drag.is_lifted ? -2 : 0), model, node,
+                 can_send ? kit::Look::solid : kit::Look::tinted);
+  if (drag.is_dragged)
+    draw_arrow(canvas, LineSegment{values.center(), drag.at}, canvas.theme().accent.fill, 3);
 }
 
 struct Verdict {
@@ -189,11 +228,11 @@ kit::Pill write_pill(const Theme& theme, const ClocksAndOrder& model, std::size_
     has_sibling = has_sibling || kept.size() > 1;
   }
   const bool is_lost = std::count(lost.begin(), lost.end(), write) > 0;
-  const Hue hue = is_lost                            ? theme.red
-                  : holders == 0                     ? Hue{}
-                  : has_sibling                      ? theme.purple
-                  : holders == ClocksAndOrder::nodes ? theme.green
-                                                     : theme.orange;
+  const Hue hue = is_lost                           ? theme.red
+                  : holders == 0                    ? Hue{}
+                  : has_sibling                     ? theme.purple
+                  : holders == model.participants() ? theme.green
+                                                    : theme.orange;
   return {.text = model.headline(write),
           .hue = hue,
           .look = holders > 0 ? kit::Look::solid : kit::Look::outlined,
@@ -217,39 +256,67 @@ void highlight_leading_entry(const Canvas& canvas, const ClocksAndOrder& model, 
 
 void ClocksView::draw(Canvas& canvas, const Box& area, const ClocksAndOrder& model) {
   const kit::Sizes sizes{area};
-  const Box strip = kit::draw_strip_rule(canvas, area, sizes.pick(60, 40, 50));
+  const bool is_task = canvas.has_cue("task");
+  // A task's own sentence compares the timestamps.
+  const Box strip =
+      is_task ? Box{0, area.bottom()} : kit::draw_strip_rule(canvas, area, sizes.pick(60, 40, 50));
   const Box stage =
       Box{area.x, area.y, area.width, strip.y - area.y}.inset_by(sizes.pick(16, 8, 6));
-  const float card_width = sizes.pick(210, 190, (stage.width - 8) / 3);
+  const NodeId lanes = is_cleo_a_bystander(canvas, model) ? 2 : 3;
+  const NodeId count = is_task ? lanes : ClocksAndOrder::nodes;
+  const float card_width = sizes.pick(std::min(230.f, 0.28f * stage.width), 190,
+                                      (stage.width + 4) / static_cast<float>(count) - 4);
   const float card_height =
-      sizes.pick(std::min(92.f, stage.height / 4), std::min(56.f, stage.height / 3 - 16), 52);
-  const NodeId lanes = is_cleo_a_bystander(model) ? 2 : 3;
+      sizes.pick(std::min(92.f, stage.height / 4),
+                 std::min(is_task ? 62.f : 56.f, stage.height / 3 - (is_task ? 8.f : 16.f)),
+                 is_task ? 60 : 52);
   Box diagram =
       sizes.is_phone()
           ? Box{stage.x, stage.y + card_height + 4, stage.width, stage.height - card_height - 4}
           : Box{stage.x, stage.y, stage.width - card_width - 12, stage.height};
   const float cleo_height = sizes.pick(40, 28, 14), cleo_y = stage.bottom() - cleo_height;
-  if (lanes == 2) {
+  if (lanes < count) {
     diagram.height -= cleo_height + sizes.pick(8, 4, 2);
     canvas.text({diagram.x + sizes.pick(16, 10, 5), cleo_y + cleo_height / 2}, texts::cleo_hidden,
                 {TextSize::small, canvas.theme().text_soft, Align::left, diagram.width - 20});
   }
+  std::vector<Box> cards, values;
+  for (NodeId node = 0; node < count; ++node) {
+    cards.push_back(sizes.is_phone() ? Box{stage.x + static_cast<float>(node) * (card_width + 4),
+                                           stage.y, card_width, card_height}
+                    : node == lanes
+                        ? Box{stage.right() - card_width, cleo_y, card_width, cleo_height}
+                        : Box{stage.right() - card_width,
+                              lane_y(canvas, diagram, node, lanes) - card_height / 2, card_width,
+                              card_height});
+    values.push_back(
+        draw_node_card(canvas, cards.back(), model, node, node == lanes && !sizes.is_phone()));
+  }
+  // The targets of a lifted headline must come before the buttons that they cover.
+  std::vector<NodeId> order{0, 1, 2};
+  order.resize(count);
+  for (NodeId node = 1; node < count; ++node) {
+    if (canvas.picked() == phrase({"headline-", node + 1})) std::swap(order[0], order[node]);
+  }
+  for (const NodeId node : order)
+    is_task ? draw_moves(canvas, cards, values[node], model, node)
+            : draw_headlines(canvas, values[node], model, node);
+  if (!is_task) draw_comparison(canvas, strip, model);
+  draw_event_diagram(canvas, diagram, model);
+  if (!is_task) handle_free_play(canvas, cards, model);
+}
+
+// Selecting a card saves a headline there, and dragging from it to another card sends a message.
+void ClocksView::handle_free_play(Canvas& canvas, std::span<const Box> cards,
+                                  const ClocksAndOrder& model) {
   const auto use = [&](int node, const char* button) {
     if (static_cast<int>(model.chosen()) != node) canvas.set("node", phrase({node + 1}));
     canvas.press(button);
   };
-  Box cards[ClocksAndOrder::nodes];
   int held = nobody, under = nobody;
   for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
     const int index = static_cast<int>(node);
-    Box& card = cards[node];
-    card = sizes.is_phone() ? Box{stage.x + static_cast<float>(node) * (card_width + 4), stage.y,
-                                  card_width, card_height}
-           : node == lanes  ? Box{stage.right() - card_width, cleo_y, card_width, cleo_height}
-                            : Box{stage.right() - card_width,
-                                 lane_y(canvas, diagram, node, lanes) - card_height / 2, card_width,
-                                 card_height};
-    draw_node_card(canvas, card, model, node, node == lanes && !sizes.is_phone());
+    const Box& card = cards[node];
     if (card.contains(canvas.pointer())) under = index;
     const Interaction touch = canvas.touch(phrase({"card ", node}), card);
     if (touch.held) held = index;
@@ -258,16 +325,14 @@ void ClocksView::draw(Canvas& canvas, const Box& area, const ClocksAndOrder& mod
           canvas.call_to_action(fill(texts::tip_save, {{"editor", model.editor(node)}})));
     if (touch.clicked) use(index, "write");
   }
-  draw_comparison(canvas, strip, model);
-  draw_event_diagram(canvas, diagram, model);
-
   if (held == nobody && dragged_from_ != nobody && under != nobody && under != dragged_from_) {
     canvas.set("to", phrase({under + 1}));
     use(dragged_from_, "send");
   }
   dragged_from_ = held;
   if (held != nobody && under != held)
-    draw_arrow(canvas, LineSegment{cards[held].center(), canvas.pointer()},
+    draw_arrow(canvas,
+               LineSegment{cards[static_cast<std::size_t>(held)].center(), canvas.pointer()},
                canvas.theme().accent.fill);
 }
 

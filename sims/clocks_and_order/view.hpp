@@ -15,6 +15,8 @@ namespace microsims {
 class ClocksView : public ViewOf<ClocksAndOrder> {
   void draw(Canvas& canvas, const Box& area, const ClocksAndOrder& model) override;
 
+  void handle_free_play(Canvas& canvas, std::span<const Box> cards, const ClocksAndOrder& model);
+
   int dragged_from_ = nobody;  // the node whose card a drag started on
 };
 
@@ -29,7 +31,7 @@ void highlight_leading_entry(const Canvas& canvas, const ClocksAndOrder& model, 
 
 /// Whether Cleo has only received copies of what Ana and Ben send each other. The diagram then
 /// leaves out her line, because her messages would cross Ben's and double the number of arrows.
-bool is_cleo_a_bystander(const ClocksAndOrder& model);
+bool is_cleo_a_bystander(const Canvas& canvas, const ClocksAndOrder& model);
 /// The vertical position of a node's line in a diagram drawn in `box`.
 float lane_y(const Canvas& canvas, const Box& box, NodeId node, NodeId lanes);
 void draw_event_diagram(Canvas& canvas, const Box& box, const ClocksAndOrder& model);

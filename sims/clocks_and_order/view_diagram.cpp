@@ -39,7 +39,7 @@ class EventDiagram {
         events_(model.copies().events().events()),
         transfers_(model.transfers()),
         lost_(model.ever_gone(model.stamp())),
-        lanes_(is_cleo_a_bystander(model) ? 2 : 3),
+        lanes_(is_cleo_a_bystander(canvas, model) ? 2 : 3),
         left_(box.x + sizes_.pick(64, 48, 38)),
         right_(box.right() - sizes_.pick(20, 14, 12)) {
     std::erase_if(transfers_, [&](const auto& transfer) { return transfer.to >= lanes_; });
@@ -58,7 +58,6 @@ class EventDiagram {
                    {sizes_.label_strong(), theme.text, Align::left});
       if (sizes_.is_laptop() && !is_logical()) draw_clock({box_.x + 31, y - 30}, node);
     }
-    if (events_.empty()) return draw_plan();
     for (std::size_t i = 0; i < events_.size(); ++i) {
       const auto sent = events_[i].sent;
       if (!sent || !is_visible(i)) continue;
@@ -146,47 +145,6 @@ class EventDiagram {
     draw_line(canvas_, LineSegment{at, {at.x - 7, at.y}}, color, 2);
     draw_line(canvas_, LineSegment{at, {at.x + 11 * std::sin(angle), at.y - 11 * std::cos(angle)}},
               color, 2);
-  }
-
-  // Sketches the writes that the story's question supposes, before any of them has happened.
-  void draw_plan() const {
-    const Theme& theme = canvas_.theme();
-    const TextSize size = sizes_.is_laptop() ? TextSize::strong : TextSize::small_strong;
-    const auto at = [&](float share, NodeId node) {
-      return ImVec2{left_ + (right_ - left_) * share, y_of(node)};
-    };
-    const auto label = [&](ImVec2 event, std::string_view text) {
-      event.y += (event.y < y_of(1) ? -1.f : 1.f) * sizes_.pick(29, 21, 20);
-      canvas_.text(event, text, {size, theme.text, Align::center});
-    };
-    const auto write = [&](ImVec2 event, Text headline, std::string_view text) {
-      kit::draw_pill(
-          canvas_, event,
-          {.text = headline, .hue = theme.orange, .look = kit::Look::dashed, .size = size});
-      label(event, text);
-    };
-    const auto message = [&](ImVec2 from, ImVec2 to) {
-      kit::draw_link(canvas_, path_between(from, 0, to, 6), {.is_dashed = true, .has_arrow = true});
-      for (const ImVec2 end : {from, to})
-        canvas_.disc(end, sizes_.pick(5, 4, 3.5f), theme.text_soft);
-    };
-    if (canvas_.cue() == "two-writes") {
-      write(at(0.15f, 0), texts::headline_1, texts::plan_first);
-      message(at(0.29f, 0), at(0.75f, 1));
-      write(at(0.4f, 1), texts::headline_2, texts::plan_later);
-    } else if (canvas_.cue() == "one-message") {
-      write(at(0.1f, 0), texts::headline_1, "1");
-      message(at(0.28f, 0), at(0.5f, 1));
-      label(at(0.28f, 0), "2");
-      label(at(0.5f, 1), "?");
-    } else if (canvas_.cue() == "three-writes") {
-      const bool is_vector = model_.stamp() == Stamp::vector;
-      write(at(0.08f, 0), texts::headline_1, is_vector ? "[1,0,0]" : "1");
-      message(at(0.21f, 0), at(0.72f, 1));
-      write(at(0.34f, 0), texts::headline_2, is_vector ? "[3,0,0]" : "3");
-      message(at(0.47f, 0), at(0.88f, 1));
-      write(at(0.5f, 1), texts::headline_3, is_vector ? "[0,1,0]" : "?");
-    }
   }
 
   ImVec2 position(std::size_t event) const {
@@ -371,7 +329,8 @@ class EventDiagram {
 
 }  // namespace
 
-bool is_cleo_a_bystander(const ClocksAndOrder& model) {
+bool is_cleo_a_bystander(const Canvas& canvas, const ClocksAndOrder& model) {
+  if (canvas.has_cue("three-editors")) return false;
   constexpr NodeId cleo = 2;
   const auto& events = model.copies().events().events();
   std::vector<bool> is_drawn(events.size());  // by send: whether it goes to Ana or Ben

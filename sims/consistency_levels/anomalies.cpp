@@ -56,23 +56,19 @@ ConsistencyLevels::Anomaly ConsistencyLevels::anomaly_of(const StoreCall& read) 
 }
 
 std::optional<std::uint32_t> ConsistencyLevels::key_carried_by(const Message& message) const {
+  return key_sent_by(static_cast<NodeId>(message.from) - clients);
+}
+
+std::optional<std::uint32_t> ConsistencyLevels::key_sent_by(NodeId node) const {
   std::optional<std::uint32_t> carried;
   for (const StoreCall& call : protocol_.calls()) {
     // A strong read also sends data, to repair the other replicas.
     const bool sends = call.kind == Operation::write || call.service == Service::strong;
-    if (!sends || static_cast<int>(clients + call.node) != message.from) continue;
+    if (!sends || call.node != node) continue;
     if (carried && *carried != call.key) return std::nullopt;
     carried = call.key;
   }
   return carried;
-}
-
-const Message* ConsistencyLevels::copy_in_flight_to(NodeId node) const {
-  const Message* latest = nullptr;
-  for (const Message& message : record().messages()) {
-    if (message.is_in_flight() && is_copy_to(message, node)) latest = &message;
-  }
-  return latest;
 }
 
 bool ConsistencyLevels::is_holding_reply(NodeId node) const {

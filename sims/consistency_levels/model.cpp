@@ -121,10 +121,10 @@ bool Judged::has_read() const {
 }
 
 ConsistencyLevels::ConsistencyLevels(std::uint64_t seed)
-    : ProtocolModelOf({slow_motion},
-                      TunableStore{network(), nodes, milliseconds(initial_lag_ms),
-                                   distributed::Generator{seed}},
-                      {.delayed = milliseconds(120), .copied = milliseconds(20)}) {
+    : HoldingModelOf({slow_motion},
+                     TunableStore{network(), nodes, milliseconds(initial_lag_ms),
+                                  distributed::Generator{seed}},
+                     {.delayed = milliseconds(120), .copied = milliseconds(20)}) {
   live_.judge();
   show_example();
   declare();
@@ -139,8 +139,9 @@ void ConsistencyLevels::declare() {
   controls_.choice("node", t::node, node_, node_names_);
   const auto action = [this](const char* id, Text label, Operation::Kind kind) {
     const bool writes = kind == Operation::write;
-    Control& button = controls_.button(id, label, writes ? MarkKind::write : MarkKind::read,
-                                       [this, kind] { call(kind); });
+    Control& button =
+        controls_.button(id, label, writes ? MarkKind::write : MarkKind::read,
+                         [this, kind] { act([&] { call(client(), node(), kind, key()); }); });
     button.when([this] { return free(client()) && !full(); },
                 [this] { return full() ? full_run : t::wait_for_answer; });
   };
@@ -171,7 +172,48 @@ void ConsistencyLevels::declare() {
   cut.changed = [this] { act([this] { protocol_.cut_off(2, cut_); }); };
   cut.mark = MarkKind::cut;
   cut.mark_off = MarkKind::heal;
+  controls_.toggle(
+      "hold", t::hold, [this] { return is_holding(); }, [this](bool on) { set_holding(on); });
+  declare_moves();
   declare_draft();
+}
+
+std::string ConsistencyLevels::read_id(NodeId client, NodeId node) {
+  return phrase({"read-", client_names[client].id, "-", node + 1});
+}
+
+// In the scene, Ann posts once on Node 1, Ben replies once on Node 2, and anyone reloads from any node.
+void ConsistencyLevels::declare_moves() {
+  const std::size_t first = controls_.all().size();
+  for (const NodeId author : {0u, 1u}) {
+    const auto write = [this, author] {
+      set_holding(true);
+      act([&] { call(author, author, Operation::write, author); });
+    };
+    controls_
+        .button(author == 0 ? "post" : "reply", author == 0 ? t::do_post : t::do_reply,
+                MarkKind::write, write)
+        .when([this,
+               author] { return free(author) && !full() && number_of(UINT32_MAX, author) == 0; },
+              t::written_already);
+  }
+  for (NodeId from = 0; from < nodes; ++from) {
+    for (NodeId to = 0; to < nodes; ++to) {
+      controls_
+          .button(read_id(from, to),
+                  fill(t::do_reload, {{"name", t::people[from]}, {"node", to + 1}}), MarkKind::read,
+                  [this, from, to] { act([&] { reload(from, to); }); })
+          .when([this, from] { return free(from) && !full(); }, t::wait_for_answer);
+      if (from == to) continue;
+      controls_
+          .button(deliver_id(from, to), fill(t::do_deliver, {{"from", from + 1}, {"to", to + 1}}),
+                  MarkKind::write,
+                  [this, from, to] { deliver(lane_of_node(from), lane_of_node(to)); })
+          .when([this, from, to] { return can_deliver(lane_of_node(from), lane_of_node(to)); },
+                t::nothing_held);
+    }
+  }
+  controls_.place(ControlPlace::picture, first);
 }
 
 void ConsistencyLevels::declare_draft() {
@@ -303,40 +345,27 @@ bool ConsistencyLevels::free(NodeId client) const {
   });
 }
 
-std::uint32_t ConsistencyLevels::own_write() const {
-  std::uint32_t own = 0;
-  for (const StoreCall& call : protocol_.calls()) {
-    const bool counts = call.client == nodes + client() && call.key == key() && call.answered();
-    if (counts && call.kind == Operation::write) own = call.write;
-  }
-  return own;
+void ConsistencyLevels::call(NodeId client, NodeId node, Operation::Kind kind, std::uint32_t key) {
+  const StoreCall call{nodes + client, node, kind, key, level_};
+  answers_alone_ = protocol_.answers_alone(call);
+  waiting_.push_back(protocol_.call(call));
 }
 
-bool ConsistencyLevels::lacks(NodeId node, std::uint32_t write) const {
-  return protocol_.is_newer(write, protocol_.latest(node, key()));
+// A feed with replies takes two reads.
+void ConsistencyLevels::reload(NodeId client, NodeId node) {
+  call(client, node, Operation::read, key());
+  if (second_) reloads_.push_back(waiting_.back());
 }
 
-StoreCall ConsistencyLevels::call_of(NodeId node, Operation::Kind kind) const {
-  return {nodes + client(), node, kind, key(), level_};
+bool ConsistencyLevels::should_hold(const Message& message) const {
+  return message.kind == static_cast<std::uint8_t>(DatabaseMessageKind::data);
 }
 
-bool ConsistencyLevels::will_answer(NodeId node, Operation::Kind kind) const {
-  if (!cut_) return true;
-  TunableStore later = protocol_;
-  const std::size_t place = later.call(call_of(node, kind));
-  later.advance_to(later.now() + distributed::simulation::seconds(5));
-  return later.calls()[place].answered();
-}
-
-void ConsistencyLevels::call(Operation::Kind kind) {
-  act([&] {
-    const StoreCall call = call_of(node(), kind);
-    const std::uint32_t own = own_write();
-    const bool tests = own != 0 && lacks(node(), own);
-    answers_alone_ = protocol_.answers_alone(call);
-    waiting_.push_back(protocol_.call(call));
-    if (tests && kind == Operation::read) test_ = waiting_.back();
-  });
+bool ConsistencyLevels::is_working() const {
+  return std::any_of(protocol_.calls().begin(), protocol_.calls().end(),
+                     [this](const StoreCall& call) {
+                       return call.kind == Operation::write && protocol_.is_held_back(call.write);
+                     });
 }
 
 // Start over, so that one level isn't blamed for another's anomalies.
@@ -349,7 +378,7 @@ void ConsistencyLevels::restart_protocol() {
     fresh.advance_to(protocol_.now());
     replace(std::move(fresh));
     waiting_.clear();
-    test_ = no_call;
+    reloads_.clear();
     quiet_ = Operation::none;
     live_ = {};
     live_.judge();
@@ -358,7 +387,7 @@ void ConsistencyLevels::restart_protocol() {
 }
 
 Time ConsistencyLevels::next_event_time() const {
-  return protocol_.settled() ? never : protocol_.next_event();
+  return protocol_.settled() || waits_for_delivery() ? never : protocol_.next_event();
 }
 
 // The clients come before the nodes.
@@ -380,6 +409,12 @@ void ConsistencyLevels::record_new_events(Milliseconds at) {
   live_.take(protocol_.history(), quiet_);
   if ((held & ~live_.holds) != 0) note_broken(at, held);
   if (!changed_) take(live_.history, live_.quiet, false);
+  std::erase_if(reloads_, [this](std::size_t place) {
+    const StoreCall first = protocol_.calls()[place];
+    if (first.answered()) call(client_of(first), first.node, Operation::read, 0);
+    return first.answered();
+  });
+  record_messages();
 }
 
 }  // namespace microsims

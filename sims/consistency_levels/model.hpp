@@ -16,8 +16,9 @@
 #include "replication/baseball.hpp"
 #include "replication/tunable_store.hpp"
 #include "stage/model/news.hpp"
+#include "stage/model/task.hpp"
 #include "stage/protocol/database_messages.hpp"
-#include "stage/protocol/protocol_model.hpp"
+#include "stage/protocol/holding_model.hpp"
 #include "stage/protocol/requests.hpp"
 
 namespace microsims {
@@ -53,7 +54,7 @@ struct Judged {
   std::string describe_witness(std::size_t level, const std::vector<std::size_t>& by) const;
 };
 
-class ConsistencyLevels : public ProtocolModelOf<ConsistencyLevels, TunableStore> {
+class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore> {
  public:
   static constexpr NodeId nodes = 3, clients = 3;
 
@@ -65,6 +66,12 @@ class ConsistencyLevels : public ProtocolModelOf<ConsistencyLevels, TunableStore
   std::uint32_t key() const { return second_ ? 1 : 0; }
   bool cut() const { return cut_; }
   static NodeId client_of(const StoreCall& call) { return call.client - nodes; }
+  static int lane_of_node(NodeId node) { return static_cast<int>(clients + node); }
+  /// The buttons for moves in the scene: "read-a-3" and "deliver-1-3".
+  static std::string read_id(NodeId client, NodeId node);
+  static std::string deliver_id(NodeId from, NodeId to) {
+    return phrase({"deliver-", from + 1, "-", to + 1});
+  }
   /// A write's position among the writes to its own register, from 1.
   std::size_t number_of(std::uint32_t write, std::uint32_t key) const;
   /// "Post 1", "Reply 1", "no post"
@@ -86,8 +93,8 @@ class ConsistencyLevels : public ProtocolModelOf<ConsistencyLevels, TunableStore
   /// The register that a replication message carries. The trace omits payloads, so this is known
   /// only if the sender has handled just one register.
   std::optional<std::uint32_t> key_carried_by(const Message& message) const;
-  /// The latest replication message in flight to a node, or null.
-  const Message* copy_in_flight_to(NodeId node) const;
+  /// The register that a node's replication messages carry, if it has handled just one.
+  std::optional<std::uint32_t> key_sent_by(NodeId node) const;
   /// Whether a node has received its first reply but can't apply it yet.
   bool is_holding_reply(NodeId node) const;
 
@@ -120,7 +127,6 @@ class ConsistencyLevels : public ProtocolModelOf<ConsistencyLevels, TunableStore
   std::string describe() const override;
   std::string describe_experiments() const override;
   Hint hint() const override;
-  std::string_view moment() const override;
   double time_scale() const override;
 
   std::vector<Lane> lanes() const override;
@@ -131,44 +137,23 @@ class ConsistencyLevels : public ProtocolModelOf<ConsistencyLevels, TunableStore
   Time next_event_time() const override;
   int lane_of(NodeId node, NodeId other) const override;
   void record_new_events(Milliseconds at) override;
+  bool should_hold(const Message& message) const override;
+  bool is_working() const override;
 
  private:
   enum class Client : std::uint8_t { a, b, c };
   enum class Node : std::uint8_t { one, two, three };
 
-  // The hints lead from a missed write up to a level that shows it to everyone.
-  struct Next {
-    enum Step : std::uint8_t {
-      write,
-      wait,
-      choose,     // select a node that lacks the write
-      read,       // read from it
-      hand_over,  // switch to a client other than the author
-      arrives,    // the write will arrive before a read could
-      again,
-      missed,  // a client missed its own write
-      seen,    // a session waited for it
-      others,  // a client missed someone else's write
-      end,
-      cut_off,
-      full
-    } step;
-    NodeId node = 0;
-  };
-  Next next() const;
-  const StoreCall* last_answered(Operation::Kind kind) const;
-  std::string last_miss() const;
+  std::string describe_wait(const StoreCall& call) const;
+  std::string describe_miss(const StoreCall& read) const;
 
   /// Caps the history, because judging it takes quadratic time.
   bool full() const { return protocol_.calls().size() >= request_limit / 4; }
   void declare_draft();
   bool free(NodeId client) const;
-  /// The selected client's last acknowledged write, or 0.
-  std::uint32_t own_write() const;
-  bool lacks(NodeId node, std::uint32_t write) const;
-  bool will_answer(NodeId node, Operation::Kind kind) const;
-  StoreCall call_of(NodeId node, Operation::Kind kind) const;
-  void call(Operation::Kind kind);
+  void declare_moves();
+  void call(NodeId client, NodeId node, Operation::Kind kind, std::uint32_t key);
+  void reload(NodeId client, NodeId node);
   void restart_protocol();
   void note_answer(Milliseconds at, const StoreCall& call);
   void note_broken(Milliseconds at, unsigned held);
@@ -178,7 +163,6 @@ class ConsistencyLevels : public ProtocolModelOf<ConsistencyLevels, TunableStore
   void show_example();
   void change_draft();
 
-  static constexpr std::size_t no_call = SIZE_MAX;
   static constexpr int initial_lag_ms = 100;  // fixed: see Sim::defaults
 
   distributed::replication::Service level_ = distributed::replication::Service::eventual;
@@ -187,7 +171,7 @@ class ConsistencyLevels : public ProtocolModelOf<ConsistencyLevels, TunableStore
   bool second_ = false, cut_ = false;
   int lag_ms_ = initial_lag_ms;
   std::vector<std::size_t> waiting_;  // calls still awaiting a response
-  std::size_t test_ = no_call;        // a read that could have missed its client's own write
+  std::vector<std::size_t> reloads_;  // reads of the reply, after which the client reads the post
   bool answers_alone_ = false;        // whether the last call would survive a partition
   std::int64_t quiet_ = Operation::none;
   Judged live_, draft_;
@@ -195,5 +179,7 @@ class ConsistencyLevels : public ProtocolModelOf<ConsistencyLevels, TunableStore
   int operation_ = 1;
   int is_ = rung("sequential") + 1, is_not_ = rung("linearizable") + 1;  // the sliders count from 1
 };
+
+const tasks::Story& consistency_levels_story();
 
 }  // namespace microsims

@@ -1,4 +1,3 @@
-#include "consistency_levels/story.hpp"
 #include "consistency_levels/texts.hpp"
 #include "consistency_levels/view.hpp"
 #include "consistency_levels/view_experiments.hpp"
@@ -32,7 +31,7 @@ const Sim consistency_levels = sim_of<ConsistencyLevels, ConsistencyLevelsView>(
      .first_screen_override = "level,node,write,read",
      .moved_from_experiments = "lag,second-register,cut",
      .questions = questions,
-     .story = consistency_levels_story,
+     .tasks = consistency_levels_story,
      .moments = moments});
 
 }  // namespace microsims

@@ -1,135 +1,172 @@
-#include "consistency_levels/story.hpp"
-
-#include <algorithm>
+// The story: the learner delivers the updates and routes the reads, from the weakest level to the strongest.
 
 #include "consistency_levels/model.hpp"
 #include "consistency_levels/texts.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims {
 namespace {
 
 namespace t = consistency_levels_texts;
+using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
+using Anomaly = ConsistencyLevels::Anomaly;
+using Feed = const ConsistencyLevels&;
 
-constexpr NodeId node_2 = 1, node_3 = 2;
+constexpr NodeId ann = 0, ben = 1, cleo = 2, node_3 = 2;
+constexpr std::uint32_t post = 0, reply = 1;
 
-Command delay_copy_to_node_3(const ConsistencyLevels& model) {
-  const Message* copy = model.copy_in_flight_to(node_3);
-  return {"delay", Value{phrase({"m", copy ? copy->number : 0})}};
+// The client's latest answered read of a register, or null.
+const StoreCall* last_read(Feed feed, NodeId client, std::uint32_t key) {
+  const StoreCall* last = nullptr;
+  for (const StoreCall& call : feed.store().calls()) {
+    if (feed.client_of(call) == client && call.kind == Operation::read && call.key == key &&
+        call.answered())
+      last = &call;
+  }
+  return last;
 }
 
-// Whether the partitioned node has completed an operation on a write that was made there.
-bool served_while_partitioned(const ConsistencyLevels& model, Operation::Kind kind) {
-  const auto& calls = model.store().calls();
-  const auto was_written_there = [&](std::uint32_t write) {
-    return std::any_of(calls.begin(), calls.end(), [&](const StoreCall& call) {
-      return call.kind == Operation::write && call.node == node_3 && call.write == write;
-    });
-  };
-  return model.cut() && std::any_of(calls.begin(), calls.end(), [&](const StoreCall& call) {
-           return call.kind == kind && call.node == node_3 && call.answered() &&
-                  was_written_there(call.write);
-         });
+bool saw(Feed feed, NodeId client, std::uint32_t key) {
+  const StoreCall* read = last_read(feed, client, key);
+  return read && read->write != 0;
+}
+
+// Whether the client has finished a reload, and isn't in the middle of another.
+bool has_reloaded(Feed feed, NodeId client) {
+  const StoreCall* read = last_read(feed, client, post);
+  return read && read == feed.feed(client).last;
+}
+
+const StoreCall* read_with(Feed feed, Anomaly anomaly) {
+  for (const StoreCall& call : feed.store().calls()) {
+    if (feed.anomaly_of(call) == anomaly) return &call;
+  }
+  return nullptr;
+}
+
+Status own_goal(const Attempt& attempt, Feed feed) {
+  if (const StoreCall* read = read_with(feed, Anomaly::own_write))
+    return won(t::own_result, {{"node", read->node + 1}});
+  if (attempt.count("written") == 0) return {};
+  if (feed.store().settled()) return lost(t::own_everywhere);
+  return saw(feed, ann, post) ? miss(t::own_fresh) : note(t::own_written);
+}
+
+Status back_goal(const Attempt&, Feed feed) {
+  if (read_with(feed, Anomaly::went_back)) return won(t::back_result);
+  if (feed.store().settled()) return lost(t::own_everywhere);
+  if (saw(feed, ben, post)) return note(t::back_seen);
+  return last_read(feed, ben, post) ? miss(t::back_unseen) : Status{};
+}
+
+Status session_goal(const Attempt&, Feed feed) {
+  const StoreCall* last = feed.feed(ann).last;
+  if (!last || last->kind == Operation::write) return {};
+  if (!last->answered()) return feed.moving() ? Status{} : note(t::session_waiting);
+  const bool waited = last->answered_at - last->sent_at > distributed::simulation::milliseconds(10);
+  return waited ? won(t::session_result) : lost(t::session_caught_up);
+}
+
+Status early_goal(const Attempt&, Feed feed) {
+  if (read_with(feed, Anomaly::reply_first)) return won(t::early_result);
+  if (feed.store().latest(node_3, post) != 0) return lost(t::early_post_arrived);
+  return has_reloaded(feed, cleo) ? miss(t::early_nothing) : Status{};
+}
+
+Status causal_goal(const Attempt& attempt, Feed feed) {
+  const bool has_read = has_reloaded(feed, cleo);
+  if (!feed.is_holding_reply(node_3)) return has_read ? miss(t::early_nothing) : Status{};
+  // Only a reload after the delivery counts.
+  bool is_after = false;
+  for (const Mark& mark : attempt.marks) {
+    if (mark.command) is_after = mark.id == "read-c-3";
+  }
+  return has_read && is_after ? won(t::causal_result) : note(t::causal_held);
+}
+
+Status strong_goal(const Attempt& attempt, Feed feed) {
+  if (attempt.count("written") == 0)
+    return last_read(feed, cleo, post) ? miss(t::strong_unfinished) : Status{};
+  const StoreCall* read = last_read(feed, cleo, post);
+  if (!read || read->sent_at < feed.store().calls().front().answered_at)
+    return note(t::strong_written);
+  return won(t::strong_result);
+}
+
+Status first_goal(const Attempt&, Feed feed) {
+  if (saw(feed, ann, reply) || saw(feed, ben, post)) return lost(t::first_saw_other);
+  const bool saw_own = saw(feed, ann, post) && saw(feed, ben, reply);
+  return saw_own && !feed.live().is(rung("sequential")) ? won(t::first_result) : Status{};
+}
+
+Status phone_goal(const Attempt&, Feed feed) {
+  if (!has_reloaded(feed, cleo)) return {};
+  if (saw(feed, cleo, post)) return lost(t::early_post_arrived);
+  if (saw(feed, cleo, reply)) return won(t::phone_result);
+  return lost(feed.is_holding_reply(node_3) ? t::phone_held : t::early_nothing);
 }
 
 }  // namespace
 
-const Story& consistency_levels_story() {
-  using namespace moves;
-  using Levels = ConsistencyLevels;
-  const Move write = press("write"), written = wait_for("written");
-  const Move read = press("read"), was_read = wait_for("was-read");
-  const Move ann = set("client", "a"), ben = set("client", "b"), cleo = set("client", "c");
-  const Move posts = set("second-register", "false"), replies = set("second-register", "true");
-  const Move copy_sent =
-      wait_until([](const Levels& model) { return model.copy_in_flight_to(node_3) != nullptr; });
-  // It takes two delays for the post to fall behind the reply.
-  const Move delay = issue([](const Levels& model) { return delay_copy_to_node_3(model); });
-  // A guarantee appears after the prediction, because its status would give the answer away.
-  static const Story story{
-      .steps =
-          {{.id = "own-write",
-            .title = t::own_title,
-            .setup = t::own_setup,
-            .cue = introduced_cues[0],
-            .question = t::own_question,
-            .answers = {t::answer_her_post, t::answer_no_post},
-            .correct = 1,
-            .moves = {write.say(t::own_writing), written, set("node", "3").say(t::own_reading),
-                      read.cue(introduced_cues[1]), was_read},
-            .result = t::own_result,
-            .moment = t::moment_own},
-           {.id = "back-in-time",
-            .title = t::back_title,
-            .setup = t::back_setup,
-            .cue = introduced_cues[1],
-            .question = t::back_question,
-            .answers = {t::answer_yes, t::answer_no},
-            .correct = 0,
-            .moves = {ben.say(t::back_first), set("node", "1"), read, was_read,
-                      set("node", "3").say(t::back_second), read.cue(introduced_cues[2]), was_read},
-            .result = t::back_result,
-            .moment = t::moment_back},
-           {.id = "session",
-            .title = t::session_title,
-            .setup = t::session_setup,
-            .cue = introduced_cues[2],
-            .prepare = {set("level", "session"), ann, set("node", "1")},
-            .question = t::session_question,
-            .answers = {t::answer_yes, t::answer_no},
-            .correct = 0,
-            .moves = {write.say(t::session_waiting), written,
-                      set("node", "2"), read, copy_sent, delay, delay, was_read,
-                      ben.say(t::session_replying), read, was_read, replies, write, written,
-                      wait_until([](const Levels& model) { return model.store().latest(node_3, 1) != 0; }),
-                      cleo.say(t::cleo_reading), set("node", "3"), read, was_read, posts,
-                      read.cue(introduced_cues[3]), was_read},
-            .result = t::session_result,
-            .moment = t::moment_reply},
-           {.id = "causal",
-            .title = t::causal_title,
-            .setup = t::causal_setup,
-            .cue = introduced_cues[3],
-            .prepare = {set("level", "causal"), ann, set("node", "1")},
-            .question = t::causal_question,
-            .answers = {t::answer_both, t::answer_reply, t::answer_neither},
-            .correct = 2,
-            .moves = {write.say(t::causal_posting),
-                      copy_sent, delay, delay,
-                      wait_until([](const Levels& model) { return model.store().latest(node_2) != 0; }),
-                      ben.say(t::causal_replying), set("node", "2"), read, was_read, replies, write,
-                      wait_until([](const Levels& model) { return model.is_holding_reply(node_3); }),
-                      cleo.say(t::cleo_reading), set("node", "3"), read, was_read, posts, read, was_read},
-            .result = t::causal_result,
-            .moment = t::moment_stale},
-           {.id = "strong",
-            .title = t::strong_title,
-            .setup = t::strong_setup,
-            .prepare = {set("level", "strong"), ann, set("node", "1")},
-            .question = t::strong_question,
-            .answers = {t::answer_no_post, t::answer_the_post, t::answer_error},
-            .correct = 1,
-            .moves = {write.say(t::strong_writing),
-                      copy_sent, delay, delay, written, cleo.say(t::strong_reading),
-                      set("node", "3"), read, was_read},
-            .result = t::strong_result,
-            .moment = t::moment_fresh},
-           {.id = "your-turn",
-            .title = t::turn_title,
-            .setup = t::turn_setup,
-            .moves = {set("level", "eventual"), set("cut", "true")},
-            .checks = {{t::turn_write,
-                        [](const Levels& model) { return served_while_partitioned(model, Operation::write); }},
-                       {t::turn_read,
-                        [](const Levels& model) { return served_while_partitioned(model, Operation::read); }},
-                       {t::turn_strongest,
-                        [](const Levels& model) {
-                          return served_while_partitioned(model, Operation::write) &&
-                                 std::string_view{model.level().id} == "causal";
-                        }}},
-            .solution = {set("level", "causal"), set("cut", "true"), set("node", "3"), write, written, read, was_read},
-            .result = t::turn_result,
-            .moment = t::moment_solved}},
+const tasks::Story& consistency_levels_story() {
+  using tasks::goal;
+  static const tasks::Story story{
+      .steps = {{.texts = t::tasks::own(),
+                 .controls = "post,read-a-*,deliver-*",
+                 .goal = goal<own_goal>,
+                 .solution = "post ... +1500 read-a-3 ..."},
+                {.texts = t::tasks::back(),
+                 .start = "post ...",
+                 .controls = "read-b-*,deliver-*",
+                 .cue = "no-hand",
+                 .goal = goal<back_goal>,
+                 .solution = "read-b-1 ... +1500 read-b-3 ..."},
+                {.texts = t::tasks::session(),
+                 .settings = "level=session",
+                 .start = "post ...",
+                 .controls = "read-a-3,deliver-1-3",
+                 .cue = "no-hand",
+                 .correct = 2,
+                 .goal = goal<session_goal>,
+                 .solution = "read-a-3 ... +1500 deliver-1-3 ..."},
+                {.texts = t::tasks::early(),
+                 .settings = "level=session&second-register=true",
+                 .start = "post ... deliver-1-2 ... read-b-2 ... reply ...",
+                 .controls = "read-c-3,deliver-*",
+                 .cue = "no-hand",
+                 .goal = goal<early_goal>,
+                 .solution = "deliver-2-3 ... read-c-3 ..."},
+                {.texts = t::tasks::causal(),
+                 .settings = "level=causal&second-register=true",
+                 .start = "post ... deliver-1-2 ... read-b-2 ... reply ...",
+                 .controls = "read-c-3,deliver-2-3",
+                 .cue = "no-hand",
+                 .correct = 3,
+                 .goal = goal<causal_goal>,
+                 .solution = "deliver-2-3 ... read-c-3 ..."},
+                {.texts = t::tasks::strong(),
+                 .settings = "level=strong",
+                 .start = "post ...",
+                 .controls = "read-c-*,deliver-*",
+                 .cue = "no-hand",
+                 .goal = goal<strong_goal>,
+                 .solution = "deliver-1-2 ... +1500 read-c-3 ..."}},
+      .puzzles =
+          {{.texts = t::tasks::phone(),
+            .settings = "level=causal&second-register=true",
+            .start = "post ...",
+            .controls = "reply,read-b-*,read-c-3,deliver-*",
+            .cue = "no-hand",
+            .goal = goal<phone_goal>,
+            .solution = "reply ... +900 deliver-2-3 ... read-c-3 ...",
+            .depth = 5},
+           {.texts = t::tasks::first(),
+            .settings = "level=causal&second-register=true",
+            .controls = "post,reply,read-a-2,read-a-3,read-b-1,read-b-3,deliver-*",
+            .cue = "no-hand",
+            .goal = goal<first_goal>,
+            .solution =
+                "post ... deliver-1-2 ... read-a-2 ... reply ... deliver-2-3 ... read-b-3 ...",
+            .depth = 6}},
       .recap = {t::recap_rule, t::recap_trade_off, t::recap_fine_print, t::recap_real_systems,
                 t::recap_question, t::recap_answer},
       .unrelated_controls = "is,is-not,take-history,operation,begins,reads"};

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "consistency_levels/story.hpp"
 #include "consistency_levels/text_lists.hpp"
 #include "stage/diagrams/kit/kit.hpp"
 #include "stage/model/words.hpp"
@@ -25,19 +24,25 @@ struct Layout {
   float floor = 0;  // the lowest point of the link between Nodes 1 and 3
   bool is_phone;
 
-  Layout(const Box& stage, const kit::Sizes& sizes) : is_phone(sizes.is_phone()) {
+  float inbox_y = 0;  // under the nodes, where held updates wait
+
+  Layout(const Box& stage, const kit::Sizes& sizes, bool has_inbox) : is_phone(sizes.is_phone()) {
     const Box field = stage.middle(920, sizes.margin());
     const float pitch = (field.width + (sizes.is_phone() ? 6.f : 0.f)) / columns;
     const float width =
         sizes.is_phone() ? pitch - 6 : std::min(pitch - 16, sizes.pick(220, 190, 0));
-    const float height = std::min(sizes.pick(112, 78, 74), stage.height * 0.38f);
-    const float radius = std::min(sizes.pick(48, 31, 33), stage.height * 0.15f);
+    const float height =
+        std::min(sizes.pick(112, 78, 74), stage.height * (has_inbox ? 0.3f : 0.38f));
+    const float radius =
+        std::min(sizes.pick(48, 31, 33), stage.height * (has_inbox ? 0.125f : 0.15f));
     const float top = stage.y + std::max(sizes.margin(), (stage.height - 480) / 2);
     floor = stage.bottom() - (top - stage.y) - sizes.pick(8, 2, 6);
+    inbox_y = floor - sizes.pick(10, 10, 8);
+    const float below = has_inbox ? sizes.pick(38, 30, 28) : sizes.pick(34, 16, 20);
     for (NodeId i = 0; i < columns; ++i) {
       const float x = field.center().x + (static_cast<float>(i) - 1) * pitch;
       cards[i] = {x - width / 2, top, width, height};
-      nodes[i] = {.center = {x, floor - sizes.pick(34, 16, 20) - radius}, .radius = radius};
+      nodes[i] = {.center = {x, floor - below - radius}, .radius = radius};
     }
   }
 
@@ -72,19 +77,16 @@ const StoreCall* latest_call(const ConsistencyLevels& model) {
 Box draw_guarantees(const Canvas& canvas, const Box& area, const ConsistencyLevels& model) {
   const Theme& theme = canvas.theme();
   const kit::Sizes sizes{area};
-  const auto* cue = std::find(std::begin(introduced_cues), std::end(introduced_cues), canvas.cue());
-  const int count = static_cast<int>(cue - std::begin(introduced_cues));
+  constexpr int count = std::size(guarantees);
   const float strip_height = sizes.pick(60, 42, 46);
   const Box above{area.x, area.y, area.width, area.height - strip_height};
-  if (count == 0) return above;
   const Box strip = kit::draw_strip_rule(canvas, area, strip_height);
-  const bool uses_icons = sizes.is_phone() && count > 2;
+  const bool uses_icons = sizes.is_phone();
   const int per_row = uses_icons ? 2 : count;
   const float width = strip.width / static_cast<float>(per_row);
   const float height = (strip.height - 4) / (uses_icons ? 2.f : 1.f);
   int index = 0;
   for (const auto& [level, name, meaning] : guarantees) {
-    if (index == count) break;
     const int row = index / per_row, column = index % per_row;
     ++index;
     const Box cell{strip.x + width * static_cast<float>(column),
@@ -162,13 +164,16 @@ void draw_feed(Canvas& canvas, const Box& card, NodeId client, const Consistency
   const ConsistencyLevels::Feed feed = model.feed(client);
   std::string note = feed.status;
   if (feed.last && card.width < 170) note = feed.last->answered() ? time_taken(*feed.last) : "…";
-  const Box inside = kit::draw_panel(canvas, card,
-                                     {.title = t::people[client],
-                                      .note = note,
-                                      .hue = client == model.client() ? theme.blue : Hue{}});
+  // The clock stops for held updates, so a latency would mean nothing.
+  if (feed.last && feed.last->answered() && model.is_holding()) note.clear();
+  const bool is_task = canvas.has_cue("task"), is_selected = client == model.client() && !is_task;
+  const Box inside = kit::draw_panel(
+      canvas, card,
+      {.title = t::people[client], .note = note, .hue = is_selected ? theme.blue : Hue{}});
   canvas.obstacles().push_back(card);
   const float gap = sizes.pick(4, 2, 2), height = (inside.height - gap) / 2;
-  if (!feed.last) canvas.muted_text(inside.center(), t::feed_unread, Align::center, inside.width);
+  if (!feed.last && !is_task)
+    canvas.muted_text(inside.center(), t::feed_unread, Align::center, inside.width);
   for (std::uint32_t key = 0; key < 2; ++key) {
     if (!feed.known[key]) continue;
     const Box box{inside.x, inside.y + static_cast<float>(key) * (height + gap), inside.width,
@@ -181,6 +186,7 @@ void draw_feed(Canvas& canvas, const Box& card, NodeId client, const Consistency
       canvas.muted_text({inside.center().x, inside.bottom() - height / 2}, earlier, Align::center,
                         card.width - 4);
   }
+  if (is_task) return;
   kit::make_clickable(canvas, model, card,
                       {.control = "client",
                        .value = Value{std::string(1, static_cast<char>('a' + client))},
@@ -190,17 +196,18 @@ void draw_feed(Canvas& canvas, const Box& card, NodeId client, const Consistency
 void draw_links(Canvas& canvas, const Layout& layout, const ConsistencyLevels& model) {
   const Theme& theme = canvas.theme();
   kit::draw_link(canvas, layout.node_link(0, 1));
+  const bool is_task = canvas.has_cue("task");
+  const kit::Click cut{.control = "cut", .tip = model.cut() ? t::tip_heal : t::tip_cut};
   for (const NodeId from : {0u, 1u}) {
     kit::draw_link(canvas, model, layout.node_link(from, 2),
-                   {.is_cut = model.cut(),
-                    .click = {.control = "cut", .tip = model.cut() ? t::tip_heal : t::tip_cut}});
+                   {.is_cut = model.cut(), .click = is_task ? kit::Click{} : cut});
   }
   // A solid link shows where the latest call went, and a dashed one where the next will go.
   const StoreCall* last = latest_call(model);
   const auto is_selected = [&](const StoreCall& call) {
     return ConsistencyLevels::client_of(call) == model.client() && call.node == model.node();
   };
-  if (!last || !is_selected(*last)) {
+  if (!is_task && (!last || !is_selected(*last))) {
     kit::draw_link(canvas, layout.client_link(model.client(), model.node()),
                    {.hue = theme.blue, .is_dashed = true});
   }
@@ -226,15 +233,19 @@ void draw_replica(Canvas& canvas, kit::Node node, NodeId id, const ConsistencyLe
   // Both registers get the same size, which the kit's value and detail lines wouldn't give them.
   const bool is_large = node.radius >= 44;
   const TextSize size = is_large ? TextSize::strong : TextSize::small_strong;
-  const float offset = reply == 0 ? 0.f : is_large ? 11.f : 8.5f;
+  const bool is_hidden = model.is_holding_reply(id);  // drawn dashed, since no reader sees it
+  const float offset = reply == 0 && !is_hidden ? 0.f : is_large ? 11.f : 8.5f;
   const auto [x, y] = node.center;
   canvas.text({x, y - offset}, model.name_of_post(post, 0),
               {size, post == 0 ? theme.text_soft : theme.text, Align::center});
   if (reply != 0)
     canvas.text({x, y + offset}, model.name_of_post(reply, 1), {size, theme.text, Align::center});
-  if (model.is_holding_reply(id)) {
-    kit::draw_pill(canvas, {x + 10, y + node.radius + (is_large ? 18.f : 13.f)},
-                   {.text = t::reply_held, .hue = theme.orange, .look = kit::Look::dashed});
+  if (is_hidden) {
+    kit::draw_pill_in(canvas, Box::around({x, y + offset + 2}, 46, 17),
+                      {.text = t::message_reply,
+                       .hue = theme.orange,
+                       .look = kit::Look::dashed,
+                       .size = TextSize::small});
   }
 }
 
@@ -260,7 +271,9 @@ std::string label_of(const Message& message, const ConsistencyLevels& model) {
 void draw_traffic(Canvas& canvas, const Layout& layout, const ConsistencyLevels& model) {
   // During the replication lag, a write waits at the start of each link.
   for (const StoreCall& call : model.store().calls()) {
-    if (call.kind != Operation::write || !model.store().is_held_back(call.write)) continue;
+    if (model.is_holding() || call.kind != Operation::write ||
+        !model.store().is_held_back(call.write))
+      continue;
     for (NodeId to = 0; to < columns; ++to) {
       // On a phone, the link between Nodes 2 and 3 is so short that the write would hide its cut.
       const bool hides_cut = layout.is_phone && model.cut() && call.node != 0 && to != 0;
@@ -279,10 +292,85 @@ void draw_traffic(Canvas& canvas, const Layout& layout, const ConsistencyLevels&
        // Only the Strong level waits for a replica's acknowledgment.
        .shown =
            [&](const Message& message) {
-             return !model.store().settled() &&
+             return !model.store().settled() && !model.is_held(message) &&
                     (model.promises(rung("linearizable")) ||
                      message.kind != static_cast<std::uint8_t>(DatabaseMessageKind::ack));
            }});
+}
+
+// Held updates wait under the node that they are for.
+void draw_inbox(Canvas& canvas, const Layout& layout, NodeId to, const ConsistencyLevels& model) {
+  const kit::Dim noun = kit::as_noun(canvas, "write");
+  const auto progress_from = [&](NodeId from) {
+    return model.delivery_progress(model.lane_of_node(from), model.lane_of_node(to));
+  };
+  const NodeId senders[] = {to == 0 ? 1u : 0u, to == 2 ? 1u : 2u};
+  const bool has_both = progress_from(senders[0]) && progress_from(senders[1]);
+  const float width = kit::Sizes{canvas.region()}.pick(64, 45, 45);
+  for (const NodeId from : senders) {
+    const auto progress = progress_from(from);
+    if (!progress) continue;
+    const float offset = !has_both ? 0 : (from == senders[0] ? -1.f : 1.f) * (width / 2 + 3);
+    const ImVec2 at{layout.nodes[to].center.x + offset, layout.inbox_y};
+    if (*progress > 0) {
+      canvas.disc(LineSegment{at, layout.nodes[to].bounds().bottom_middle()}.at(*progress), 7,
+                  canvas.theme().orange.fill);
+      continue;
+    }
+    const auto key = model.key_sent_by(from);
+    const std::string control = model.deliver_id(from, to);
+    kit::draw_waiting_message(canvas, model,
+                              {.at = at,
+                               .text = !key        ? t::message_copy
+                                       : *key == 0 ? t::message_post
+                                                   : t::message_reply,
+                               .hue = canvas.theme().orange,
+                               .deliver = {{control, {}}, model.controls().find(control)->label},
+                               .width = width});
+  }
+}
+
+// Under a client's card: a button for its write, and a reload to drag to a node.
+void draw_moves(Canvas& canvas, const Layout& layout, NodeId client,
+                const ConsistencyLevels& model) {
+  const Theme& theme = canvas.theme();
+  const kit::Sizes sizes{canvas.region()};
+  const Box& card = layout.cards[client];
+  const Command write{client == 0 ? "post" : client == 1 ? "reply" : "", {}};
+  kit::Draggable reload{
+      phrase({"reload-", client}), fill(t::reload_of, {{"name", t::people[client]}}), {}, {}};
+  for (NodeId node = 0; node < columns; ++node) {
+    const Command read{model.read_id(client, node), {}};
+    if (kit::can_touch(canvas, model, read))
+      reload.spots.push_back({layout.nodes[node].bounds().inset_by(-6),
+                              {read, fill(t::node_number, {{"node", node + 1}})}});
+  }
+  const bool can_write = kit::can_touch(canvas, model, write),
+             has_both = can_write && !reload.spots.empty();
+  const float width = std::min(sizes.pick(92, 72, 64), has_both ? card.width / 2 - 1 : card.width);
+  const auto place = [&](float side) {
+    const float height = sizes.pick(32, 24, 26);
+    return Box::around(
+        {card.center().x + (has_both ? side * (width / 2 + 2) : 0), card.bottom() + height / 2 + 4},
+        width, height);
+  };
+  kit::draw_button(canvas, model, place(-1), {write},
+                   client == 0 ? t::message_post : t::message_reply, theme.orange);
+  if (reload.spots.empty()) return;
+  reload.box = place(1);
+  if (reload.spots.size() == 1) {
+    kit::draw_button(canvas, model, reload.box, {reload.spots[0].touch.command}, t::reload,
+                     theme.blue);
+    return;
+  }
+  const kit::Drag drag = kit::draggable(canvas, model, reload);
+  const kit::Dim noun = kit::as_noun(canvas, "read");
+  const Box box = Box::around(drag.at, reload.box.width, reload.box.height);
+  kit::draw_pill_in(canvas, box.inset_by(drag.is_hovered || drag.is_lifted ? -2 : 0),
+                    {.text = t::reload,
+                     .hue = theme.blue,
+                     .look = kit::Look::solid,
+                     .size = sizes.label_strong()});
 }
 
 kit::Callout callout_for(const Theme& theme, const StoreCall& call,
@@ -317,15 +405,25 @@ kit::Callout callout_for(const Theme& theme, const StoreCall& call,
 }  // namespace
 
 void ConsistencyLevelsView::draw(Canvas& canvas, const Box& area, const ConsistencyLevels& model) {
-  const Layout layout{draw_guarantees(canvas, area, model), kit::Sizes{area}};
+  const bool is_task = canvas.has_cue("task");
+  const Layout layout{is_task ? area : draw_guarantees(canvas, area, model), kit::Sizes{area},
+                      is_task || model.is_holding()};
   draw_links(canvas, layout, model);
   // Keyboard focus uses the first bounds that are set, so start with the selected card.
   canvas.set_control_bounds("client", layout.cards[model.client()]);
   for (NodeId i = 0; i < columns; ++i) {
-    draw_feed(canvas, layout.cards[i], i, model);
+    bool takes_part = model.feed(i).last != nullptr;
+    for (NodeId node = 0; node < columns; ++node)
+      takes_part |= canvas.offers(model.read_id(i, node));
+    {
+      const kit::Dim bystander{canvas, takes_part || !is_task ? 0 : 0.65f};
+      draw_feed(canvas, layout.cards[i], i, model);
+    }
     draw_replica(canvas, layout.nodes[i], i, model);
   }
-  const bool has_room_for_callout = area.height >= 250;
+  for (NodeId i = 0; i < columns; ++i) draw_inbox(canvas, layout, i, model);
+  for (NodeId i = 0; i < columns && is_task; ++i) draw_moves(canvas, layout, i, model);
+  const bool has_room_for_callout = area.height >= 250 && !is_task;
   if (const StoreCall* call = latest_call(model); call && has_room_for_callout) {
     kit::Callout callout = callout_for(canvas.theme(), *call, model);
     const bool is_about_node = !call->answered();

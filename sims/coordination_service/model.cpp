@@ -13,6 +13,7 @@ using distributed::simulation::Latency, distributed::simulation::milliseconds,
 namespace {
 
 constexpr FaultDelays delays{.delayed = seconds(2), .copied = milliseconds(300)};
+constexpr Time usual_work = seconds(2), endless_work = seconds(1e6);
 
 // Messages are slow enough to watch, and the log starts with 30 entries so that tokens have two digits.
 LockService service_of(int servers, int timeout, bool check_tokens, distributed::Generator rng) {
@@ -20,7 +21,7 @@ LockService service_of(int servers, int timeout, bool check_tokens, distributed:
   options.servers = static_cast<NodeId>(servers);
   options.workers = CoordinationService::workers;
   options.session_timeout = seconds(timeout);
-  options.work = seconds(2);
+  options.work = usual_work;
   options.check_tokens = check_tokens;
   options.past = 30;
   options.latency = Latency::constant(milliseconds(300));
@@ -62,6 +63,10 @@ void CoordinationService::start_run(void (*skip_ahead)(LockService&)) {
   grants_.clear();
   latest_grants_ = {};
   late_token_ = 0;
+  writes_seen_ = 0;
+  stored_write_ = -1;
+  stored_total_ = first_total;
+  is_by_hand_ = false;
   if (skip_ahead) {
     skip_ahead(service);
     for (const auto& event : service.take_events()) track(event);
@@ -72,12 +77,15 @@ void CoordinationService::start_run(void (*skip_ahead)(LockService&)) {
 
 void CoordinationService::track(const LockService::Event& event) {
   using Event = LockService::Event;
-  constexpr std::size_t grants_kept = 8;
   overwritten_ += event.kind == Event::overwritten;
   refused_ += event.kind == Event::refused;
+  if (event.kind == Event::written || event.kind == Event::overwritten) {
+    stored_write_ = writes_seen_;
+    stored_total_ = total_of(grant_of(event.token));
+  }
+  writes_seen_ += event.kind >= Event::written;
   if (event.kind == Event::granted) {
-    if (grants_.size() == grants_kept) grants_.erase(grants_.begin());
-    grants_.push_back({event.worker, event.token});
+    grants_.push_back({event.worker, event.token, false, stored_total_, stored_write_});
     latest_grants_[event.worker] = grants_.back();
   } else if (event.kind == Event::ended && !grants_.empty() &&
              grants_.back().worker == event.worker) {
@@ -85,6 +93,12 @@ void CoordinationService::track(const LockService::Event& event) {
   } else if (event.kind == Event::written && check_ && is_superseded(event.token)) {
     late_token_ = event.token;
   }
+}
+
+CoordinationService::Grant CoordinationService::grant_of(std::uint64_t token) const {
+  const auto found = std::find_if(grants_.rbegin(), grants_.rend(),
+                                  [token](const Grant& grant) { return grant.token == token; });
+  return found == grants_.rend() ? Grant{} : *found;
 }
 
 std::optional<double> CoordinationService::lease_left() const {
@@ -103,12 +117,25 @@ const LockService::Write* CoordinationService::stored_before(std::size_t write) 
   return nullptr;
 }
 
+// The stored total includes the write that its author read, and so on back.
 bool CoordinationService::is_lost(std::size_t write) const {
-  const auto& writes = protocol_.writes();
-  std::size_t next = write + 1;
-  while (next < writes.size() && !writes[next].accepted) ++next;
-  return !writes[write].accepted ||
-         (next < writes.size() && writes[next].token < writes[write].token);
+  int included = stored_write_;
+  while (included > static_cast<int>(write))
+    included = grant_of(protocol_.writes()[static_cast<std::size_t>(included)].token).read_write;
+  return included != static_cast<int>(write);
+}
+
+int CoordinationService::lost_updates() const {
+  int lost = 0;
+  for (std::size_t i = 0; i < protocol_.writes().size(); ++i)
+    lost += protocol_.writes()[i].accepted && is_lost(i);
+  return lost;
+}
+
+bool CoordinationService::has_written(NodeId worker) const {
+  return std::any_of(
+      protocol_.writes().begin(), protocol_.writes().end(),
+      [worker](const auto& write) { return write.worker == worker && write.accepted; });
 }
 
 bool CoordinationService::has_retried() const {
@@ -119,25 +146,42 @@ bool CoordinationService::has_retried() const {
          last.token > before.token;
 }
 
-// Why the story's challenge has to start over, or empty if it doesn't.
-Text CoordinationService::challenge_setback() const {
-  if (story().phase() != StoryProgress::Phase::challenge || moving()) return {};
-  const auto& writes = protocol_.writes();
-  if (writes.size() > 1 && writes[0].worker == 1 && !writes[1].accepted)
-    return texts::lost_by_order;
-  return late_token_ != 0 || protocol_.worker(0).believes() ? Text{} : texts::lost_setup;
+void CoordinationService::set_by_hand(bool on) {
+  if (std::exchange(is_by_hand_, on) == on) return;
+  protocol_.set_work(on ? endless_work : usual_work);
+  for (NodeId worker = 0; !on && worker < workers; ++worker) protocol_.finish_work(worker);
+}
+
+// By hand, a pause strikes at the worst moment, when the write is about to leave.
+void CoordinationService::pause(NodeId worker) {
+  protocol_.pause(worker);
+  if (is_by_hand_) protocol_.finish_work(worker);
+}
+
+Time CoordinationService::next_event_time() const {
+  if (!is_by_hand_ || !protocol_.about_to_write() || is_acquiring())
+    return ProtocolModelOf::next_event_time();
+  for (const auto& packet : protocol_.in_flight()) {
+    if (packet.kind >= LockMessage::Kind::write) return ProtocolModelOf::next_event_time();
+  }
+  return distributed::simulation::never;
 }
 
 void CoordinationService::declare() {
   controls_.choice("worker", texts::worker, worker_, letters);
   controls_
       .button("take-lock", texts::take_lock,
-              [this] { act([this] { protocol_.take_lock(chosen()); }); })
+              [this] {
+                act([this] {
+                  set_by_hand(false);
+                  protocol_.take_lock(chosen());
+                });
+              })
       .when([this] { return can_take(chosen()); },
             [this] { return full() ? texts::run_is_full : texts::wants_it_already; });
   controls_
       .button("pause-worker", texts::pause_worker, MarkKind::cut,
-              [this] { act([this] { protocol_.pause(chosen()); }); })
+              [this] { act([this] { pause(chosen()); }); })
       .when([this] { return !protocol_.worker(chosen()).paused; }, texts::sleeps_already);
   controls_
       .button("resume-worker", texts::resume_worker, MarkKind::heal,
@@ -146,16 +190,14 @@ void CoordinationService::declare() {
   controls_.toggle("check-token", texts::check_token, check_).changed = [this] {
     act([this] { protocol_.check_tokens(check_); });
   };
-  // The story uses this to set up its challenge.
+  // Links from earlier releases use these two.
   controls_.button("new-run", texts::new_run, [this] { start_run(); }).place =
       ControlPlace::parameter;
   const auto try_again = [this] {
     check_ = true;
     start_run(run_until_both_expire);
   };
-  controls_.button("try-again", texts::try_again, try_again).prompt = [this] {
-    return challenge_setback();
-  };
+  controls_.button("try-again", texts::try_again, try_again).place = ControlPlace::parameter;
   declare_scene_controls();
   controls_.explore(texts::section_servers);
   const auto restart = [this] { start_run(); };
@@ -168,12 +210,41 @@ void CoordinationService::declare() {
   controls_.button("oversleep", texts::oversleep, [this] { start_run(run_until_late_write); });
 }
 
+void CoordinationService::declare_moves(NodeId worker) {
+  const std::size_t first = controls_.all().size();
+  const auto button = [&](const char* verb, Text label, MarkKind kind, auto move) -> Control& {
+    return controls_.button(move_id(verb, worker), fill(label, {{"worker", name(worker)}}), kind,
+                            [this, worker, move] { act([&] { move(*this, worker); }); });
+  };
+  const auto is_working = [this, worker] {
+    return is_by_hand_ && protocol_.worker(worker).works && !protocol_.worker(worker).paused;
+  };
+  button("lock", texts::tip_lock, MarkKind::act,
+         [](CoordinationService& self, NodeId id) {
+           self.set_by_hand(true);
+           self.protocol_.take_lock(id);
+         })
+      .when([this, worker] { return can_take(worker) && !has_written(worker) && !is_writing(); },
+            texts::wants_it_already);
+  button("write", texts::tip_write, MarkKind::write, [](CoordinationService& self, NodeId id) {
+    self.protocol_.finish_work(id);
+  }).when(is_working, texts::is_not_working);
+  button("pause", texts::tip_pause, MarkKind::cut, [](CoordinationService& self, NodeId id) {
+    self.pause(id);
+  }).when(is_working, texts::is_not_working);
+  button("resume", texts::tip_resume, MarkKind::heal, [](CoordinationService& self, NodeId id) {
+    self.protocol_.resume(id);
+  }).when([this, worker] { return protocol_.worker(worker).paused; }, texts::is_not_paused);
+  controls_.place(ControlPlace::picture, first);
+}
+
 void CoordinationService::declare_scene_controls() {
   for (NodeId worker = 0; worker < workers; ++worker) {
     node_toggle(
         node_control_id(worker), fill(texts::worker_is_awake, {{"worker", name(worker)}}),
         [this, worker] { return !protocol_.worker(worker).paused; },
-        [this, worker](bool on) { on ? protocol_.resume(worker) : protocol_.pause(worker); });
+        [this, worker](bool on) { on ? protocol_.resume(worker) : pause(worker); });
+    declare_moves(worker);
   }
   for (NodeId server = 0; server < most_servers; ++server) {
     node_toggle(

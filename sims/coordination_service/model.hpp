@@ -7,7 +7,8 @@
 //     \    |    /
 //      Storage           with fencing on, rejects tokens lower than the highest it has seen
 //
-// The protocol is core's LockService. This class adds the controls, events and text.
+// The protocol is core's LockService. This class adds the invoice, the controls, events and text.
+// When the learner plays the workers by hand, a holder writes only when told to, and the clock waits.
 
 #include <array>
 #include <optional>
@@ -16,6 +17,7 @@
 
 #include "coordination/lock_service.hpp"
 #include "coordination_service/texts.hpp"
+#include "stage/model/task.hpp"
 #include "stage/model/words.hpp"
 #include "stage/protocol/protocol_model.hpp"
 #include "stage/text/text.hpp"
@@ -31,11 +33,16 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
 
   static constexpr Named letters[] = {{"a", "A"}, {"b", "B"}, {"c", "C"}};
 
+  /// In dollars: the invoice before any write, and the item that each worker adds.
+  static constexpr int first_total = 100, prices[] = {20, 50, 5};
+
   /// One occasion on which the service granted the lock.
   struct Grant {
     NodeId worker = 0;
     std::uint64_t token = 0;
     bool has_expired = false;
+    int read = first_total;  // the total that the worker read on getting the lock
+    int read_write = -1;     // the index of the write that it came from, if any
   };
 
   /// The protocol doesn't expose a message's contents, so they are inferred when it is sent.
@@ -62,13 +69,22 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
     return phrase({"worker-", letters[worker].id});
   }
 
-  /// The invoice total that the holder of this token computes: "$160". The order keeps growing, so a
-  /// later holder computes a larger total.
-  static std::string total(std::uint64_t token) {
-    return fill(coordination_service_texts::money, {{"amount", 20 * token - 500}});
+  /// A button for one worker's move by hand: "lock-a", "write-a", "pause-a" or "resume-a".
+  static std::string move_id(std::string_view verb, NodeId worker) {
+    return phrase({verb, "-", letters[worker].id});
   }
+  bool is_by_hand() const { return is_by_hand_; }
 
-  /// The most recent grants, oldest first.
+  static std::string dollars(int amount) {
+    return fill(coordination_service_texts::money, {{"amount", amount}});
+  }
+  Grant grant_of(std::uint64_t token) const;
+  /// What the holder of this token writes, which is the total that it read plus its own item: "$120".
+  std::string total(std::uint64_t token) const { return dollars(total_of(grant_of(token))); }
+  /// The total in storage.
+  std::string invoice() const { return stored() ? total(stored()->token) : dollars(first_total); }
+
+  /// Oldest first.
   const std::vector<Grant>& grants() const { return grants_; }
   /// Whether a higher token has been granted.
   bool is_superseded(std::uint64_t token) const {
@@ -87,8 +103,11 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   const LockService::Write* stored() const { return stored_before(protocol_.writes().size()); }
   /// How many writes storage has accepted after one with a higher token.
   std::size_t overwritten() const { return overwritten_; }
-  /// Whether storage rejected this write, or replaced it with a stale one.
+  /// Whether the stored total lacks this write's item.
   bool is_lost(std::size_t write) const;
+  /// How many accepted writes are lost.
+  int lost_updates() const;
+  bool has_written(NodeId worker) const;
   /// Whether the latest write is a successful retry of the one before it.
   bool has_retried() const;
 
@@ -120,14 +139,18 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
  protected:
   void declare() override;
   void record_new_events(Milliseconds at) override;
+  Time next_event_time() const override;
 
  private:
   enum class Worker : std::uint8_t { a, b, c };
 
+  static int total_of(const Grant& grant) { return grant.read + prices[grant.worker]; }
   void declare_scene_controls();
+  void declare_moves(NodeId worker);
+  void pause(NodeId worker);
+  void set_by_hand(bool on);
   /// `skip_ahead` plays the opening of the run instantly.
   void start_run(void (*skip_ahead)(LockService&) = nullptr);
-  Text challenge_setback() const;
   void track(const LockService::Event& event);
   void track_messages();
   Purpose infer_purpose(const Message& message) const;
@@ -137,8 +160,8 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   std::optional<NodeId> paused_worker() const;
   bool is_writing() const;
   bool is_acquiring() const;
-  std::optional<Hint> outcome_hint() const;
-  Hint hint_while_paused(NodeId paused) const;
+  std::string describe_last_write() const;
+  std::string describe_paused(NodeId paused) const;
   std::string describe_lock() const;
   std::string describe_storage() const;
   std::string describe_worker(NodeId worker) const;
@@ -153,8 +176,12 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   std::vector<Grant> grants_;
   std::array<Grant, workers> latest_grants_{};
   std::uint64_t late_token_ = 0;
+  int writes_seen_ = 0, stored_write_ = -1, stored_total_ = first_total;  // as of the last event
+  bool is_by_hand_ = false;
   std::vector<Purpose> purposes_;  // of the messages in flight
   MessageNumber last_tracked_message_ = 0;
 };
+
+const tasks::Story& coordination_service_story();
 
 }  // namespace microsims

@@ -1,6 +1,5 @@
 // Declares Distributed Locks: its controls, experiments and timeline moments.
 
-#include "coordination_service/story.hpp"
 #include "coordination_service/view.hpp"
 
 namespace microsims {
@@ -34,7 +33,7 @@ const Sim coordination_service = sim_of<CoordinationService, CoordinationService
      .first = "take-lock,pause-worker,worker,check-token,reset",
      .first_screen_override = "worker,take-lock,pause-worker,resume-worker,check-token,reset",
      .questions = questions,
-     .story = coordination_service_story,
+     .tasks = coordination_service_story,
      .moments = moments});
 
 }  // namespace microsims

@@ -1,6 +1,4 @@
-// The story: a paused worker outlives its lease and overwrites newer data, until storage fences it.
-
-#include "coordination_service/story.hpp"
+// The story: the learner plays the workers, and freezes them at the worst moments.
 
 #include "coordination_service/model.hpp"
 
@@ -10,110 +8,116 @@ namespace texts = coordination_service_texts;
 
 namespace {
 
-// "old" is the late writer's token, and "newer" is the latest one granted.
-std::string fill_in_tokens(Text text, const CoordinationService& model) {
-  const auto& grants = model.grants();
-  if (grants.empty()) return std::string{text.view()};
-  const std::uint64_t old = model.late_token() ? model.late_token() : grants.front().token,
-                      newer = grants.back().token;
-  return fill(text, {{"old", old},
-                     {"newer", newer},
-                     {"old_total", CoordinationService::total(old)},
-                     {"newer_total", CoordinationService::total(newer)}});
+using tasks::Attempt, tasks::lost, tasks::note, tasks::Status, tasks::won;
+using Locks = const CoordinationService&;
+
+constexpr NodeId a = 0, b = 1, c = 2;
+
+Status turns_goal(const Attempt&, Locks locks) {
+  if (locks.has_written(a) && locks.has_written(b))
+    return won(texts::turns_result, {{"total", locks.invoice()}});
+  const auto holder = locks.service().about_to_write();
+  if (!holder) return {};
+  const NodeId other = *holder == a ? b : a;
+  return note(locks.service().worker(other).wants ? texts::turns_waiting : texts::turns_holding,
+              {{"worker", locks.name(*holder)}, {"total", locks.invoice()}});
 }
 
-// Storage accepts A's original token only if that write is the first to arrive.
-bool accepted_old_token(const CoordinationService& model) {
-  return model.late_token() != 0 && model.service().writes().front().worker == 0;
+Status pause_goal(const Attempt& attempt, Locks locks) {
+  if (attempt.count("session-ended") > 0 && locks.service().worker(b).believes())
+    return won(texts::pause_result);
+  return locks.service().worker(a).paused ? note(texts::pause_waiting) : Status{};
 }
 
-bool accepted_write_from_b(const CoordinationService& model) {
-  for (const auto& write : model.service().writes()) {
-    if (write.worker == 1) return write.accepted;
+Status overwrite_goal(const Attempt& attempt, Locks locks) {
+  if (attempt.count("overwritten") > 0)
+    return won(texts::overwrite_result, {{"total", locks.invoice()}});
+  if (locks.has_written(a)) return lost(texts::overwrite_too_soon);
+  return locks.has_written(b) ? note(texts::overwrite_written) : Status{};
+}
+
+Status fence_goal(const Attempt& attempt, Locks locks) {
+  if (attempt.count("refused") == 0) return {};
+  const auto& writes = locks.service().writes();
+  if (!locks.has_written(a)) return note(texts::fence_rejected);
+  return won(texts::fence_result, {{"newer", writes[0].token}, {"old", writes[1].token}});
+}
+
+Status servers_goal(const Attempt& attempt, Locks locks) {
+  if (attempt.count("granted") > 0) return lost(texts::servers_granted);
+  const bool is_stuck = !locks.service().has_majority() && locks.service().worker(a).wants;
+  return is_stuck ? won(texts::servers_result) : Status{};
+}
+
+Status twice_goal(const Attempt&, Locks locks) {
+  if (locks.lost_updates() >= 2) return won(texts::twice_result);
+  if (locks.lost_updates() == 1) return lost(texts::twice_only_one);
+  const auto& service = locks.service();
+  for (const NodeId worker : {a, b, c}) {
+    if (service.worker(worker).paused) return {};
   }
-  return false;
+  // From here on, whoever gets the lock reads a total that includes this write.
+  return service.writes().empty() || locks.moving() ? Status{} : lost(texts::twice_in_order);
+}
+
+Status unfenced_goal(const Attempt& attempt, Locks locks) {
+  if (attempt.count("refused") > 0) return lost(texts::unfenced_rejected);
+  if (locks.lost_updates() > 0) return won(texts::unfenced_result);
+  return locks.has_written(a) && locks.has_written(b) ? lost(texts::unfenced_in_order) : Status{};
 }
 
 }  // namespace
 
-const Story& coordination_service_story() {
-  using namespace moves;
-  using Locks = const CoordinationService&;
-  constexpr auto a_has_lock = [](Locks model) { return model.service().worker(0).believes(); };
-  constexpr auto two_holders = [](Locks model) { return model.service().believers() == 2; };
-  // If the next step replaced the run at the instant of storage's reply, the reply would look lost.
-  constexpr Milliseconds reply_departure = 40ms;
-  static const Story story{
-      .steps = {{.id = "acquire",
-                 .title = texts::acquire_title,
-                 .setup = texts::acquire_setup,
-                 .action = texts::acquire_action,
-                 .moves = {press("take-lock").say(texts::acquire_first), wait_until(a_has_lock),
-                           set("worker", "b").say(texts::acquire_second), press("take-lock"),
-                           wait_about(1000ms)},
-                 .result = texts::acquire_result,
-                 .moment = texts::acquire_moment},
-                {.id = "pause",
-                 .title = texts::pause_title,
-                 .setup = texts::pause_setup,
-                 .prepare = {set("worker-a", "false")},
-                 .question = texts::pause_question,
-                 .answers = {texts::answer_none, texts::answer_one, texts::answer_two},
-                 .correct = 2,
-                 .moves = {wait_until(two_holders).say(texts::pause_waiting)},
-                 .result = texts::pause_result,
-                 .moment = texts::moment_expired},
-                {.id = "overwrite",
-                 .title = texts::overwrite_title,
-                 .setup = texts::overwrite_setup,
-                 .question = texts::overwrite_question,
-                 .answers = {texts::answer_old_total, texts::answer_new_total},
-                 .correct = 0,
-                 // A resumes soon enough that B still holds the lock in the last frame.
-                 .moves = {wait_for("written").say(texts::overwrite_writing), wait_about(320ms),
-                           set("worker-a", "true").say(texts::overwrite_resuming),
-                           wait_for("overwritten"), wait_about(reply_departure)},
-                 .result = texts::overwrite_result,
-                 .moment = texts::overwrite_moment},
-                {.id = "fence",
-                 .title = texts::fence_title,
-                 .setup = texts::fence_setup,
-                 .prepare = {press("oversleep")},
-                 .question = texts::fence_question,
-                 .answers = {texts::lock_service, texts::store},
-                 .correct = 1,
-                 // Ends at the rejection, before A retries with a new token.
-                 .moves = {set("check-token", "true").say(texts::fence_enabling),
-                           set("worker-a", "true").say(texts::fence_resuming), wait_for("refused"),
-                           wait_about(reply_departure)},
-                 .result = texts::fence_result,
-                 .moment = texts::fence_moment},
-                {.id = "challenge",
-                 .title = texts::challenge_title,
-                 .setup = texts::challenge_setup,
-                 // Both leases have expired and the clock is idle, so only the order matters.
-                 .prepare = {press("new-run"), set("worker", "a"), press("take-lock"),
-                             wait_until(a_has_lock), press("pause-worker"), set("worker", "b"),
-                             press("take-lock"), wait_until(two_holders), press("pause-worker"),
-                             wait_for_rest()},
-                 .moves = {set("worker", "a")},
-                 .checks = {{texts::check_old_accepted,
-                             [](Locks model) { return accepted_old_token(model); }},
-                            {texts::check_newer_accepted,
-                             [](Locks model) { return accepted_write_from_b(model); }}},
-                 .solution = {press("resume-worker").say(texts::challenge_resuming),
-                              wait_for("written"),
-                              set("worker", "b").say(texts::challenge_following),
-                              press("resume-worker"), wait_for("written")},
-                 .result = texts::challenge_result,
-                 .moment = texts::challenge_moment}},
-      .recap = {.rule = texts::recap_rule,
-                .trade_off = texts::recap_trade_off,
-                .fine_print = texts::recap_fine_print,
-                .real_systems = texts::recap_real_systems,
-                .question = texts::recap_question,
-                .answer = texts::recap_answer},
-      .fill = [](Text text, Locks model) { return fill_in_tokens(text, model); },
+const tasks::Story& coordination_service_story() {
+  using tasks::goal;
+  static const tasks::Story story{
+      .steps = {{.texts = texts::tasks::turns(),
+                 .controls = "lock-a,lock-b,write-a,write-b",
+                 .goal = goal<turns_goal>,
+                 .solution = "lock-a ... lock-b ... +1200 write-a ... +1200 write-b ..."},
+                {.texts = texts::tasks::pause(),
+                 .start = "lock-a ... lock-b ...",
+                 .controls = "pause-a",
+                 .correct = 3,
+                 .goal = goal<pause_goal>,
+                 .solution = "pause-a ..."},
+                {.texts = texts::tasks::overwrite(),
+                 .start = "lock-a ... lock-b ... pause-a ...",
+                 .controls = "resume-a,write-b",
+                 .cue = "no-hand",
+                 .goal = goal<overwrite_goal>,
+                 .solution = "write-b ... +900 resume-a ..."},
+                {.texts = texts::tasks::fence(),
+                 .settings = "check-token=true",
+                 .start = "lock-a ... lock-b ... pause-a ... write-b ...",
+                 .controls = "resume-a,write-a",
+                 .correct = 3,
+                 .goal = goal<fence_goal>,
+                 .solution = "resume-a ... +1500 write-a ..."},
+                {.texts = texts::tasks::servers(),
+                 .controls = "server-*,lock-a",
+                 .cue = "no-hand",
+                 .goal = goal<servers_goal>,
+                 .solution = "server-1=false +900 server-2=false +900 lock-a ..."}},
+      .puzzles = {{.texts = texts::tasks::twice(),
+                   .controls = "lock-*,write-*,pause-a,pause-b,pause-c,resume-a,resume-b,resume-c",
+                   .cue = "no-hand,three-workers",
+                   .goal = goal<twice_goal>,
+                   .solution = "lock-a ... pause-a ... lock-b ... write-b ... lock-c ... write-c "
+                               "... resume-a ...",
+                   .budget = {"pause-*", 1},
+                   .depth = 8},
+                  {.texts = texts::tasks::unfenced(),
+                   .settings = "check-token=true",
+                   .controls = "lock-a,lock-b,write-a,write-b,pause-a,pause-b,resume-a,resume-b",
+                   .cue = "no-hand",
+                   .goal = goal<unfenced_goal>,
+                   .solution =
+                       "lock-a ... pause-a ... lock-b ... +900 resume-a ... +900 write-b ...",
+                   .budget = {"pause-*", 1},
+                   .depth = 8}},
+      .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .unrelated_controls = "tested-lease"};
   return story;
 }

@@ -23,30 +23,44 @@ struct LockLayout {
   std::array<Box, worker_count> workers{};
 };
 
-LockLayout layout_in_rows(const Box& in) {
+// A task leaves out the third worker unless it needs it.
+NodeId shown_workers(const Canvas& canvas, const CoordinationService& model) {
+  const bool is_needed = !canvas.has_cue("task") || canvas.has_cue("three-workers") ||
+                         model.service().worker(2).wants || model.has_written(2);
+  return is_needed ? worker_count : worker_count - 1;
+}
+
+LockLayout layout_in_rows(const Box& in, NodeId count, bool has_moves) {
   const bool is_short = in.height < 250;
-  const float service = is_short ? 64 : 68, storage = is_short ? 70 : 78, card = is_short ? 42 : 60;
+  const float service = is_short ? 64 : 68, storage = is_short ? 70 : 78,
+              card = has_moves
+                         ? std::min(92.f, in.height - service - storage - (is_short ? 16.f : 40.f))
+                     : is_short ? 42
+                                : 60;
   LockLayout layout{
       true, {in.x, in.y, in.width, service}, {in.x, in.bottom() - storage, in.width, storage}};
-  const float width = (in.width - 12) / 3, top = (in.y + service + layout.storage.y - card) / 2;
+  const float width = (in.width + 6) / static_cast<float>(count) - 6,
+              top = (in.y + service + layout.storage.y - card) / 2;
   for (NodeId worker = 0; worker < worker_count; ++worker) {
     layout.workers[worker] = {in.x + static_cast<float>(worker) * (width + 6), top, width, card};
   }
   return layout;
 }
 
-LockLayout layout_in_columns(const Box& in, const kit::Sizes& sizes) {
+LockLayout layout_in_columns(const Box& in, const kit::Sizes& sizes, NodeId count, bool has_moves) {
   const float service = std::max(0.235f * in.width, 148.f),
-              storage = std::max(0.275f * in.width, 184.f),
+              storage =
+                  std::max(0.275f * in.width, sizes.is_laptop() && in.width >= 600 ? 206.f : 184.f),
               card = std::max(0.205f * in.width, 158.f);
   LockLayout layout{
       false, {in.x, in.y, service, in.height}, {in.right() - storage, in.y, storage, in.height}};
   // Writes have the longest labels, so the gap on their side is wider.
   const float x = in.x + service + 0.42f * (in.width - service - storage - card);
-  const float height = std::min((in.height - 16) / 3, sizes.pick(100, 72, 0));
+  const float pitch = (in.height + 8) / static_cast<float>(count);
+  const float height = std::min(pitch - 8, sizes.pick(100, 72, 0) + (has_moves ? 36.f : 0.f));
   for (NodeId worker = 0; worker < worker_count; ++worker) {
-    layout.workers[worker] = {x, in.y + static_cast<float>(worker) * (in.height - height) / 2, card,
-                              height};
+    const float middle = in.y - 4 + pitch * (static_cast<float>(worker) + 0.5f);
+    layout.workers[worker] = {x, middle - height / 2, card, height};
   }
   return layout;
 }
@@ -94,59 +108,97 @@ struct WorkerStatus {
 
 WorkerStatus status_of(const Theme& theme, const CoordinationService& model, NodeId worker) {
   const auto& self = model.service().worker(worker);
+  const std::string price = model.dollars(CoordinationService::prices[worker]);
   if (self.believes()) {
     return {texts::card_believes,
-            fill(texts::label_write,
-                 {{"total", CoordinationService::total(self.token)}, {"token", self.token}}),
+            fill(texts::card_sum, {{"read", model.dollars(model.grant_of(self.token).read)},
+                                   {"price", price},
+                                   {"total", model.total(self.token)}}),
             self.paused ? Hue{} : theme.green};
   }
   if (self.wants) return {texts::card_waiting, texts::card_waiting_detail};
-  if (!sent_late_write(model, worker)) return {texts::card_idle};
+  if (!sent_late_write(model, worker)) {
+    return {model.is_by_hand() && model.has_written(worker) ? texts::card_done : texts::card_idle,
+            fill(texts::card_adds, {{"price", price}})};
+  }
   const std::uint64_t token = model.expired_token(worker);
-  return {fill(texts::card_sent, {{"total", CoordinationService::total(token)}}),
+  return {fill(texts::card_sent, {{"total", model.total(token)}}),
           fill(texts::card_sent_detail, {{"token", token}}), late_write_hue(theme, model, worker)};
 }
 
-void draw_worker(Canvas& canvas, const Box& box, const CoordinationService& model, NodeId worker) {
+// A button for each move that the worker can make, side by side.
+void draw_moves(Canvas& canvas, Box row, const CoordinationService& model, NodeId worker) {
+  const Theme& theme = canvas.theme();
+  struct Move {
+    Command command;
+    Text words;
+    Hue hue;
+  };
+  const auto command = [&](const char* verb) { return Command{model.move_id(verb, worker), {}}; };
+  std::vector<Move> moves{{command("lock"), texts::move_lock, theme.accent},
+                          {command("write"), texts::move_write, theme.orange},
+                          {command("pause"), texts::move_pause, theme.red},
+                          {command("resume"), texts::move_resume, theme.accent}};
+  std::erase_if(moves,
+                [&](const Move& move) { return !kit::can_touch(canvas, model, move.command); });
+  row.width = (row.width + 4) / static_cast<float>(std::max<std::size_t>(moves.size(), 1)) - 4;
+  for (const Move& move : moves) {
+    kit::draw_button(canvas, model, row, {move.command}, move.words, move.hue);
+    row.x += row.width + 4;
+  }
+}
+
+void draw_worker(Canvas& canvas, Box box, const CoordinationService& model, NodeId worker,
+                 bool has_moves) {
   const Theme& theme = canvas.theme();
   const kit::Sizes sizes{canvas.region()};
   const auto& self = model.service().worker(worker);
   const std::string name = CoordinationService::name(worker);
   const WorkerStatus status = status_of(theme, model, worker);
-  const bool is_hovered = kit::make_clickable(
-      canvas, model, box,
-      {.control = CoordinationService::node_control_id(worker),
-       .tip = fill(self.paused ? texts::tip_resume : texts::tip_pause, {{"worker", name}})});
+  const bool is_hovered =
+      !has_moves &&
+      kit::make_clickable(
+          canvas, model, box,
+          {.control = CoordinationService::node_control_id(worker),
+           .tip = fill(self.paused ? texts::tip_resume : texts::tip_pause, {{"worker", name}})});
+  const kit::Dim noun = kit::as_noun(canvas, self.believes() ? "good" : "");
   kit::draw_panel(canvas, box, {.hue = status.hue, .is_tinted = self.believes() || is_hovered});
   canvas.obstacles().push_back(box);
-
-  const bool has_detail = box.height >= 56;
   const float padding = sizes.pick(14, 9, 6), left = box.x + padding,
               room = box.width - 2 * padding;
-  const float pitch = sizes.pick(27, 18, 17), y = box.center().y + (has_detail ? 0 : pitch / 2);
-  float name_room = room;
-  if (self.paused) {
-    // A phone's cards are too narrow for the pill, so there it sits on the bottom edge.
-    const bool is_inside = !sizes.is_phone();
-    const Box pill = kit::draw_pill(
-        canvas, {box.right() - 6, is_inside ? y - pitch - sizes.pick(2, 3, 3) : box.bottom() + 9},
-        {.text = texts::card_paused, .look = kit::Look::solid, .align = Align::right});
-    if (is_inside) name_room = pill.x - left - 2;
+  if (has_moves) {
+    const float height = box.height >= 110 ? 30 : box.height >= 64 ? 24 : 19;
+    box.height -= height + (box.height >= 110 ? 8.f : 3.f);
+    draw_moves(canvas, {left, box.bottom() - 1, room, height}, model, worker);
   }
-  canvas.text({left, y - pitch}, name, {sizes.label_strong(), theme.text, Align::left, name_room});
-  const ImU32 color = self.wants && (!self.believes() || self.paused)
-                          ? theme.text
-                          : kit::text_color(theme, status.hue);
-  const std::string_view headline = self.believes() && room < 94
+
+  const bool has_detail = box.height >= 56, has_headline = box.height >= 36;
+  const float pitch = std::min(sizes.pick(27, 18, 17), box.height / (has_detail ? 3.2f : 2.1f));
+  const float y = box.center().y + (has_detail ? 0 : pitch / 2);
+  const float top = has_headline ? y - pitch : box.center().y;
+  const std::string tag = self.believes() ? fill(texts::token_is, {{"token", self.token}}) : "";
+  const float tag_width = canvas.text_width(tag, TextSize::small);
+  const bool is_tight = canvas.text_width(name, sizes.label_strong()) + tag_width + 4 > room;
+  canvas.text({left, top}, is_tight ? std::string{model.letters[worker].label} : name,
+              {sizes.label_strong()});
+  canvas.muted_text({left + room, top}, tag, Align::right);
+  if (!has_headline) return;
+  const ImU32 color = self.paused                      ? theme.red.text
+                      : self.wants && !self.believes() ? theme.text
+                                                       : kit::text_color(theme, status.hue);
+  const std::string_view headline = self.paused ? texts::card_paused.view()
+                                    : self.believes() && room < 94
                                         ? texts::card_believes_short.view()
                                         : std::string_view{status.headline};
-  const float icon = self.believes() ? sizes.pick(24, 18, 0) : 0;
+  const float icon = self.believes() && (self.paused || room >= 124) ? sizes.pick(24, 18, 18) : 0;
   if (icon > 0) draw_padlock(canvas, {left + 0.32f * icon, y}, 0.72f * icon, color);
   canvas.text({left + icon, y}, headline,
-              {sizes.pick(TextSize::strong, TextSize::small_strong, TextSize::small_strong), color,
+              {sizes.is_laptop() && pitch >= 22 ? TextSize::strong : TextSize::small_strong, color,
                Align::left, room - icon});
   if (has_detail) {
-    canvas.text({left, y + pitch}, status.detail,
+    const bool fits = canvas.text_width(status.detail, TextSize::small) <= room;
+    canvas.text({left, y + pitch},
+                fits || !self.believes() ? status.detail : model.total(self.token),
                 {sizes.label(), theme.text_soft, Align::left, room});
   }
 }
@@ -178,7 +230,7 @@ std::string label_of(const CoordinationService& model, const Message& message, b
   const auto kind = static_cast<LockMessage::Kind>(message.kind);
   if (kind == LockMessage::Kind::refused) return texts::note_refused;
   const Purpose purpose = model.purpose_of(message.number);
-  const std::string total = CoordinationService::total(purpose.token);
+  const std::string total = model.total(purpose.token);
   switch (purpose.kind) {
     case Purpose::acquire:
       return texts::label_acquire;
@@ -210,10 +262,12 @@ void CoordinationServiceView::draw(Canvas& canvas, const Box& area,
   // Taller panels would be mostly empty.
   if (!sizes.is_phone())
     inside = Box::around(inside.center(), inside.width, std::min(inside.height, 380.f));
-  const LockLayout layout =
-      sizes.is_phone() ? layout_in_rows(inside) : layout_in_columns(inside, sizes);
+  const NodeId count = shown_workers(canvas, model);
+  const bool has_moves = canvas.has_cue("task") || model.is_by_hand();
+  const LockLayout layout = sizes.is_phone() ? layout_in_rows(inside, count, has_moves)
+                                             : layout_in_columns(inside, sizes, count, has_moves);
 
-  for (NodeId worker = 0; worker < worker_count; ++worker) {
+  for (NodeId worker = 0; worker < count; ++worker) {
     const bool is_paused = model.service().worker(worker).paused;
     const bool holds = model.service().holder() == worker;
     kit::draw_link(canvas, path_from_worker(layout, worker, false),
@@ -222,12 +276,12 @@ void CoordinationServiceView::draw(Canvas& canvas, const Box& area,
                    {.hue = late_write_hue(theme, model, worker), .is_dashed = is_paused});
   }
   draw_lock_service(canvas, layout.service, model);
-  for (NodeId worker = 0; worker < worker_count; ++worker) {
-    draw_worker(canvas, layout.workers[worker], model, worker);
+  for (NodeId worker = 0; worker < count; ++worker) {
+    draw_worker(canvas, layout.workers[worker], model, worker, has_moves);
   }
   draw_invoice_storage(canvas, layout.storage, model);
 
-  for (NodeId worker = 0; worker < worker_count; ++worker) {
+  for (NodeId worker = 0; worker < count; ++worker) {
     if (is_mistaken(model, worker)) draw_unseen_expiry(canvas, layout, worker);
   }
   kit::draw_messages(

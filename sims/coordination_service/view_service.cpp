@@ -78,12 +78,12 @@ void draw_grants(const Canvas& canvas, const Box& box, const CoordinationService
                         : grant.has_expired ? texts::grant_expired
                                             : texts::grant_released;
     const Hue hue = is_held ? theme.green : grant.has_expired ? theme.red : Hue{};
-    canvas.text(
-        {box.x, y},
-        fill(texts::by_with_token, {{"letter", CoordinationService::letters[grant.worker].label},
-                                    {"token", grant.token}}),
-        {sizes.label(), theme.text, Align::left,
-         box.width - canvas.text_width(status, sizes.label_strong()) - 4});
+    canvas.text({box.x, y},
+                fill(box.width < 160 ? texts::by_short : texts::by_with_token,
+                     {{"letter", CoordinationService::letters[grant.worker].label},
+                      {"token", grant.token}}),
+                {sizes.label(), theme.text, Align::left,
+                 box.width - canvas.text_width(status, sizes.label_strong()) - 4});
     canvas.text({box.right(), y}, status,
                 {sizes.label_strong(), kit::text_color(theme, hue), Align::right});
     y += pitch;
@@ -94,6 +94,7 @@ void draw_grants(const Canvas& canvas, const Box& box, const CoordinationService
 
 void draw_lock_service(Canvas& canvas, const Box& box, const CoordinationService& model) {
   const kit::Sizes sizes{canvas.region()};
+  const kit::Dim noun = kit::as_noun(canvas, "good");
   const Box in =
       kit::draw_panel(canvas, box,
                       {.title = texts::lock_service,

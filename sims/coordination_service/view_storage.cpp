@@ -16,12 +16,8 @@ kit::Callout verdict_on_last_write(const Theme& theme, const CoordinationService
   const auto& writes = model.service().writes();
   if (writes.empty()) return {};
   const std::uint64_t old = writes.back().token, newer = model.service().largest_token();
-  if (writes.back().overwrites) {
-    return {texts::verdict_stale,
-            fill(texts::verdict_stale_detail, {{"old", CoordinationService::total(old)},
-                                               {"newer", CoordinationService::total(newer)}}),
-            theme.red};
-  }
+  if (writes.back().accepted && model.lost_updates() > 0)
+    return {texts::verdict_lost, texts::verdict_lost_detail, theme.red};
   if (!writes.back().accepted) {
     return {fill(texts::verdict_rejected, {{"old", old}, {"newer", newer}}),
             texts::verdict_rejected_detail, theme.blue};
@@ -37,15 +33,15 @@ kit::Callout verdict_on_last_write(const Theme& theme, const CoordinationService
 void draw_total(const Canvas& canvas, const Box& box, const CoordinationService& model) {
   const Theme& theme = canvas.theme();
   const kit::Sizes sizes{canvas.region()};
-  const auto* stored = model.stored();
-  const std::string total = stored ? CoordinationService::total(stored->token) : "–";
-  const ImU32 color = stored && stored->overwrites ? theme.red.text : theme.text;
+  const std::string total = model.invoice();
+  const ImU32 color = model.lost_updates() > 0 ? theme.red.text : theme.text;
   const TextSize size = sizes.pick(TextSize::title, TextSize::large, TextSize::strong);
   const float y = box.y + box.height / 4 + sizes.pick(2, 0, 0);
   canvas.text({box.x, y}, sizes.is_phone() ? texts::invoice_short : texts::invoice,
               {sizes.label(), theme.text_soft, Align::left,
                box.width - canvas.text_width(total, size) - 4});
   canvas.text({box.right(), y}, total, {size, color, Align::right});
+  if (canvas.has_cue("task") && !model.is_fencing()) return;
   const std::uint64_t highest = model.service().largest_token();
   const Text fencing = !model.is_fencing() ? texts::fencing_off
                        : highest == 0      ? texts::fencing_on
@@ -73,7 +69,7 @@ Box draw_writes(const Canvas& canvas, const Box& box, float pitch,
     const Box total{row.x, row.y + 1.5f, sizes.pick(54, 44, 42), pitch - sizes.pick(6, 3, 3)};
     const float y = total.center().y, x = total.right() + sizes.pick(10, 5, 5);
     kit::draw_pill_in(canvas, total,
-                      {.text = CoordinationService::total(write.token),
+                      {.text = model.total(write.token),
                        .hue = !is_stored         ? Hue{}
                               : write.overwrites ? theme.red
                                                  : theme.green,
@@ -84,12 +80,13 @@ Box draw_writes(const Canvas& canvas, const Box& box, float pitch,
                       : model.is_lost(i) ? texts::note_lost
                       : write.overwrites ? texts::note_old
                                          : Text{};
-    canvas.text({x, y},
-                fill(box.width < 170 ? texts::by_short : texts::by_with_token,
-                     {{"letter", CoordinationService::letters[write.worker].label},
-                      {"token", write.token}}),
-                {sizes.label(), theme.text, Align::left,
-                 row.right() - x - canvas.text_width(note, sizes.label_strong()) - 3});
+    canvas.text(
+        {x, y},
+        fill(
+            box.width < (sizes.is_laptop() ? 215 : 170) ? texts::by_short : texts::by_with_token,
+            {{"letter", CoordinationService::letters[write.worker].label}, {"token", write.token}}),
+        {sizes.label(), theme.text, Align::left,
+         row.right() - x - canvas.text_width(note, sizes.label_strong()) - 3});
     canvas.text({row.right(), y}, note, {sizes.label_strong(), theme.red.text, Align::right});
   }
   return row;
@@ -100,6 +97,7 @@ Box draw_writes(const Canvas& canvas, const Box& box, float pitch,
 void draw_invoice_storage(const Canvas& canvas, const Box& box, const CoordinationService& model) {
   const Theme& theme = canvas.theme();
   const kit::Sizes sizes{canvas.region()};
+  const kit::Dim noun = kit::as_noun(canvas, "write,bad");
   kit::Callout verdict = verdict_on_last_write(theme, model);
   // A phone has no room for a callout, so the verdict goes in the title row.
   const Box in = kit::draw_panel(

@@ -16,6 +16,7 @@
 #include "growth/grown_database.hpp"
 #include "stage/model/model.hpp"
 #include "stage/model/news.hpp"
+#include "stage/model/task.hpp"
 
 namespace microsims {
 
@@ -69,6 +70,9 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   bool changes(Remedy remedy, bool undo) const { return !(with(setup_, remedy, undo) == setup_); }
   /// The advice that the user has asked for since the last change, if any.
   const std::optional<Advice>& shown_advice() const { return shown_advice_; }
+
+  /// As of the latest measurement. Includes the budget.
+  bool meets_targets() const;
 
   /// The ongoing incident, if any.
   std::optional<Event> event() const { return event_; }
@@ -144,8 +148,6 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   std::vector<Fact> gauges_of(const Solution& solution) const;
   std::vector<Fact> formatted_gauges_of(const Solution& solution) const;
   Solution solution(const Setup& setup, const Gauges& gauges) const;
-  /// Includes the budget.
-  bool meets_targets() const;
   bool all_solved() const { return std::popcount(solved_) == int{challenges}; }
   double penalty(const Setup& setup) const;
   const Named& most_urgent_miss() const;
@@ -177,5 +179,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   bool was_repaired_ = false;  // the last change doubled traffic and ended an incident
   bool has_tried_ = false;     // a remedy was changed since the current problem began
 };
+
+const tasks::Story& grow_a_database_story();
 
 }  // namespace microsims

@@ -1,4 +1,3 @@
-#include "grow_a_database/story.hpp"
 #include "grow_a_database/texts.hpp"
 #include "grow_a_database/view.hpp"
 #include "grow_a_database/view_experiments.hpp"
@@ -33,7 +32,7 @@ const Sim grow_a_database =
                                               .first = "grow,remedy,apply,take-back,reset",
                                               .first_screen_override = "grow,show-hint",
                                               .questions = questions,
-                                              .story = grow_a_database_story,
+                                              .tasks = grow_a_database_story,
                                               .moments = moments});
 
 }  // namespace microsims

@@ -1,114 +1,139 @@
-#include "grow_a_database/story.hpp"
+// The story: the learner doubles the traffic, and picks the remedy for each new bottleneck.
 
 #include "grow_a_database/model.hpp"
 #include "grow_a_database/texts.hpp"
+#include "stage/model/words.hpp"
 
 namespace microsims {
 namespace {
 
-bool meets_target(const GrowADatabase& model, std::string_view metric) {
-  return !model.measuring() && find_fact(model.facts(), metric).tone != Tone::bad;
+namespace texts = grow_a_database_texts;
+using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
+using Store = const GrowADatabase&;
+
+std::string load_of(Store store) {
+  return percent_text(store.load().busy(), 0);
+}
+
+// Whether the learner has changed something, and its effect is known.
+bool is_measured(const Attempt& attempt, Store store) {
+  return attempt.count("kept,broken") > 0 && !store.measuring();
+}
+
+Status overload_goal(const Attempt& attempt, Store store) {
+  if (!is_measured(attempt, store)) return {};
+  if (store.queue().refused > 0) return won(texts::overload_result);
+  return note(texts::overload_fine, {{"load", load_of(store)}});
+}
+
+Status scans_goal(const Attempt& attempt, Store store) {
+  if (!is_measured(attempt, store)) return {};
+  const bool has_index = store.database().setup().index;
+  if (store.load().busy() > 1)
+    return miss(has_index ? texts::scans_too_far : texts::scans_behind, {{"load", load_of(store)}});
+  if (store.database().demand().requests < 4000) return note(texts::scans_for_now);
+  if (has_index) return won(texts::scans_result);
+  return miss(texts::scans_costly,
+              {{"cost", hourly_cost_text(store.present().gauges.cost_per_hour)}});
+}
+
+Status tune_goal(const Attempt& attempt, Store store) {
+  if (!is_measured(attempt, store)) return {};
+  return store.meets_targets() ? won(texts::tune_result)
+                               : note(texts::tune_behind, {{"load", load_of(store)}});
+}
+
+Status replica_goal(const Attempt& attempt, Store store) {
+  if (!is_measured(attempt, store) || store.database().setup().replicas == 0) return {};
+  return won(texts::replica_result, {{"load", load_of(store)}});
+}
+
+Status shard_goal(const Attempt& attempt, Store store) {
+  if (!is_measured(attempt, store)) return {};
+  const auto& setup = store.database().setup();
+  if (setup.machines() > 4) return miss(texts::shard_too_many, {{"count", setup.machines()}});
+  if (store.meets_targets()) return won(texts::shard_result, {{"load", load_of(store)}});
+  return miss(setup.shards == 1 ? texts::shard_replicas : texts::tune_behind,
+              {{"load", load_of(store)}});
+}
+
+Status challenge(const Attempt& attempt, Store store, int changes, Text result) {
+  if (!is_measured(attempt, store)) return {};
+  if (store.meets_targets())
+    return won(result, {{"cost", hourly_cost_text(store.present().gauges.cost_per_hour)}});
+  if (attempt.count("applied,taken-back") < changes) return {};
+  return lost(texts::out_of_changes, {{"problem", store.news().head}});
+}
+
+Status forum_goal(const Attempt& attempt, Store store) {
+  return challenge(attempt, store, 2, texts::forum_result);
+}
+
+Status likes_goal(const Attempt& attempt, Store store) {
+  return challenge(attempt, store, 3, texts::likes_result);
 }
 
 }  // namespace
 
-const Story& grow_a_database_story() {
-  namespace texts = grow_a_database_texts;
-  using namespace moves;
-  static const Story story{
-      .steps =
-          {{.id = "overload",
-            .title = texts::overload_title,
-            .setup = texts::overload_setup,
-            .cue = guided_cue,
-            .action = texts::overload_action,
-            .moves = {press("grow").say(texts::overload_first), wait_for_rest(),
-                      press("grow").say(texts::overload_second), wait_for_rest()},
-            .result = texts::overload_result,
-            .moment = texts::moment_overloaded},
-           {.id = "scans",
-            .title = texts::scans_title,
-            .setup = texts::scans_setup,
-            .cue = guided_cue,
-            .question = texts::scans_question,
-            .answers = {texts::guess_server, texts::guess_index, texts::guess_either},
-            .correct = 1,
-            .moves = {press("add-cores").say(texts::scans_bigger), wait_for_rest(),
-                      press("grow").say(texts::scans_doubled), wait_for_rest(),
-                      press("remove-cores").say(texts::scans_indexed), press("toggle-index"),
-                      wait_for_rest()},
-            .result = texts::scans_result,
-            .moment = texts::moment_index},
-           {.id = "tune",
-            .title = texts::tune_title,
-            .setup = texts::tune_setup,
-            .cue = guided_cue,
-            // Random incidents start at this size, and would interrupt the story.
-            .prepare = {set("by-itself", "false"), press("grow"), wait_for_rest()},
-            .question = texts::tune_question,
-            .answers = {texts::guess_yes, texts::guess_no},
-            .correct = 1,
-            .moves = {press("toggle-pool").say(texts::tune_pool), wait_for_rest(),
-                      press("toggle-column").say(texts::tune_column), wait_for_rest(),
-                      press("toggle-cache").say(texts::tune_cache), wait_for_rest()},
-            .result = texts::tune_result,
-            .moment = texts::moment_tuned},
-           {.id = "replica",
-            .title = texts::replica_title,
-            .setup = texts::replica_setup,
-            .cue = guided_cue,
-            .prepare = {press("add-cores"), press("grow"), wait_for_rest()},
-            .question = texts::replica_question,
-            .answers = {texts::guess_half, texts::guess_little, texts::guess_none},
-            .correct = 1,
-            .moves = {press("add-replica").say(texts::replica_added),
-                      wait_for_rest()},
-            .result = texts::replica_result,
-            .moment = texts::moment_replica},
-           {.id = "shard",
-            .title = texts::shard_title,
-            .setup = texts::shard_setup,
-            .cue = guided_cue,
-            .prepare = {press("grow"), wait_for_rest()},
-            .question = texts::shard_question,
-            .answers = {texts::guess_split, texts::guess_replicas},
-            .correct = 0,
-            .moves = {press("add-replica").say(texts::shard_replicas), press("add-replica"),
-                      wait_for_rest(), press("remove-replica").say(texts::shard_split),
-                      press("remove-replica"), press("add-shards"), wait_for_rest()},
-            .result = texts::shard_result,
-            .moment = texts::moment_sharded},
-           {.id = "your-turn",
-            .title = texts::turn_title,
-            .setup = texts::turn_setup,
-            .cue = challenge_cue,
-            .moves = {set("challenge", "forum").say(texts::turn_loading), wait_for_rest()},
-            .checks = {{texts::turn_fast,
-                        [](const GrowADatabase& model) {
-                          return meets_target(model, "p99Ms") &&
-                                 meets_target(model, "answeredShare");
-                        }},
-                       {texts::turn_safe,
-                        [](const GrowADatabase& model) { return meets_target(model, "atRisk"); }},
-                       {texts::turn_cheap,
-                        [](const GrowADatabase& model) {
-                          return model.challenge() == GrowADatabase::Challenge::forum &&
-                                 meets_target(model, "p99Ms") &&
-                                 meets_target(model, "answeredShare") &&
-                                 meets_target(model, "atRisk") &&
-                                 model.present().gauges.cost_per_hour <= model.budget();
-                        }}},
-            .solution = {press("add-replica"), wait_for_rest(), press("toggle-column"),
-                         wait_for_rest()},
-            .result = texts::turn_result,
-            .moment = texts::moment_solved}},
+const tasks::Story& grow_a_database_story() {
+  using tasks::goal;
+  // Random incidents would interrupt a task.
+  constexpr std::string_view calm = "by-itself=false";
+  static const tasks::Story story{
+      .steps = {{.texts = texts::tasks::overload(),
+                 .controls = "grow",
+                 .goal = goal<overload_goal>,
+                 .solution = "grow ... grow ..."},
+                {.texts = texts::tasks::scans(),
+                 .settings = calm,
+                 .start = "grow grow ...",
+                 .controls = "grow,toggle-index,add-cores,remove-cores",
+                 .cue = "no-hand",
+                 .correct = 2,
+                 .goal = goal<scans_goal>,
+                 .solution = "add-cores ... grow ... remove-cores toggle-index ..."},
+                {.texts = texts::tasks::tune(),
+                 .settings = calm,
+                 .start = "toggle-index grow grow grow grow ...",
+                 .controls = "toggle-pool,toggle-column,toggle-cache",
+                 .cue = "no-hand",
+                 .goal = goal<tune_goal>,
+                 .solution = "toggle-pool ... toggle-column ... toggle-cache ..."},
+                {.texts = texts::tasks::replica(),
+                 .settings = calm,
+                 .start = "toggle-index toggle-pool toggle-column toggle-cache add-cores grow grow "
+                          "grow grow grow ...",
+                 .controls = "add-replica",
+                 .correct = 2,
+                 .goal = goal<replica_goal>,
+                 .solution = "add-replica ..."},
+                {.texts = texts::tasks::shard(),
+                 .settings = calm,
+                 .start =
+                     "toggle-index toggle-pool toggle-column toggle-cache add-cores add-replica "
+                     "grow grow grow grow grow grow ...",
+                 .controls = "add-replica,remove-replica,add-shards,remove-shards",
+                 .cue = "no-hand",
+                 .goal = goal<shard_goal>,
+                 .solution = "add-shards ..."}},
+      .puzzles = {{.texts = texts::tasks::forum(),
+                   .start = "challenge=forum ...",
+                   .controls = "toggle-pool,toggle-column,toggle-cache,add-*,remove-*",
+                   .cue = "no-hand,at-risk",
+                   .goal = goal<forum_goal>,
+                   .solution = "add-replica ... toggle-column ...",
+                   .budget = {"applied,taken-back", 2},
+                   .depth = 2},
+                  {.texts = texts::tasks::likes(),
+                   .start = "challenge=photos ...",
+                   .controls = "toggle-cache,add-*,remove-*",
+                   .cue = "no-hand,at-risk",
+                   .goal = goal<likes_goal>,
+                   .solution = "remove-replica remove-replica ... add-shards ...",
+                   .budget = {"applied,taken-back", 3},
+                   .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .fill =
-          [](Text text, const GrowADatabase& model) {
-            return fill(text, {{"load", percent_text(model.load().busy(), 0)},
-                               {"cost", hourly_cost_text(model.present().gauges.cost_per_hour)}});
-          },
       .unrelated_controls = "show-hint,keep,remedy,event"};
   return story;
 }

@@ -1,8 +1,8 @@
 #include "grow_a_database/view.hpp"
 
 #include <algorithm>
+#include <cmath>
 
-#include "grow_a_database/story.hpp"
 #include "grow_a_database/text_lists.hpp"
 #include "stage/diagrams/kit/kit.hpp"
 
@@ -17,14 +17,10 @@ void draw_metrics(const Canvas& canvas, const Box& box, const GrowADatabase& mod
   const kit::Sizes sizes{canvas.region()};
   const std::vector<Fact> facts = model.live_metrics();
   std::vector<Named> metrics{std::begin(texts::gauge_tips), std::end(texts::gauge_tips)};
-  if (canvas.cue() == guided_cue) {
-    std::erase_if(metrics, [](const Named& metric) {
-      const std::string_view id = metric.id;
-      return id == "staleShare" || id == "atRisk";
-    });
-  }
+  const bool is_task = canvas.has_cue("task");
   for (const std::string_view id : {"staleShare", "atRisk", "answeredShare"}) {
-    const bool is_untaught = id == "staleShare" && canvas.cue() == challenge_cue;
+    const bool is_untaught =
+        is_task && (id == "staleShare" || (id == "atRisk" && !canvas.has_cue("at-risk")));
     const bool has_room = box.width >= 440 || metrics.size() <= 4;
     if ((has_room && !is_untaught) || find_fact(facts, id).tone == Tone::bad) continue;
     std::erase_if(metrics, [id](const Named& metric) { return metric.id == id; });
@@ -60,11 +56,12 @@ void draw_metrics(const Canvas& canvas, const Box& box, const GrowADatabase& mod
   }
 }
 
-// Stands in for the cards, listing the tuning that the diagram can't show.
+// Lists the tuning that has no card in this task, since the diagram can't show it.
 void draw_tuning(const Canvas& canvas, const Box& row, const GrowADatabase& model) {
   float right = row.right();
   for (const Remedy remedy : {Remedy::column, Remedy::pool, Remedy::index}) {
-    if (!is_in_use(model.database().setup(), remedy)) continue;
+    if (!is_in_use(model.database().setup(), remedy) || canvas.offers(control_id(remedy, false)))
+      continue;
     const ImVec2 at{right, row.center().y};
     const kit::Pill pill{.text = texts::remedies[static_cast<int>(remedy)].label,
                          .hue = canvas.theme().green,
@@ -88,24 +85,35 @@ void GrowADatabaseView::draw(Canvas& canvas, const Box& area, const GrowADatabas
   const kit::Sizes sizes{area};
   Box rest = area.inset_by(sizes.pick(20, 10, 5));
   const float gap = sizes.pick(20, 8, area.height >= 340 ? 10 : 3);
-  // A hint points at a card, so it brings the cards back.
-  const bool is_guided = canvas.cue() == guided_cue && !model.shown_advice();
-  // An embed that hides the cards uses the Remedy menu instead.
-  if (!is_guided && canvas.offers(control_id(Remedy::index, false))) {
+  const std::size_t cards = remedy_cards(canvas).size();
+  const bool is_task = canvas.has_cue("task"), can_grow = is_task && canvas.offers("grow");
+  const float count = static_cast<float>(cards + can_grow);
+  if (count > 0) {
+    Box box;
     if (sizes.is_phone()) {
-      const float height = std::clamp(0.37f * area.height, 102.f, 132.f);
-      draw_remedy_cards(canvas, take_bottom(rest, height, gap), 3, model);
+      box = take_bottom(rest, std::ceil(count / 3) * std::clamp(0.123f * area.height, 34.f, 44.f),
+                        gap);
     } else {
       const float width = std::clamp(0.29f * area.width, 200.f, 272.f);
+      box = {rest.right() - width, rest.y, width, std::min(rest.height, 58 * count)};
       rest.width -= width + sizes.pick(24, 14, 0);
-      draw_remedy_cards(canvas,
-                        {area.right() - sizes.pick(20, 10, 0) - width, rest.y, width, rest.height},
-                        1, model);
     }
+    if (can_grow) {
+      const Box button = sizes.is_phone() ? Box{box.x, box.y, box.width / count - 2, box.height}
+                                          : Box{box.x, box.y, box.width, box.height / count - 6};
+      kit::draw_button(canvas, model, button, {{"grow", {}}}, texts::grow, canvas.theme().accent);
+      box = sizes.is_phone()
+                ? Box{button.right() + 2, box.y, box.right() - button.right() - 2, box.height}
+                : Box{box.x, button.bottom() + 6, box.width, box.bottom() - button.bottom() - 6};
+    }
+    if (cards > 0) draw_remedy_cards(canvas, box, sizes.is_phone() ? 3 : 1, model);
   }
   draw_metrics(canvas, take_bottom(rest, sizes.pick(78, 56, 50), gap), model);
-  draw_cpu_demand(canvas, take_bottom(rest, sizes.pick(84, 58, is_guided ? 56 : 47), gap), model);
-  if (is_guided && rest.height >= 100)
+  draw_cpu_demand(
+      canvas,
+      take_bottom(rest, sizes.pick(84, 58, count <= 3 && area.height >= 260 ? 56 : 47), gap),
+      model);
+  if (is_task && rest.height >= 110)
     draw_tuning(canvas, take_bottom(rest, sizes.pick(26, 22, 22), sizes.pick(6, 3, 3)), model);
   if (rest.height >= 52) draw_request_path(canvas, rest, model);
 }

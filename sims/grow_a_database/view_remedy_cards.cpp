@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "grow_a_database/story.hpp"
 #include "grow_a_database/text_lists.hpp"
 #include "grow_a_database/view.hpp"
 #include "stage/diagrams/kit/kit.hpp"
@@ -59,7 +58,10 @@ ImU32 draw_remedy_button(Canvas& canvas, const Box& box, const GrowADatabase& mo
                          bool undo, const std::string& tip) {
   const Theme& theme = canvas.theme();
   const std::string id = control_id(remedy, undo);
-  const bool is_hovered = kit::make_clickable(canvas, model, box, {.control = id, .tip = tip});
+  const bool is_hovered =
+      canvas.has_cue("task")
+          ? kit::tap_target(canvas, model, box, {{id, {}}, model.controls().find(id)->label})
+          : kit::make_clickable(canvas, model, box, {.control = id, .tip = tip});
   const auto& advice = model.shown_advice();
   if (advice && advice->control == id)
     return kit::draw_box(canvas, box, theme.accent, kit::Look::solid, 7);
@@ -84,7 +86,8 @@ void draw_remedy_card(Canvas& canvas, Box box, const GrowADatabase& model, Remed
   const auto index = static_cast<std::size_t>(remedy);
   const Text name = texts::remedies[index].label;
   const bool is_chip = box.width < 190;
-  if (is_counted(remedy) && model.changes(remedy, true)) {
+  if (is_counted(remedy) && model.changes(remedy, true) &&
+      canvas.offers(control_id(remedy, true))) {
     const float width = is_chip && box.width < 140 ? 22 : 30;
     const Box minus{box.right() - width, box.y, width, box.height};
     const ImU32 color = draw_remedy_button(canvas, minus, model, remedy, true,
@@ -118,20 +121,19 @@ void draw_remedy_card(Canvas& canvas, Box box, const GrowADatabase& model, Remed
 
 }  // namespace
 
-void draw_remedy_cards(Canvas& canvas, const Box& box, int columns, const GrowADatabase& model) {
+std::vector<Remedy> remedy_cards(const Canvas& canvas) {
   // Tuning comes first, then hardware, and then the remedies that need a replica.
-  constexpr Remedy order[] = {Remedy::index,  Remedy::pool,    Remedy::column,
-                              Remedy::cache,  Remedy::machine, Remedy::replica,
-                              Remedy::shards, Remedy::quorum,  Remedy::region};
+  std::vector<Remedy> cards{Remedy::index,  Remedy::pool,    Remedy::column,
+                            Remedy::cache,  Remedy::machine, Remedy::replica,
+                            Remedy::shards, Remedy::quorum,  Remedy::region};
+  std::erase_if(cards, [&](Remedy remedy) { return !canvas.offers(control_id(remedy, false)); });
+  return cards;
+}
+
+void draw_remedy_cards(Canvas& canvas, const Box& box, int columns, const GrowADatabase& model) {
   const float gap = kit::Sizes{canvas.region()}.pick(5, 3, 2);
-  const auto is_needed = [&](Remedy remedy) {
-    const auto& advice = model.shown_advice();
-    return is_in_use(model.database().setup(), remedy) ||
-           (advice && advice->control == control_id(remedy, false));
-  };
-  const bool shows_all =
-      canvas.cue() != challenge_cue || is_needed(Remedy::quorum) || is_needed(Remedy::region);
-  const int count = static_cast<int>(std::size(order)) - (shows_all ? 0 : 2);
+  const std::vector<Remedy> order = remedy_cards(canvas);
+  const auto count = static_cast<int>(order.size());
   const int rows = (count + columns - 1) / columns;
   const float down = (box.height + gap) / static_cast<float>(rows);
   for (int row = 0, first = 0; row < rows; ++row) {
@@ -142,7 +144,7 @@ void draw_remedy_cards(Canvas& canvas, const Box& box, int columns, const GrowAD
       draw_remedy_card(canvas,
                        {box.x + across * static_cast<float>(column),
                         box.y + down * static_cast<float>(row), across - gap, down - gap},
-                       model, order[first + column]);
+                       model, order[static_cast<std::size_t>(first + column)]);
     }
     first += in_row;
   }

@@ -123,16 +123,13 @@ void offer_links(Canvas& canvas, const Ring& ring, const LeaderElection& model) 
   }
 }
 
-void draw_ring_node(Canvas& canvas, const kit::Node& drawn, NodeId node,
-                    const LeaderElection& model) {
+void draw_ring_node(Canvas& canvas, kit::Node drawn, NodeId node, const LeaderElection& model) {
   const int number = static_cast<int>(node);
-  const kit::Touch touch{
-      {node_id(number), Value{drawn.is_down}},
-      fill(drawn.is_down ? texts::tip_restart : texts::tip_crash, {{"node", node_name(number)}})};
-  if (kit::tap_target(canvas, model, drawn.bounds(), touch))
-    canvas.disc(drawn.center, drawn.radius + 4, faded(canvas.theme().line, 0.25f));
+  drawn.click = {.control = node_id(number),
+                 .tip = fill(drawn.is_down ? texts::tip_restart : texts::tip_crash,
+                             {{"node", node_name(number)}})};
   const kit::Dim dim = kit::as_noun(canvas, drawn.is_leader ? "lead" : "peer");
-  kit::draw_node(canvas, drawn);
+  kit::draw_node(canvas, model, drawn);
 }
 
 // Links cross each other, so the one nearest the pointer gets the click. Call this after drawing the

@@ -103,12 +103,7 @@ class LogsScene {
   }
 
   void draw_button(const Box& box, const std::string& control, Text words, const Hue& hue) {
-    if (!kit::can_touch(canvas_, model_, {control, {}})) return;
-    const bool is_hovered = kit::tap_target(
-        canvas_, model_, box, {{control, {}}, std::string{model_.controls().find(control)->label}});
-    kit::draw_pill_in(
-        canvas_, box.inset_by(is_hovered ? -1.5f : 0),
-        {.text = words, .hue = hue, .look = kit::Look::solid, .size = sizes_.label_strong()});
+    kit::draw_button(canvas_, model_, box, {{control, {}}}, words, hue);
   }
 
   // A wide scene has the two moves side by side, and a phone has one above the other.

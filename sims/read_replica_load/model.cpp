@@ -72,19 +72,49 @@ void ReadReplicaLoad::declare() {
   controls_.choice("reads-go-to", texts::reads_go_to, options_.readers, readers).changed = apply_it;
   controls_.group({});
   // Links apply settings in the order of declaration, so this must stay last.
-  Control& replicas =
-      controls_.slider("replicas", texts::replicas, options_.replicas, {0, max_replicas, 1});
-  replicas.changed = [this] {
-    // Initial settings don't count as resizing.
-    resized_ = record_.total_marks() > 0;
-    apply();
-  };
+  controls_.slider("replicas", texts::replicas, options_.replicas, {0, max_replicas, 1}).changed =
+      apply_it;
   Control& measure = controls_.button("measure", texts::measure, [this] {
     test_.start();
     had_burst_ = false;
   });
   measure.when([this] { return !test_.under_load(); }, texts::load_flows);
+  declare_moves();
   declare_exploration();
+}
+
+// The buttons in the scene, each of which also starts the load.
+void ReadReplicaLoad::declare_moves() {
+  const std::size_t first = controls_.all().size();
+  controls_
+      .button("more-traffic", texts::more_traffic,
+              [this] {
+                options_.traffic.mean_rate += 1000;
+                apply_under_load();
+              })
+      .when([this] { return options_.traffic.mean_rate <= 19'000; }, texts::most_traffic);
+  controls_
+      .button("add-replica", texts::add_replica, MarkKind::heal,
+              [this] {
+                ++options_.replicas;
+                apply_under_load();
+              })
+      .when([this] { return options_.replicas < max_replicas; }, texts::six_already);
+  for (const int rate : admitted_rates) {
+    controls_
+        .button(phrase({"admit-", rate}), fill(texts::admit, {{"rate", rate}}),
+                [this, rate] {
+                  options_.traffic.mean_rate = rate;
+                  apply_under_load();
+                })
+        .when([this, rate] { return options_.traffic.mean_rate != rate; }, texts::admitted_already);
+  }
+  controls_.place(ControlPlace::picture, first);
+}
+
+void ReadReplicaLoad::apply_under_load() {
+  apply();
+  if (!test_.under_load()) test_.start();
 }
 
 void ReadReplicaLoad::declare_exploration() {
@@ -237,7 +267,6 @@ void ReadReplicaLoad::compare_guess() {
                fill(texts::event_guessed, {{"guessed", percent_text(guess_->guessed)},
                                            {"measured", percent_text(guess_->measured)}}));
   options_.replicas = after;
-  resized_ = true;
   apply();
 }
 

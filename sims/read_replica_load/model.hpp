@@ -10,6 +10,7 @@
 
 #include "queueing/load_test.hpp"
 #include "stage/model/model.hpp"
+#include "stage/model/task.hpp"
 
 namespace microsims {
 
@@ -21,6 +22,8 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   /// The requests per second that one node can handle.
   static constexpr double service_rate = 4000;
   static constexpr std::size_t queue_limit = 500;
+  /// The limits that load shedding can put on the traffic, in requests per second.
+  static constexpr int admitted_rates[] = {2000, 4000, 6000, 8000};
 
   explicit ReadReplicaLoad(std::uint64_t seed);
 
@@ -108,7 +111,9 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   void record_measurement(const char* id, Text what, Milliseconds at);
   void compare_routings();
   void compare_guess();
-  Hint relief(std::string news, double busy_at_most) const;
+  void declare_moves();
+  void apply_under_load();
+  std::string status() const;
   /// Whether the measurements should match queueing theory, apart from noise.
   bool analytic_model_applies() const;
   /// Whether the load is running, but it's too early to judge the result.
@@ -119,7 +124,6 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   std::uint64_t seed_;
   Options options_;
   double read_percent_ = 100 * options_.read_share, guess_percent_ = 50;
-  bool resized_ = false;  // whether the user has changed the number of replicas
   bool slow_ = false, bursts_ = false, retries_ = false;
   bool had_burst_ = false;  // whether the current measurement includes a spike
   std::size_t seconds_before_burst_ = 0;
@@ -127,5 +131,7 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   std::vector<Trial> trials_;
   std::optional<Guess> guess_;
 };
+
+const tasks::Story& read_replica_load_story();
 
 }  // namespace microsims

@@ -1,4 +1,3 @@
-#include "read_replica_load/story.hpp"
 #include "read_replica_load/texts.hpp"
 #include "read_replica_load/view.hpp"
 #include "read_replica_load/view_experiments.hpp"
@@ -34,7 +33,7 @@ const Sim read_replica_load = sim_of<ReadReplicaLoad, ReadReplicaLoadView>(
      .first = "replicas,measure",
      .first_screen_override = "rate,read-share,replicas,reads-go-to,measure",
      .questions = questions,
-     .story = read_replica_load_story,
+     .tasks = read_replica_load_story,
      .moments = moments});
 
 }  // namespace microsims

@@ -1,106 +1,139 @@
-#include "read_replica_load/story.hpp"
+// The story: the learner turns up the traffic and adds replicas, until replicas stop helping.
+
+#include <algorithm>
 
 #include "queueing/read_replicas_law.hpp"
 #include "read_replica_load/model.hpp"
 #include "read_replica_load/texts.hpp"
+#include "stage/model/words.hpp"
 
 namespace microsims {
 namespace {
 
-// The expected utilization has to pass too, so that a lucky second can't meet the goal.
-bool runs_with_headroom(const ReadReplicaLoad& model) {
-  constexpr double max_busy = 0.95;
-  const auto& test = model.test();
-  if (test.measured() < distributed::simulation::seconds(1) ||
-      test.trouble() != ReadReplicaLoad::Trouble::none) {
-    return false;
-  }
-  for (std::uint32_t node = 0; node <= model.options().replicas; ++node) {
-    if (test.figures(node).busy() > max_busy || utilisation_law(model.options(), node) > max_busy)
-      return false;
-  }
-  return true;
+namespace texts = read_replica_load_texts;
+using distributed::simulation::seconds;
+using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
+using Cluster = const ReadReplicaLoad&;
+using Trouble = ReadReplicaLoad::Trouble;
+
+// Whether the current settings have run long enough to judge them.
+bool is_measured(Cluster cluster) {
+  return cluster.test().measured() >= seconds(1);
 }
 
-// Lowering the traffic or the share of writes doesn't count as a solution.
-bool handles_the_load(const ReadReplicaLoad& model) {
-  return model.options().traffic.mean_rate >= 10'000 && model.options().read_share < 0.805 &&
-         runs_with_headroom(model);
+// The expected utilization of the busiest node, so that a lucky second can't meet a goal.
+double busiest(Cluster cluster) {
+  double most = 0;
+  for (std::uint32_t node = 0; node <= cluster.options().replicas; ++node)
+    most = std::max(most, utilisation_law(cluster.options(), node));
+  return most;
+}
+
+bool keeps_up(Cluster cluster) {
+  return is_measured(cluster) && cluster.test().trouble() == Trouble::none;
+}
+
+Status limit_goal(const Attempt&, Cluster cluster) {
+  const double rate = cluster.options().traffic.mean_rate,
+               writes = rate * (1 - cluster.options().read_share);
+  if (cluster.nothing_measured()) return {};
+  if (busiest(cluster) > 1.001 && cluster.troubled_by(Trouble::refusing)) {
+    return won(texts::limit_result, {{"rate", rate},
+                                     {"writes", number_text(writes, 0)},
+                                     {"reads", number_text((rate - writes) / 3, 0)}});
+  }
+  return note(busiest(cluster) > 0.999 ? texts::limit_full : texts::limit_spare);
+}
+
+Status grow_goal(const Attempt& attempt, Cluster cluster) {
+  if (busiest(cluster) < 1)
+    return keeps_up(cluster) ? won(texts::grow_result) : note(texts::grow_draining);
+  if (attempt.count("add-replica") == 0) return {};
+  return note(texts::grow_short, {{"count", cluster.options().replicas}});
+}
+
+Status bulk_goal(const Attempt&, Cluster cluster) {
+  return cluster.nodes() >= 4 && is_measured(cluster)
+             ? won(texts::bulk_result, {{"count", cluster.nodes()}})
+             : Status{};
+}
+
+Status spike_goal(const Attempt& attempt, Cluster cluster) {
+  const auto& history = cluster.test().seconds();
+  const bool has_lasted =
+      history.size() >= 3 && history.end()[-3].attempts > 2 * history.end()[-3].answers;
+  if (attempt.count("storm") > 0 && has_lasted) return won(texts::spike_result);
+  return attempt.count("burst") > 0 ? note(texts::spike_waiting) : Status{};
+}
+
+Status fewest_goal(const Attempt&, Cluster cluster) {
+  if (busiest(cluster) > 0.95)
+    return lost(texts::fewest_busy, {{"share", percent_text(busiest(cluster), 0)}});
+  return cluster.nodes() > 5 ? lost(texts::fewest_many) : won(texts::fewest_result);
+}
+
+Status calm_goal(const Attempt& attempt, Cluster cluster) {
+  const int changes = attempt.count("admit-*,add-replica");
+  if (changes == 0) return {};
+  if (keeps_up(cluster)) {
+    if (cluster.options().traffic.mean_rate >= 8000) return won(texts::calm_result);
+    return changes < 2 ? note(texts::calm_over) : lost(texts::calm_limited);
+  }
+  if (cluster.test().elapsed() < seconds(5)) return {};
+  return changes < 2 ? miss(texts::calm_goes_on) : lost(texts::calm_goes_on);
 }
 
 }  // namespace
 
-const Story& read_replica_load_story() {
-  namespace texts = read_replica_load_texts;
-  using namespace moves;
-  // Every request is simulated, so each step measures for only a few seconds.
-  constexpr auto is_measured = [](const ReadReplicaLoad& model) {
-    return model.test().measured() >= distributed::simulation::seconds(3);
-  };
-  constexpr auto has_headroom = [](const ReadReplicaLoad& model) {
-    return handles_the_load(model);
-  };
-  static const Story story{
-      .steps =
-          {{.id = "spread",
-            .title = texts::spread_title,
-            .setup = texts::spread_setup,
-            .cue = capacity_hidden_cue,
-            .action = texts::spread_action,
-            .moves = {press("measure").say(texts::spread_running), wait_until(is_measured)},
-            .result = texts::spread_result,
-            .moment = texts::moment_spread},
-           {.id = "overload",
-            .title = texts::overload_title,
-            .setup = texts::overload_setup,
-            .cue = capacity_hidden_cue,
-            .question = texts::overload_question,
-            .answers = {texts::guess_yes, texts::guess_no},
-            .correct = 1,
-            .moves = {set("rate", "11000").say(texts::overload_running),
-                      wait_until(is_measured).cue("capacity")},
-            .result = texts::overload_result,
-            .moment = texts::moment_bottleneck},
-           {.id = "leader-reads",
-            .title = texts::share_title,
-            .setup = texts::share_setup,
-            .question = texts::share_question,
-            .answers = {texts::guess_yes, texts::guess_no},
-            .correct = 0,
-            .moves = {set("reads-go-to", "all").say(texts::share_running), wait_until(is_measured)},
-            .result = texts::share_result,
-            .moment = texts::moment_shared},
-           {.id = "scale-out",
-            .title = texts::grow_title,
-            .setup = texts::grow_setup,
-            .question = texts::grow_question,
-            .answers = {texts::guess_20, texts::guess_40, texts::guess_75},
-            .correct = 1,
-            .moves = {set("replicas", "6").say(texts::grow_running), set("rate", "16000"),
-                      wait_until(is_measured)},
-            .result = texts::grow_result,
-            .moment = texts::moment_grown},
-           {.id = "writes",
-            .title = texts::import_title,
-            .setup = texts::import_setup,
-            .question = texts::import_question,
-            .answers = {texts::guess_4000, texts::guess_10000, texts::guess_16000},
-            .correct = 0,
-            .moves = {set("read-share", "0").say(texts::import_running), wait_until(is_measured)},
-            .result = texts::import_result,
-            .moment = texts::moment_writes},
-           {.id = "your-turn",
-            .title = texts::turn_title,
-            .setup = texts::turn_setup,
-            .prepare = {set("rate", "10000"), set("read-share", "80"),
-                        set("reads-go-to", "replicas"), set("replicas", "2"), wait_about(2s)},
-            .checks = {{texts::turn_headroom, has_headroom},
-                       {texts::turn_budget,
-                        [](const ReadReplicaLoad&
-                               model) { return handles_the_load(model) && model.nodes() <= 5; }}},
-            .solution = {set("replicas", "4"), set("reads-go-to", "all"), wait_until(has_headroom)},
-            .result = texts::turn_result,
-            .moment = texts::moment_solved}},
+const tasks::Story& read_replica_load_story() {
+  using tasks::goal;
+  static const tasks::Story story{
+      .steps = {{.texts = texts::tasks::limit(),
+                 .controls = "more-traffic",
+                 .cue = "capacity-hidden",
+                 .goal = goal<limit_goal>,
+                 .solution = "more-traffic +1500 more-traffic +1500 more-traffic +5000"},
+                {.texts = texts::tasks::grow(),
+                 .settings = "rate=15000",
+                 .start = "measure +2000",
+                 .controls = "add-replica",
+                 .correct = 2,
+                 .goal = goal<grow_goal>,
+                 .solution = "add-replica +1000 add-replica +1000 add-replica +9000"},
+                {.texts = texts::tasks::bulk(),
+                 .settings = "rate=8000&read-share=0&replicas=0",
+                 .start = "measure +2000",
+                 .controls = "add-replica",
+                 .cue = "capacity-hidden",
+                 .correct = 1,
+                 .goal = goal<bulk_goal>,
+                 .solution = "add-replica +1000 add-replica +1000 add-replica +2200"},
+                {.texts = texts::tasks::spike(),
+                 .settings = "retries=true",
+                 .start = "measure +2000",
+                 .controls = "burst",
+                 .correct = 2,
+                 .goal = goal<spike_goal>,
+                 .solution = "burst +5000"}},
+      .puzzles = {{.texts = texts::tasks::fewest(),
+                   .settings = "rate=10000&read-share=80&replicas=2",
+                   .controls = "replicas,reads-go-to",
+                   .cue = "capacity-hidden,no-hand",
+                   .goal = goal<fewest_goal>,
+                   .solution = "replicas=4 +600 reads-go-to=all",
+                   .attack = [](Cluster) { return std::string{"measure +3000"}; },
+                   .depth = 2,
+                   .pace = 0ms},
+                  {.texts = texts::tasks::calm(),
+                   .settings = "retries=true",
+                   .start = "burst +3000",
+                   .controls = "admit-*,add-replica",
+                   .cue = "no-hand",
+                   .goal = goal<calm_goal>,
+                   .solution = "admit-2000 +5000 admit-8000 +2200",
+                   .budget = {"admit-*,add-replica", 2},
+                   .depth = 2,
+                   .pace = 6s}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .unrelated_controls = "guess,compare-routings"};

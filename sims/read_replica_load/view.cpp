@@ -5,7 +5,6 @@
 #include <optional>
 
 #include "queueing/read_replicas_law.hpp"
-#include "read_replica_load/story.hpp"
 #include "read_replica_load/texts.hpp"
 #include "read_replica_load/view_capacity.hpp"
 #include "stage/diagrams/kit/kit.hpp"
@@ -47,7 +46,7 @@ std::vector<kit::Stat> load_stats(const Canvas& canvas, const ReadReplicaLoad& m
                           : unknown}};
   // Queued requests count toward neither throughput nor errors, so a phone needs them more than it
   // needs the latency.
-  if (kit::Sizes{canvas.region()}.is_phone()) stats.pop_back();
+  if (kit::Sizes{canvas.region()}.is_phone() || canvas.has_cue("task")) stats.pop_back();
   std::size_t queued = 0;
   for (std::uint32_t node = 0; node <= model.options().replicas; ++node)
     queued += model.queue(node).requests;
@@ -167,6 +166,7 @@ void draw_node_gauge(const Canvas& canvas, const Box& box, const ReadReplicaLoad
     const float height = std::min(gauge.height * tweened, bottom - gauge.y);
     bottom -= height;
     const Box layer{gauge.x, bottom, gauge.width, height};
+    const kit::Dim noun = kit::as_noun(canvas, key[0] == 'w' ? "write" : "read");
     if (height >= 0.5f) canvas.fill(layer, hue.fill);
     draw_label(layer, label, share, hue.ink);
   };
@@ -179,6 +179,58 @@ void draw_node_gauge(const Canvas& canvas, const Box& box, const ReadReplicaLoad
     canvas.muted_text({x, (gauge.y + bottom) / 2}, texts::idle, Align::center, gauge.width);
   }
   if (canvas.is_hovered(box)) draw_node_tooltip(canvas, model, node);
+}
+
+// Above a node, its queue fills from the left, and turns red once it is nearly full.
+void draw_queue(const Canvas& canvas, const Box& node_box, const ReadReplicaLoad& model,
+                std::uint32_t node) {
+  constexpr std::uint32_t cells = 8, per_cell = ReadReplicaLoad::queue_limit / cells;
+  const std::uint32_t filled =
+      std::min(cells, (model.queue(node).requests + per_cell / 2) / per_cell);
+  if (filled == 0) return;
+  const Theme& theme = canvas.theme();
+  const float pitch = node_box.width / cells, height = kit::Sizes{canvas.region()}.pick(14, 8, 9);
+  for (std::uint32_t cell = 0; cell < cells; ++cell) {
+    canvas.rounded({node_box.x + pitch * static_cast<float>(cell), node_box.y - height - 3,
+                    pitch - 1.5f, height},
+                   cell >= filled        ? theme.track
+                   : filled >= cells - 1 ? theme.red.fill
+                                         : theme.blue.fill,
+                   2);
+  }
+}
+
+// A task's buttons, in a row. Returns false if it has none.
+bool draw_moves(Canvas& canvas, const Box& row, const ReadReplicaLoad& model) {
+  const Theme& theme = canvas.theme();
+  const Box single = row.middle(180);
+  if (canvas.offers("more-traffic"))
+    return kit::draw_button(canvas, model, single, {{"more-traffic", {}}},
+                            texts::more_traffic_short, theme.accent);
+  if (canvas.offers("burst"))
+    return kit::draw_button(canvas, model, single, {{"burst", {}}}, texts::at_once, theme.red);
+  if (!canvas.offers("admit-2000")) return false;
+  Box cell = row.middle(460);
+  cell.width /= 5;
+  canvas.text(cell.center(), texts::admit_short,
+              {TextSize::small_strong, theme.text, Align::center, cell.width});
+  for (const int rate : ReadReplicaLoad::admitted_rates) {
+    cell.x += cell.width;
+    const Box box{cell.x + 2, cell.y, cell.width - 4, cell.height};
+    if (!kit::draw_button(canvas, model, box, {{phrase({"admit-", rate}), {}}}, rate_text(rate),
+                          theme.accent))
+      kit::draw_pill_in(canvas, box, {.text = rate_text(rate)});
+  }
+  return true;
+}
+
+// An empty slot at the end of the row, which adds a replica.
+void draw_next_replica(Canvas& canvas, const Box& box, const ReadReplicaLoad& model,
+                       const Command& add) {
+  const bool is_hovered = kit::tap_target(canvas, model, box, {add, texts::add_replica});
+  const ImU32 color = kit::draw_box(canvas, box, canvas.theme().accent,
+                                    is_hovered ? kit::Look::tinted : kit::Look::dashed, 8);
+  canvas.text(box.center(), "+", {TextSize::display, color, Align::center});
 }
 
 struct Diagnosis {
@@ -223,18 +275,25 @@ void ReadReplicaLoadView::draw(Canvas& canvas, const Box& area, const ReadReplic
   // A very short scene needs the strip's space for the gauges.
   const Box stage =
       area.height < 250 ? area : kit::draw_facts_strip(canvas, area, load_stats(canvas, model));
-  const float bar_height = sizes.pick(52, 37, 19);
+  const bool is_task = canvas.has_cue("task");
+  const float bar_height = is_task ? sizes.pick(26, 19, 19) : sizes.pick(52, 37, 19);
   const Box bar{stage.x + margin, stage.bottom() - bar_height - sizes.pick(12, 5, 5),
                 stage.width - 2 * margin, bar_height};
   draw_capacity_bar(canvas, bar, model);
 
+  const Command add = canvas.offers("add-replica")
+                          ? Command{"add-replica", {}}
+                          : Command{"replicas", Value{options.replicas + 1.0}};
+  const bool has_slot = !canvas.has_cue("won") && is_task &&
+                        options.replicas < model.max_replicas && kit::can_touch(canvas, model, add);
   const float top = stage.y + sizes.pick(14, 5, 6), card_height = sizes.pick(50, 26, 28),
               row_top = top + card_height + sizes.pick(46, 18, 26),
-              note_y = bar.y - sizes.pick(14, 12, 14), log_y = note_y - sizes.pick(15, 13, 17),
-              count = static_cast<float>(model.nodes()),
+              note_y = bar.y - sizes.pick(is_task ? 22 : 14, is_task ? 14 : 12, 14),
+              log_y = note_y - sizes.pick(is_task ? 24 : 15, is_task ? 16 : 13, 17),
+              count = static_cast<float>(model.nodes() + has_slot),
               pitch = std::min((bar.width + 4) / count, 170.f);
   const NodeRow row{stage.center().x - pitch * count / 2, pitch, row_top,
-                    std::min(pitch - sizes.pick(18, 12, model.nodes() > 5 ? 2 : 8), 124.f),
+                    std::min(pitch - sizes.pick(18, 12, count > 5 ? 2 : 8), 124.f),
                     log_y - sizes.pick(16, 9, 9) - row_top};
 
   const float card_width = std::min(sizes.pick(140, 140, 130), bar.width / 2 - 6),
@@ -285,10 +344,18 @@ void ReadReplicaLoadView::draw(Canvas& canvas, const Box& area, const ReadReplic
   draw_traffic(writers, texts::writers, writes, model.rejects(true), theme.orange);
   draw_traffic(readers, texts::readers, reads, model.rejects(false), theme.blue);
   draw_replication(canvas, row, log_y, model);
-  for (std::uint32_t node = 0; node <= options.replicas; ++node)
+  for (std::uint32_t node = 0; node <= options.replicas; ++node) {
+    draw_queue(canvas, row.at(node), model, node);
     draw_node_gauge(canvas, row.at(node), model, node);
+  }
+  if (has_slot) draw_next_replica(canvas, row.at(options.replicas + 1), model, add);
+  const float button_height = sizes.pick(34, 24, 26);
+  if (is_task && !canvas.has_cue("won") &&
+      draw_moves(canvas, {bar.x, note_y - button_height / 2, bar.width, button_height}, model))
+    return;
 
-  const auto diagnosis = diagnose(model);
+  const bool is_guess = canvas.has_cue("capacity-hidden") && !canvas.has_cue("won");
+  const auto diagnosis = is_guess ? std::nullopt : diagnose(model);
   // A callout sits to the right of its subject, if there is room there.
   const auto subject = diagnosis ? diagnosis->subject : Diagnosis::reads;
   const Box target = subject == Diagnosis::replicas ? row.at(options.replicas)
@@ -296,7 +363,8 @@ void ReadReplicaLoadView::draw(Canvas& canvas, const Box& area, const ReadReplic
                                                     : readers;
   const float callout_room =
       (subject == Diagnosis::writes ? readers.x : stage.right()) - target.right() - 20;
-  const bool has_callout = diagnosis && !diagnosis->title.empty() && sizes.is_laptop() &&
+  const bool has_callout = !is_task && diagnosis && !diagnosis->title.empty() &&
+                           sizes.is_laptop() &&
                            callout_room >= (subject == Diagnosis::replicas ? 120 : 250);
   if (diagnosis && !has_callout) {
     kit::draw_pill(canvas, {middle, note_y},

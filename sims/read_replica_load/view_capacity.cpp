@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "queueing/read_replicas_law.hpp"
-#include "read_replica_load/story.hpp"
 #include "read_replica_load/texts.hpp"
 #include "stage/diagrams/kit/kit.hpp"
 
@@ -21,20 +20,17 @@ void draw_capacity_bar(const Canvas& canvas, const Box& box, const ReadReplicaLo
                repeated = replicas * peak * (1 - options.read_share);
 
   const float heading = sizes.pick(26, 19, 19), y = box.y + heading / 2 - 2;
-  if (canvas.cue() == capacity_hidden_cue) {
+  if (canvas.has_cue("capacity-hidden") && !canvas.has_cue("won")) {
     canvas.text({box.x, y}, texts::peak_unknown, {sizes.label_strong(), theme.text_soft});
-    if (!sizes.is_phone())
-      canvas.fill({box.x, box.y + heading, box.width, box.height - heading}, theme.track, 4);
     return;
   }
   const Text capacity = model.has_slow_replica() ? texts::peak_if_healthy : texts::peak;
   const std::string rate = fill(capacity, {{"rate", number_text(peak, 0)}}),
                     worth =
-                        fill(texts::can_do, {{"count", model.nodes()},
-                                             {"times", number_text(model.speedup(replicas), 1)}});
+                        fill(texts::can_do, {{"times", number_text(model.speedup(replicas), 1)}});
   canvas.text({box.x, y}, rate, {sizes.label_strong(), theme.text, Align::left, box.width});
   float left = box.x + canvas.text_width(rate, sizes.label_strong()) + 8;
-  if (replicas > 0 && options.read_share > 0 && options.read_share < 1) {
+  if (!canvas.has_cue("task") && replicas > 0 && options.read_share > 0 && options.read_share < 1) {
     const double writes = peak * (1 - options.read_share);
     const std::string sum =
         fill(texts::peak_sum, {{"writes", number_text(writes, 0)},
@@ -47,7 +43,7 @@ void draw_capacity_bar(const Canvas& canvas, const Box& box, const ReadReplicaLo
   }
   if (replicas > 0 && left + canvas.text_width(worth, sizes.label()) < box.right())
     canvas.text({box.right(), y}, worth, {sizes.label(), theme.text, Align::right});
-  if (sizes.is_phone()) return;  // the gauges need the room
+  if (box.height <= heading) return;
 
   struct Part {
     const char* key;

@@ -1,6 +1,7 @@
 #include "replica_repair/model.hpp"
 
 #include <algorithm>
+#include <bit>
 
 #include "replica_repair/texts.hpp"
 #include "stage/model/words.hpp"
@@ -55,6 +56,7 @@ std::optional<NodeId> ReplicaRepair::first_replica_down() const {
 void ReplicaRepair::clear_highlights() {
   repairs_.clear();
   tree_diff_.reset();
+  checked_ = 0;
 }
 
 void ReplicaRepair::write(bool is_delete) {
@@ -84,6 +86,23 @@ void ReplicaRepair::compare() {
       for (NodeId b = a + 1; b < replica_count; ++b) protocol_.compare(a, b);
     }
   });
+}
+
+bool ReplicaRepair::has_compared(std::uint32_t index) const {
+  if (checked_ != 0) return (checked_ >> index & 1) != 0;
+  return tree_diff_ && tree_diff_->has_compared(protocol_, index);
+}
+
+bool ReplicaRepair::is_known_to_differ(std::uint32_t index) const {
+  if (has_compared(index)) return tree_diff_->differs(index);
+  return index > 1 && has_compared(index ^ 1) && !tree_diff_->differs(index ^ 1) &&
+         tree_diff_->differs(index);
+}
+
+bool ReplicaRepair::can_check(std::uint32_t index) const {
+  if (moving() || replicas_up() < 2) return false;
+  if (checked_ == 0) return index <= 3;
+  return !has_compared(index) && (index <= 3 || is_known_to_differ(index / 2));
 }
 
 // The timeline's clock counts only message time, so an event marks the jump.
@@ -116,11 +135,26 @@ void ReplicaRepair::declare() {
               [this] { skip(11 * 24, "days-skipped", texts::days_skipped); })
       .when(resting, texts::messages_travel);
   declare_nodes();
+  for (std::uint32_t index = 1; index <= tree_size; ++index) {
+    const std::uint32_t width = rows / std::bit_floor(index), first = index * width - rows + 1;
+    const auto check = [this, index] {
+      if (checked_ == 0) {
+        clear_highlights();
+        tree_diff_ = TreeDiff::of(protocol_);
+      }
+      checked_ |= 1u << index;
+    };
+    const std::string label =
+        width == 1 ? fill(texts::check_photo, {{"row", first}})
+                   : fill(texts::check_photos, {{"first", first}, {"last", first + width - 1}});
+    controls_.button(check_id(index), label, MarkKind::read, check)
+        .when([this, index] { return can_check(index); }, texts::cannot_check)
+        .place = ControlPlace::picture;
+  }
   Control& photo = controls_.slider("photo", texts::selected_photo, selected_, {0, rows, 1});
   photo.place = ControlPlace::picture;
   photo.value_text = [this] {
-    return selected_ > 0 ? fill(texts::photo, {{"row", selected_}})
-                         : std::string{texts::guess_none};
+    return selected_ > 0 ? fill(texts::photo, {{"row", selected_}}) : std::string{texts::no_photo};
   };
   controls_.explore(texts::section_mechanisms);
   const auto changed = [this] {

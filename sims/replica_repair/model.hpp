@@ -9,6 +9,7 @@
 
 #include "repair/replicated_rows.hpp"
 #include "replica_repair/tree_diff.hpp"
+#include "stage/model/task.hpp"
 #include "stage/protocol/protocol_model.hpp"
 
 namespace microsims {
@@ -67,6 +68,15 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   /// The Merkle trees at the start of the latest anti-entropy run, until the next command.
   const std::optional<TreeDiff>& tree_diff() const { return tree_diff_; }
 
+  // The learner can also compare the trees by hand. The root is 1, and the children of i are 2i and 2i + 1.
+
+  static constexpr std::uint32_t tree_size = 2 * rows - 1;
+  static std::string check_id(std::uint32_t index) { return phrase({"check-", index}); }
+  /// Whether the learner or anti-entropy has compared this hash.
+  bool has_compared(std::uint32_t index) const;
+  /// Whether the comparisons so far show that it differs, if only because its sibling matches.
+  bool is_known_to_differ(std::uint32_t index) const;
+
   void state(Json& json) const override;
   std::vector<Fact> facts() const override;
   std::string describe() const override;
@@ -100,15 +110,15 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   std::size_t replicas_up() const;
   std::optional<NodeId> first_replica_down() const;
   bool has_newer_copy(NodeId node, RowId row) const;
-  bool lacks_tombstone(NodeId node) const;
-  Hint suggest_edit(const char* id, std::string news, Text words) const;
-  Hint hint_while_up() const;
-  Hint hint_while_down(NodeId node) const;
+  bool can_check(std::uint32_t index) const;
+  std::string status_while_up() const;
+  std::string status_while_down(NodeId node) const;
 
   RowId row_;
   RowId selected_ = 0;  // the number of the photo that the user selected, or 0 for none
   bool hints_ = true, read_repair_ = true;
-  bool written_ = false, handed_off_ = false;
+  bool written_ = false;
+  std::uint32_t checked_ = 0;  // a bit for each hash that the learner has compared
   Mechanism mechanism_ = Mechanism::none;
   std::optional<NodeId> reviver_;  // the replica that last brought a deleted row back
   std::uint32_t revived_ = 0;
@@ -119,5 +129,7 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   std::array<std::array<std::uint64_t, rows>, replica_count> versions_{};
   std::vector<Arrival> arrived_;  // not yet recorded as events
 };
+
+const tasks::Story& replica_repair_story();
 
 }  // namespace microsims

@@ -1,4 +1,3 @@
-#include "replica_repair/story.hpp"
 #include "replica_repair/texts.hpp"
 #include "replica_repair/view.hpp"
 #include "replica_repair/view_experiments.hpp"
@@ -34,7 +33,7 @@ const Sim replica_repair = sim_of<ReplicaRepair, ReplicaRepairView>(
      .first = "write,delete,read,compare,days-later,reset",
      .first_screen_override = "write,delete,read,compare,days-later",
      .questions = questions,
-     .story = replica_repair_story,
+     .tasks = replica_repair_story,
      .moments = moments});
 
 }  // namespace microsims

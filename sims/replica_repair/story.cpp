@@ -1,82 +1,115 @@
-#include "replica_repair/story.hpp"
+// The story: the learner makes a replica miss writes, and then repairs it in three ways.
 
 #include "replica_repair/model.hpp"
 #include "replica_repair/texts.hpp"
 
 namespace microsims {
+namespace {
 
-const Story& replica_repair_story() {
-  namespace texts = replica_repair_texts;
-  using namespace moves;
-  const Move crash = set("node-2-down", "true"), restart = set("node-2-down", "false"),
-             rest = wait_for_rest();
-  static const Story story{
+namespace texts = replica_repair_texts;
+using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
+using Album = const ReplicaRepair&;
+
+constexpr NodeId node_2 = 1;
+
+// How many stale photos the comparisons by hand have located.
+std::uint32_t located(Album album) {
+  std::uint32_t found = 0;
+  for (std::uint32_t leaf = album.rows; leaf <= album.tree_size; ++leaf)
+    found += album.is_known_to_differ(leaf);
+  return found;
+}
+
+Status handoff_goal(const Attempt& attempt, Album album) {
+  if (attempt.count("handed-back") > 0) return won(texts::handoff_result);
+  if (album.moving()) return {};
+  if (!album.replicas().hints().empty()) return note(texts::handoff_kept);
+  if (!album.replicas().up(node_2)) return note(texts::handoff_down);
+  return attempt.count("written") > 0 ? miss(texts::handoff_all_up) : Status{};
+}
+
+Status reading_goal(const Attempt& attempt, Album album) {
+  if (attempt.count("repaired") > 0) return won(texts::reading_result);
+  return attempt.count("read") > 0 && !album.moving() ? miss(texts::reading_fresh) : Status{};
+}
+
+Status descend_goal(const Attempt& attempt, Album album) {
+  const int compared = attempt.count("check-*");
+  if (located(album) == 2) return won(texts::descend_result, {{"count", compared}});
+  if (located(album) == 1) return note(texts::descend_one);
+  return compared > 0 ? note(texts::descend_differs) : Status{};
+}
+
+Status tombstone_goal(const Attempt& attempt, Album album) {
+  if (album.is_in_sync()) return won(texts::tombstone_result);
+  const bool is_skipped = attempt.count("compare") > 0 && !album.replicas().up(node_2);
+  return is_skipped && !album.moving() ? miss(texts::tombstone_down) : Status{};
+}
+
+Status fewest_goal(const Attempt& attempt, Album album) {
+  if (located(album) > 0) return won(texts::fewest_result);
+  return attempt.count("check-*") >= 4 ? lost(texts::fewest_spent) : Status{};
+}
+
+Status undelete_goal(const Attempt& attempt, Album album) {
+  if (album.revived() > 0)
+    return album.is_in_sync() ? won(texts::undelete_result) : note(texts::undelete_on_one);
+  if (attempt.count("delete") == 0 || album.moving() || album.missed_delete()) return {};
+  return lost(attempt.count("handed-back") > 0 ? texts::undelete_hinted
+                                               : texts::undelete_everywhere);
+}
+
+}  // namespace
+
+const tasks::Story& replica_repair_story() {
+  using tasks::goal;
+  static const tasks::Story story{
       .steps =
-          {{.id = "handoff",
-            .title = texts::handoff_title,
-            .setup = texts::handoff_setup,
-            .cue = tree_hidden_cue,
-            .action = texts::handoff_action,
-            .moves = {crash.say(texts::handoff_writing), press("write"), rest,
-                      restart.say(texts::handoff_returning), rest},
-            .result = texts::handoff_result,
-            .moment = texts::moment_handoff},
-           {.id = "read-repair",
-            .title = texts::read_title,
-            .setup = texts::read_setup,
-            .cue = tree_hidden_cue,
-            .prepare = {crash, press("later"), press("write"), rest, press("write"), rest,
-                        press("write"), rest, restart},
-            .question = texts::read_question,
-            .answers = {texts::guess_none, texts::guess_two, texts::guess_three},
+          {{.texts = texts::tasks::handoff(),
+            .controls = "node-2-down,write",
+            .goal = goal<handoff_goal>,
+            .solution = "node-2-down=true +900 write ... +1500 node-2-down=false ..."},
+           {.texts = texts::tasks::reading(),
+            .start =
+                "node-2-down=true later photo=3 write ... photo=9 write ... photo=14 write ... "
+                "node-2-down=false photo=6",
+            .controls = "photo,read",
+            .correct = 2,
+            .goal = goal<reading_goal>,
+            .solution = "photo=9 +900 read ..."},
+           {.texts = texts::tasks::descend(),
+            .start =
+                "node-2-down=true later photo=3 write ... photo=14 write ... node-2-down=false",
+            .controls = "check-*",
+            .cue = "search",
             .correct = 1,
-            .moves = {press("read").say(texts::read_reading), rest},
-            .result = texts::read_result,
-            .moment = texts::moment_read_repair},
-           {.id = "anti-entropy",
-            .title = texts::tree_title,
-            .setup = texts::tree_setup,
-            .question = texts::tree_question,
-            .answers = {texts::guess_two_hashes, texts::guess_half, texts::guess_all_hashes},
+            .goal = goal<descend_goal>,
+            .solution =
+                "check-1 +600 check-2 +600 check-4 +600 check-9 +600 check-18 +600 check-3 +600 "
+                "check-7 +600 check-14 +600 check-29"},
+           {.texts = texts::tasks::tombstone(),
+            .start = "node-2-down=true later photo=6 delete ...",
+            .controls = "node-2-down,compare",
+            .cue = "tree",
             .correct = 1,
-            .moves = {press("compare").say(texts::tree_comparing), rest},
-            .result = texts::tree_result,
-            .moment = texts::moment_anti_entropy},
-           {.id = "tombstone",
-            .title = texts::delete_title,
-            .setup = texts::delete_setup,
-            .prepare = {crash, press("later"), press("delete"), rest, restart},
-            .question = texts::delete_question,
-            .answers = {texts::guess_deletes, texts::guess_restores},
-            .correct = 0,
-            .moves = {press("compare").say(texts::delete_comparing), rest},
-            .result = texts::delete_result,
-            .moment = texts::moment_tombstone},
-           {.id = "purge",
-            .title = texts::purge_title,
-            .setup = texts::purge_setup,
-            // Delete acts on the current photo, so an edit first moves on to one that still exists.
-            .prepare = {press("write"), rest, crash, press("later"), press("delete"), rest,
-                        press("days-later")},
-            .question = texts::purge_question,
-            .answers = {texts::guess_deletes, texts::guess_restores},
-            .correct = 1,
-            .moves = {restart.say(texts::purge_comparing), press("compare"), rest},
-            .result = texts::purge_result,
-            .moment = texts::moment_back},
-           {.id = "your-turn",
-            .title = texts::turn_title,
-            .setup = texts::turn_setup,
-            .moves = {crash, press("later"), press("delete"), rest},
-            .checks = {{texts::turn_synced,
-                        [](const ReplicaRepair& model) { return model.is_in_sync(); }},
-                       {texts::turn_gone,
-                        [](const ReplicaRepair& model) { return !model.missed_delete(); }},
-                       {texts::turn_purged,
-                        [](const ReplicaRepair& model) { return !model.has_tombstones(); }}},
-            .solution = {restart, press("compare"), rest, press("days-later")},
-            .result = texts::turn_result,
-            .moment = texts::moment_solved}},
+            .goal = goal<tombstone_goal>,
+            .solution = "node-2-down=false +900 compare ..."}},
+      .puzzles = {{.texts = texts::tasks::fewest(),
+                   .start = "node-2-down=true later photo=11 write ... node-2-down=false",
+                   .controls = "check-*",
+                   .cue = "search,no-hand",
+                   .goal = goal<fewest_goal>,
+                   .solution = "check-2 +900 check-6 +900 check-12 +900 check-26",
+                   .budget = {"check-*", 4},
+                   .depth = 4},
+                  {.texts = texts::tasks::undelete(),
+                   .settings = "photo=6",
+                   .controls = "node-2-down,delete,days-later,compare",
+                   .cue = "no-hand",
+                   .goal = goal<undelete_goal>,
+                   .solution = "node-2-down=true +900 delete ... +900 days-later +1500 "
+                               "node-2-down=false +1500 compare ...",
+                   .depth = 6}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer}};
   return story;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <vector>
 
-#include "replica_repair/story.hpp"
 #include "replica_repair/texts.hpp"
 #include "replica_repair/view_photo.hpp"
 #include "replica_repair/view_tree.hpp"
@@ -114,7 +113,8 @@ class RepairScene {
   RepairScene(Canvas& canvas, const Box& area, const ReplicaRepair& model)
       : canvas_(canvas),
         model_(model),
-        spread_(canvas.tween("spread", canvas.cue() == tree_hidden_cue ? 1 : 0, 0.4f)),
+        spread_(canvas.tween("spread", canvas.has_cue("task") && !canvas.has_cue("tree") ? 1 : 0,
+                             0.4f)),
         layout_(area, spread_) {}
 
   void draw() const {
@@ -258,6 +258,7 @@ class RepairScene {
         canvas_.rounded(box.inset_by(-sizes_.pick(3.5f, 2.5f, 2)),
                         wrong ? theme_.red.fill : theme_.green.fill, 4);
       {
+        const kit::Dim noun = kit::as_noun(canvas_, wrong ? "bad" : marked ? "good" : "");
         const kit::Dim dim{canvas_, marked                            ? 0.f
                                     : !replicas_.up(node)             ? 0.75f
                                     : has_focus_ && !is_in_focus(row) ? 0.3f
@@ -265,11 +266,22 @@ class RepairScene {
         draw_row_copy(canvas_, box, row, replicas_.copy(node, row));
       }
       const Box slot = RepairLayout::column(layout_.row(node), row);
+      if (wrong && canvas_.has_cue("task") && row != model_.current_row() &&
+          node == first_wrong(row))
+        kit::tap_target(
+            canvas_, model_, slot,
+            {{"photo", Value{row + 1.0}}, fill(texts::select_photo, {{"row", row + 1}})});
       if (canvas_.clicked("photo", slot)) canvas_.set("photo", Value{row + 1.0});
-      if (canvas_.is_hovered(slot) && !canvas_.still_over_clicked())
+      if (!canvas_.has_cue("task") && canvas_.is_hovered(slot) && !canvas_.still_over_clicked())
         canvas_.tooltip(fill(tip_for(node, row),
                              {{"row", row + 1}, {"node", node_name(static_cast<int>(node))}}));
     }
+  }
+
+  NodeId first_wrong(RowId row) const {
+    NodeId node = 0;
+    while (node < replica_count && !is_wrong(node, row)) ++node;
+    return node;
   }
 
   // Whether some copy of the photo is wrong or has just been repaired.
@@ -374,7 +386,8 @@ class RepairScene {
 }  // namespace
 
 void ReplicaRepairView::draw(Canvas& canvas, const Box& area, const ReplicaRepair& model) {
-  RepairScene{canvas, area, model}.draw();
+  canvas.has_cue("search") ? draw_tree_search(canvas, area, model)
+                           : RepairScene{canvas, area, model}.draw();
 }
 
 }  // namespace microsims

@@ -3,6 +3,7 @@
 #include <bit>
 
 #include "replica_repair/texts.hpp"
+#include "replica_repair/view_photo.hpp"
 #include "stage/diagrams/kit/kit.hpp"
 #include "stage/model/words.hpp"
 
@@ -12,8 +13,7 @@ namespace texts = replica_repair_texts;
 
 namespace {
 
-// Tree nodes are numbered from the root, 1. The children of i are 2i and 2i + 1.
-constexpr std::uint32_t tree_size = 2 * ReplicaRepair::rows - 1;
+constexpr std::uint32_t tree_size = ReplicaRepair::tree_size;
 
 int depth_of(std::uint32_t index) {
   return 31 - std::countl_zero(index);
@@ -58,9 +58,7 @@ void draw_merkle_tree(const Canvas& canvas, const Box& box, const Box& heading,
   const kit::Sizes sizes{canvas.region()};
   // The hashes from before the repair stay on screen, because they explain the path of the search.
   const auto& diff = model.tree_diff();
-  const auto is_compared = [&](std::uint32_t index) {
-    return diff && diff->has_compared(model.replicas(), index);
-  };
+  const auto is_compared = [&](std::uint32_t index) { return model.has_compared(index); };
   const auto hue_at = [&](std::uint32_t index) -> const Hue& {
     return diff && diff->differs(index) ? theme.red : theme.green;
   };
@@ -85,7 +83,9 @@ void draw_merkle_tree(const Canvas& canvas, const Box& box, const Box& heading,
                       sizes.pick(24, 20, 17));
       kit::draw_pill_in(canvas, pill, {.text = label, .hue = hue_at(index)});
     } else {
-      draw_verdict(canvas, at, std::min(sizes.pick(10, 8, 6.5f), box.height / 7),
+      draw_verdict(canvas, at,
+                   std::min({canvas.has_cue("search") ? 13.f : sizes.pick(10, 8, 6.5f),
+                             box.height / 7, box.width / 34}),
                    diff->differs(index));
     }
   }
@@ -108,6 +108,45 @@ void draw_merkle_tree(const Canvas& canvas, const Box& box, const Box& heading,
               fill(right_room > 190 ? texts::tree_count : texts::tree_count_short,
                    {{"count", compared}, {"all", tree_size}}),
               {sizes.label(), theme.text, Align::right, right_room});
+}
+
+void draw_tree_search(Canvas& canvas, const Box& area, const ReplicaRepair& model) {
+  const Theme& theme = canvas.theme();
+  const kit::Sizes sizes{area};
+  const Box all = area.middle(960, sizes.margin());
+  const float pitch = all.width / ReplicaRepair::rows, side = pitch - sizes.pick(8, 5, 3);
+  const float photo_height = std::min(1.2f * side, area.height / 6);
+  const float photos_y = area.bottom() - sizes.margin() - 18 - photo_height;
+  const float top = area.y + sizes.pick(36, 22, 22);
+  const Box tree{all.x, top, all.width, photos_y - top - sizes.pick(24, 18, 16)};
+  draw_merkle_tree(canvas, tree, all, model);
+  for (std::uint32_t index = tree_size; index >= 1; --index) {
+    const Command check{model.check_id(index), {}};
+    if (model.has_compared(index) || canvas.has_cue("won") || !kit::can_touch(canvas, model, check))
+      continue;
+    // Siblings may be closer than a finger is wide, so their targets extend away from each other.
+    const ImVec2 at = tree_position(tree, index);
+    const float shift =
+        index == 1 ? 0 : std::max(0.f, 20 - std::abs(at.x - tree_position(tree, index / 2).x));
+    const bool is_hovered = kit::tap_target(
+        canvas, model, Box::around({at.x + (index % 2 == 0 ? -shift : shift), at.y}, 0, 0),
+        {check, model.controls().find(check.id)->label});
+    canvas.disc(at, std::min(14.f, pitch / 2 - 1) + (is_hovered ? 2.f : 0.f), theme.accent.fill);
+    canvas.text(at, "?", {sizes.label_strong(), theme.accent.ink, Align::center});
+  }
+  for (std::uint32_t row = 0; row < ReplicaRepair::rows; ++row) {
+    const Box photo{all.x + pitch * (static_cast<float>(row) + 0.5f) - side / 2, photos_y, side,
+                    photo_height};
+    // Every photo is drawn in its first version, which gives nothing away.
+    const bool is_found = model.is_known_to_differ(ReplicaRepair::rows + row);
+    if (is_found) canvas.rounded(photo.inset_by(-3), theme.red.fill, 4);
+    draw_row_copy(canvas, photo, row, {.version = 1});
+    if (is_found || pitch >= 24) {
+      canvas.text({photo.center().x, photo.bottom() + 12}, phrase({row + 1}),
+                  {is_found ? TextSize::small_strong : TextSize::small,
+                   is_found ? theme.red.text : theme.text_soft, Align::center});
+    }
+  }
 }
 
 }  // namespace microsims

@@ -10,4 +10,7 @@ namespace microsims {
 void draw_merkle_tree(const Canvas& canvas, const Box& box, const Box& heading,
                       const ReplicaRepair& model);
 
+/// A scene with only the tree and its photos, in which the learner compares the hashes.
+void draw_tree_search(Canvas& canvas, const Box& area, const ReplicaRepair& model);
+
 }  // namespace microsims

@@ -77,7 +77,6 @@ void ReplicaRepair::record_new_events(Milliseconds at) {
   using Kind = RowMessage::Kind;
   for (const auto& [node, kind] : std::exchange(arrived_, {})) {
     const ArrivalEvent& event = arrival_events[static_cast<std::size_t>(kind)];
-    handed_off_ |= kind == Kind::hand_back;
     if (kind == Kind::hand_back) note_repairs(node, Mechanism::handoff);
     if (kind == Kind::repair) note_repairs(node, Mechanism::read_repair);
     if (kind == Kind::rows) note_repairs(node, Mechanism::anti_entropy);

@@ -46,18 +46,16 @@ void ReplicationLag::declare() {
     control.when([this] { return !full(); }, texts::run_is_full);
   };
   controls_.group(texts::group_write);
-  controls_.choice("mode", texts::mode, settings_.mode, modes).changed = [this, changed] {
-    waited_for_all_ |= settings_.mode == ReplicationMode::synchronous;
-    changed();
-  };
+  controls_.choice("mode", texts::mode, settings_.mode, modes).changed = changed;
   room(action("write", texts::write, MarkKind::write, &ReplicaSet::write));
   controls_.group(texts::group_read);
   controls_.choice("read-from", texts::read_from, from_, sources);
   const auto read = [this] { act([this] { protocol_.read(read_from()); }); };
   room(controls_.button("read", texts::read, MarkKind::read, read));
   controls_.group({});
-  Control& crash =
-      action("crash-leader", texts::crash_leader, MarkKind::cut, &ReplicaSet::crash_leader);
+  Control& crash = controls_.button("crash-leader", texts::crash_leader, MarkKind::cut, [this] {
+    act([this] { crash_or_restart(protocol_.leader(), false); });
+  });
   crash.when(
       [this] {
         return protocol_.cluster().up(protocol_.leader()) && protocol_.cluster().live() > 1;
@@ -74,7 +72,10 @@ void ReplicationLag::declare() {
       .changed = changed;
   controls_.group(texts::section_network);
   controls_.toggle("far-replica", texts::far_replica, settings_.far).changed = changed;
+  controls_.toggle(
+      "hold", texts::hold, [this] { return is_holding(); }, [this](bool on) { set_holding(on); });
   declare_faults();
+  declare_moves();
 
   controls_.explore(texts::section_load);
   controls_.slider("rate", texts::rate, settings_.rate, {10, 120, 10}).changed = changed;
@@ -95,7 +96,7 @@ void ReplicationLag::declare_faults() {
     node_toggle(
         id(node), fill(texts::node_is_up, {{"node", label}}),
         [this, node] { return protocol_.cluster().up(node); },
-        [this, node](bool on) { protocol_.crash_or_restart(node, on); });
+        [this, node](bool on) { crash_or_restart(node, on); });
   }
   const auto cut = [this](bool on) { act([&] { protocol_.cut_off_leader(on); }); };
   Control& cut_off = controls_.toggle(
@@ -103,6 +104,58 @@ void ReplicationLag::declare_faults() {
   cut_off.when([this] { return protocol_.cut_off() || protocol_.cluster().up(protocol_.leader()); },
                texts::leader_is_down);
   cut_off.in_scene(MarkKind::cut, MarkKind::heal);
+}
+
+void ReplicationLag::declare_moves() {
+  const std::size_t first = controls_.all().size();
+  const auto has_room = [this] { return !full(); };
+  controls_
+      .button("post", texts::post, MarkKind::write,
+              [this] {
+                set_holding(true);
+                act([this] { protocol_.write(); });
+              })
+      .when([this] { return !protocol_.last_own() && !full(); }, texts::posted_already);
+  for (NodeId node = 0; node < nodes; ++node) {
+    const Text name = node == 0 ? texts::first_leader : sources[node].label;
+    controls_
+        .button(phrase({"read-", node}),
+                fill(texts::read_node, {{"node", node == 0 ? texts::leader : name}}),
+                MarkKind::read, [this, node] { act([&] { protocol_.read(node); }); })
+        .when(has_room, texts::run_is_full);
+    const int lane = lane_of(node, node);
+    controls_
+        .button(phrase({"deliver-", node}), fill(texts::deliver_to, {{"node", name}}),
+                MarkKind::write,
+                [this, lane] { deliver(lane_of(protocol_.leader(), nodes), lane); })
+        .when([this, lane] { return can_deliver(lane_of(protocol_.leader(), nodes), lane); },
+              texts::nothing_held);
+  }
+  controls_.place(ControlPlace::picture, first);
+}
+
+// Entries that the learner is holding haven't left the leader yet, so they go down with it.
+void ReplicationLag::crash_or_restart(NodeId node, bool up) {
+  if (!up) drop_held_from(lane_of(node, node));
+  protocol_.crash_or_restart(node, up);
+}
+
+// A new leader's first message may bring nothing new, and then there is nothing to hold back.
+bool ReplicationLag::should_hold(const Message& message) const {
+  return message.kind == static_cast<int>(DatabaseMessageKind::data) && message.to > 0 &&
+         protocol_.cluster().lag(static_cast<NodeId>(message.to - 1)) > 0;
+}
+
+bool ReplicationLag::is_working() const {
+  const SingleLeader& cluster = protocol_.cluster();
+  for (NodeId node = 0; node < nodes; ++node) {
+    if (cluster.up(node) && cluster.applied(node) < cluster.log(node).size()) return true;
+  }
+  return protocol_.others_are_writing() || protocol_.promotion_comes();
+}
+
+Time ReplicationLag::next_event_time() const {
+  return waits_for_delivery() ? never : HoldingModelOf::next_event_time();
 }
 
 bool ReplicationLag::full() const {
@@ -139,10 +192,11 @@ bool ReplicationLag::refused(const Message& message) const {
 
 void ReplicationLag::inject_fault(const Message& message, Fault fault) {
   protocol_.disturbed();
-  ProtocolModelOf::inject_fault(message, fault);
+  HoldingModelOf::inject_fault(message, fault);
 }
 
 void ReplicationLag::record_new_events(Milliseconds at) {
+  if (is_holding()) protocol_.disturbed();  // so no latency is expected
   for (const auto& event : protocol_.take_events()) record_event(at, event);
 }
 

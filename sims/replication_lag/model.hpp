@@ -15,8 +15,9 @@
 #include "replication/lag_study.hpp"
 #include "replication/replica_set.hpp"
 #include "stage/model/news.hpp"
+#include "stage/model/task.hpp"
 #include "stage/protocol/database_messages.hpp"
-#include "stage/protocol/protocol_model.hpp"
+#include "stage/protocol/holding_model.hpp"
 #include "stage/protocol/requests.hpp"
 
 namespace microsims {
@@ -25,11 +26,11 @@ using distributed::replication::NodeId;
 using distributed::replication::ReplicaSet;
 using distributed::simulation::Time;
 
-class ReplicationLag : public ProtocolModelOf<ReplicationLag, ReplicaSet> {
+class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
  public:
   static constexpr NodeId nodes = ReplicaSet::Settings::nodes;
 
-  explicit ReplicationLag(std::uint64_t seed) : ProtocolModelOf({50, 5}, ReplicaSet{seed}) {
+  explicit ReplicationLag(std::uint64_t seed) : HoldingModelOf({50, 5}, ReplicaSet{seed}) {
     declare();
   }
 
@@ -96,6 +97,9 @@ class ReplicationLag : public ProtocolModelOf<ReplicationLag, ReplicaSet> {
   /// The number of live nodes that have the write.
   int holders(const distributed::replication::WriteRecord& write) const;
   int live_nodes() const;
+  bool is_synchronous() const {
+    return settings_.mode == distributed::replication::ReplicationMode::synchronous;
+  }
   distributed::replication::Remedy remedy() const { return remedy_; }
 
   void state(Json& json) const override;
@@ -120,12 +124,17 @@ class ReplicationLag : public ProtocolModelOf<ReplicationLag, ReplicaSet> {
   bool refused(const Message& message) const override;
   bool should_fast_forward() const override;
   void record_new_events(Milliseconds at) override;
+  Time next_event_time() const override;
+  bool should_hold(const Message& message) const override;
+  bool is_working() const override;
 
  private:
   enum class From : std::uint8_t { leader, replica_1, replica_2, replica_3, any };
   Control& action(const char* id, Text label, MarkKind kind, void (ReplicaSet::*what)());
   bool full() const;
   void declare_faults();
+  void declare_moves();
+  void crash_or_restart(NodeId node, bool up);
   /// Names a comment the way the scene does: “Cute!”, “Aww” (C).
   std::string comment_name(std::uint32_t write) const;
   std::string comment_names(const std::vector<std::uint32_t>& writes) const;
@@ -136,13 +145,10 @@ class ReplicationLag : public ProtocolModelOf<ReplicationLag, ReplicaSet> {
   bool is_back(const distributed::replication::WriteRecord& own) const;
   /// How many replicas the leader currently waits for.
   int awaited() const;
-  Hint hint_without_write() const;
-  Hint hint_before_write(const distributed::replication::WriteRecord& own) const;
-  Hint hint_after_miss(const distributed::replication::WriteRecord& own) const;
-  Hint hint_after_write(const distributed::replication::WriteRecord& own) const;
-  Hint hint_after_read(const distributed::replication::WriteRecord& own) const;
-  Hint write_hint(std::string_view id, std::string news, bool ending = false) const;
-  Hint restart_hint(std::string_view hint_id, NodeId node, std::string news) const;
+  std::string status_without_write() const;
+  std::string status_before_ack(const distributed::replication::WriteRecord& own) const;
+  std::string status_after_write(const distributed::replication::WriteRecord& own) const;
+  std::string status_after_read(const distributed::replication::WriteRecord& own) const;
   /// The outcome of a read sent now, or nullopt if it would take more than 10 ms.
   std::optional<ReplicaSet::Outcome> forecast() const;
   bool would_miss() const;
@@ -159,12 +165,13 @@ class ReplicationLag : public ProtocolModelOf<ReplicationLag, ReplicaSet> {
   void record_event(Milliseconds at, const distributed::replication::ReplicaSetEvent& event);
 
   ReplicaSet::Settings settings_;  // bound to the controls, and copied to protocol_
-  bool waited_for_all_ = false;    // synchronous mode has been selected at least once
   From from_ = From::replica_2;
   distributed::replication::Remedy remedy_ = distributed::replication::Remedy::none;
   int read_after_ms_ = 60;
   std::uint32_t loaded_ = 0;  // the latest answered read, or 0
   std::vector<std::uint32_t> loaded_comments_{1, 2};
 };
+
+const tasks::Story& replication_lag_story();
 
 }  // namespace microsims

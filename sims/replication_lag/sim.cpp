@@ -1,7 +1,6 @@
 // Registers Replication Lag.
 
 #include "replication_lag/model.hpp"
-#include "replication_lag/story.hpp"
 #include "replication_lag/texts.hpp"
 #include "replication_lag/view_experiments.hpp"
 #include "replication_lag/view_site.hpp"
@@ -34,7 +33,7 @@ const Sim replication_lag = sim_of<ReplicationLag, ReplicationLagView>(
      .first_screen_override = "write,read,crash-leader,mode",
      .moved_from_experiments = "acks,ack-timeout,far-replica,cut-leader,remedy",
      .questions = replication_lag_questions,
-     .story = replication_lag_story,
+     .tasks = replication_lag_story,
      .moments = moments});
 
 }  // namespace microsims

@@ -1,4 +1,4 @@
-#include "replication_lag/story.hpp"
+// The story: the learner holds the log on the wire, and picks which node to read from or crash.
 
 #include "replication_lag/model.hpp"
 #include "replication_lag/texts.hpp"
@@ -7,116 +7,152 @@ namespace microsims {
 namespace {
 
 namespace texts = replication_lag_texts;
-using distributed::replication::ReplicationMode, distributed::replication::WriteRecord;
+using distributed::replication::NodeRead, distributed::replication::WriteRecord;
 using distributed::simulation::never;
-using namespace moves;
+using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
+using Site = const ReplicationLag&;
 
-// The user's latest write, if it was acknowledged during the challenge.
-const WriteRecord* challenge_write(const ReplicationLag& model) {
-  const WriteRecord* own = model.set().last_own();
-  const bool is_saved = own && own->acknowledged_at != never && !own->lost;
-  return is_saved && model.events_in_step("answered") > 0 ? own : nullptr;
+bool is_saved(Site site) {
+  const WriteRecord* own = site.set().last_own();
+  return own && own->acknowledged_at != never;
 }
 
-Step your_turn() {
-  const Condition is_saved_without_old_leader = [](const ReplicationLag& model) {
-    const WriteRecord* write = challenge_write(model);
-    return write && !write->had(0);
-  };
-  const Condition waited_for_a_copy = [](const ReplicationLag& model) {
-    const WriteRecord* write = challenge_write(model);
-    return write && write->copies(write->acknowledged_at) > 1 &&
-           model.set().settings().mode != ReplicationMode::asynchronous;
-  };
-  const Condition survived = [](const ReplicationLag& model) {
-    const WriteRecord* write = challenge_write(model);
-    return write && model.survived_failover(*write);
-  };
-  return {.id = "your-turn",
-          .title = texts::turn_title,
-          .setup = texts::turn_setup,
-          .prepare = {set("leader-1", "false")},
-          .checks = {{texts::turn_check_saved, is_saved_without_old_leader},
-                     {texts::turn_check_copies, waited_for_a_copy},
-                     {texts::turn_check_survives, survived}},
-          .solution = {set("mode", "semi-synchronous").say(texts::turn_choosing), press("write"),
-                       wait_for("answered"), press("crash-leader").say(texts::turn_crashing)},
-          .result = texts::turn_result,
-          .moment = texts::turn_moment};
+bool is_lost(Site site) {
+  return site.set().last_own() && site.set().last_own()->lost;
 }
 
-std::string fill_in(Text sentence, const ReplicationLag& model) {
-  const auto& reads = model.set().cluster().reads();
-  const WriteRecord* own = model.set().last_own();
-  const auto duration = [](Time time) {
-    return ReplicationLag::duration_text(time == never ? 0 : time);
-  };
-  return fill(sentence, {{"held", duration(reads.empty() ? never : reads.back().waited())},
-                         {"latency", duration(own ? own->latency() : never)}});
+// The first answered read with this outcome, or null.
+const NodeRead* read_that(Site site, bool ReplicaSet::Outcome::*outcome) {
+  for (const NodeRead* read : site.set().answered_reads()) {
+    if (site.set().outcome(*read).*outcome) return read;
+  }
+  return nullptr;
+}
+
+bool is_everywhere(Site site) {
+  return is_saved(site) && site.holders(*site.set().last_own()) == ReplicationLag::nodes;
+}
+
+Status vanish_goal(const Attempt&, Site site) {
+  if (const NodeRead* read = read_that(site, &ReplicaSet::Outcome::stale))
+    return won(texts::vanish_result, {{"node", site.name(read->node)}});
+  if (is_everywhere(site) && !site.moving()) return lost(texts::vanish_everywhere);
+  if (read_that(site, &ReplicaSet::Outcome::sees_last)) return miss(texts::vanish_fresh);
+  return is_saved(site) ? note(texts::vanish_saved) : Status{};
+}
+
+Status backward_goal(const Attempt& attempt, Site site) {
+  if (read_that(site, &ReplicaSet::Outcome::backwards)) return won(texts::backward_result);
+  if (is_everywhere(site) && !site.moving()) return lost(texts::vanish_everywhere);
+  if (read_that(site, &ReplicaSet::Outcome::sees_last)) return note(texts::backward_seen);
+  return attempt.count("stale-read") > 0 ? miss(texts::backward_unseen) : Status{};
+}
+
+Status position_goal(const Attempt&, Site site) {
+  if (const NodeRead* read = read_that(site, &ReplicaSet::Outcome::sees_last))
+    return read->waited() > 0 ? won(texts::position_result) : lost(texts::position_caught_up);
+  return site.holds_read(2) ? note(texts::position_waiting) : Status{};
+}
+
+Status failover_goal(const Attempt& attempt, Site site) {
+  if (attempt.count("promoted") == 0) return {};
+  return is_lost(site) ? won(texts::failover_result)
+                       : lost(texts::failover_kept, {{"node", site.name(site.set().leader())}});
+}
+
+Status all_goal(const Attempt&, Site site) {
+  if (is_saved(site)) return lost(texts::all_saved);
+  const WriteRecord* own = site.set().last_own();
+  for (NodeId node = 1; own && node < ReplicationLag::nodes; ++node) {
+    if (!site.set().cluster().up(node) && !own->had(node)) return won(texts::all_result);
+  }
+  return site.live_nodes() < static_cast<int>(ReplicationLag::nodes) ? miss(texts::all_too_late)
+                                                                     : Status{};
+}
+
+Status one_goal(const Attempt& attempt, Site site) {
+  if (attempt.count("promoted") == 0) return is_saved(site) ? note(texts::one_saved) : Status{};
+  if (!is_saved(site)) return site.moving() ? Status{} : lost(texts::one_too_soon);
+  return won(texts::one_result);
+}
+
+Status acknowledged_goal(const Attempt& attempt, Site site) {
+  if (is_lost(site))
+    return is_saved(site) ? won(texts::acknowledged_result) : lost(texts::one_too_soon);
+  if (attempt.count("leader-1,replica-*") < 2) return {};
+  return lost(texts::acknowledged_survived);
+}
+
+Status unsaved_goal(const Attempt& attempt, Site site) {
+  if (attempt.count("promoted") == 0) return {};
+  if (!is_lost(site)) return lost(texts::failover_kept, {{"node", site.name(site.set().leader())}});
+  if (read_that(site, &ReplicaSet::Outcome::sees_last)) return won(texts::unsaved_result);
+  return site.moving() ? Status{} : lost(texts::unsaved_unseen);
 }
 
 }  // namespace
 
-const Story& replication_lag_story() {
-  static const Story story{
-      .steps = {{.id = "save",
-                 .title = texts::post_title,
-                 .setup = texts::post_setup,
-                 .question = texts::post_question,
-                 .answers = {texts::answer_none, texts::answer_one, texts::answer_all},
-                 .correct = 0,
-                 .moves = {press("write").say(texts::post_sending), wait_for("answered")},
-                 .result = texts::post_result,
-                 .moment = texts::post_moment},
-                {.id = "reload",
-                 .title = texts::reload_title,
-                 .setup = texts::reload_setup,
-                 .question = texts::reload_question,
-                 .answers = {texts::answer_yes, texts::answer_no},
-                 .correct = 1,
-                 .moves = {press("read").say(texts::reload_reading), wait_for("stale-read")},
-                 .result = texts::reload_result,
-                 .moment = texts::reload_moment},
-                {.id = "read-your-writes",
-                 .title = texts::own_title,
-                 .setup = texts::own_setup,
-                 .question = texts::own_question,
-                 .answers = {texts::answer_wait, texts::answer_serve},
-                 .correct = 0,
-                 .moves = {set("remedy", "wait-for-position").say(texts::own_reading),
-                           press("read"), wait_for("read-answered"), wait_for_rest()},
-                 .result = texts::own_result,
-                 .moment = texts::own_moment},
-                {.id = "failover",
-                 .title = texts::crash_title,
-                 .setup = texts::crash_setup,
-                 .question = texts::crash_question,
-                 .answers = {texts::answer_yes, texts::answer_no},
-                 .correct = 1,
-                 .moves = {press("write").say(texts::crash_saving), wait_for("answered"),
-                           press("crash-leader").say(texts::crash_promoting), wait_for_rest()},
-                 .result = texts::crash_result,
-                 .moment = texts::crash_moment},
-                {.id = "synchronous",
-                 .title = texts::sync_title,
-                 .setup = texts::sync_setup,
-                 .cue = "distances",
-                 .prepare = {set("leader-1", "true"), wait_for_rest(), set("mode", "synchronous")},
-                 .question = texts::sync_question,
-                 .answers = {texts::answer_10_ms, texts::answer_70_ms, texts::answer_130_ms},
+const tasks::Story& replication_lag_story() {
+  using tasks::goal;
+  static const tasks::Story story{
+      .steps = {{.texts = texts::tasks::vanish(),
+                 .controls = "post,deliver-*,read-0,read-1,read-2,read-3",
+                 .goal = goal<vanish_goal>,
+                 .solution = "post ... +1500 read-2 ..."},
+                {.texts = texts::tasks::backward(),
+                 .start = "post ...",
+                 .controls = "deliver-*,read-1,read-2,read-3",
+                 .cue = "no-hand",
+                 .goal = goal<backward_goal>,
+                 .solution = "deliver-1 ... read-1 ... +1500 read-3 ..."},
+                {.texts = texts::tasks::position(),
+                 .settings = "remedy=wait-for-position",
+                 .start = "post ...",
+                 .controls = "deliver-2,read-2",
+                 .cue = "no-hand",
                  .correct = 2,
-                 .moves = {press("write").say(texts::sync_saving), wait_for("answered"),
-                           wait_for_rest()},
-                 .result = texts::sync_result,
-                 .moment = texts::sync_moment},
-                your_turn()},
-      .recap = {.rule = texts::recap_rule,
-                .trade_off = texts::recap_trade_off,
-                .fine_print = texts::recap_fine_print,
-                .real_systems = texts::recap_real_systems,
-                .question = texts::recap_question,
-                .answer = texts::recap_answer},
-      .fill = [](Text sentence, const ReplicationLag& model) { return fill_in(sentence, model); },
+                 .goal = goal<position_goal>,
+                 .solution = "read-2 ... +1500 deliver-2 ..."},
+                {.texts = texts::tasks::failover(),
+                 .start = "post ...",
+                 .controls = "deliver-*,leader-1",
+                 .cue = "no-hand",
+                 .correct = 2,
+                 .goal = goal<failover_goal>,
+                 .solution = "+600 leader-1=false ..."},
+                {.texts = texts::tasks::all(),
+                 .settings = "mode=synchronous",
+                 .start = "post ...",
+                 .controls = "deliver-*,replica-*",
+                 .cue = "no-hand",
+                 .goal = goal<all_goal>,
+                 .solution = "deliver-1 deliver-2 ... replica-3=false ..."},
+                {.texts = texts::tasks::one(),
+                 .settings = "mode=semi-synchronous",
+                 .start = "post ...",
+                 .controls = "deliver-*,leader-1",
+                 .cue = "no-hand",
+                 .goal = goal<one_goal>,
+                 .solution = "deliver-1 ... +1500 leader-1=false ..."}},
+      .puzzles = {{.texts = texts::tasks::acknowledged(),
+                   .settings = "mode=semi-synchronous",
+                   .start = "post ...",
+                   .controls = "deliver-*,leader-1,replica-*",
+                   .cue = "no-hand",
+                   .goal = goal<acknowledged_goal>,
+                   .solution = "deliver-1 ... +900 replica-1=false +900 leader-1=false ...",
+                   .budget = {"leader-1,replica-*", 2},
+                   .depth = 6},
+                  {.texts = texts::tasks::unsaved(),
+                   .settings = "mode=semi-synchronous",
+                   .start = "post ...",
+                   .controls = "deliver-*,leader-1,read-0,read-1,read-2,read-3",
+                   .cue = "no-hand",
+                   .goal = goal<unsaved_goal>,
+                   .solution = "read-0 ... +1500 leader-1=false ...",
+                   .depth = 4}},
+      .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .unrelated_controls = "read-after,rate"};
   return story;
 }

@@ -21,9 +21,10 @@ struct CardLayout {
   bool is_stacked;
   float radius, text_x;
   ImVec2 node;
-  Box log;
+  Box log, read;
 
-  CardLayout(const Canvas& canvas, const Box& card) : is_stacked(card.width < 340) {
+  CardLayout(const Canvas& canvas, const Box& card)
+      : is_stacked(card.width < (canvas.has_cue("task") ? 400 : 340)) {
     const kit::Sizes sizes{canvas.region()};
     const float padding = sizes.pick(14, 10, 6), middle = card.center().y;
     radius = std::min(sizes.pick(22, 13, 11), 0.3f * card.height);
@@ -32,8 +33,12 @@ struct CardLayout {
     const float x = is_stacked ? text_x : text_x + sizes.pick(122, 116, 116);
     const float height =
         is_stacked ? std::min(22.f, 0.42f * card.height) : std::min(36.f, 0.6f * card.height);
+    // A task has a Read button at the end of each card.
+    const float button = canvas.has_cue("task") ? sizes.pick(64, 52, 44) : 0;
+    const float button_height = std::min(sizes.pick(34, 28, 30), card.height - 6);
+    read = {card.right() - padding - button, middle - button_height / 2, button, button_height};
     log = {x, std::floor(is_stacked ? card.bottom() - height - 5 : middle - height / 2),
-           card.right() - padding - x, height};
+           read.x - (button > 0 ? padding : 0) - x, height};
   }
 };
 
@@ -45,8 +50,10 @@ struct LogWindow {
   LogWindow(const Canvas& canvas, const Box& log, const ReplicationLag& model)
       : shows_letters(model.has_visitor_writes()) {
     const float pitch = shows_letters ? kit::Sizes{canvas.region()}.pick(28, 24, 22) : 50;
-    slots =
-        static_cast<std::size_t>(std::clamp(log.width / pitch, 2.f, shows_letters ? 16.f : 5.f));
+    slots = static_cast<std::size_t>(std::clamp(log.width / pitch, 2.f,
+                                                shows_letters            ? 16.f
+                                                : canvas.has_cue("task") ? 3.f
+                                                                         : 5.f));
     first = model.set().longest_log() - std::min(slots, model.set().longest_log());
   }
 };
@@ -102,7 +109,9 @@ NodeStatus status_of(const Canvas& canvas, const ReplicationLag& model, NodeId n
   if (model.holds_read(node)) return {texts::holds_read, theme.blue};
   if (node == set.leader()) {
     if (node != 0 && !cluster.degraded()) return {texts::new_leader};
-    return {model.leader_words()};
+    const bool is_plain =
+        set.settings().mode == distributed::replication::ReplicationMode::asynchronous;
+    return {canvas.has_cue("task") && is_plain ? "" : model.leader_words()};
   }
   const auto& log = cluster.log(node);
   if (!cluster.diverged(node).empty() ||
@@ -112,17 +121,14 @@ NodeStatus status_of(const Canvas& canvas, const ReplicationLag& model, NodeId n
     // Under heavy traffic, this label would flicker.
     if (cluster.lag(node) == 0 && !model.has_visitor_writes())
       return {texts::is_applying, theme.orange};
+    // The clock stops for a held log, so a lag in milliseconds would mean nothing.
+    if (model.is_holding()) return {texts::is_behind, theme.orange};
     return {fill(texts::lag, {{"time", ReplicationLag::duration_text(cluster.lag_time(node))}}),
             theme.orange};
   }
-  // A phone has no room for latencies on the links.
-  if (canvas.cue() == "distances" && kit::Sizes{canvas.region()}.is_phone()) {
-    return {
-        fill(texts::distance, {{"time", ms_text(1000 * set.settings().way(set.leader(), node))}})};
-  }
   const auto* read = model.current_read();
   if (read && read->node == node && read->served_at != distributed::simulation::never &&
-      read->waited() > 0) {
+      read->waited() > 0 && !model.is_holding()) {
     return {fill(texts::held_read, {{"time", ReplicationLag::duration_text(read->waited())}}),
             theme.blue};
   }
@@ -186,6 +192,7 @@ void draw_node_cards(Canvas& canvas, const Box& area, const ReplicationLag& mode
     const Box card = node_card(canvas, area, node);
     const CardLayout layout{canvas, card};
     const bool is_down = !set.cluster().up(node), leads = node == set.leader() && !is_down;
+    const kit::Dim noun = kit::as_noun(canvas, leads ? "lead,write,read" : "write,read");
     kit::draw_panel(canvas, card, {.hue = leads ? theme.gold : Hue{}});
     canvas.obstacles().push_back(card);
     kit::draw_node(
@@ -200,6 +207,9 @@ void draw_node_cards(Canvas& canvas, const Box& area, const ReplicationLag& mode
                                {{"node", model.name(node)}, {"lag", model.lag_words(node)}})}});
     draw_card_labels(canvas, card, layout, model, node);
     draw_node_log(canvas, layout.log, window, model, node);
+    if (canvas.has_cue("task") && set.last_own() && !is_down)
+      kit::draw_button(canvas, model, layout.read, {{phrase({"read-", node}), {}}},
+                       texts::read_short, theme.blue);
   }
 }
 

@@ -68,7 +68,9 @@ void draw_comment(const Canvas& canvas, const Box& row, const ReplicationLag& mo
 bool is_write_blocked(const ReplicationLag& model) {
   const auto* own = model.set().last_own();
   return own && model.page().status == Shown::sending && !model.moving() &&
-         own->had(model.set().leader());
+         own->had(model.set().leader()) &&
+         (!model.is_holding() ||
+          (model.live_nodes() < static_cast<int>(ReplicationLag::nodes) && model.is_synchronous()));
 }
 
 }  // namespace
@@ -79,6 +81,7 @@ void draw_phone(const Canvas& canvas, const Box& box, const ReplicationLag& mode
   const auto [comments, status] = model.page();
   const bool is_blocked = is_write_blocked(model);
   const bool is_wrong = is_blocked || status == Shown::gone || status == Shown::lost;
+  const kit::Dim noun = kit::as_noun(canvas, "bad,read");
   const float corner = sizes.pick(20, 14, 12), title_height = sizes.pick(32, 24, 24);
   canvas.fill(box, is_wrong ? theme.red.fill : theme.text_soft, corner);
   canvas.fill(box.inset_by(2), theme.card, corner - 2);
@@ -159,8 +162,7 @@ std::optional<kit::Callout> phone_callout(const Theme& theme, const ReplicationL
   if (model.survived_failover(*own))
     return kit::Callout{texts::callout_safe, texts::callout_survived_detail, theme.green};
   // An earlier success would be misleading while the next write is bound to block.
-  if (set.settings().mode == distributed::replication::ReplicationMode::synchronous &&
-      model.live_nodes() < static_cast<int>(ReplicationLag::nodes))
+  if (model.is_synchronous() && model.live_nodes() < static_cast<int>(ReplicationLag::nodes))
     return std::nullopt;
   const int copies = model.holders(*own);
   if (copies == 1)

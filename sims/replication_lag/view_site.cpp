@@ -24,12 +24,15 @@ struct SiteLayout {
     const kit::Sizes sizes{canvas.region()};
     const Box inner = stage.inset_by(sizes.pick(16, 6, 5)).middle(1000, sizes.pick(8, 8, 0));
     // On a laptop, the phone leaves room for a callout underneath.
-    const float indent = sizes.pick(30, 0, 0);
+    const bool is_task = canvas.has_cue("task");
+    const float indent = is_task ? 0 : sizes.pick(30, 0, 0);
     phone = {inner.x + indent, inner.y,
              std::floor(std::max(80.f, inner.width * sizes.pick(0.17f, 0.16f, 0.235f))),
-             inner.height - sizes.pick(68, 0, 0)};
-    links_width = inner.width * sizes.pick(0.125f, 0.135f, 0.115f);
-    const float x = std::floor(phone.right() + inner.width * sizes.pick(0.11f, 0.11f, 0.06f));
+             inner.height - (is_task ? 0 : sizes.pick(68, 0, 0))};
+    links_width = inner.width * sizes.pick(0.125f, 0.135f, is_task ? 0.15f : 0.115f);
+    const float x =
+        std::floor(phone.right() + inner.width * (is_task ? sizes.pick(0.08f, 0.08f, 0.04f)
+                                                          : sizes.pick(0.11f, 0.11f, 0.06f)));
     nodes = {x, inner.y, std::floor(inner.right() - links_width - x), inner.height};
     for (NodeId node = 0; node < ReplicationLag::nodes; ++node)
       cards[node] = node_card(canvas, nodes, node);
@@ -75,7 +78,7 @@ void draw_request_links(const Canvas& canvas, const SiteLayout& layout,
     kit::draw_link(canvas, layout.path(0, lane_of_node(read->node)),
                    {.hue = is_stale ? theme.red : theme.blue});
   } else if (const auto node = model.read_from();
-             node && node != set.leader() && !model.shows_visitors()) {
+             node && node != set.leader() && !model.shows_visitors() && !canvas.has_cue("task")) {
     kit::draw_link(canvas, layout.path(0, lane_of_node(*node)));
   }
 }
@@ -97,9 +100,10 @@ void draw_replication_links(Canvas& canvas, const SiteLayout& layout, const Repl
                     .is_cut = !set.cluster().network().connected(leader, node),
                     .is_dashed = !is_up,
                     .has_arrow = is_up,
-                    .click = click});
+                    .click = canvas.has_cue("task") ? kit::Click{} : click});
   }
-  if (kit::Sizes{canvas.region()}.is_phone()) return;
+  if (kit::Sizes{canvas.region()}.is_phone() || canvas.has_cue("task") || model.is_holding())
+    return;
   for (NodeId node = 0; node < ReplicationLag::nodes; ++node) {
     if (node == leader) continue;
     const ImVec2 end = path_to(node).to;
@@ -145,7 +149,9 @@ void draw_site_messages(Canvas& canvas, const SiteLayout& layout, const Replicat
   const bool acks_matter =
       set.settings().mode != distributed::replication::ReplicationMode::asynchronous;
   const auto matters = [&](const Message& message) {
-    return acks_matter || !is_kind(message, DatabaseMessageKind::ack);
+    // The clock may stop before the cross for a lost entry has faded.
+    if (model.is_holding() && !message.is_in_flight()) return false;
+    return !model.is_held(message) && (acks_matter || !is_kind(message, DatabaseMessageKind::ack));
   };
   const auto is_replication = [](const Message& message) {
     return message.from != 0 && message.to != 0;
@@ -184,6 +190,34 @@ void draw_site_messages(Canvas& canvas, const SiteLayout& layout, const Replicat
            }});
 }
 
+// The held log waits beside each replica, and slides into its card when delivered.
+void draw_held_log(Canvas& canvas, const SiteLayout& layout, const ReplicationLag& model) {
+  const kit::Dim noun = kit::as_noun(canvas, "write");
+  const auto& log = model.set().cluster().log(model.set().leader());
+  for (NodeId node = 0; node < ReplicationLag::nodes; ++node) {
+    const auto progress = model.delivery_progress(layout.leader_lane, lane_of_node(node));
+    if (!progress) continue;
+    const float width = std::min(64.f, layout.links_width - 4);
+    const ImVec2 at{layout.nodes.right() + layout.links_width / 2 + 2,
+                    layout.cards[node].center().y};
+    if (*progress > 0) {
+      canvas.disc({at.x + (layout.nodes.right() - at.x) * *progress, at.y}, 7,
+                  canvas.theme().orange.fill);
+      continue;
+    }
+    const std::string control = phrase({"deliver-", node});
+    const std::string words = model.comment_words(log.back().write);
+    kit::draw_waiting_message(
+        canvas, model,
+        {.at = at,
+         .text = canvas.text_width(words, TextSize::small_strong) + 12 <= layout.links_width ? words
+                                                                                             : "",
+         .hue = canvas.theme().orange,
+         .deliver = {{control, {}}, model.controls().find(control)->label},
+         .width = width < 60 ? std::min(width, 45.f) : width});
+  }
+}
+
 std::vector<kit::Stat> site_stats(const Canvas& canvas, const ReplicationLag& model) {
   const ReplicaSet& set = model.set();
   std::vector<kit::Stat> stats = kit::stats_of(pick(model.facts(), {"writeLatency", "staleReads"}));
@@ -205,15 +239,26 @@ std::vector<kit::Stat> site_stats(const Canvas& canvas, const ReplicationLag& mo
 }  // namespace
 
 void draw_site(Canvas& canvas, const Box& area, const ReplicationLag& model) {
-  const Box stage =
-      area.height < 260 ? area : kit::draw_facts_strip(canvas, area, site_stats(canvas, model));
+  const bool is_task = canvas.has_cue("task");
+  const Box stage = area.height < 260 || is_task
+                        ? area
+                        : kit::draw_facts_strip(canvas, area, site_stats(canvas, model));
   const SiteLayout layout{canvas, stage, lane_of_node(model.set().leader())};
   draw_request_links(canvas, layout, model);
   draw_replication_links(canvas, layout, model);
   draw_phone(canvas, layout.phone, model);
+  if (is_task && model.page().status == ReplicationLag::Shown::there) {
+    const float padding = kit::Sizes{area}.pick(12, 8, 6),
+                height = kit::Sizes{area}.pick(32, 26, 26);
+    kit::draw_button(canvas, model,
+                     {layout.phone.x + padding, layout.phone.bottom() - padding - height,
+                      layout.phone.width - 2 * padding, height},
+                     {{"post", {}}}, texts::post_short, canvas.theme().orange);
+  }
   draw_node_cards(canvas, layout.nodes, model);
+  draw_held_log(canvas, layout, model);
   if (auto callout = phone_callout(canvas.theme(), model);
-      callout && kit::Sizes{area}.is_laptop()) {
+      callout && !is_task && kit::Sizes{area}.is_laptop()) {
     callout->edge = kit::Edge::below;
     kit::draw_callout(canvas, layout.phone, *callout);
   }

@@ -100,21 +100,18 @@ void draw_participants(Canvas& canvas, const Layout& layout, const Retries& mode
               : status == Status::unknown ? theme.red
                                           : theme.green});
   const bool is_up = model.checkout().up(retries::payment_server);
-  const kit::Touch touch{{"server", Value{!is_up}}, is_up ? texts::crash_tip : texts::restart_tip};
-  if (kit::tap_target(canvas, model,
-                      Box::around({layout.server_x, y}, 2 * layout.radius, 2 * layout.radius),
-                      touch))
-    canvas.disc({layout.server_x, y}, layout.radius + 4, faded(theme.line, 0.25f));
-  kit::draw_node(canvas,
-                 {.center = {layout.server_x, y},
-                  .radius = layout.radius,
-                  .hue = model.has_write(Write::Progress::running) ? theme.orange : Hue{},
-                  .value = texts::server_symbol,
-                  .caption = layout.is_narrow ? texts::payment_server_short : texts::payment_server,
-                  .caption_edge = layout.is_large    ? kit::Edge::above
-                                  : layout.is_narrow ? kit::Edge::right
-                                                     : kit::Edge::left,
-                  .is_down = !is_up});
+  kit::draw_node(
+      canvas, model,
+      {.center = {layout.server_x, y},
+       .radius = layout.radius,
+       .hue = model.has_write(Write::Progress::running) ? theme.orange : Hue{},
+       .value = texts::server_symbol,
+       .caption = layout.is_narrow ? texts::payment_server_short : texts::payment_server,
+       .caption_edge = layout.is_large    ? kit::Edge::above
+                       : layout.is_narrow ? kit::Edge::right
+                                          : kit::Edge::left,
+       .is_down = !is_up,
+       .click = {.control = "server", .tip = is_up ? texts::crash_tip : texts::restart_tip}});
   if (model.item() == Item::none) return;
   draw_lifeline(layout.stock_x);
   kit::draw_node(canvas, {.center = {layout.stock_x, y},

@@ -53,9 +53,34 @@ void ShardingStrategies::declare() {
        {"shard-key", "beside", "rows", "add-shard", "insert", "hash-by", "range-growth"}) {
     controls_.place(ControlPlace::panel, id);
   }
-  // The story uses this to give each strategy the same starting point.
+  // Links from earlier releases use this.
   controls_.button("restore-table", texts::restore_table, [this] { start_over(); }).place =
       ControlPlace::parameter;
+  declare_moves();
+}
+
+void ShardingStrategies::declare_moves() {
+  const std::size_t first = controls_.all().size();
+  for (std::uint32_t country = 0; country < Users::countries; ++country) {
+    for (NodeId shard = 1; shard <= movable_shards; ++shard) {
+      const auto move = [this, country, shard] {
+        sides_[0].table->move_value(country, shard);
+        sides_[1].table->lay_out(scheme(1));
+        begin();
+      };
+      const auto can_move = [this, country, shard] {
+        return scheme_.strategy == Strategy::geographic &&
+               table().placement().owner(country) != shard;
+      };
+      controls_
+          .button(move_id(country, static_cast<int>(shard)),
+                  fill(texts::move_country,
+                       {{"country", Users::text(Column::country, country)}, {"shard", shard}}),
+                  move)
+          .when(can_move, texts::only_geographic);
+    }
+  }
+  controls_.place(ControlPlace::picture, first);
 }
 
 void ShardingStrategies::declare_exploration() {
@@ -81,7 +106,6 @@ void ShardingStrategies::declare_exploration() {
               [this] {
                 const auto rows = std::max<std::uint32_t>(10, table().users().size() / 10);
                 for (Side& side : sides_) side.table->insert(rows);
-                has_inserted_ = true;
                 begin();
               })
       .when([this] { return table().users().size() < most_rows + most_rows / 2; },
@@ -145,7 +169,6 @@ Scheme ShardingStrategies::scheme(int side) const {
 
 void ShardingStrategies::change_shards(bool joins) {
   for (Side& side : sides_) side.table->change_shards(joins);
-  has_resharded_ = true;
   begin();
 }
 
@@ -292,7 +315,6 @@ void ShardingStrategies::run_query() {
     asked.beside.push_back({id, beside_ms, now() + hop, now() + 2 * hop + work_of(beside_ms)});
   }
   asked_ = std::move(asked);
-  has_queried_ = true;
   play(now());
 }
 

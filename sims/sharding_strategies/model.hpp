@@ -20,6 +20,7 @@
 #include "sharding/router.hpp"
 #include "sharding/sharded_table.hpp"
 #include "stage/model/model.hpp"
+#include "stage/model/task.hpp"
 
 namespace microsims {
 
@@ -99,6 +100,17 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   const distributed::Router& router() const { return router_; }
   double slow_share() const { return slow_percent_ / 100; }
 
+  /// Whether the shard holds exactly its share of the rows.
+  bool has_fair_share(int shard) const {
+    return table().counts()[static_cast<std::size_t>(shard)] * static_cast<std::size_t>(shards()) ==
+           table().users().size();
+  }
+  /// The button that moves a country to one of the first three shards: "move-3-to-1".
+  static constexpr int movable_shards = fewest_shards;
+  static std::string move_id(std::uint32_t country, int shard) {
+    return phrase({"move-", country + 1, "-to-", shard});
+  }
+
   /// "Rows moved: 12 of 60", counting the rows that have arrived.
   std::string counter() const;
   /// The expected and minimum number of moves, after a leading space. Empty before resharding.
@@ -170,7 +182,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   std::string seen() const;
   std::string news() const;
   std::string moving_news() const;
-  Hint next_step() const;
+  void declare_moves();
   void start_over();
   void rebuild();
   void begin();
@@ -191,7 +203,6 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   int shards_at_first_ = 4;
   double rows_at_first_ = fewest_rows, exponent_ = 1, slow_percent_ = 1, cache_percent_ = 50;
   distributed::QueryKind query_kind_ = distributed::QueryKind::one_key;
-  bool has_resharded_ = false, has_queried_ = false, has_inserted_ = false;  // for hints
   bool directory_down_ = false, shards_redirect_ = false;
 
   distributed::Generator rng_;
@@ -205,5 +216,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   mutable std::optional<std::array<double, 6>> fan_out_;
   mutable std::optional<double> expected_hit_rate_;
 };
+
+const tasks::Story& sharding_strategies_story();
 
 }  // namespace microsims

@@ -1,4 +1,3 @@
-#include "sharding_strategies/story.hpp"
 #include "sharding_strategies/texts.hpp"
 #include "sharding_strategies/view.hpp"
 #include "sharding_strategies/view_experiments.hpp"
@@ -36,7 +35,7 @@ const Sim sharding_strategies = sim_of<ShardingStrategies, ShardingStrategiesVie
      .first_screen_override = "strategy,shard-key,add-shard,insert",
      .moved_from_experiments = "shard-key,beside,rows,insert,hash-by,range-growth",
      .questions = questions,
-     .story = sharding_strategies_story,
+     .tasks = sharding_strategies_story,
      .moments = moments});
 
 }  // namespace microsims

@@ -1,113 +1,132 @@
-#include "sharding_strategies/story.hpp"
+// The story: the learner grows, queries and fills one table under each strategy, and then picks a design.
+
+#include <algorithm>
 
 #include "sharding_strategies/model.hpp"
 #include "sharding_strategies/texts.hpp"
 
 namespace microsims {
+namespace {
 
-const Story& sharding_strategies_story() {
-  namespace texts = sharding_strategies_texts;
-  using namespace moves;
-  constexpr std::uint32_t future_shards = 20;
-  static const Story story{.steps =
-                               {{.id = "hash",
-                                 .title = texts::hash_title,
-                                 .setup = texts::hash_setup,
-                                 .cue = one_strategy_cue,
-                                 .question = texts::hash_question,
-                                 .answers = {texts::guess_fifth, texts::guess_half,
-                                             texts::guess_most},
-                                 .correct = 2,
-                                 .moves = {press("add-shard").say(texts::hash_moving),
-                                           wait_for_rest()},
-                                 .result = texts::hash_result,
-                                 .moment = texts::moment_hash},
-                                {.id = "range",
-                                 .title = texts::range_title,
-                                 .setup = texts::range_setup,
-                                 .cue = one_strategy_cue,
-                                 .prepare = {press("restore-table"), set("strategy", "range")},
-                                 .question = texts::range_question,
-                                 .answers = {texts::guess_fewer, texts::guess_twelve,
-                                             texts::guess_more},
-                                 .correct = 0,
-                                 .moves = {press("add-shard").say(texts::range_moving),
-                                           wait_for_rest()},
-                                 .result = texts::range_result,
-                                 .moment = texts::moment_range},
-                                {.id = "query",
-                                 .title = texts::scan_title,
-                                 .setup = texts::scan_setup,
-                                 .question = texts::scan_question,
-                                 .answers = {texts::strategy_range, texts::strategy_hash,
-                                             texts::guess_same},
-                                 .correct = 1,
-                                 .moves = {set("query", "range"),
-                                           press("run-query").say(texts::scan_asking),
-                                           wait_for_rest()},
-                                 .result = texts::scan_result,
-                                 .moment = texts::moment_scan},
-                                {.id = "hot-spot",
-                                 .title = texts::hot_title,
-                                 .setup = texts::hot_setup,
-                                 .question = texts::hot_question,
-                                 .answers = {texts::guess_shard_4, texts::guess_shard_5,
-                                             texts::guess_all_shards},
-                                 .correct = 0,
-                                 .moves = {press("insert").say(texts::hot_inserting),
-                                           wait_for_rest()},
-                                 .result = texts::hot_result,
-                                 .moment = texts::moment_hot},
-                                {.id = "directory",
-                                 .title = texts::directory_title,
-                                 .setup = texts::directory_setup,
-                                 .cue = one_strategy_cue,
-                                 .prepare = {press("restore-table"), set("strategy", "directory")},
-                                 .question = texts::directory_question,
-                                 .answers = {texts::guess_fewer, texts::guess_twelve,
-                                             texts::guess_more},
-                                 .correct = 1,
-                                 .moves =
-                                     {press("add-shard").say(texts::directory_moving),
-                                      wait_for_rest(), set("directory-down", "true").say(texts::directory_failing),
-                                      set("query", "one-key"), press("run-query"), wait_for_rest()},
-                                 .result = texts::directory_result,
-                                 .moment = texts::moment_query_failed},
-                                {.id = "your-turn",
-                                 .title = texts::turn_title,
-                                 .setup = texts::turn_setup,
-                                 .cue = one_strategy_cue,
-                                 .prepare = {set("strategy", "range"), set("query", "range")},
-                                 .checks = {{texts::turn_values,
-                                             [](const ShardingStrategies& model) {
-                                               const auto& table = model.table();
-                                               return table.scheme().strategy ==
-                                                          distributed::Strategy::range &&
-                                                      table.scheme().key !=
-                                                          distributed::Column::user_id &&
-                                                      table.users().values(
-                                                          table.scheme().column()) >= future_shards;
-                                             }},
-                                            {texts::turn_inserts,
-                                             [](const ShardingStrategies& model) {
-                                               return model.table().change().kind ==
-                                                          ShardingStrategies::Kind::inserted &&
-                                                      !model.moving() && !model.asked() &&
-                                                      !model.hot_spot(0);
-                                             }}},
-                                 .solution = {set("strategy", "range"), set("shard-key", "name"),
-                                              press("insert"), wait_for_rest()},
-                                 .result = texts::turn_result,
-                                 .moment = texts::moment_solved}},
-                           .recap = {texts::recap_rule, texts::recap_trade_off,
-                                     texts::recap_fine_print, texts::recap_real_systems,
-                                     texts::recap_question, texts::recap_answer},
-                           .fill = [](Text sentence, const ShardingStrategies& model) {
-                             const auto& asked = model.asked();
-                             return fill(sentence, {{"moved", model.table().change().moved},
-                                                    {"asked", asked ? asked->shards.size()
-                                                                    : std::size_t{0}}});
-                           }};
+namespace texts = sharding_strategies_texts;
+using distributed::Column, distributed::Strategy;
+using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
+using Table = const ShardingStrategies&;
+
+std::size_t largest_shard(Table table) {
+  const std::vector<std::size_t> counts = table.table().counts();
+  return *std::max_element(counts.begin(), counts.end());
+}
+
+// The result of adding one shard, once its rows have arrived.
+Status added_shard(const Attempt& attempt, Table table, Text progress, Text result) {
+  if (attempt.count("moved") > 0) return won(result, {{"moved", table.table().change().moved}});
+  return attempt.count("add-shard") > 0 ? note(progress) : Status{};
+}
+
+Status hash_goal(const Attempt& attempt, Table table) {
+  return added_shard(attempt, table, texts::hash_moving, texts::hash_result);
+}
+
+Status range_goal(const Attempt& attempt, Table table) {
+  return added_shard(attempt, table, texts::range_moving, texts::range_result);
+}
+
+Status scan_goal(const Attempt& attempt, Table table) {
+  if (attempt.count("query-answered") == 0 || !table.asked()) return {};
+  return won(texts::scan_result, {{"asked", table.asked()->shards.size()}});
+}
+
+Status signup_goal(const Attempt& attempt, Table) {
+  return attempt.count("inserted") > 0 ? won(texts::signup_result) : Status{};
+}
+
+Status lookup_goal(const Attempt& attempt, Table) {
+  if (attempt.count("query-failed") > 0) return won(texts::lookup_result);
+  return attempt.count("query-answered") > 0 ? miss(texts::lookup_answered) : Status{};
+}
+
+Status balance_goal(const Attempt& attempt, Table table) {
+  if (table.has_fair_share(1) && table.has_fair_share(2)) return won(texts::balance_result);
+  if (attempt.count("move-*") < 3) return {};
+  return lost(texts::balance_over, {{"rows", largest_shard(table)}});
+}
+
+// Each attack plays the first thing that is wrong with a design, or else everything that it passes.
+std::string attack_design(Table table) {
+  const distributed::Scheme& scheme = table.table().scheme();
+  if (scheme.column() != Column::user_id) return "query=join run-query ...";
+  if (scheme.strategy == Strategy::directory) return "cache=0 directory-down=true run-query ...";
+  return scheme.strategy == Strategy::range ? "insert ..." : "insert ... +600 add-shard ...";
+}
+
+Status design_goal(const Attempt& attempt, Table table) {
+  const auto& asked = table.asked();
+  if (attempt.count("query-failed") > 0) return lost(texts::design_directory);
+  if (asked && !asked->query.joins_by_itself(table.table().placement()))
+    return lost(texts::design_join);
+  if (attempt.count("moved") == 0) return table.hot_spot(0) ? lost(texts::design_hot) : Status{};
+  const std::uint32_t moved = table.table().change().moved, rows = table.table().users().size();
+  return 2 * moved < rows ? won(texts::design_result, {{"moved", moved}, {"rows", rows}})
+                          : lost(texts::design_moves, {{"moved", moved}, {"rows", rows}});
+}
+
+}  // namespace
+
+const tasks::Story& sharding_strategies_story() {
+  using tasks::goal;
+  static const tasks::Story story{
+      .steps = {{.texts = texts::tasks::hash(),
+                 .controls = "add-shard",
+                 .goal = goal<hash_goal>,
+                 .solution = "add-shard ..."},
+                {.texts = texts::tasks::range(),
+                 .settings = "strategy=range",
+                 .controls = "add-shard",
+                 .correct = 1,
+                 .goal = goal<range_goal>,
+                 .solution = "add-shard ..."},
+                {.texts = texts::tasks::scan(),
+                 .settings = "strategy=range&query=range",
+                 .controls = "run-query",
+                 .cue = "both",
+                 .correct = 2,
+                 .goal = goal<scan_goal>,
+                 .solution = "run-query ..."},
+                {.texts = texts::tasks::signup(),
+                 .settings = "strategy=range",
+                 .controls = "insert",
+                 .cue = "both",
+                 .correct = 2,
+                 .goal = goal<signup_goal>,
+                 .solution = "insert ..."},
+                {.texts = texts::tasks::lookup(),
+                 .settings = "strategy=directory&cache=0",
+                 .start = "add-shard ...",
+                 .controls = "directory-down,run-query",
+                 .cue = "no-hand",
+                 .goal = goal<lookup_goal>,
+                 .solution = "directory-down=true +600 run-query ..."}},
+      .puzzles =
+          {{.texts = texts::tasks::balance(),
+            .settings = "strategy=geographic&shards=3",
+            .seed = 64,  // its countries can be evened out in only one way with three moves
+            .controls =
+                "move-1-*,move-2-*,move-3-*,move-4-*,move-5-*,move-6-*,move-7-*,move-8-*,move-9-*",
+            .cue = "countries,no-hand",
+            .goal = goal<balance_goal>,
+            .solution = "move-1-to-3 +900 move-5-to-3 +900 move-9-to-2 ...",
+            .budget = {"move-*", 3},
+            .depth = 3},
+           {.texts = texts::tasks::design(),
+            .controls = "strategy,shard-key,hash-by",
+            .cue = "no-hand",
+            .goal = goal<design_goal>,
+            .solution = "hash-by=ring +600",
+            .attack = [](Table table) { return attack_design(table); },
+            .depth = 3}},
+      .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer}};
   return story;
 }
 

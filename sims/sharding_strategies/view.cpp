@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "sharding_strategies/story.hpp"
 #include "sharding_strategies/text_lists.hpp"
+#include "sharding_strategies/view_countries.hpp"
 #include "sharding_strategies/view_rows.hpp"
 #include "stage/diagrams/kit/kit.hpp"
 #include "stage/draw/easing.hpp"
@@ -55,7 +55,8 @@ class ShardingScene {
     const Box &upper = rows[0].rooms.front(), &lower = rows[sides() - 1].rooms.front();
     for (RowsLayout& each : rows) each.smallest_room = upper.height < lower.height ? upper : lower;
     if (is_solo_ && shows_example()) rows[0].followed = example_;
-    kit::draw_client(canvas_, router_, router_card());
+    draw_router();
+    if (has_slot_) draw_next_shard();
     if (has_directory_) draw_directory();
     if (is_solo_) draw_totals();
     for (int side = 0; side < sides(); ++side) draw_rows(canvas_, rows[side], model_, side);
@@ -73,12 +74,15 @@ class ShardingScene {
   const Box& shard_box(int side, int shard) const { return shards_[side][shard - 1]; }
 
   std::vector<Box> columns(const Box& row) const {
-    return columns_or_stacked(row, model_.shown_shards(), sizes_.pick(8, 6, 4), false);
+    return columns_or_stacked(row, model_.shown_shards() + has_slot_, sizes_.pick(8, 6, 4), false);
   }
 
   void place_router(const Box& band, float width) {
-    const float directory_width = is_solo_ ? sizes_.pick(220, 170, 156) : sizes_.pick(150, 110, 84);
-    const float gap = sizes_.pick(60, 50, 24);
+    const float directory_width =
+        is_solo_
+            ? std::min(sizes_.pick(220, 170, 156), (sizes_.is_phone() ? 0.45f : 0.29f) * band.width)
+            : sizes_.pick(150, 110, 84);
+    const float gap = std::max(24.f, 0.055f * band.width);
     router_ = band.middle(width);
     if (!has_directory_) return;
     const float overflow = std::max(0.f, router_.right() + gap + directory_width - band.right());
@@ -97,7 +101,9 @@ class ShardingScene {
       headings_[0] = {inner.x, inner.y, inner.width, 20};
       band.y += 22;
     }
-    place_router(band, sizes_.pick(320, 240, 260));
+    const float width = sizes_.pick(320, 240, 260);
+    place_router(band,
+                 has_directory_ && !sizes_.is_phone() ? std::min(width, 0.3f * band.width) : width);
     if (!sizes_.is_phone()) headings_[0] = {inner.x, band.y, router_.x - inner.x - 12, band.height};
     const float top = band.bottom() + sizes_.pick(56, 24, 18);
     shards_[0] = columns({inner.x, top, inner.width, bottom - top});
@@ -337,6 +343,26 @@ class ShardingScene {
     return {name, about_example(texts::example_route)};
   }
 
+  // In a task, the router is also the button that runs the query or the insert.
+  void draw_router() const {
+    const bool is_idle = canvas_.has_cue("task") && !canvas_.has_cue("won") && !model_.moving();
+    if (is_idle && (kit::draw_button(canvas_, model_, router_, {{"run-query", {}}},
+                                     texts::run_query, theme_.blue) ||
+                    kit::draw_button(canvas_, model_, router_, {{"insert", {}}}, texts::insert,
+                                     theme_.orange)))
+      return;
+    kit::draw_client(canvas_, router_, router_card());
+  }
+
+  void draw_next_shard() const {
+    const Box& box = shards_[0].back();
+    const bool is_hovered =
+        kit::tap_target(canvas_, model_, box, {{"add-shard", {}}, texts::add_shard});
+    const ImU32 color = kit::draw_box(canvas_, box, theme_.accent,
+                                      is_hovered ? kit::Look::tinted : kit::Look::dashed, 8);
+    canvas_.text(box.center(), "+", {TextSize::display, color, Align::center});
+  }
+
   void draw_directory() const {
     const Control* control = model_.controls().find("directory-down");
     const bool is_down = control && control->flag();
@@ -347,28 +373,20 @@ class ShardingScene {
     kit::draw_client(
         canvas_, directory_,
         {texts::directory, is_tall ? status : std::string{}, is_down ? theme_.red : theme_.teal});
-    kit::make_clickable(
+    kit::tap_target(
         canvas_, model_, directory_,
-        {.control = "directory-down", .tip = is_down ? texts::bring_up : texts::take_down});
+        {{"directory-down", Value{!is_down}}, is_down ? texts::bring_up : texts::take_down});
   }
 
   void draw_totals() const {
     const std::vector<std::size_t> held = model_.held();
     std::vector<kit::Stat> stats{
         {texts::fact_moved, moved_text(0)},
-        {texts::fact_total, number_text(model_.table().users().size(), 0)},
         {texts::largest_shard,
          fill(texts::shard_rows, {{"rows", *std::max_element(held.begin(), held.end())}})}};
     const auto column = model_.table().scheme().column();
-    if (has_resharded()) {
-      stats[1] = {texts::fact_least, phrase({change().expected.least})};
-    } else if (column != distributed::Column::user_id) {
+    if (!has_resharded() && column != distributed::Column::user_id)
       stats[0] = {texts::key_values, phrase({model_.table().users().values(column)})};
-    }
-    if (!has_resharded() && !shows_example()) {
-      const Figure cost = figure(0);
-      if (!cost.value.empty()) stats[1] = {cost.label, cost.value};
-    }
     kit::draw_facts_strip(canvas_, area_, stats);
   }
 
@@ -419,19 +437,6 @@ class ShardingScene {
       const ImVec2 at{box.center().x, box.y < router_.y ? box.bottom() + 14 : box.y - 13};
       kit::draw_pill(canvas_, at, {texts::hot_spot, theme_.red, kit::Look::solid});
     }
-    if (!is_solo_ || has_directory_ || !shows_example() || change().kind != Kind::joined) return;
-    if (model_.uses_modulo(0) && model_.table().moved(example_)) {
-      kit::draw_callout(canvas_, router_,
-                        {.title = texts::callout_remainder,
-                         .detail = fill(texts::callout_row_moved, {{"id", example_ + 1}}),
-                         .edge = kit::Edge::right});
-    } else if (model_.table().scheme().strategy == Strategy::range &&
-               model_.table().scheme().growth == distributed::RangeGrowth::split) {
-      const int source = model_.table().before()[model_.table().moved_row(0)];
-      kit::draw_callout(canvas_, shard_box(0, model_.shards()),
-                        {.title = texts::callout_split,
-                         .detail = fill(texts::callout_split_detail, {{"shard", source}})});
-    }
   }
 
   Canvas& canvas_;
@@ -439,7 +444,9 @@ class ShardingScene {
   Box area_;
   kit::Sizes sizes_;
   const Theme& theme_ = canvas_.theme();
-  bool is_solo_ = canvas_.cue() == one_strategy_cue;
+  bool is_solo_ = canvas_.has_cue("task") && !canvas_.has_cue("both");
+  // A task that adds a shard shows an empty slot for it.
+  bool has_slot_ = canvas_.has_cue("task") && canvas_.offers("add-shard") && model_.shards() == 4;
   bool has_directory_ = model_.router().has_directory();
   std::uint32_t example_ = example_row(model_);
   Box router_, directory_;
@@ -451,6 +458,8 @@ class ShardingScene {
 
 void ShardingStrategiesView::draw(Canvas& canvas, const Box& area,
                                   const ShardingStrategies& model) {
+  const bool is_geographic = model.table().scheme().strategy == Strategy::geographic;
+  if (canvas.has_cue("countries") && is_geographic) return draw_countries(canvas, area, model);
   ShardingScene{canvas, area, model}.draw();
 }
 

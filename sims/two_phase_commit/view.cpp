@@ -74,16 +74,14 @@ Hue hue_of_phase(const Theme& theme, Phase phase) {
 }
 
 // Draws a node that can be crashed and restarted.
-void draw_live_node(Canvas& canvas, const TwoPhaseCommit& model, NodeId id, const kit::Node& node) {
-  const kit::Touch touch{
-      {model.node_control_id(id), Value{node.is_down}},
-      fill(node.is_down ? texts::restart_tip : texts::crash_tip, {{"node", model.name(id)}})};
-  if (kit::tap_target(canvas, model, node.bounds(), touch))
-    canvas.disc(node.center, node.radius + 4, faded(canvas.theme().line, 0.25f));
+void draw_live_node(Canvas& canvas, const TwoPhaseCommit& model, NodeId id, kit::Node node) {
+  node.click = {.control = model.node_control_id(id),
+                .tip = fill(node.is_down ? texts::restart_tip : texts::crash_tip,
+                            {{"node", model.name(id)}})};
   const kit::Dim dim = kit::as_noun(canvas, id == 0               ? "lead"
                                             : model.is_locked(id) ? "bad"
                                                                   : "peer");
-  kit::draw_node(canvas, node);
+  kit::draw_node(canvas, model, node);
 }
 
 std::vector<kit::Stat> money_stats(const TwoPhaseCommit& model, bool shows_terms) {

@@ -154,10 +154,7 @@ class ProtocolModelOf : public ModelOf<M, ProtocolModelBase> {
     }
   }
 
-  Protocol protocol_;
-
- private:
-  // The object that traces messages: the protocol's cluster() if it has one, or else the protocol.
+  /// The object that traces messages: the protocol's cluster() if it has one, or else the protocol.
   static auto& cluster_or_self(auto& protocol) {
     if constexpr (requires { protocol.cluster(); }) {
       return protocol.cluster();
@@ -166,6 +163,9 @@ class ProtocolModelOf : public ModelOf<M, ProtocolModelBase> {
     }
   }
 
+  Protocol protocol_;
+
+ private:
   // Starts tracing the protocol, ignoring the messages it has already sent.
   void start_tracing() {
     cluster_or_self(protocol_).record(true);

@@ -56,6 +56,34 @@ TEST_CASE("A message arrives after the latency of its link", "[simulation]") {
   CHECK(diary.simulation.next_event() == never);
 }
 
+TEST_CASE("A held message arrives only after it is released", "[simulation]") {
+  Diary diary(three());
+  diary.simulation.send(0, 1, {1});
+  diary.simulation.send(0, 2, {2});
+  diary.simulation.release(2, seconds(5));  // it isn't held
+  CHECK(diary.simulation.hold(1) == Disturbance::done);
+  diary.advance_to(seconds(1));
+  CHECK(diary.pages == std::vector<Diary::Page>{{10'000, "note", 0, 2, 2}});
+  CHECK(diary.simulation.next_event() == never);
+  CHECK_FALSE(diary.simulation.quiet());
+  CHECK(diary.simulation.hold(2) == Disturbance::arrived);
+  diary.simulation.release(1, milliseconds(3));
+  diary.advance_to(seconds(2));
+  CHECK(diary.pages.back() == Diary::Page{1'003'000, "note", 0, 1, 1});
+}
+
+TEST_CASE("A held message is lost if its link is cut, and leaves once released", "[simulation]") {
+  Diary diary(three());
+  diary.simulation.send(0, 1, {1});
+  diary.simulation.hold(1);
+  diary.simulation.network().cut(0, 1);
+  diary.simulation.network().restore(0, 1);
+  diary.simulation.release(1);
+  diary.advance_to(seconds(1));
+  CHECK(diary.pages.empty());
+  CHECK(diary.simulation.quiet());
+}
+
 TEST_CASE("Going back in time changes nothing", "[simulation]") {
   Diary diary(three());
   diary.advance_to(100);

@@ -35,7 +35,6 @@ TEST_CASE("Clocks and Ordering: the later write is lost if the skew exceeds the 
     const ClocksAndOrder sim = two_writes(40, gap);
     CAPTURE(gap);
     CHECK(sim.gone().size() == (gap < 40 ? 1 : 0));
-    CHECK((sim.hint().control == "stamp") == (gap < 40));
   }
 }
 
@@ -112,20 +111,4 @@ TEST_CASE("Clocks and Ordering: the displayed time skips idle periods in a link"
   }
   CHECK(play::model_of<ClocksAndOrder>(*session).event(4).at ==
         distributed::simulation::milliseconds(60));
-}
-
-TEST_CASE("Clocks and Ordering: following the hints loses a write and then keeps it",
-          "[clocks-and-order]") {
-  namespace key = clocks_and_order_texts;
-  const Sim& sim = *find_sim("clocks-and-order");
-  const play::ShowKeys keys{sim};
-  Session session{sim, 1};
-  for (const char* control : {"write", "node", "write"}) play::follow_next_hint(session, control);
-  CHECK(play::says(Narrator{session}.hint().news, key::clock_was_ahead));
-  CHECK(Narrator{session}.hint().ending);
-  play::follow_next_hint(session, "stamp");
-  CHECK(play::says(Narrator{session}.hint().news, key::all_kept));
-  play::follow_next_hint(session, "write");
-  session.advance(10);
-  CHECK(play::says(Narrator{session}.hint().news, key::merged));
 }

@@ -1,8 +1,8 @@
-// Checks each step's claim and prediction against the model and the scene.
+// Plays each task by hand, wrong moves included, and checks what the page says and shows.
 
 #include <algorithm>
 #include "../set_up.hpp"
-#include "../story_walk.hpp"
+#include "../task_walk.hpp"
 #include "clocks_and_order/model.hpp"
 #include "clocks_and_order/texts.hpp"
 #include "stage/model/words.hpp"
@@ -12,24 +12,6 @@ using namespace microsims;
 namespace {
 
 namespace clock_texts = clocks_and_order_texts;
-
-// Calls `check` with the result of this step on screen, once for each seed.
-template <typename Check>
-void after_clocks_step(std::string_view step, Check check) {
-  for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
-    INFO("Seed " << seed);
-    Session session{*find_sim("clocks-and-order"), seed};
-    play::finish_step(session, step);
-    const auto& model = play::model_of<ClocksAndOrder>(session);
-    REQUIRE(model.replicas_agree());
-    check(session, model, model.copies().events().writes());
-  }
-}
-
-std::string predicted(const Session& session) {
-  const Step& step = clocks_and_order_story().steps[session.story().current()];
-  return step.answers[step.correct];
-}
 
 void check_labels(const Session& session, const std::vector<std::string>& labels) {
   for (const ImVec2 size : play::scene_sizes) {
@@ -45,110 +27,62 @@ std::string verdict_for(Text words, Text later = clock_texts::headline_2) {
   return fill(words, {{"earlier", clock_texts::headline_1}, {"later", later}});
 }
 
-std::string stamped_at(double time) {
-  return fill(clock_texts::stamped, {{"stamp", ms_text(time)}});
-}
-
 }  // namespace
 
-TEST_CASE("Story: clock skew makes the earlier write win", "[clocks-and-order]") {
-  after_clocks_step(
-      "skew", [](const Session& session, const ClocksAndOrder& model, const auto& writes) {
-        CHECK(predicted(session) ==
-              model.headline(model.copies().values(1, model.stamp()).at(0)).view());
-        check_labels(session, {stamped_at(40), stamped_at(20),
-                               fill(clock_texts::clock_ahead, {{"time", ms_text(40)}}),
-                               verdict_for(clock_texts::verdict_lost)});
-        CHECK(model.timestamp(writes[1]) == ms_text(20));
-      });
+TEST_CASE("Clocks and Ordering: each task describes what the learner did", "[clocks-and-order]") {
+  namespace texts = clock_texts;
+  constexpr std::string_view sim = "clocks-and-order";
+  play::check_outcomes(
+      sim, {{"skew", "save-2 ... save-1 ... send-1-2 ...", texts::skew_in_order},
+            {"skew",
+             "save-1 ... +600000 save-2 ... send-2-1 ...",
+             texts::skew_result,
+             {ms_text(40), ms_text(20)}},
+            {"lamport", "save-2 ...", texts::lamport_unseen},
+            {"lamport", "send-1-2 ...", texts::lamport_received, {"3"}},
+            {"lamport", "send-1-2 ... save-2 ...", texts::lamport_result, {"4"}},
+            {"concurrent", "save-1 ... save-2 ... send-1-2 ...", texts::concurrent_in_order},
+            {"concurrent", "save-2 ... save-1 ... send-1-2 ...", texts::concurrent_result},
+            {"vector", "send-1-2 ...", texts::vector_result, {"[2,0,0]", "[0,1,0]"}},
+            {"cause", "save-1 ... send-1-3 ... save-3 ...", texts::cause_missed},
+            {"cause", "save-3 ... send-3-2 ... save-2 ...", texts::cause_missed},
+            {"target", "save-1 ... send-1-3 ... save-3 ...", texts::target_other, {"[2,0,2]"}},
+            {"target",
+             "save-2 ... save-2 ... send-2-1 ... send-1-3 ... save-3 ...",
+             texts::target_result,
+             {"[2,3,2]"}}});
+  CHECK(play::correct_answer(sim, "lamport").view() == "3");
+  CHECK(play::correct_answer(sim, "vector") == texts::vector_answer_2);
+  CHECK(play::correct_answer(sim, "hybrid") == texts::hybrid_answer_1);
 }
 
-TEST_CASE("Story: wall clocks put an effect before its cause", "[clocks-and-order]") {
-  after_clocks_step(
-      "cause", [](const Session& session, const ClocksAndOrder& model, const auto& writes) {
-        CHECK(predicted(session) == clock_texts::answer_no.view());
-        CHECK(model.copies().events().happened_before(writes[0], writes[1]));
-        check_labels(session, {stamped_at(180), verdict_for(clock_texts::verdict_cause_lost)});
-      });
-}
-
-TEST_CASE("Story: a Lamport clock keeps the correction", "[clocks-and-order]") {
-  after_clocks_step(
-      "lamport", [](const Session& session, const ClocksAndOrder& model, const auto& writes) {
-        CHECK(predicted(session) == phrase({model.event(writes[1]).lamport - 1}));
-        check_labels(session, {"1", "2", "3", "4", verdict_for(clock_texts::verdict_replaced)});
-      });
-}
-
-TEST_CASE("Story: a Lamport clock loses a concurrent write", "[clocks-and-order]") {
-  after_clocks_step(
-      "concurrent", [](const Session& session, const ClocksAndOrder& model, const auto& writes) {
-        CHECK(predicted(session) == model.timestamp(writes.at(2)));
-        CHECK(model.timestamp(writes[1]) == "3");
-        check_labels(session,
-                     {verdict_for(clock_texts::verdict_concurrent_lost, clock_texts::headline_3)});
-      });
-}
-
-TEST_CASE("Story: vector clocks keep two of the three writes", "[clocks-and-order]") {
-  after_clocks_step(
-      "vector", [](const Session& session, const ClocksAndOrder& model, const auto& writes) {
-        CHECK(predicted(session) == clock_texts::answer_two.view());
-        CHECK(model.copies().values(2, model.stamp()) ==
-              ClocksAndOrder::Writes{writes.at(1), writes.at(2)});
-        check_labels(session, {"[1,0,0]", "[3,0,0]", "[0,1,0]", clock_texts::verdict_siblings});
-      });
-}
-
-TEST_CASE("Story: the challenge needs both a clock jump and a hybrid clock", "[clocks-and-order]") {
-  for (const std::string_view skew : {"0", "100"}) {
-    for (const std::string_view clock : {"wall", "lamport", "vector", "hybrid", "truetime"}) {
-      CAPTURE(skew, clock);
-      Session session{*find_sim("clocks-and-order"), 1};
-      play::finish_step(session, "vector");
-      play::press_story_button(session);
-      REQUIRE(session.story().screen() == StoryPlayer::Screen::challenge);
-      play::set(session, "skew", std::string{skew});
-      play::press(session, "write");
-      session.advance(10);
-      play::set(session, "stamp", std::string{clock});
-      CHECK((session.model().story().phase() == StoryProgress::Phase::finished) ==
-            (skew == "0" && clock == "hybrid"));
-    }
-  }
-}
-
-TEST_CASE("Story: the challenge's solution keeps Ana's newer write", "[clocks-and-order]") {
-  after_clocks_step("challenge", [](const Session& session, const ClocksAndOrder& model,
-                                    const auto& writes) {
-    CHECK(model.event(writes.at(1)).wall < model.event(writes[0]).wall);
-    check_labels(session, {model.timestamp(writes[1]), verdict_for(clock_texts::verdict_replaced)});
-  });
-}
-
-TEST_CASE("The scene and the Messages tab agree on times and lanes", "[clocks-and-order]") {
+TEST_CASE("Clocks and Ordering: a hybrid clock keeps a correction that a wall clock loses",
+          "[clocks-and-order]") {
   Session session{*find_sim("clocks-and-order"), 1};
-  for (const char* step : {"skew", "cause", "challenge"}) {
-    INFO(step);
-    play::finish_step(session, step);
+  play::open_task(session, "hybrid");
+  play::moves(session, "save-2 ...");
+  const auto& model = play::model_of<ClocksAndOrder>(session);
+  const auto writes = model.copies().events().writes();
+  CHECK(model.event(writes[0]).wall == distributed::simulation::milliseconds(100));
+  CHECK(model.event(writes[1]).wall == distributed::simulation::milliseconds(80));
+  CHECK(model.copies().values(1, Stamp::hybrid) == ClocksAndOrder::Writes{writes[1]});
+  CHECK(model.copies().values(1, Stamp::wall) == ClocksAndOrder::Writes{writes[0]});
+}
+
+TEST_CASE("The scene and the Messages tab agree on times", "[clocks-and-order]") {
+  Session session{*find_sim("clocks-and-order"), 1};
+  for (const char* script : {"save-1 ... +5000 send-1-2 ...", "+700 clear write ..."}) {
+    play::moves(session, script);
     const Record& record = session.model().record();
-    const auto arrival = ceil_milliseconds(record.messages().back().ended);
-    CHECK(play::scene_shows(session, time_text(record, arrival)));
-  }
-  const auto labels = taken_in_scene(session, play::scene_sizes[0]);
-  float previous_y = 0;
-  for (const std::string& lane : play::lane_names(session.model())) {
-    const auto found = std::find_if(labels.begin(), labels.end(),
-                                    [&](const auto& label) { return label.words == lane; });
-    REQUIRE(found != labels.end());
-    CHECK(found->box.y > previous_y);
-    previous_y = found->box.y;
+    CHECK(play::scene_shows(session,
+                            time_text(record, ceil_milliseconds(record.messages().back().ended))));
   }
 }
 
 TEST_CASE("The scene compares the siblings for as long as the nodes keep them",
           "[clocks-and-order]") {
   Session session{*find_sim("clocks-and-order"), 1};
+  session.play_freely();
   play::set(session, "stamp", "vector");
   for (const char* editor : {"1", "2", "2"}) {
     play::set(session, "node", editor);
@@ -181,6 +115,7 @@ TEST_CASE("TrueTime timestamps that differ by microseconds look different", "[cl
 TEST_CASE("The diagram draws Cleo's messages once she takes part", "[clocks-and-order]") {
   for (const std::string_view recipient : {"others", "3"}) {
     Session session{*find_sim("clocks-and-order"), 1};
+    session.play_freely();
     play::press(session, "write");
     play::set(session, "to", std::string{recipient});
     play::press(session, "send");

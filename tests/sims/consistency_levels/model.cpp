@@ -29,7 +29,7 @@ std::string ben_missed_anns_write() {
 TEST_CASE("The levels are offered from weakest to strongest", "[consistency-levels]") {
   const ConsistencyLevels levels{1};
   CHECK(play::controls_in(levels, ControlPlace::panel) ==
-        play::Ids{"node", "write", "read", "level", "lag", "second-register", "cut"});
+        play::Ids{"node", "write", "read", "level", "lag", "second-register", "cut", "hold"});
   CHECK(levels.controls().find("client")->place == ControlPlace::picture);
   CHECK(play::options_of(levels, "level") == play::Ids{"eventual", "session", "causal", "strong"});
   CHECK(play::options_of(levels, "client") == play::Ids{"a", "b", "c"});
@@ -127,7 +127,7 @@ TEST_CASE("A partitioned node serves eventual reads, and strong ones after it he
   const ConsistencyLevels& levels = play::model_of<ConsistencyLevels>(*session);
   CHECK_FALSE(levels.moving());
   CHECK_FALSE(levels.controls().find("read")->is_enabled());
-  CHECK(levels.hint().control == "cut");
+  CHECK(levels.hint().news == sentence::unreachable.view());
   play::set(*session, "cut", "false");
   session->advance(long_enough);
   CHECK(levels.store().calls()[0].answered());
@@ -228,60 +228,6 @@ TEST_CASE("A client waits for its answer before it calls again", "[consistency-l
   CHECK(levels.controls().find("read")->is_enabled());
 }
 
-TEST_CASE("The hints lead from a missed write through Session to Strong", "[consistency-levels]") {
-  Session session{sim, 1};
-  const auto& levels = [&]() -> const ConsistencyLevels& {
-    return play::model_of<ConsistencyLevels>(session);
-  };
-  const auto follow = [&](std::string_view control) { play::follow_next_hint(session, control); };
-  const auto last = [&] { return levels().store().calls().back(); };
-  follow("write");
-  CHECK(session.playback().state() == Playback::State::at_moment);
-  CHECK(levels().store().is_held_back(1));
-  follow("node");
-  follow("read");
-  CHECK(levels().missed_by(last()) == &levels().store().calls()[0]);
-  CHECK_THAT(Narrator{session}.hint().news,
-             HasSentence(sentence::missed, {{"name", sentence::ann}, {"node", 3}}));
-  CHECK(Narrator{session}.hint().ending);
-  for (const char* control : {"level", "write", "node", "read"}) follow(control);
-  CHECK(last().write == 1);
-  CHECK(find_fact(levels().facts(), "latency").value > 100);
-  follow("level");
-  follow("write");
-  follow("client");
-  follow("read");
-  CHECK(ConsistencyLevels::client_of(last()) == 1);
-  CHECK(last().write == 1);
-  CHECK(Narrator{session}.hint().ending);
-  CHECK(Narrator{session}.hint().control.empty());
-}
-
-TEST_CASE("Playback pauses once per level while a node lacks the write", "[consistency-levels]") {
-  Session session{sim, 1};
-  int held = 0;
-  // Try each level three times.
-  for (const char* level : {"eventual", "session", "causal", "strong", "eventual"}) {
-    play::set(session, "level", level);
-    for (int i = 0; i < 3; ++i) {
-      session.tick(60);
-      press(session, "write");
-      session.tick(3);
-      if (session.playback().state() == Playback::State::at_moment) {
-        ++held;
-        // It goes on waiting while a node is chosen.
-        play::set(session, "node",
-                  play::model_of<ConsistencyLevels>(session).node() == 2 ? "1" : "3");
-        CHECK(session.playback().state() == Playback::State::at_moment);
-      }
-      session.tick(10);
-      press(session, "read");
-      CHECK_FALSE(session.playback().state() == Playback::State::at_moment);
-    }
-  }
-  CHECK(held == 3);
-}
-
 TEST_CASE("A level is judged by what ran under it", "[consistency-levels]") {
   const auto session = play::open(sim, "?seed=1&do=write@0,node=3@1,read@1,level=session@2&at=2");
   const ConsistencyLevels& levels = play::model_of<ConsistencyLevels>(*session);
@@ -339,34 +285,6 @@ TEST_CASE("Screen-reader text always agrees with the checkers", "[consistency-le
     ++said[question ? 0 : news.tone == Tone::good ? 1 : news.head == sentence::no.view() ? 2 : 3];
   });
   for (const int times : said) CHECK(times > 10);
-}
-
-TEST_CASE("The hint always agrees with the feed and the nodes", "[consistency-levels]") {
-  const Sim& whole = *find_sim("consistency-levels");
-  const play::ShowKeys keys{whole};
-  int after_a_read = 0;
-  for (std::uint32_t seed = 0; seed < 100; ++seed) {
-    Session session{whole, seed};
-    distributed::Generator rng{seed};
-    for (int i = 0; i < 30; ++i) {
-      i % 3 == 0 ? play::use_any(session, rng) : void(session.press(i % 3 == 1 ? "write" : "read"));
-      session.advance(0.3);
-      const ConsistencyLevels& levels = play::model_of<ConsistencyLevels>(session);
-      const Hint hint = levels.hint();
-      const auto feed = levels.feed(levels.client());
-      INFO("seed " << seed << ": " << hint.news << " beside " << feed.status);
-      if (!play::says(hint.news, sentence::not_there_yet)) continue;
-      const auto node = static_cast<NodeId>(std::get<std::string>(*hint.value)[0] - '1');
-      const auto& calls = levels.store().calls();
-      REQUIRE(std::any_of(calls.begin(), calls.end(), [&](const StoreCall& call) {
-        return call.kind == Operation::write && call.answered() &&
-               ConsistencyLevels::client_of(call) == levels.client() &&
-               levels.store().is_newer(call.write, levels.store().latest(node, levels.key()));
-      }));
-      after_a_read += play::says(feed.status, sentence::loaded);
-    }
-  }
-  CHECK(after_a_read > 10);
 }
 
 TEST_CASE("Operations that fit no single order are listed by client", "[consistency-levels]") {

@@ -1,11 +1,11 @@
-// Checks each step of the Consistency Levels story against the model and the scene.
+// Plays each task by hand, wrong moves included, and checks what the page says and shows.
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 
 #include "../stage/draw/paper.hpp"
-#include "../story_walk.hpp"
+#include "../task_walk.hpp"
 #include "consistency_levels/model.hpp"
 #include "consistency_levels/texts.hpp"
 #include "consistency_levels/view_experiments.hpp"
@@ -14,91 +14,54 @@
 using namespace microsims;
 namespace texts = consistency_levels_texts;
 
-TEST_CASE("The Consistency Levels scene proves each step", "[consistency-levels][stories]") {
-  for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
-    INFO("seed " << seed);
-    Session session{*find_sim("consistency-levels"), seed};
-    const auto model = [&]() -> const ConsistencyLevels& {
-      return play::model_of<ConsistencyLevels>(session);
-    };
-    const auto finish_step = [&](const char* id, Text answer) {
-      play::finish_step(session, id);
-      const Step& step = session.sim().story().steps[session.story().current()];
-      CHECK(step.answers[step.correct].view() == answer.view());
-    };
-    const auto check_scene_shows = [&](std::initializer_list<std::string> labels) {
-      for (const ImVec2 size : play::scene_sizes) {
-        for (const std::string& label : labels) {
-          INFO(label << " at a width of " << size.x);
-          CHECK(play::scene_shows(session, label, size));
-        }
-      }
-    };
-    const auto violated = [](Text name) { return phrase({name, "\n", texts::violated}); };
-    const std::string post = fill(texts::post, {{"number", 1}});
-
-    CHECK_FALSE(play::scene_shows(session, texts::not_guaranteed));
-    CHECK_FALSE(play::scene_shows(session, texts::began_anew));
-    finish_step("own-write", texts::answer_no_post);
-    CHECK_FALSE(model().live().is(rung("read-your-writes")));
-    CHECK(model().live().is(rung("monotonic-reads")));
-    check_scene_shows({violated(texts::level_own_writes), texts::feed_no_post,
-                       fill(texts::feed_had_written, {{"post", post}})});
-    CHECK(play::scene_shows(session, texts::callout_own));
-    CHECK_FALSE(play::scene_shows(session, texts::linearizability));  // not introduced yet
-
-    finish_step("back-in-time", texts::answer_yes);
-    CHECK_FALSE(model().live().is(rung("monotonic-reads")));
-    CHECK(model().store().latest(2) == 0);  // Node 3 still shows why Ben lost the post
-    check_scene_shows(
-        {violated(texts::level_monotonic_reads), fill(texts::feed_had_read, {{"post", post}})});
-
-    finish_step("session", texts::answer_yes);
-    CHECK(model().live().is(rung("pram")));
-    CHECK_FALSE(model().live().is(rung("causal")));
-    CHECK(model().store().calls()[1].write == 1);
-    CHECK(model().store().calls()[4].write == 2);
-    check_scene_shows(
-        {texts::callout_reply, texts::feed_no_post, fill(texts::reply, {{"number", 1}})});
-    CHECK_FALSE(play::scene_shows(session, fill(texts::reply, {{"number", 2}})));
-
-    finish_step("causal", texts::answer_neither);
-    CHECK(model().live().is(rung("causal")));
-    CHECK_FALSE(model().live().is(rung("linearizable")));
-    check_scene_shows(
-        {texts::callout_stale, texts::feed_no_post, texts::feed_no_reply, texts::reply_held});
-
-    finish_step("strong", texts::answer_the_post);
-    CHECK(model().live().is(rung("linearizable")));
-    CHECK(model().store().calls().back().write == 1);
-    check_scene_shows({texts::callout_fresh, ms_text(170)});
-
-    play::finish_step(session, "your-turn");
-    CHECK(model().cut());
-    CHECK(std::string_view{model().level().id} == "causal");
-    check_scene_shows({texts::callout_fresh});
-  }
+TEST_CASE("Consistency Levels: each task describes what the learner did", "[consistency-levels]") {
+  constexpr std::string_view sim = "consistency-levels";
+  play::check_outcomes(
+      sim,
+      {{"own", "post ... read-a-1 ...", texts::own_fresh},
+       {"own", "post ... deliver-1-2 deliver-1-3 ...", texts::own_everywhere},
+       {"own", "post ... +600000 read-a-2 ...", texts::own_result, {texts::feed_no_post}},
+       {"back", "read-b-2 ...", texts::back_unseen},
+       {"back",
+        "deliver-1-3 ... read-b-3 ... read-b-2 ...",
+        texts::back_result,
+        {texts::feed_no_post}},
+       {"session", "read-a-3 ... +600000", texts::session_waiting},
+       {"session", "deliver-1-3 ... read-a-3 ...", texts::session_caught_up},
+       {"session", "read-a-3 ... deliver-1-3 ...", texts::session_result},
+       {"early", "read-c-3 ...", texts::early_nothing},
+       {"early", "deliver-1-3 ...", texts::early_post_arrived},
+       {"early", "deliver-2-3 ... read-c-3 ...", texts::early_result, {texts::feed_no_post}},
+       {"causal", "read-c-3 ... deliver-2-3 ...", texts::causal_held},
+       {"causal",
+        "deliver-2-3 ... read-c-3 ...",
+        texts::causal_result,
+        {texts::feed_no_post, texts::feed_no_reply}},
+       {"strong", "read-c-3 ...", texts::strong_unfinished},
+       {"phone", "read-b-1 ... deliver-1-2 ... reply ... deliver-2-3 ... read-c-3 ...",
+        texts::phone_held},
+       {"first", "post ... reply ... deliver-1-2 ... read-a-2 ...", texts::first_saw_other},
+       {"first", "reply ... deliver-2-1 ... read-b-1 ... post ... deliver-1-3 ... read-a-3 ...",
+        texts::first_result}});
+  CHECK(play::correct_answer(sim, "session") == texts::session_answer_2);
+  CHECK(play::correct_answer(sim, "causal") == texts::causal_answer_3);
 }
 
-TEST_CASE("Only Causal solves the Consistency Levels challenge", "[consistency-levels][stories]") {
-  for (const std::string_view level : {"eventual", "session", "causal", "strong"}) {
-    INFO(level);
-    Session session{*find_sim("consistency-levels"), 1};
-    play::finish_step(session, "strong");
-    play::press_story_button(session);
-    REQUIRE(session.model().story().phase() == StoryProgress::Phase::challenge);
-    play::set(session, "level", level);
-    for (const char* button : {"write", "read"}) {
-      (void)session.press(button);  // Read is disabled while a strong write is blocked
-      REQUIRE_FALSE(session.advance(10));
+TEST_CASE("Consistency Levels: no routing gives a stale strong read", "[consistency-levels]") {
+  for (const char* delivery : {"deliver-1-2", "deliver-1-3"}) {
+    for (const char* read : {"read-c-1", "read-c-2", "read-c-3"}) {
+      Session session{*find_sim("consistency-levels"), 1};
+      play::open_task(session, "strong");
+      CHECK(play::moves(session, phrase({delivery, " ... ", read, " ..."})) ==
+            texts::strong_result);
+      CHECK(play::model_of<ConsistencyLevels>(session).store().calls().back().write == 1);
     }
-    CHECK((session.model().story().phase() == StoryProgress::Phase::finished) ==
-          (level == "causal"));
   }
 }
 
 TEST_CASE("The scene says why the feed is empty after a change of level", "[consistency-levels]") {
   Session session{*find_sim("consistency-levels"), 1};
+  session.play_freely();
   REQUIRE_FALSE(session.press("write"));
   REQUIRE_FALSE(session.advance(1));
   play::set(session, "level", "causal");

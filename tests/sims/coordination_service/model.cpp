@@ -56,8 +56,7 @@ TEST_CASE("Distributed Locks: a late write overwrites newer data unless fencing 
       CHECK(sim.describe().find(fill(texts::last_write, {{"worker", sim.name(stored.worker)},
                                                          {"token", stored.token}})) !=
             std::string::npos);
-      CHECK(sim.hint().ending);
-      CHECK(play::says(sim.hint().news, check ? texts::told_to_the_end : texts::old_over_new));
+      CHECK(play::says(sim.hint().news, texts::old_over_new) == !check);
       CHECK(sim.is_lost(0) == !check);
       CHECK(sim.is_lost(1) == check);
       sim.advance(20);
@@ -78,7 +77,6 @@ TEST_CASE("Distributed Locks: the hint says when a lease has expired", "[coordin
   sim.advance(20);
   REQUIRE_FALSE(sim.service().holder());
   CHECK(play::says(sim.hint().news, texts::lock_expired));
-  CHECK(play::says(sim.hint().words, texts::press_take));
 }
 
 TEST_CASE("Distributed Locks: the service needs a majority of its servers",
@@ -122,7 +120,6 @@ TEST_CASE("Distributed Locks: skipping to the late write works with any settings
       press_and_wait(sim, "resume-worker", 1);
       CHECK(find_fact(sim.facts(), "refused").value == 1);
       CHECK(sim.overwritten() == 0);
-      CHECK(sim.hint().ending);
     }
   }
 }

@@ -1,123 +1,51 @@
-#include <catch2/catch_test_macros.hpp>
+// Plays each task by hand, wrong moves included, and checks what the page says and shows.
 
 #include "../set_up.hpp"
-#include "../story_walk.hpp"
+#include "../task_walk.hpp"
 #include "coordination_service/model.hpp"
 
 using namespace microsims;
 namespace texts = coordination_service_texts;
 
-namespace {
-
-const CoordinationService& locks_in(const Session& session) {
-  return play::model_of<CoordinationService>(session);
+TEST_CASE("Distributed Locks: each task describes what the learner did", "[coordination-service]") {
+  constexpr std::string_view sim = "coordination-service";
+  play::check_outcomes(
+      sim,
+      {{"turns", "lock-b ... lock-a ... +600000", texts::turns_waiting, {texts::card_waiting}},
+       {"turns", "lock-b ... lock-a ... write-b ... write-a ...", texts::turns_result, {"$170"}},
+       {"pause", "pause-a ...", texts::pause_result, {texts::card_paused, texts::grant_expired}},
+       {"overwrite", "resume-a ...", texts::overwrite_too_soon},
+       {"overwrite",
+        "write-b ... resume-a ...",
+        texts::overwrite_result,
+        {"$120", texts::note_lost}},
+       {"fence", "resume-a ...", texts::fence_rejected, {texts::note_refused}},
+       {"fence", "resume-a ... write-a ...", texts::fence_result, {"$170"}},
+       {"servers", "server-1=false lock-a ...", texts::servers_granted},
+       {"servers",
+        "server-1=false server-3=false lock-a ...",
+        texts::servers_result,
+        {texts::majority_lost}},
+       {"twice", "lock-c ... write-c ...", texts::twice_in_order},
+       {"twice",
+        "lock-c ... pause-c ... lock-a ... write-a ... resume-c ...",
+        texts::twice_only_one,
+        {"$105"}},
+       {"unfenced", "lock-a ... pause-a ... lock-b ... write-b ... resume-a ...",
+        texts::unfenced_rejected},
+       {"unfenced",
+        "lock-b ... pause-b ... lock-a ... resume-b ... write-a ...",
+        texts::unfenced_result,
+        {"$120", texts::note_lost}}});
+  CHECK(play::correct_answer(sim, "pause") == texts::pause_answer_3);
+  CHECK(play::correct_answer(sim, "fence").view() == "$170");
 }
 
-/// Checks that the scene has this label exactly `count` times, at every size.
-void check_label(const Session& session, std::string_view label, std::size_t count = 1) {
-  for (const ImVec2 size : play::scene_sizes) {
-    std::size_t found = 0;
-    for (const auto& area : taken_in_scene(session, size)) found += area.words == label;
-    INFO(label << " at width " << size.x);
-    CHECK(found == count);
-  }
-}
-
-std::string_view correct_answer(const Session& session) {
-  const Step& step = session.sim().story().steps[session.story().current()];
-  return step.answers[step.correct].view();
-}
-
-}  // namespace
-
-TEST_CASE("Distributed Locks: the scene shows what each step claims", "[coordination-service]") {
-  for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
-    INFO("seed " << seed);
-    Session session{*find_sim("coordination-service"), seed};
-
-    play::finish_step(session, "acquire");
-    check_label(session, fill(texts::held_by, {{"letter", "A"}}));
-    check_label(session, texts::card_believes);
-    check_label(session, texts::card_waiting);
-
-    play::finish_step(session, "pause");
-    CHECK(correct_answer(session) == texts::answer_two.view());
-    check_label(session, texts::card_believes, 2);
-    check_label(session, texts::card_paused);
-    check_label(session, fill(texts::held_by, {{"letter", "B"}}));
-    REQUIRE(locks_in(session).grants().size() == 2);
-    const auto old = locks_in(session).grants()[0].token,
-               newer = locks_in(session).grants()[1].token;
-    CHECK(old < newer);
-    // A's card is the same as when its lease was valid.
-    check_label(session, fill(texts::label_write,
-                              {{"total", CoordinationService::total(old)}, {"token", old}}));
-    for (const ImVec2 size : play::scene_sizes)
-      CHECK(play::scene_shows(session, texts::grant_expired, size));
-
-    // The stored total appears twice: on the invoice, and in the list of writes.
-    play::finish_step(session, "overwrite");
-    CHECK(correct_answer(session) == texts::answer_old_total.view());
-    check_label(session, CoordinationService::total(old), 2);
-    check_label(session, texts::note_lost);
-    check_label(session, fill(texts::card_sent, {{"total", CoordinationService::total(old)}}));
-    check_label(session, texts::card_expired, 0);
-    check_label(session, texts::verdict_stale);
-    check_label(session, fill(texts::held_by, {{"letter", "B"}}));
-
-    play::finish_step(session, "fence");
-    CHECK(correct_answer(session) == texts::store.view());
-    check_label(session, CoordinationService::total(newer), 2);
-    check_label(session, fill(texts::verdict_rejected, {{"old", old}, {"newer", newer}}));
-    CHECK(locks_in(session).service().writes().size() == 2);
-
-    play::finish_step(session, "challenge");
-    const auto& writes = locks_in(session).service().writes();
-    REQUIRE(writes.size() == 2);
-    CHECK((writes[0].token == old && writes[0].accepted));
-    CHECK((writes[1].token > old && writes[1].accepted));
-    check_label(session, texts::note_refused, 0);
-    // The Messages tab would mark such a reply with a cross.
-    for (const Message& message : session.model().record().messages()) {
-      if (message.from == 0 && message.fate == Delivery::lost) CHECK(message.ended > message.sent);
-    }
-  }
-}
-
-TEST_CASE("Distributed Locks: the challenge depends on order, not timing, and never stalls",
+TEST_CASE("Distributed Locks: a worker played by hand finishes once the usual controls take over",
           "[coordination-service]") {
-  using Phase = StoryProgress::Phase;
-  for (const bool is_a_first : {true, false}) {
-    for (const int seconds : {0, 1, 30}) {
-      INFO("A first: " << is_a_first << ", seconds between: " << seconds);
-      Session session{*find_sim("coordination-service"), 1};
-      play::finish_step(session, "fence");
-      play::press_story_button(session);
-      REQUIRE(session.model().story().phase() == Phase::challenge);
-      CHECK_FALSE(session.model().moving());
-      play::set(session, is_a_first ? "worker-a" : "worker-b", "true");
-      for (int second = 0; second < seconds; ++second) session.tick(1);
-      play::set(session, is_a_first ? "worker-b" : "worker-a", "true");
-      for (int second = 0; second < 90; ++second) session.tick(1);
-      CHECK(session.model().story().phase() == (is_a_first ? Phase::finished : Phase::challenge));
-      if (is_a_first) continue;
-      // A's retry gets through with a new token, which doesn't count.
-      CHECK(locks_in(session).has_retried());
-      const auto& checks = session.sim().story().steps.back().checks;
-      CHECK_FALSE(checks[0].is_met(session.model()));
-      CHECK(checks[1].is_met(session.model()));
-
-      const auto offer = [&] { return session.find("try-again")->prompt().view(); };
-      CHECK(offer() == texts::lost_by_order.view());
-      play::press(session, "try-again");
-      CHECK(offer().empty());
-      for (const char* worker : {"worker-a", "worker-b"}) {
-        play::set(session, worker, "true");
-        for (int second = 0; second < 10; ++second) session.tick(1);
-      }
-      CHECK(session.model().story().phase() == Phase::finished);
-    }
-  }
+  Session session{*find_sim("coordination-service"), 1};
+  play::moves(session, "lock-a ... worker=b take-lock ...");
+  CHECK(play::model_of<CoordinationService>(session).invoice() == "$170");
 }
 
 TEST_CASE("Distributed Locks: the lease experiment leaves the scene alone",

@@ -66,8 +66,6 @@ TEST_CASE("Grow a Database: a bigger server lasts one doubling, and an index las
   apply(sim, "index");
   CHECK(sim.queue().length < 0.1);
   CHECK(sim.present().gauges.cost_per_hour == cost);
-  CHECK(play::says(sim.hint().news, texts::index_helped));
-  CHECK((sim.hint().ending && sim.hint().control.empty()));
 }
 
 TEST_CASE("Grow a Database: a challenge warns only if it replaces what was built",
@@ -128,7 +126,7 @@ TEST_CASE("Grow a Database: a card does the same as Apply and Undo", "[grow-a-da
   }
 }
 
-TEST_CASE("Grow a Database: the hints solve the story's challenge", "[grow-a-database]") {
+TEST_CASE("Grow a Database: the advice solves a challenge", "[grow-a-database]") {
   GrowADatabase sim = challenge("forum");
   for (int step = 0; !kept(sim) && step < 12; ++step) press(sim, sim.hint().control.c_str());
   CHECK(kept(sim));
@@ -247,7 +245,6 @@ TEST_CASE("Grow a Database: the news reports a repair, and the risk of a cheaper
        {"index", "pool", "replica", "replica", "cores", "cores", "shards", "shards", "shards"})
     apply(sim, remedy);
   press(sim, "happen");
-  CHECK(play::says(sim.hint().words, texts::repaired_first));
   while (!sim.controls().press("grow")) {
     CHECK(play::says(sim.news().words, texts::was_repaired) ==
           (sim.database().demand().requests == 2 * GrowADatabase::Demand{}.requests));

@@ -25,7 +25,7 @@ std::string broken(const ClocksAndOrder& sim) {
   if (gone && (sim.gone().empty() || behind)) return "no clock has lost a write";
   if (!vector && (says(head, key::all_kept) || says(head, key::merged)))
     return "the hint describes vector clocks, but they are not selected";
-  for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
+  for (NodeId node = 0; node < sim.participants(); ++node) {
     const auto kept = sim.copies().values(node, sim.stamp());
     const auto has = [&](std::size_t write) {
       return std::count(kept.begin(), kept.end(), write) > 0;

@@ -37,9 +37,6 @@ std::string broken(const ConsistencyLevels& sim) {
   if (says(violation, consistency_levels_texts::missed) && sim.promises(rung("read-your-writes"))) {
     return "an own post is missed in a session";
   }
-  if (says(violation, consistency_levels_texts::seen_after) && sim.promises(rung("linearizable"))) {
-    return "no friend could have missed the post";
-  }
   if (says(violation, consistency_levels_texts::missed_other) && live.is(rung("linearizable"))) {
     return "no post was missed";
   }

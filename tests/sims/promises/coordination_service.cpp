@@ -25,15 +25,12 @@ std::string broken(const CoordinationService& sim) {
       double(refused) != find_fact(sim.facts(), "refused").value)
     return "writes are miscounted";
   const std::string hint = sim.hint().news;
-  if (says(hint, key::old_over_new) && service.writes().back().token >= largest) {
-    return "the invoice has the newest total";
-  }
-  if (says(hint, key::newer_is_there)) {
-    const auto& writes = service.writes();
-    const auto last = std::find_if(writes.rbegin(), writes.rend(),
-                                   [](const auto& write) { return write.accepted; });
-    if (hint.find(sim.total(last->token)) == hint.npos) return "the invoice has another total";
-  }
+  if (says(hint, key::old_over_new) && sim.lost_updates() == 0) return "no update is lost";
+  // The invoice is the sum of the items that aren't marked as lost.
+  int total = sim.first_total;
+  for (std::size_t i = 0; i < service.writes().size(); ++i)
+    total += sim.is_lost(i) ? 0 : sim.prices[service.writes()[i].worker];
+  if (sim.invoice() != sim.dollars(total)) return "the invoice doesn't add up";
   if (says(hint, key::told_to_the_end) && refused == 0) return "no token was rejected";
   const std::string description = sim.describe();
   const auto mentions = [&](Text text) {

@@ -26,7 +26,7 @@ std::string broken(const GrowADatabase& sim) {
   }
   const std::string said = sim.hint().news;
   const auto queue = sim.queue();
-  for (const Text served : {key::all_served, key::index_helped, key::the_end}) {
+  for (const Text served : {key::all_served, key::the_end}) {
     if (says(said, served) && (queue.slow || queue.refused > 0))
       return "requests are slow or failing";
   }

@@ -12,7 +12,7 @@ namespace play {
 namespace {
 
 // Utilization stays within 100%, requests are counted consistently, measurements are close to their
-// expected values, and suggested remedies can work.
+// expected values, and an overload is never called fine.
 std::string broken(const ReadReplicaLoad& sim) {
   const auto tally = sim.test().tally();
   for (std::uint32_t node = 0; node < static_cast<std::uint32_t>(sim.nodes()); ++node) {
@@ -37,23 +37,18 @@ std::string broken(const ReadReplicaLoad& sim) {
   }
   const Fact &capacity = find_fact(facts, "capacity"), &reads = find_fact(facts, "readThroughput");
   const bool sure = says(capacity.label, read_replica_load_texts::capacity);
-  if (sure && tally.answered() > 20'000 && *reads.value > 1.05 * *capacity.value + 50) {
+  // Writes that are still waiting in a replica's log have left their time to reads.
+  double backlog = 0;
+  for (std::uint32_t node = 1; node <= sim.options().replicas; ++node)
+    backlog += sim.test().waiting(node).log;
+  const double seconds = distributed::simulation::to_seconds(sim.test().measured());
+  if (sure && tally.answered() > 20'000 &&
+      *reads.value > 1.05 * *capacity.value + 50 + backlog / seconds) {
     return phrase({capacity.label, ": ", *capacity.value, ", but ", *reads.value, " were"});
   }
-  const Hint hint = sim.hint();
-  namespace key = read_replica_load_texts;
-  for (const Text seven : {key::not_seven_times, key::nobody_writes, key::the_end}) {
-    if (says(hint.news, seven) && (sim.nodes() != 7 || sim.rejects(true) || sim.rejects(false))) {
-      return "seven machines are said to do work that they do not do";
-    }
-  }
-  if (says(hint.news, key::writes_too_many) && sim.options().traffic.mean_rate < sim.peak_rate(6)) {
-    return "writes are called too many though all is answered";
-  }
-  const bool writes_alone = sim.options().traffic.mean_rate * (1 - sim.options().read_share) >
-                            ReadReplicaLoad::service_rate;
-  return writes_alone && hint.expected_mark == "recovered" && hint.control != "rate"
-             ? "a remedy is proposed that is none"
+  const bool is_called_fine = says(sim.hint().news, read_replica_load_texts::keeps_up);
+  return is_called_fine && sim.troubled_by(ReadReplicaLoad::Trouble::refusing)
+             ? "requests are failing"
              : "";
 }
 

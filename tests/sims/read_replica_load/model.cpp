@@ -66,7 +66,6 @@ TEST_CASE("The model is idle until the load starts, and again after a measured m
   CHECK_FALSE(sim.moving());
   CHECK(has_mark(sim, "measured"));
   CHECK_THAT(state(sim), ContainsSubstring(R"("underLoad":false,"measuredSeconds":60)"));
-  CHECK(sim.hint().control == "replicas");
   // Changing the load discards the measurement.
   set(sim, "rate", "4000");
   CHECK_FALSE(sim.moving());
@@ -121,7 +120,6 @@ TEST_CASE("Read throughput is capped at n (mu - w)", "[read-replica-load]") {
   CHECK(fact(sim, "throughput").tone == Tone::bad);
   CHECK(has_mark(sim, "refused"));
   CHECK(sim.hint().news == texts::refused_at_end.view());
-  CHECK(sim.hint().control == "rate");  // six replicas would be full, too
   // Read capacity falls as writes grow, until nothing is left.
   set(sim, "rate", "12000");
   double last = 1e9;
@@ -160,28 +158,6 @@ TEST_CASE("Three replicas give a speedup of 2.5 at 90% reads and 2.94 at 99%",
   measure(sim);
   CHECK(figure(sim, "throughput") < 10'000);
   CHECK(has_mark(sim, "refused"));
-}
-
-TEST_CASE("The hint suggests a remedy that would end the overload", "[read-replica-load]") {
-  const auto proposed = [](const char* rate, const char* share, const char* replicas,
-                           const char* readers) {
-    auto sim = model_with<ReadReplicaLoad>("rate", rate);
-    set(sim, "read-share", share);
-    set(sim, "replicas", replicas);
-    set(sim, "reads-go-to", readers);
-    measure(sim, 4);
-    return sim.hint().text();
-  };
-  // The writes alone saturate a node, so neither replicas nor routing can help.
-  for (const char* readers : {"leader", "replicas"}) {
-    const std::string words = proposed("8000", "40", "3", readers);
-    CHECK_THAT(words, HasSentence(texts::writes_fill));
-    CHECK_THAT(words, HasSentence(texts::set_rate));
-    CHECK(proposed("8000", "40", "6", readers) == fill(texts::writes_too_many, {{"writes", 4800}}));
-  }
-  CHECK_THAT(proposed("12000", "90", "3", "replicas"),
-             HasSentence(texts::set_replicas, {{"replicas", 5}}));
-  CHECK_THAT(proposed("8000", "90", "3", "leader"), HasSentence(texts::let_replicas_read));
 }
 
 TEST_CASE("Expected values appear only where their formulas apply", "[read-replica-load]") {
@@ -293,7 +269,6 @@ TEST_CASE("With retries, a spike starts a storm that sustains itself", "[read-re
   CHECK_THAT(sim.describe(), HasSentence(texts::was_in_a_storm));
   measure(sim);
   CHECK_THAT(sim.hint().news, HasSentence(texts::storm_at_end));
-  CHECK(sim.hint().control == "rate");
   CHECK_FALSE(fact(sim, "throughput").expected);
   // The storm ends only at a much lower load.
   set(sim, "rate", "2000");
@@ -352,22 +327,6 @@ TEST_CASE("The first replica adds nothing unless the leader also serves reads",
   CHECK_THAT(sim.speedup(2), WithinAbs(2 / 1.1, 1e-12));
   set(sim, "reads-go-to", "all");
   CHECK_THAT(sim.speedup(1), WithinAbs(2 / 1.1, 1e-12));
-}
-
-TEST_CASE("The hints reach an ending with seven nodes, and again with more writes",
-          "[read-replica-load]") {
-  ReadReplicaLoad sim{1};
-  press(sim, "measure");
-  sim.advance(6);
-  set(sim, "replicas", "6");
-  sim.advance(7);
-  CHECK(sim.hint().ending);
-  CHECK_FALSE(sim.rejects(false));
-  set(sim, "read-share", "50");
-  sim.advance(7);
-  CHECK(sim.hint().ending);
-  CHECK(sim.rejects(false));
-  CHECK(sim.hint().control.empty());  // so the slider that did it stays in sight
 }
 
 TEST_CASE("With no replicas, the hint says that the leader serves everything",

@@ -98,33 +98,6 @@ TEST_CASE("Replica Repair: a crashed replica shows how long it has been down", "
   CHECK(sim.node_status(1) == fill(replica_repair_texts::down_days, {{"count", 11}}));
 }
 
-TEST_CASE("Replica Repair: the hints bring a deleted photo back, then show each repair",
-          "[replica-repair]") {
-  namespace key = replica_repair_texts;
-  const Sim& sim = *find_sim("replica-repair");
-  const play::ShowKeys keys{sim};
-  Session session{sim, 1};
-  const auto lead_to = [&](std::initializer_list<const char*> controls, Text news) {
-    for (const char* control : controls) {
-      INFO(control);  // only=first offers every step
-      CHECK((control == std::string_view{"node-2-down"} || is_listed(control, sim.first)));
-      play::follow_next_hint(session, control);
-    }
-    CHECK(play::says(Narrator{session}.hint().news, news));
-    CHECK(Narrator{session}.hint().ending);
-  };
-  const char* node = "node-2-down";
-  for (const char* control : {node, "delete"}) play::follow_next_hint(session, control);
-  REQUIRE_FALSE(session.advance(30));
-  CHECK(play::says(Narrator{session}.hint().news, key::keeps_deletion));
-  lead_to({"days-later", node}, key::is_back);
-  lead_to({"compare"}, key::has_spread);
-  lead_to({node, "delete", node}, key::hint_helped);
-  lead_to({node, "days-later", "write", "write", node, "read"}, key::others_still_old);
-  lead_to({"compare"}, key::comparison_helped);
-  CHECK(Narrator{session}.hint().control.empty());
-}
-
 TEST_CASE("Replica Repair: the tree shows a pair of live replicas that differ",
           "[replica-repair]") {
   ReplicaRepair sim{1};
@@ -137,36 +110,6 @@ TEST_CASE("Replica Repair: the tree shows a pair of live replicas that differ",
   set(sim, "node-1-down", true);
   press(sim, "compare");
   CHECK((sim.tree_diff() && sim.tree_diff()->a == 1 && !sim.tree_diff()->differs(1)));
-}
-
-TEST_CASE("Replica Repair: a hint names the photo that Edit changes", "[replica-repair]") {
-  int named = 0;
-  for (std::uint32_t seed = 0; seed < 100; ++seed) {
-    Session session{*find_sim("replica-repair"), seed};
-    distributed::Generator rng{seed};
-    const auto sim = [&]() -> const ReplicaRepair& {
-      return play::model_of<ReplicaRepair>(session);
-    };
-    for (int i = 0; i < 30; ++i) {
-      const Hint hint = sim().hint();
-      INFO("seed " << seed << ": " << hint.text());
-      if (hint.control.empty() || distributed::uniform_below(rng, 4) == 0) {
-        play::use_any(session, rng);
-      } else {
-        play::follow(session, hint);
-        if (hint.control == "write") {
-          const auto names_it = [&](Text words) {
-            return hint.words == fill(words, {{"row", sim().current_row() + 1}});
-          };
-          REQUIRE((names_it(replica_repair_texts::press_write) ||
-                   names_it(replica_repair_texts::press_write_again)));
-          ++named;
-        }
-      }
-      session.advance(i % 4 == 0 ? 0.5 : 30);
-    }
-  }
-  CHECK(named > 10);
 }
 
 TEST_CASE("Replica Repair: Edit, Read and Delete act on the selected photo", "[replica-repair]") {

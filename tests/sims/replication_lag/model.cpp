@@ -63,7 +63,7 @@ TEST_CASE("The main controls and Settings have the expected ids and options", "[
   const ReplicationLag lag{1};
   CHECK(play::controls_in(lag, ControlPlace::panel) ==
         play::Ids{"mode", "write", "read-from", "read", "crash-leader", "remedy", "acks",
-                  "ack-timeout", "far-replica"});
+                  "ack-timeout", "far-replica", "hold"});
   CHECK(play::options_of(lag, "mode") ==
         play::Ids{"asynchronous", "semi-synchronous", "synchronous"});
   CHECK(play::options_of(lag, "read-from") ==
@@ -283,27 +283,6 @@ TEST_CASE("The client, the leader and each replica have a lane", "[replication-l
         std::vector<std::string>{texts::you, texts::leader, replica(1), replica(2), replica(3)});
 }
 
-TEST_CASE("The hints lead to a stale read, a lost write, and to what keeps it",
-          "[replication-lag]") {
-  microsims::Session session{sim, 1};
-  std::string followed;
-  for (int i = 0; i < 400; ++i) {
-    const Hint hint = Narrator{session}.hint();
-    if (hint.control.empty()) {
-      if (!session.running()) break;
-      session.tick(0.25);
-      continue;
-    }
-    append(followed, {hint.control, " "});
-    play::follow(session, hint);
-  }
-  CHECK(followed ==
-        "write read read write crash-leader leader-1 mode write crash-leader read mode replica-1 "
-        "write read ");
-  CHECK(count_events(play::model_of<ReplicationLag>(session), "stale-read") == 1);
-  CHECK(play::model_of<ReplicationLag>(session).set().lost() == std::vector<std::uint32_t>{4});
-}
-
 TEST_CASE("Playback pauses when a read would be stale, and when a crash would lose a write",
           "[replication-lag]") {
   microsims::Session session{sim, 1};
@@ -405,7 +384,6 @@ TEST_CASE("A blocked write leaves the model idle", "[replication-lag]") {
   CHECK_FALSE(lag.moving());
   CHECK_FALSE(find_fact(lag.facts(), "writeLatency").value);
   CHECK_THAT(lag.prompt(), HasSentence(texts::no_write_without, {{"node", replica(3)}}));
-  CHECK(lag.hint().control == "replica-3");
 }
 
 TEST_CASE("A crashed leader's entry is refused, but isn't reported as dropped while its log has it",
@@ -415,7 +393,6 @@ TEST_CASE("A crashed leader's entry is refused, but isn't reported as dropped wh
   press_and_wait(lag, "crash-leader", long_enough);
   // Replicas 2 and 3 had it for a moment.
   CHECK(lag.set().diverged() == std::vector<std::uint32_t>{3});
-  CHECK(lag.hint().words == fill(texts::restart_node, {{"node", texts::first_leader}}));
   CHECK(lag.losses() == fill(texts::confirmed_but_lost, {{"comments", own_comment()}}));
   std::string refused;
   for (const Message& message : lag.record().messages()) {
@@ -437,16 +414,6 @@ TEST_CASE("A replica that has a write and still has to apply it is not behind",
     const auto* own = lag.set().last_own();
     if (own->had(0)) CHECK(has_it == own->copies(lag.set().now()));
   }
-}
-
-TEST_CASE("Synchronous is proposed once", "[replication-lag][hints]") {
-  auto lag = model_with<ReplicationLag>("mode", "synchronous");
-  play::set(lag, "mode", "asynchronous");
-  for (const char* command : {"write", "crash-leader", "write", "read"}) {
-    press_and_wait(lag, command, long_enough);
-  }
-  CHECK(lag.hint().control.empty());
-  CHECK(lag.hint().ending);
 }
 
 TEST_CASE("A dropped log entry is sent again", "[replication-lag]") {
@@ -477,7 +444,6 @@ TEST_CASE("An old leader that still has a lost write is not up to date",
   CHECK(lag.lag_words(0) == fill(texts::has_lost, {{"count", 1}}));
   lag.advance(long_enough);
   CHECK(lag.lag_words(0) == texts::in_step.view());
-  CHECK(lag.hint().control == "mode");
 }
 
 TEST_CASE("The hints mention the ACK timeout before and after it expires",
@@ -491,15 +457,6 @@ TEST_CASE("The hints mention the ACK timeout before and after it expires",
   CHECK(lag.hint().news == fill(texts::write_waits_for_a_while, {{"count", 3}}));
   lag.advance(long_enough);
   CHECK(lag.hint().news == texts::saved_after_timeout.view());
-}
-
-TEST_CASE("The hints follow a read that fails after a lost write", "[replication-lag][hints]") {
-  ReplicationLag lag{1};
-  press_and_wait(lag, "write", 0.6);
-  press_and_wait(lag, "crash-leader", long_enough);
-  play::set(lag, "replica-2", "false");
-  press_and_wait(lag, "read", long_enough);
-  CHECK(lag.hint().news == fill(texts::got_no_page, {{"node", lag.name(2)}}));
 }
 
 TEST_CASE("The failover experiment is asynchronous in every mode", "[replication-lag]") {

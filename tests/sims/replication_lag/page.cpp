@@ -42,7 +42,6 @@ TEST_CASE("A comment is saved, gone after a reload, and back after the next", "[
   play::press_and_wait(lag, "read", play::long_enough);
   CHECK(lag.page().status == OnPhone::back);
   CHECK(count_on_phone(lag, OnPhone::there) == 3);
-  CHECK(lag.hint().ending);
 }
 
 TEST_CASE("Visitors see the comments that a cut has lost, and none if the leader waits",
@@ -57,7 +56,6 @@ TEST_CASE("Visitors see the comments that a cut has lost, and none if the leader
     REQUIRE(lag.shows_visitors());
     CHECK(lag.set().lost().empty() == waits);
     CHECK(count_on_phone(lag, OnPhone::lost) == lag.set().lost().size());
-    CHECK(lag.hint().ending);
   }
 }
 

@@ -1,105 +1,55 @@
-// Checks each step's claim, and the answer to its prediction, against the scene.
+// Plays each task by hand, wrong moves included, and checks what the page says and shows.
 
-#include "../story_walk.hpp"
+#include "../task_walk.hpp"
 #include "replication_lag/model.hpp"
 #include "replication_lag/texts.hpp"
-#include "stage/model/words.hpp"
-#include "stage/scene/outages.hpp"
-
-#include "../set_up.hpp"
 
 using namespace microsims;
 
-namespace {
-
-// How many times the scene shows this label.
-int label_count(const Session& session, std::string_view label,
-                ImVec2 size = play::scene_sizes[0]) {
-  int count = 0;
-  for (const auto& area : taken_in_scene(session, size)) count += area.words == label;
-  return count;
+TEST_CASE("Replication Lag: each task describes what the learner did", "[replication-lag]") {
+  namespace texts = replication_lag_texts;
+  constexpr std::string_view sim = "replication-lag";
+  play::check_outcomes(
+      sim,
+      {{"vanish", "post ... +600000", texts::vanish_saved, {texts::phone_saved}},
+       {"vanish", "post ... read-0 ...", texts::vanish_fresh},
+       {"vanish", "post ... deliver-1 deliver-2 deliver-3 ...", texts::vanish_everywhere},
+       {"vanish",
+        "post ... deliver-1 ... read-3 ...",
+        texts::vanish_result,
+        {texts::phone_missing}},
+       {"backward", "read-1 ...", texts::backward_unseen},
+       {"backward",
+        "deliver-3 ... read-3 ... read-1 ...",
+        texts::backward_result,
+        {texts::phone_missing}},
+       {"position", "read-2 ... +600000", texts::position_waiting, {texts::phone_loading}},
+       {"position", "deliver-2 ... read-2 ...", texts::position_caught_up},
+       {"position", "read-2 ... deliver-2 ...", texts::position_result},
+       {"failover", "deliver-3 ... leader-1=false ...", texts::failover_kept},
+       {"failover", "leader-1=false ...", texts::failover_result, {texts::phone_lost}},
+       {"all", "deliver-1 deliver-2 deliver-3 ...", texts::all_saved},
+       {"all", "deliver-1 ... replica-1=false", texts::all_too_late},
+       {"all", "replica-2=false ...", texts::all_result, {texts::phone_blocked}},
+       {"one", "leader-1=false ...", texts::one_too_soon},
+       {"one", "deliver-3 ... leader-1=false ...", texts::one_result, {texts::phone_saved}},
+       {"acknowledged", "deliver-1 deliver-2 ... leader-1=false replica-1=false ...",
+        texts::acknowledged_survived},
+       {"acknowledged",
+        "deliver-2 ... leader-1=false replica-2=false ...",
+        texts::acknowledged_result,
+        {texts::phone_lost}},
+       {"unsaved", "read-1 ... leader-1=false ...", texts::unsaved_unseen},
+       {"unsaved", "read-0 ... leader-1=false ...", texts::unsaved_result, {texts::phone_lost}}});
+  CHECK(play::correct_answer(sim, "position") == texts::position_answer_2);
+  CHECK(play::correct_answer(sim, "failover") == texts::failover_answer_2);
 }
 
-std::string_view correct_answer(const Session& session) {
-  const Step& step = session.story().story()->steps[session.story().current()];
-  return step.answers[step.correct].view();
-}
-
-}  // namespace
-
-TEST_CASE("The scene shows what each step of Replication Lag claims",
-          "[replication-lag][stories]") {
-  namespace key = replication_lag_texts;
-  for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
-    CAPTURE(seed);
-    Session session{*find_sim("replication-lag"), seed};
-    const auto set = [&]() -> const ReplicaSet& {
-      return play::model_of<ReplicationLag>(session).set();
-    };
-    const auto check_everywhere = [&](std::string_view label, int count) {
-      for (const ImVec2 size : play::scene_sizes) {
-        CAPTURE(label, size.x);
-        CHECK(label_count(session, label, size) == count);
-      }
-    };
-
-    play::finish_step(session, "save");
-    CHECK(correct_answer(session) == key::answer_none.view());
-    check_everywhere(key::phone_saved, 1);
-    check_everywhere(key::comment_cute, 2);  // on the phone and the leader
-
-    play::finish_step(session, "reload");
-    CHECK(correct_answer(session) == key::answer_no.view());
-    check_everywhere(key::phone_missing, 1);
-    check_everywhere(key::comment_cute, 1);
-    CHECK(play::scene_shows(session, fill(key::lag, {{"time", ms_text(15)}})));
-
-    std::string result = play::finish_step(session, "read-your-writes");
-    CHECK(correct_answer(session) == key::answer_wait.view());
-    const auto& read = set().cluster().reads().back();
-    CHECK((read.node == 2 && read.waited() > 0));
-    const std::string held = ReplicationLag::duration_text(read.waited());
-    CHECK(result.find(held) != std::string::npos);
-    check_everywhere(fill(key::held_read, {{"time", held}}), 1);
-    check_everywhere(key::comment_cute, 5);
-
-    play::finish_step(session, "failover");
-    CHECK(correct_answer(session) == key::answer_no.view());
-    CHECK(set().leader() == 1);
-    check_everywhere(key::phone_lost, 1);
-    check_everywhere(key::comment_wow, 2);  // on the phone and the crashed leader
-
-    result = play::finish_step(session, "synchronous");
-    CHECK(correct_answer(session) == key::answer_130_ms.view());
-    CHECK(result.find(ms_text(130)) != std::string::npos);
-    check_everywhere(ms_text(130), 1);
-    check_everywhere(key::comment_wow, 0);
-    check_everywhere(key::comment_nice, 5);
-    CHECK(set().last_own()->copies(set().last_own()->acknowledged_at) == 4);
-
-    play::finish_step(session, "your-turn");
-    CHECK(set().leader() == 2);
-    CHECK(play::scene_shows(session, key::callout_survived_detail));
-    check_everywhere(key::new_leader, 1);
-    const auto outages =
-        outages_of(session, 1, play::model_of<ReplicationLag>(session).lanes()[1].name);
-    REQUIRE(outages.size() == 2);
-    CHECK_FALSE(outages.back().to);
-  }
-}
-
-TEST_CASE("Luck doesn't solve Replication Lag's challenge", "[replication-lag][stories]") {
-  for (const char* mode : {"asynchronous", "synchronous"}) {
-    Session session{*find_sim("replication-lag"), 1};
-    play::finish_step(session, "synchronous");
-    play::press_story_button(session);
-    if (std::string_view{mode} == "asynchronous") play::set(session, "mode", mode);
-    for (const char* button : {"write", "crash-leader"}) {
-      play::press(session, button);
-      REQUIRE_FALSE(session.advance(20));
-    }
-    CHECK(session.story().screen() == StoryPlayer::Screen::challenge);
-  }
+TEST_CASE("Replication Lag: ending the hold delivers the log", "[replication-lag]") {
+  Session session{*find_sim("replication-lag"), 1};
+  play::moves(session, "post ... hold=false ...");
+  const auto& site = play::model_of<ReplicationLag>(session);
+  CHECK(site.holders(*site.set().last_own()) == 4);
 }
 
 TEST_CASE("The GitHub scenario ends by showing every lost write, and its fix shows none",

@@ -543,18 +543,3 @@ TEST_CASE("The rows that move are messages between their shards", "[sharding-str
     CHECK(message.ended <= sim.now());
   }
 }
-
-TEST_CASE("The hints lead through resharding, a range query and a hot spot",
-          "[sharding-strategies]") {
-  ShardingStrategies sim{1};
-  std::string way;
-  for (int i = 0; i < 20 && !sim.hint().control.empty(); ++i) {
-    const Hint hint = sim.hint();
-    way += std::string{hint.control} + " ";
-    play::follow(sim, hint);
-    sim.advance(long_enough);
-  }
-  CHECK(way == "add-shard query run-query insert ");
-  CHECK_THAT(sim.hint().news,
-             HasSentence(texts::runs_hot, {{"by", texts::by_range}, {"rows", 10}, {"shard", 4}}));
-}

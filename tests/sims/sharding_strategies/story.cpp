@@ -1,10 +1,10 @@
-// Checks each step of the Sharding Strategies story against the model and the scene.
+// Plays each task by hand, wrong moves included, and checks what the page says and shows.
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 
 #include "../has_sentence.hpp"
-#include "../story_walk.hpp"
+#include "../task_walk.hpp"
 #include "sharding_strategies/model.hpp"
 #include "sharding_strategies/texts.hpp"
 #include "stage/scene/scene.hpp"
@@ -12,79 +12,43 @@
 using namespace microsims;
 namespace texts = sharding_strategies_texts;
 
-TEST_CASE("The Sharding Strategies scene proves each step", "[sharding-strategies][stories]") {
-  using Counts = std::vector<std::size_t>;
+TEST_CASE("Sharding Strategies: each prediction comes true", "[sharding-strategies]") {
+  constexpr std::string_view sim = "sharding-strategies";
   for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
-    INFO("seed " << seed);
-    Session session{*find_sim("sharding-strategies"), seed};
-    const auto model = [&]() -> const ShardingStrategies& {
+    Session session{*find_sim(sim), seed};
+    const auto after = [&](std::string_view task) -> const ShardingStrategies& {
+      play::open_task(session, task);
+      play::do_it_for_me(session);
       return play::model_of<ShardingStrategies>(session);
     };
-    const auto finish_step = [&](const char* id, Text answer = "") {
-      play::finish_step(session, id);
-      const Step& step = session.sim().story().steps[session.story().current()];
-      if (!answer.empty()) CHECK(step.answers[step.correct].view() == answer.view());
-    };
-    const auto check_scene_shows = [&](std::initializer_list<std::string> labels) {
-      for (const ImVec2 size : play::scene_sizes) {
-        // Labels can wrap onto a second line.
-        std::string scene = play::scene_text(session, size);
-        std::replace(scene.begin(), scene.end(), '\n', ' ');
-        for (const std::string& label : labels) {
-          INFO(label << " at a width of " << size.x << " in " << scene);
-          CHECK(scene.find(label) != std::string::npos);
-        }
-      }
-    };
-    const auto part_of = [](std::size_t part, int whole) {
-      return fill(texts::part_of, {{"part", part}, {"whole", whole}});
-    };
-    const auto route = [](int shard) {
-      return fill(texts::example_route,
-                  {{"key", texts::key_user_id}, {"value", 10}, {"shard", shard}});
-    };
-
-    finish_step("hash", texts::guess_most);
-    CHECK(model().table().change().expected.least == 12);
-    check_scene_shows({part_of(46, 60), route(model().table().owners()[9]),
-                       fill(texts::router_before, {{"shard", int{model().table().before()[9]}}})});
-
-    finish_step("range", texts::guess_fewer);
-    CHECK(model().table().counts() == Counts{0, 8, 15, 15, 15, 7});
-    check_scene_shows({part_of(7, 60), fill(texts::range_to, {{"first", 9}, {"last", 15}})});
-
-    finish_step("query", texts::strategy_hash);
-    const auto asked = model().asked().value_or(ShardingStrategies::Asked{});
-    CHECK(asked.found == 10);
-    CHECK(asked.shards.size() <= 3);
-    check_scene_shows({part_of(asked.shards.size(), 5), part_of(5, 5)});
-
-    finish_step("hot-spot", texts::guess_shard_4);
-    CHECK(model().table().counts() == Counts{0, 8, 15, 15, 25, 7});
-    check_scene_shows({fill(texts::hot_inserts_label, {{"shard", 4}, {"rows", 10}}), part_of(5, 5),
-                       fill(texts::shard_rows, {{"rows", 25}})});
-
-    finish_step("directory", texts::guess_twelve);
-    CHECK(model().table().counts() == Counts{0, 12, 12, 12, 12, 12});
-    check_scene_shows({part_of(12, 60), texts::lookup_failed, texts::is_down});
-
-    finish_step("your-turn");
-    CHECK(model().table().scheme().key == distributed::Column::name);
-    CHECK_FALSE(play::scene_shows(session, texts::hot_spot));
-    check_scene_shows({texts::shards_written, texts::key_values});
+    CHECK(after("hash").table().change().moved > 30);
+    CHECK(after("range").table().change().moved < 12);
+    const auto asked = after("scan").asked();
+    CHECK((asked->shards.size() <= 2 && asked->beside.size() == 4));
+    CHECK(after("signup").hot_spot(0)->shard == 4);
+    CHECK(after("lookup").table().change().moved == 12);
   }
+  CHECK(play::correct_answer(sim, "range") == texts::range_answer_1);
+  CHECK(play::correct_answer(sim, "scan") == texts::scan_answer_2);
+  CHECK(play::correct_answer(sim, "signup") == texts::signup_answer_2);
+  play::check_outcomes(sim, {{"lookup", "run-query ...", texts::lookup_answered},
+                             {"lookup",
+                              "directory-down=true run-query ...",
+                              texts::lookup_result,
+                              {texts::lookup_failed}}});
 }
 
-TEST_CASE("Only names solve the Sharding Strategies challenge", "[sharding-strategies][stories]") {
-  const Step& challenge = find_sim("sharding-strategies")->story().steps.back();
-  for (const std::string key : {"user-id", "name", "country", "signup"}) {
-    ShardingStrategies model{1};
-    REQUIRE_FALSE(model.controls().set_text("strategy", "range"));
-    REQUIRE_FALSE(model.controls().set_text("shard-key", key));
-    REQUIRE_FALSE(model.controls().press("insert"));
-    model.advance(10);
-    const auto is_met = [&](const Check& check) { return check.is_met(model); };
-    CHECK(std::ranges::all_of(challenge.checks, is_met) == (key == "name"));
+TEST_CASE("Sharding Strategies: an attack plays the flaw in each design", "[sharding-strategies]") {
+  for (const auto& [design, outcome] : {std::pair{"", texts::design_moves},
+                                        {"shard-key=name", texts::design_join},
+                                        {"strategy=geographic", texts::design_join},
+                                        {"strategy=range", texts::design_hot},
+                                        {"strategy=directory", texts::design_directory},
+                                        {"hash-by=logical", texts::design_result}}) {
+    Session session{*find_sim("sharding-strategies"), 1};
+    play::open_task(session, "design");
+    play::moves(session, design);
+    CHECK(play::attack(session) == outcome);
   }
 }
 

@@ -10,13 +10,8 @@ bool make_clickable(Canvas& canvas, const Model& model, const Box& box, const Cl
   if (control && control->is_enabled()) {
     touch = canvas.touch(click.control, box);
     if (touch.clicked) {
-      if (click.value) {
-        canvas.set(click.control, *click.value);
-      } else if (control->kind == ControlKind::toggle) {
-        canvas.set(click.control, control->value() == Value{false});
-      } else {
-        canvas.press(click.control);
-      }
+      const Command command = command_of(click, *control);
+      command.value ? canvas.set(command.id, *command.value) : canvas.press(command.id);
     }
   }
   // After a click, the tooltip would cover the result.

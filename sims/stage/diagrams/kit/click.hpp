@@ -18,6 +18,12 @@ struct Click {
   std::string tip{};
 };
 
+/// The command that a click on the control gives.
+inline Command command_of(const Click& click, const Control& control) {
+  if (control.kind != ControlKind::toggle || click.value) return {click.control, click.value};
+  return {click.control, Value{!control.flag()}};
+}
+
 /// Handles the pointer, the tooltip and the bounds for keyboard focus. Returns whether the pointer
 /// is over the box and a click would work.
 bool make_clickable(Canvas& canvas, const Model& model, const Box& box, const Click& click);

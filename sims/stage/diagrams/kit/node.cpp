@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "stage/diagrams/kit/colors.hpp"
+#include "stage/diagrams/kit/touch.hpp"
 #include "stage/draw/shapes.hpp"
 
 namespace microsims::kit {
@@ -134,8 +135,11 @@ Box draw_node(const Canvas& canvas, const Node& node) {
 }
 
 Box draw_node(Canvas& canvas, const Model& model, const Node& node) {
-  const float target = 2 * std::max(node.radius, 14.f);  // large enough for a finger
-  if (make_clickable(canvas, model, Box::around(node.center, target, target), node.click)) {
+  const Click& click = node.click;
+  const Control* control = model.controls().find(click.control);
+  if (!control) {
+    if (!click.tip.empty() && canvas.is_hovered(node.bounds())) canvas.tooltip(click.tip);
+  } else if (tap_target(canvas, model, node.bounds(), {command_of(click, *control), click.tip})) {
     canvas.disc(node.center, node.radius + halo_width(node) + 2, faded(canvas.theme().line, 0.25f));
   }
   return draw_node(canvas, node);

@@ -32,7 +32,7 @@ struct Node {
   Box bounds() const { return Box::around(center, 2 * radius, 2 * radius); }
 };
 
-/// Draws the node and handles `click`. Returns the bounds of the disc.
+/// Draws the node and makes it a target for `click`, named by its tip. Returns the bounds of the disc.
 Box draw_node(Canvas& canvas, const Model& model, const Node& node);
 /// Draws a node that doesn't respond to the pointer.
 Box draw_node(const Canvas& canvas, const Node& node);

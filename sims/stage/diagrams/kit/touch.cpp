@@ -4,6 +4,8 @@
 
 #include "stage/diagrams/kit/colors.hpp"
 #include "stage/diagrams/kit/dim.hpp"
+#include "stage/diagrams/kit/pill.hpp"
+#include "stage/diagrams/kit/sizes.hpp"
 #include "stage/texts.hpp"
 
 namespace microsims::kit {
@@ -62,6 +64,19 @@ bool tap_target(Canvas& canvas, const Model& model, const Box& box, const Touch&
   if (!canvas.has_cue("task") && canvas.is_hovered(grown) && !canvas.still_over_clicked())
     canvas.tooltip(touch.label);
   return tap.hovered;
+}
+
+bool draw_button(Canvas& canvas, const Model& model, const Box& box, Touch touch,
+                 std::string_view text, const Hue& hue) {
+  if (!can_touch(canvas, model, touch.command)) return false;
+  if (touch.label.empty()) touch.label = model.controls().find(touch.command.id)->label;
+  const bool is_hovered = tap_target(canvas, model, box, touch);
+  draw_pill_in(canvas, box.inset_by(is_hovered ? -1.5f : 0),
+               {.text = std::string{text},
+                .hue = hue,
+                .look = Look::solid,
+                .size = Sizes{canvas.region()}.label_strong()});
+  return true;
 }
 
 bool sliceable(Canvas& canvas, const Model& model, const Path& path, const Touch& touch,

@@ -30,6 +30,10 @@ bool can_touch(const Canvas& canvas, const Model& model, const Command& command)
 /// the first wins. Returns whether the pointer is over it.
 bool tap_target(Canvas& canvas, const Model& model, const Box& box, const Touch& touch);
 
+/// Draws a button that fills `box`, if its command can be given. The label defaults to the control's.
+bool draw_button(Canvas& canvas, const Model& model, const Box& box, Touch touch,
+                 std::string_view text, const Hue& hue);
+
 /// Lets a stroke across the path issue the command, as does a tap on the point at `share`. If the link
 /// `is_cut` already, only the tap does, so that one stroke can't heal it. Returns whether the pointer is
 /// over that point. In a scene that also has a draggable(), call that first.

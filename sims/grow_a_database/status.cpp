@@ -1,4 +1,4 @@
-// The hints outside the story. They describe the symptom, and name a remedy only on request.
+// The status line of free play. It describes the symptom, and names a remedy only on request.
 
 #include <algorithm>
 
@@ -14,7 +14,7 @@ namespace texts = grow_a_database_texts;
 namespace {
 
 std::string two_sentences(std::string_view first, std::string_view second) {
-  return joined(as_sentence(first), as_sentence(second));
+  return second.empty() ? as_sentence(first) : joined(as_sentence(first), as_sentence(second));
 }
 
 GrowADatabase::Advice advise(Remedy remedy, bool undo) {
@@ -95,57 +95,34 @@ Hint GrowADatabase::off_target_hint() const {
                               : is_rising() ? texts::not_for_long
                                             : most_urgent_miss().label;
   if (shown_advice_) {
-    return {.news = two_sentences(symptom, shown_advice_->reason),
-            .words = shown_advice_->words,
-            .control = shown_advice_->control,
-            .id = "advice"};
+    return {
+        .news = two_sentences(two_sentences(symptom, shown_advice_->reason), shown_advice_->words),
+        .control = shown_advice_->control};
   }
   const News now = news();
   const std::string detail =
       budget() > 0 && std::string_view{most_urgent_miss().id} == "costPerHour"
           ? fill(texts::budget_is, {{"budget", hourly_cost_text(budget())}})
           : now.words;
-  return {.news = two_sentences(now.head, detail),
-          .words = texts::think,
-          .control = "show-hint",
-          .id = "off-target"};
+  return {.news = two_sentences(now.head, detail), .control = "show-hint"};
 }
 
 Hint GrowADatabase::on_target_hint() const {
-  if (budget() > 0 || !controls_.find("grow")->is_enabled()) {
-    Hint hint{.news = budget() > 0
-                          ? two_sentences(news().head, news().words)
-                          : fill(texts::the_end, {{"times", demand_.requests / Demand{}.requests}}),
-              .ending = true,
-              .id = "solved"};
-    if (all_solved()) return hint;
-    hint.words = texts::press_next_challenge;
-    hint.control = "next-challenge";
-    hint.expected_mark = "challenge";
-    return hint;
+  if (budget() > 0)
+    return {.news = two_sentences(news().head, news().words), .control = "next-challenge"};
+  if (!controls_.find("grow")->is_enabled()) {
+    return {.news = fill(texts::the_end, {{"times", demand_.requests / Demand{}.requests}}),
+            .control = "next-challenge"};
   }
-  Hint hint{.news = texts::all_served,
-            .words = texts::press_grow,
-            .control = "grow",
-            .expected_mark = "grown",
-            .id = "on-target"};
-  const auto& [demand, before] = steps_[std::max<std::size_t>(steps_.size(), 2) - 2];
-  const bool was_busy = distributed::growth::load_of(before, demand, costs_).busy() > 0.5;
-  if (event_) {
-    hint.news = two_sentences(texts::happened[static_cast<int>(*event_)], texts::all_served);
-    hint.words = texts::repaired_first;
-  } else if (was_busy && setup_.index && !before.index) {
-    return {
-        .news = texts::index_helped, .words = texts::may_grow_on, .ending = true, .id = "indexed"};
-  } else if (!has_grown_ && setup_ == Setup{}) {
-    hint.news = texts::shop_opens;
-    hint.id = "opening";
-  }
-  return hint;
+  if (event_)
+    return {.news = two_sentences(texts::happened[static_cast<int>(*event_)], texts::all_served),
+            .control = "grow"};
+  return {.news = !has_grown_ && setup_ == Setup{} ? texts::shop_opens : texts::all_served,
+          .control = "grow"};
 }
 
 Hint GrowADatabase::hint() const {
-  if (measuring()) return {.news = while_measuring(), .id = "measuring"};
+  if (measuring()) return {.news = while_measuring()};
   return meets_targets() ? on_target_hint() : off_target_hint();
 }
 

@@ -1,4 +1,4 @@
-// Describes the state outside the story, and suggests a next step: reshard, query, then insert.
+// The status line of free play, and the pace of playback.
 
 #include "partition/query.hpp"
 #include "sharding_strategies/model.hpp"
@@ -41,7 +41,7 @@ std::string ShardingStrategies::news() const {
     case Kind::inserted:
       return fill(texts::new_rows, {{"rows", change.rows}});
     case Kind::moved_by_hand:
-      return texts::logical_went;
+      return scheme_.strategy == Strategy::geographic ? texts::country_went : texts::logical_went;
     case Kind::joined:
     case Kind::left:
       break;
@@ -54,7 +54,7 @@ std::string ShardingStrategies::moving_news() const {
     case Kind::inserted:
       return texts::arrive;
     case Kind::moved_by_hand:
-      return texts::logical_goes;
+      return scheme_.strategy == Strategy::geographic ? texts::country_went : texts::logical_goes;
     case Kind::left:
       return fill(texts::leaves, {{"shard", shards() + 1}});
     default:
@@ -62,40 +62,13 @@ std::string ShardingStrategies::moving_news() const {
   }
 }
 
-Hint ShardingStrategies::next_step() const {
-  if (!has_resharded_ && shards() < most_shards) {
-    return {
-        .words = texts::press_add, .control = "add-shard", .expected_mark = "moved", .id = "add"};
-  }
-  if (!has_queried_ && query_kind_ != QueryKind::range) {
-    return {.words = texts::choose_range,
-            .control = "query",
-            .value = id_of(texts::queries, QueryKind::range),
-            .id = "choose-query"};
-  }
-  if (!has_queried_) {
-    return {.words = texts::press_run,
-            .control = "run-query",
-            .expected_mark = "query-answered",
-            .id = "run-query"};
-  }
-  if (has_inserted_) return {.id = "done"};
-  return {.words = texts::press_insert,
-          .control = "insert",
-          .expected_mark = "inserted",
-          .id = "insert"};
-}
-
 Hint ShardingStrategies::hint() const {
   if (query_under_way()) {
     const bool looks_up = asked_ && (asked_->failed() || asked_->route.lookup);
-    return {.news = looks_up ? texts::query_steps : texts::query_goes, .id = "querying"};
+    return {.news = looks_up ? texts::query_steps : texts::query_goes};
   }
-  if (clock_ < end_of_moves()) return {.news = moving_news(), .id = "moving"};
-  Hint hint = next_step();
-  hint.news = news();
-  hint.ending = asked_ || table().change().kind != Kind::none;
-  return hint;
+  if (clock_ < end_of_moves()) return {.news = moving_news()};
+  return {.news = news(), .control = shards() < most_shards ? "add-shard" : "strategy"};
 }
 
 // Queries are brief, and many rows in flight are hard to follow at full speed.

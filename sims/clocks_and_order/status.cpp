@@ -1,0 +1,81 @@
+// The status line of free play.
+
+#include <cmath>
+
+#include "clocks_and_order/model.hpp"
+#include "clocks_and_order/text_lists.hpp"
+
+namespace microsims {
+
+namespace texts = clocks_and_order_texts;
+
+using distributed::simulation::to_milliseconds;
+
+std::string ClocksAndOrder::why_gone(std::size_t lost, std::size_t kept) const {
+  const StampedEvents::Event &later = event(lost), &earlier = event(kept);
+  if (stamp_ == Stamp::lamport) {
+    return fill(texts::counted_less, {{"later", writer(lost)},
+                                      {"earlier", writer(kept)},
+                                      {"less", later.lamport},
+                                      {"more", earlier.lamport}});
+  }
+  if (later.node == earlier.node) return fill(texts::clock_set_back, {{"later", writer(lost)}});
+  // A hybrid clock inherits the lead of any clock that it hears from.
+  const auto lead = [this](const StampedEvents::Event& of) {
+    return (stamp_ == Stamp::hybrid ? of.hybrid.time : of.wall) - of.at;
+  };
+  const bool knew = protocol_.events().happened_before(kept, lost);
+  return fill(knew ? texts::lost_though_known : texts::clock_was_ahead,
+              {{"later", writer(lost)},
+               {"earlier", writer(kept)},
+               {"ahead", ms_text(std::round(to_milliseconds(lead(earlier) - lead(later))))}});
+}
+
+// For when all nodes agree and no later write is lost.
+std::string ClocksAndOrder::status_at_rest() const {
+  const StampedEvents& events = protocol_.events();
+  const Writes writes = events.writes(), kept = protocol_.values(0, stamp_);
+  const std::size_t last = writes.back();
+  if (kept.size() > 1) return fill(texts::all_kept, {{"count", kept.size()}});
+  if (kept[0] != last) {
+    const double gap = std::round(to_milliseconds(event(last).at - event(kept[0]).at));
+    return fill(event(last).at > event(kept[0]).at ? texts::within_wait : texts::same_instant,
+                {{"later", writer(last)}, {"earlier", writer(kept[0])}, {"gap", ms_text(gap)}});
+  }
+  if (last_two_concurrent()) return texts::stays_this_time;
+  if (stamp_ == Stamp::bounded && writes.size() > 1) {
+    const double wait = to_milliseconds(events.done(stamp_, last) - event(last).at);
+    return fill(texts::wait_is_sure, {{"time", ms_text(std::round(wait))}});
+  }
+  return kept_a_conflict() ? texts::merged : fill(texts::last_stays, {{"editor", writer(last)}});
+}
+
+std::string ClocksAndOrder::status() const {
+  const Writes writes = protocol_.events().writes();
+  if (writes.empty()) return texts::one_headline;
+  const std::size_t last = writes.back();
+  const bool agree = replicas_agree() && !protocol_.known(0).empty();
+  if (const Writes lost = gone(); agree && !lost.empty())
+    return why_gone(lost.back(), protocol_.values(0, stamp_)[0]);
+  if (!moment().empty())
+    return fill(texts::not_seen, {{"other", editor(second_writer())}, {"editor", writer(last)}});
+  const auto packets = protocol_.in_flight();
+  if (!packets.empty()) {
+    if (packets.back().sent_at != event(last).at) return texts::messages_travel;
+    return last_two_concurrent() ? texts::stamps_compared
+                                 : fill(texts::on_its_way, {{"editor", writer(last)}});
+  }
+  for (auto write = writes.rbegin(); write != writes.rend(); ++write) {
+    if (protocol_.events().done(stamp_, *write) > protocol_.now())
+      return fill(texts::writer_waits, {{"editor", writer(*write)}});
+  }
+  return agree && participants() == nodes ? status_at_rest() : texts::copies_differ;
+}
+
+Hint ClocksAndOrder::hint() const {
+  if (full()) return {.news = texts::run_is_full, .control = "reset"};
+  const bool needs_second_writer = !moment().empty() && chosen() != second_writer();
+  return {.news = status(), .control = needs_second_writer ? "node" : "write"};
+}
+
+}  // namespace microsims

@@ -1,0 +1,58 @@
+// The status line of free play, and the pace of playback.
+
+#include <algorithm>
+
+#include "consistency_levels/model.hpp"
+#include "consistency_levels/text_lists.hpp"
+
+namespace microsims {
+
+using distributed::replication::Service;
+
+namespace t = consistency_levels_texts;
+
+// A client's 5 ms hop would be too quick to see, and replication would be tedious to watch.
+double ConsistencyLevels::time_scale() const {
+  const auto messages = protocol_.in_flight();
+  const auto is_client_hop = [](const auto& each) { return std::max(each.from, each.to) >= nodes; };
+  if (std::any_of(messages.begin(), messages.end(), is_client_hop)) return 0.3;
+  if (is_holding()) return is_working() ? 5 : level_ == Service::strong ? 2 : 1;
+  if (free(client())) return 1;
+  return messages.empty() ? std::max(1.5, lag_ms_ / 100.) : 1.5;
+}
+
+std::string ConsistencyLevels::describe_wait(const StoreCall& call) const {
+  if (!moving() && !waits_for_delivery()) return t::unreachable;
+  const Text strong = call.kind == Operation::write ? t::waits_for_majority : t::asks_majority;
+  if (level_ == Service::strong) return fill(strong, {{"node", call.node + 1}});
+  return fill(t::waits, {{"name", t::people[client_of(call)]}, {"node", call.node + 1}});
+}
+
+// Empty unless the read is stale.
+std::string ConsistencyLevels::describe_miss(const StoreCall& read) const {
+  const StoreCall* post = missed_by(read);
+  if (!post || live_.is(rung("linearizable"))) return {};
+  const Text name = t::people[client_of(read)];
+  if (post->client == read.client)
+    return fill(t::missed, {{"name", name}, {"node", read.node + 1}});
+  return fill(t::missed_other,
+              {{"name", name}, {"author", t::people[client_of(*post)]}, {"node", read.node + 1}});
+}
+
+Hint ConsistencyLevels::hint() const {
+  if (full()) return {.news = full_run, .control = "reset"};
+  if (!waiting_.empty()) return {.news = describe_wait(protocol_.calls()[waiting_.back()])};
+  if (protocol_.calls().empty()) {
+    // In the order of Service.
+    constexpr Text promises[] = {t::strong_promises, t::session_promises, t::causal_promises,
+                                 t::eventual_promises};
+    return {.news = promises[static_cast<std::size_t>(level_)], .control = "write"};
+  }
+  const StoreCall& last = protocol_.calls().back();
+  if (std::string miss = describe_miss(last); !miss.empty())
+    return {.news = std::move(miss), .control = "level"};
+  return {.news = protocol_.agrees() ? t::all_have_it : t::some_lack_it,
+          .control = last.kind == Operation::write ? "read" : "write"};
+}
+
+}  // namespace microsims

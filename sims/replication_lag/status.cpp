@@ -1,0 +1,166 @@
+// The status line of free play, and when playback pauses or hurries.
+
+#include <algorithm>
+
+#include "replication_lag/model.hpp"
+#include "replication_lag/text_lists.hpp"
+#include "stage/model/words.hpp"
+
+namespace microsims {
+
+using namespace distributed::replication;
+using distributed::simulation::milliseconds, distributed::simulation::never;
+
+namespace texts = replication_lag_texts;
+
+std::optional<ReplicaSet::Outcome> ReplicationLag::forecast() const {
+  ReplicaSet next = protocol_;
+  next.read(read_from());
+  next.advance_to(next.now() + milliseconds(10));
+  const NodeRead& read = next.cluster().reads().back();
+  return read.answered_at == never ? std::nullopt : std::optional{next.outcome(read)};
+}
+
+bool ReplicationLag::would_miss() const {
+  const WriteRecord* own = protocol_.last_own();
+  if (!own || own->lost || own->acknowledged_at == never || full()) return false;
+  const std::optional<NodeId> from = read_from();
+  if (from && protocol_.cluster().unseen(*from) == 0) return false;
+  const auto outcome = forecast();
+  return outcome && outcome->stale;
+}
+
+bool ReplicationLag::has_asked() const {
+  const auto& reads = protocol_.cluster().reads();
+  const WriteRecord* own = protocol_.last_own();
+  return own && !reads.empty() && protocol_.outcome(reads.back()).own == own->number;
+}
+
+bool ReplicationLag::is_pending(const NodeRead& read) const {
+  const SingleLeader& cluster = protocol_.cluster();
+  if (read.answered_at != never || !cluster.up(read.node)) return false;
+  if (read.arrived_at != never && read.served_at == never) return protocol_.moves();
+  for (const auto& packet : cluster.in_flight()) {
+    if (packet.kind == DatabaseMessageKind::read && packet.to == read.node) return true;
+    if (packet.kind == DatabaseMessageKind::reply && packet.from == read.node) return true;
+  }
+  return false;
+}
+
+bool ReplicationLag::only_leader_has(const WriteRecord& write) const {
+  return write.copies(protocol_.now()) == 1 && write.had(protocol_.leader());
+}
+
+std::string_view ReplicationLag::moment() const {
+  const WriteRecord* own = protocol_.last_own();
+  if (!own || own->lost || own->acknowledged_at == never || has_asked()) return {};
+  if (is_holding() || !protocol_.cluster().up(protocol_.leader())) return {};
+  if (!has_missed_write() && would_miss()) return "written-not-copied";
+  if (has_missed_write() && protocol_.failovers() == 0 && only_leader_has(*own)) {
+    return "only-leader-has-it";
+  }
+  const bool waited = settings_.mode == ReplicationMode::semi_synchronous;
+  const int copies = holders(*own);
+  return waited && copies > 1 && copies < static_cast<int>(protocol_.cluster().live())
+             ? "some-have-it"
+             : "";
+}
+
+double ReplicationLag::time_scale() const {
+  // Asynchronous ACKs change nothing and aren't drawn, so hurry once the replicas have caught up.
+  const auto& in_flight = protocol_.cluster().in_flight();
+  const bool only_acks = std::all_of(in_flight.begin(), in_flight.end(), [](const auto& packet) {
+    return packet.kind == DatabaseMessageKind::ack || packet.arrives_at == never;
+  });
+  if (awaited() == 0 && only_acks && !in_flight.empty() && protocol_.furthest_behind() == 0 &&
+      !protocol_.others_are_writing()) {
+    return 2;
+  }
+  if (is_holding()) return awaited() > 0 && only_acks ? 3 : 1;
+  // Waiting for the farthest replica would otherwise take more than six seconds.
+  const WriteRecord* own = protocol_.last_own();
+  return own && !own->confirmed && !own->lost && awaited() > 0 ? 1.5 : 1;
+}
+
+int ReplicationLag::awaited() const {
+  if (settings_.mode == ReplicationMode::synchronous) return nodes - 1;
+  const bool waits = settings_.mode == ReplicationMode::semi_synchronous;
+  return waits && !protocol_.cluster().degraded() ? settings_.acks : 0;
+}
+
+bool ReplicationLag::survived_failover(const WriteRecord& write) const {
+  for (const LogEntry& entry : protocol_.cluster().log(protocol_.leader())) {
+    if (entry.write == write.number) return entry.epoch <= protocol_.failovers();
+  }
+  return false;
+}
+
+// The user hasn't written anything, though other visitors may have.
+std::string ReplicationLag::status_without_write() const {
+  const NodeRead* read = loaded_ ? &protocol_.cluster().reads()[loaded_ - 1] : nullptr;
+  if (read && protocol_.outcome(*read).backwards)
+    return fill(texts::went_back, {{"node", name(read->node)}});
+  if (const std::size_t lost = protocol_.lost().size(); lost > 0)
+    return fill(texts::visitors_lost, {{"count", lost}});
+  if (protocol_.failovers() > 0)
+    return fill(texts::none_lost, {{"node", name(protocol_.leader())}});
+  if (read) return fill(texts::page_came, {{"node", name(read->node)}});
+  return shows_visitors() ? texts::visitors_comment : texts::begin;
+}
+
+std::string ReplicationLag::status_before_ack(const WriteRecord& own) const {
+  if (own.lost) return texts::lost_untold;
+  if (settings_.mode == ReplicationMode::synchronous) {
+    for (NodeId node = 0; node < nodes; ++node) {
+      if (!protocol_.cluster().up(node))
+        return fill(texts::no_write_without, {{"node", name(node)}});
+    }
+    if (protocol_.cut_off()) return texts::no_write_while_cut;
+  }
+  if (!moving() && !waits_for_delivery()) return texts::write_vanished;
+  if (awaited() == 0) return texts::write_goes;
+  const bool can_time_out = settings_.mode == ReplicationMode::semi_synchronous;
+  return fill(can_time_out ? texts::write_waits_for_a_while : texts::write_waits,
+              {{"count", awaited()}});
+}
+
+// The write is acknowledged, and the user hasn't read since.
+std::string ReplicationLag::status_after_write(const WriteRecord& own) const {
+  if (survived_failover(own)) return texts::outlived;
+  if (protocol_.cluster().degraded()) return texts::saved_after_timeout;
+  if (only_leader_has(own)) return texts::only_leader_has;
+  return holders(own) < live_nodes() ? texts::another_has : texts::is_saved;
+}
+
+std::string ReplicationLag::status_after_read(const WriteRecord& own) const {
+  const NodeRead& read = protocol_.cluster().reads().back();
+  const auto about_node = [&](Text words) { return fill(words, {{"node", name(read.node)}}); };
+  if (read.answered_at == never) return about_node(texts::got_no_page);
+  // An earlier read may have been answered after this one.
+  if (read.number != loaded_)
+    return fill(texts::page_came, {{"node", name(protocol_.cluster().reads()[loaded_ - 1].node)}});
+  const ReplicaSet::Outcome outcome = protocol_.outcome(read);
+  if (!outcome.bad()) return is_back(own) ? texts::is_back : texts::is_there;
+  if (!outcome.stale) return about_node(texts::went_back);
+  const bool has_it = protocol_.cluster().visible_at(read.node, own.number) <= protocol_.now();
+  return about_node(has_it ? texts::has_it_now : texts::is_gone);
+}
+
+Hint ReplicationLag::hint() const {
+  if (full()) return {.news = full_run, .control = "reset"};
+  if (!protocol_.cluster().up(protocol_.leader())) return {.news = texts::all_down};
+  if (protocol_.promotion_comes()) return {.news = texts::goes_alone};
+  const WriteRecord* own = protocol_.last_own();
+  if (!own) return {.news = status_without_write(), .control = "write"};
+  if (const NodeRead* read = current_read(); read && is_pending(*read)) {
+    return {.news = fill(holds_read(read->node) ? texts::read_is_held : texts::read_goes,
+                         {{"node", name(read->node)}})};
+  }
+  if (own->acknowledged_at == never) return {.news = status_before_ack(*own)};
+  if (own->lost) return {.news = texts::lost_though_saved, .control = "write"};
+  if (has_asked()) return {.news = status_after_read(*own), .control = "write"};
+  const bool could_crash = !moment().empty() && moment() != "written-not-copied";
+  return {.news = status_after_write(*own), .control = could_crash ? "crash-leader" : "read"};
+}
+
+}  // namespace microsims
