@@ -78,14 +78,14 @@ Status likes_goal(const Attempt& attempt, Store store) {
 const tasks::Story& grow_a_database_story() {
   using tasks::goal;
   // Random incidents would interrupt a task.
-  constexpr std::string_view calm = "by-itself=false";
+  constexpr std::string_view no_incidents = "by-itself=false";
   static const tasks::Story story{
       .steps = {{.texts = texts::tasks::overload(),
                  .controls = "grow",
                  .goal = goal<overload_goal>,
                  .solution = "grow ... grow ..."},
                 {.texts = texts::tasks::scans(),
-                 .settings = calm,
+                 .settings = no_incidents,
                  .start = "grow grow ...",
                  .controls = "grow,toggle-index,add-cores,remove-cores",
                  .cue = "no-hand",
@@ -93,14 +93,14 @@ const tasks::Story& grow_a_database_story() {
                  .goal = goal<scans_goal>,
                  .solution = "add-cores ... grow ... remove-cores toggle-index ..."},
                 {.texts = texts::tasks::tune(),
-                 .settings = calm,
+                 .settings = no_incidents,
                  .start = "toggle-index grow grow grow grow ...",
                  .controls = "toggle-pool,toggle-column,toggle-cache",
                  .cue = "no-hand",
                  .goal = goal<tune_goal>,
                  .solution = "toggle-pool ... toggle-column ... toggle-cache ..."},
                 {.texts = texts::tasks::replica(),
-                 .settings = calm,
+                 .settings = no_incidents,
                  .start = "toggle-index toggle-pool toggle-column toggle-cache add-cores grow grow "
                           "grow grow grow ...",
                  .controls = "add-replica",
@@ -108,7 +108,7 @@ const tasks::Story& grow_a_database_story() {
                  .goal = goal<replica_goal>,
                  .solution = "add-replica ..."},
                 {.texts = texts::tasks::shard(),
-                 .settings = calm,
+                 .settings = no_incidents,
                  .start =
                      "toggle-index toggle-pool toggle-column toggle-cache add-cores add-replica "
                      "grow grow grow grow grow grow ...",

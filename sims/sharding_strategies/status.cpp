@@ -64,8 +64,8 @@ std::string ShardingStrategies::moving_news() const {
 
 Hint ShardingStrategies::hint() const {
   if (query_under_way()) {
-    const bool looks_up = asked_ && (asked_->failed() || asked_->route.lookup);
-    return {.news = looks_up ? texts::query_steps : texts::query_goes};
+    const bool needs_lookup = asked_ && (asked_->failed() || asked_->route.lookup);
+    return {.news = needs_lookup ? texts::query_steps : texts::query_goes};
   }
   if (clock_ < end_of_moves()) return {.news = moving_news()};
   return {.news = news(), .control = shards() < most_shards ? "add-shard" : "strategy"};

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { advance, openSim, openStory, SIMS, storyAction, target, untilReady } from './sim';
+import { advance, commands, openSim, openStory, SIMS, storyAction, target, untilReady } from './sim';
 import { complaints, isDark, ROOT } from './site';
 import { fill } from '../sentence.mjs';
 import incidents from '../../shell-html/data/incidents.json';
@@ -124,10 +124,9 @@ test('a card shows how many of its puzzles this browser has solved', async ({ pa
     microsim.set('w', 4);
     microsim.set('r', 2);
   });
-  const commands = () => page.evaluate(() => microsim.history().filter(({ kind }) => kind === 'command').length);
-  const before = await commands();
+  const before = await commands(page);
   for (const replica of ['ask-3', 'ask-5']) await target(page, replica).click();
-  await expect.poll(commands).toBe(before + 2); // the scene handles a click in a later frame
+  await expect.poll(() => commands(page)).toBe(before + 2); // the scene handles a click in a later frame
   await advance(page, 60);
   await expect(page.locator('.verdict')).toHaveText(story.story_solved);
   await page.goto('/');

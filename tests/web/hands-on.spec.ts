@@ -1,7 +1,7 @@
 // A hands-on story in the page, played on the Quorum Calculator. The native tests check what each story says.
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, button, frames, openStory, picture, QUORUM, settle, state, storyAction, tab, tabTo, target, untilReady, widget } from './sim';
+import { advance, button, commands, frames, openStory, picture, QUORUM, settle, state, storyAction, tab, tabTo, target, untilReady, widget } from './sim';
 import { plain } from '../sentence.mjs';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
@@ -9,7 +9,6 @@ import early from '../../web/page/boot/early.texts.json';
 import texts from '../../web/page/story/story.texts.json';
 
 const story = (page: Page) => page.evaluate(() => microsim.story());
-const commands = (page: Page) => page.evaluate(() => microsim.history().filter(({ kind }) => kind === 'command').length);
 const sentence = (page: Page) => page.locator('#sentence');
 const stop = (page: Page, id: string) => page.locator(`[data-task="${id}"]`);
 

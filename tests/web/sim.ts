@@ -88,6 +88,10 @@ export const controls = (page: Page | Frame): Promise<Control[]> =>
 export const frames = (page: Page | Frame): Promise<number> =>
   page.evaluate(() => microsim.frames);
 
+/** How many commands the run has. */
+export const commands = (page: Page): Promise<number> =>
+  page.evaluate(() => microsim.history().filter(({ kind }) => kind === 'command').length);
+
 export const described = (page: Page): Promise<string> => page.evaluate(() => microsim.describe());
 
 export const advance = (page: Page | Frame, seconds: number): Promise<void> =>

@@ -2,14 +2,14 @@
 // tests check what each story says (tests/sims).
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, button, followStory, FRAME, openHost, openStory, settle, SIMS, state, storyAction, tab, tabTo, takeTurn, untilReady } from './sim';
+import { button, followStory, FRAME, openHost, openStory, settle, SIMS, state, storyAction, tab, tabTo, takeTurn, untilReady } from './sim';
 import { complaints } from './site';
 import { fill, plain } from '../sentence.mjs';
 import languages from '../../languages/languages.json';
 import glossary from '../../sims/glossary.json';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
-import repair from '../../sims/replica_repair/texts.json';
+import node from '../../sims/write_a_node/texts.json';
 import controlTexts from '../../web/controls/texts.json';
 import texts from '../../web/page/story/story.texts.json';
 
@@ -20,7 +20,7 @@ const PHONE = { width: 390, height: 664 };
 const story = (page: Page) => page.evaluate(() => microsim.story());
 const sentence = (page: Page) => page.locator('#sentence');
 const recap = (page: Page) => page.locator('[data-story-recap]');
-const openScripted = (page: Page, query = '') => openStory(page, query, '/sims/replica-repair/main.html');
+const openScripted = (page: Page, query = '') => openStory(page, query, '/sims/write-a-node/main.html');
 
 /** Stops where the step ends, as the page does. */
 const skipToResult = (page: Page) =>
@@ -121,8 +121,8 @@ for (const tag of Object.keys(languages).filter((tag) => tag !== 'en')) {
 
 test('the longest sentence that a story may have fits with its verdict', async ({ page }) => {
   await openScripted(page);
-  await followStory(page, 5);
-  const longest = `${plain(repair.read_result)} ${plain(repair.tree_result)}`.slice(0, 160);
+  await takeTurn(page);
+  const longest = `${plain(node.restart_result)} ${plain(node.stale_result)}`.slice(0, 160);
   await sentence(page).locator('> span').evaluate((span, text) => (span.textContent = text), longest);
   await expect(sentence(page)).toContainText(texts.story_incorrect);
   for (const width of [1366, 760, 700, 600, 390, 360]) {
@@ -135,30 +135,22 @@ test('a step goes from its setup through a prediction to its result, and the foc
   await page.setViewportSize(LAPTOP);
   await openScripted(page);
   expect(await story(page)).toMatchObject({ current: 0, finished: false, puzzles: [] });
-  expect((await story(page)).steps[0]).toMatchObject({ id: 'handoff', title: repair.handoff_title, done: false });
-  const action = page.locator('.card .actions button');
-  const place = await action.boundingBox();
-  await button(page, repair.handoff_action).press('Enter');
-  await expect(sentence(page)).toHaveText(plain(repair.handoff_writing));
+  expect((await story(page)).steps[0]).toMatchObject({ id: 'restart', title: node.restart_title, done: false });
+  await expect(storyAction(page)).toHaveText([node.answer_yes, node.answer_no]);
+  await button(page, node.answer_no).press('Enter');
+  await expect(sentence(page)).toHaveText(plain(node.restart_playing));
   await expect(storyAction(page)).toHaveCount(0);
-  expect(await action.boundingBox()).toEqual(place);
-  await skipToResult(page);
-  await expect(page.locator('#narration')).toHaveText(plain(repair.handoff_result));
-  await expect(storyAction(page)).toBeFocused();
-  await page.keyboard.press('Enter');
-
-  await expect(storyAction(page)).toHaveText([repair.guess_none, repair.guess_two, repair.guess_three]);
-  await button(page, repair.guess_two).press('Enter');
-  await expect(action).toHaveText(fill(texts.story_predicted, { answer: repair.guess_two }));
+  await expect(page.locator('.card .actions button')).toHaveText(fill(texts.story_predicted, { answer: node.answer_no }));
   await skipToResult(page);
   await expect(sentence(page).locator('.verdict')).toHaveText(texts.story_correct);
+  await expect(page.locator('#narration')).toContainText(plain(node.restart_result));
   await expect(storyAction(page)).toBeFocused();
 });
 
 test('a later step can be opened, and Play does not run past its question', async ({ page }) => {
   await openScripted(page);
-  await page.locator('[data-task=read-repair]').click();
-  await expect(sentence(page)).toContainText(repair.read_question);
+  await page.locator('[data-task=partition]').click();
+  await expect(sentence(page)).toContainText(node.partition_question);
   const before = await page.evaluate(() => (microsim.resume(), microsim.now));
   await settle(page);
   expect(await page.evaluate(() => microsim.now)).toBe(before);
@@ -188,14 +180,14 @@ test('a term shows its definition by mouse and by keyboard, and the pointer can 
 
 test('after wandering off, the button undoes the changes and returns to the Scene tab', async ({ page }) => {
   await openScripted(page);
-  await storyAction(page).click();
+  await storyAction(page).first().click();
   await skipToResult(page);
   await storyAction(page).click();
   const before = await state(page);
-  await page.evaluate(() => microsim.press('write'));
+  await page.evaluate(() => microsim.set('example', 'lost-add'));
   await tab(page, stage.diagram).click();
   await button(page, stage.story_resume).click();
-  await expect(sentence(page)).toContainText(repair.read_question);
+  await expect(sentence(page)).toContainText(node.partition_question);
   expect(await state(page)).toEqual(before);
   await expect(tab(page, controlTexts.scene)).toHaveAttribute('aria-selected', 'true');
 });
@@ -204,20 +196,16 @@ test('a finished step’s mark on the timeline leads to its result', async ({ pa
   await page.setViewportSize(LAPTOP);
   await openScripted(page);
   await followStory(page, 4);
-  await page.locator('.marks').getByRole('button', { name: repair.moment_handoff }).click();
-  await expect(sentence(page)).toHaveText(plain(repair.handoff_result));
+  await page.locator('.marks').getByRole('button', { name: node.restart_moment }).click();
+  await expect(sentence(page)).toContainText(plain(node.restart_result));
 });
 
-test('a challenge checks off its requirements, announces each, and ends once all are met', async ({ page }) => {
-  await openScripted(page, '?task=your-turn');
-  await advance(page, 60);
+test('a challenge lists its requirement, and ends once that is met', async ({ page }) => {
+  await openScripted(page, '?task=challenge');
   const unmet = page.locator('.checks li', { has: page.getByRole('img', { name: texts.story_not_met, exact: true }) });
-  await expect(unmet).toHaveText([repair.turn_synced, repair.turn_gone, repair.turn_purged]);
+  await expect(unmet).toHaveText([node.challenge_check]);
   await expect(storyAction(page)).toHaveText(stage.task_do_it);
-  await page.evaluate(() => (microsim.set('node-2-down', false), microsim.press('compare'), microsim.advance(60)));
-  await expect(unmet).toHaveText([repair.turn_purged]);
-  await expect(page.locator('#narration')).toContainText(fill(texts.story_name_done, { name: repair.turn_gone }));
-  await page.evaluate(() => (microsim.press('days-later'), microsim.advance(60)));
+  await page.evaluate(() => (microsim.set('example', 'g-counter'), microsim.press('play-example'), microsim.advance(60)));
   await expect(sentence(page)).toContainText(texts.story_solved);
 });
 
@@ -241,7 +229,7 @@ test('the recap hides its answer, leads to the next sim and can be closed', asyn
 test('a link to the end of the story opens the recap only where it covers nothing', async ({ page }) => {
   await openScripted(page);
   await followStory(page);
-  await page.evaluate(() => microsim.press('write'));
+  await page.evaluate(() => microsim.press('play-example'));
   await page.goto(await page.evaluate(() => microsim.link('moment')));
   await untilReady(page);
   await expect(recap(page)).toBeHidden();

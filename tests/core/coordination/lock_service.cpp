@@ -83,6 +83,25 @@ TEST_CASE("A pause beyond the session's time-out makes two workers believe that 
   }
 }
 
+TEST_CASE("A worker told to finish writes once, and only after it is resumed", "[coordination]") {
+  LockService service({}, Generator{42});
+  const auto wait = [&](double time) { service.advance_to(service.now() + seconds(time)); };
+  service.set_work(seconds(100));
+  service.finish_work(0);  // it has nothing to write
+  service.take_lock(0);
+  wait(20);
+  CHECK(service.about_to_write() == 0);
+  service.pause(0);
+  service.finish_work(0);
+  wait(1);
+  CHECK(service.writes().empty());
+  service.resume(0);
+  wait(0.1);
+  CHECK(service.writes().size() == 1);
+  wait(200);
+  CHECK(service.writes().size() == 1);
+}
+
 TEST_CASE("Only the store can refuse the write of a worker that slept", "[coordination]") {
   std::size_t believers = 0;
   CHECK(older_after_newer(with_pause(seconds(12), false, believers)));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
+#include <stdexcept>
 
 using namespace distributed;
 using Kind = ShardedTable::Change::Kind;
@@ -51,4 +52,17 @@ TEST_CASE("After a new layout nothing counts as moved, and copies change indepen
   CHECK(other.before() == other.owners());
   CHECK(other.next_hundred() == std::vector<std::size_t>{0, 0, 0, 0, 100});
   CHECK_FALSE(other.move_logical());
+}
+
+TEST_CASE("Moving a value moves exactly its rows, and only a lookup table can do it", "[sharding]") {
+  const Users users{1, 200, 1};
+  ShardedTable table(users, {Strategy::geographic}, 3);
+  const std::size_t rows = users.rows_of_values(Column::country)[0], before = table.counts()[3];
+  table.move_value(0, 3);
+  CHECK(table.change().moved == rows);
+  CHECK(table.counts()[3] == before + rows);
+  CHECK_THROWS_AS(table.move_value(Users::countries, 1), std::invalid_argument);
+  CHECK_THROWS_AS(table.move_value(0, 0), std::invalid_argument);
+  CHECK_THROWS_AS(table.move_value(0, 4), std::invalid_argument);
+  CHECK_THROWS_AS(ShardedTable(users, {Strategy::range}, 3).move_value(0, 2), std::invalid_argument);
 }
