@@ -62,7 +62,8 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
           await settle(page);
         }
         const { steps, puzzles } = await page.evaluate(() => microsim.story());
-        expect([...steps, ...puzzles].find(({ id }) => id === task)).toMatchObject({ done: true });
+        const finished = [...steps.filter(({ done }) => done), ...puzzles.filter(({ solved }) => solved)];
+        expect(finished.map(({ id }) => id)).toEqual([task]);
       });
     }
   });
