@@ -50,9 +50,10 @@ def task_texts(texts: dict) -> list:
         def numbered(part: str, count: int) -> str:
             return "{" + ", ".join(text(f"{part}_{i + 1}") for i in range(count)) + "}"
 
-        members = [f'"{task.replace("_", "-")}"', *map(text, ("title", "setup", "task", "result", "why_question", "why", "question")),
+        members = [*map(text, ("title", "setup", "task", "result", "why_question", "why", "question")),
                    numbered("answer", 3), numbered("explanation", 3), numbered("hint", 2), text("budget")]
-        lines.append(f"inline microsims::tasks::Texts {task}() {{ return {{{', '.join(members)}}}; }}")
+        sentences = f"[] {{ return microsims::tasks::Sentences{{{', '.join(members)}}}; }}"
+        lines.append(f'inline microsims::tasks::Texts {task}() {{ return {{"{task.replace("_", "-")}", {sentences}}}; }}')
     return [*lines, "}"]
 
 

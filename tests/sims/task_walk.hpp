@@ -74,7 +74,7 @@ inline microsims::Text correct_answer(std::string_view sim, std::string_view id)
   microsims::Session session{*microsims::find_sim(sim), 1};
   REQUIRE_FALSE(session.open_task(id));
   const microsims::tasks::Task& task = session.tasks().task();
-  return task.texts.answers[task.correct - 1];
+  return task.sentences().answers[task.correct - 1];
 }
 
 /// Lets a solution or an attack play to its end.

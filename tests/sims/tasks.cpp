@@ -81,9 +81,9 @@ TEST_CASE("A hands-on story has steps, predictions and puzzles", "[all-sims][tas
     int predictions = 0;
     for (std::size_t i = 0; i < story.size(); ++i) {
       const tasks::Task& task = story[i];
-      const tasks::Texts& texts = task.texts;
-      INFO(texts.id);
-      CHECK(ids.insert(texts.id).second);
+      const tasks::Sentences texts = task.sentences();
+      INFO(task.texts.id);
+      CHECK(ids.insert(task.texts.id).second);
       CHECK((!texts.title.empty() && characters_in(texts.title) <= 26));
       CHECK_FALSE(texts.result.empty());
       CHECK(texts.why.empty() == texts.why_question.empty());
@@ -163,7 +163,7 @@ TEST_CASE("A task's sentences fit, no solution drags on, and no labels overlap",
       for (std::size_t answer = 0; answer < answers; ++answer) {
         INFO(sim->id << ", " << id << ", answer " << answer + 1);
         REQUIRE_FALSE(session.open_task(id));
-        if (answer > 0 && session.tasks().task().texts.answers[answer].empty()) break;
+        if (answer > 0 && session.tasks().task().sentences().answers[answer].empty()) break;
         for (int press = 0; press < 5; ++press) {
           check_words_on_screen(session);
           labels.observe(session);

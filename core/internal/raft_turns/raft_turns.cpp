@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "../../election/ballot.hpp"
+
 namespace distributed::raft_turns {
 namespace {
 
-// Orders logs by how up to date they are.
-std::pair<std::uint32_t, std::size_t> recency(const Log& log) {
-  return {log.empty() ? 0 : log.back().term, log.size()};
+election::LogPosition end_of(const Log& log) {
+  return {log.empty() ? 0 : log.back().term, static_cast<std::uint32_t>(log.size())};
 }
 
 }  // namespace
@@ -17,7 +18,7 @@ Election Cluster::elect(std::size_t candidate) {
   Election election{candidate};
   std::size_t votes = 0;
   for (std::size_t voter = 0; voter < node_count; ++voter) {
-    election.votes[voter] = recency(log(candidate)) >= recency(logs_[voter]);
+    election.votes[voter] = at_least_as_up_to_date(end_of(log(candidate)), end_of(logs_[voter]));
     votes += election.votes[voter];
   }
   election.is_won = 2 * votes > node_count;

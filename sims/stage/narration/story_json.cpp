@@ -94,7 +94,7 @@ std::string task_action(const Session& session) {
     case TaskPlayer::Screen::result:
       if (next == story.size()) return stage_texts::story_see_recap;
       if (next == story.steps.size()) return stage_texts::task_first_puzzle;
-      return fill(stage_texts::story_next, {{"title", story[next].texts.title}});
+      return fill(stage_texts::story_next, {{"title", story[next].sentences().title}});
     case TaskPlayer::Screen::free:
       return player.index() == 0 ? stage_texts::story_start : stage_texts::story_resume;
     case TaskPlayer::Screen::question:
@@ -114,20 +114,20 @@ void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& w
   json.member("tone", player.hint().empty() ? tones[static_cast<int>(player.status().kind)] : "");
   json.member("hasMoves", player.has_moves());
   json.member("canAttack", task.attack && screen == TaskPlayer::Screen::task);
-  if (screen == TaskPlayer::Screen::question) write_answers(json, task.texts.answers);
-  if (player.answer()) json.member("predicted", task.texts.answers[*player.answer()].view());
+  if (screen == TaskPlayer::Screen::question) write_answers(json, task.sentences().answers);
+  if (player.answer()) json.member("predicted", task.sentences().answers[*player.answer()].view());
   if (task.budget.most > 0) {
     const int used = tasks::Attempt{player.attempt().moves}.count(task.budget.counts);
-    json.member("budget", fill(task.texts.budget, {{"used", used}, {"most", task.budget.most}}));
+    json.member("budget", fill(task.sentences().budget, {{"used", used}, {"most", task.budget.most}}));
   }
   if (screen != TaskPlayer::Screen::result) return;
   json.member("isSolved", player.is_puzzle() && player.place().is_own);
   if (player.answer()) json.member("correct", *player.answer() + 1 == task.correct);
   json.member("explanation", words.explanation.view());
-  if (task.texts.why.empty()) return;
+  if (task.sentences().why.empty()) return;
   json.key("why").object([&] {
-    json.member("question", task.texts.why_question.view());
-    json.member("answer", task.texts.why.view());
+    json.member("question", task.sentences().why_question.view());
+    json.member("answer", task.sentences().why.view());
   });
 }
 
@@ -147,9 +147,9 @@ void write_hands_on(Json& json, const Session& session) {
   for (const auto* list : {&story.steps, &story.puzzles}) {
     json.key(list == &story.steps ? "steps" : "puzzles").array([&] {
       for (const tasks::Task& task : *list) {
-        const tasks::Texts& texts = task.texts;
+        const tasks::Sentences texts = task.sentences();
         write_listed(json, session.record(),
-                     {texts.id,
+                     {task.texts.id,
                       texts.title,
                       task.asks(),
                       {texts.setup, texts.question, texts.task, texts.result, texts.why}},

@@ -5,7 +5,7 @@ namespace microsims {
 TaskWords task_words(const Session& session) {
   const TaskPlayer& player = session.tasks();
   if (!player.is_in_task()) return {};
-  const tasks::Texts& texts = player.task().texts;
+  const tasks::Sentences texts = player.task().sentences();
   if (player.screen() == TaskPlayer::Screen::result) {
     return {.sentence = player.status().sentence,
             .explanation = player.answer() ? texts.explanations[*player.answer()] : Text{}};

@@ -207,12 +207,12 @@ void TaskPlayer::reword() {
 }
 
 Text TaskPlayer::hint() const {
-  return hint_at_ == timeline_.position().applied ? task().texts.hints[hints_shown_ - 1] : Text{};
+  return hint_at_ == timeline_.position().applied ? task().sentences().hints[hints_shown_ - 1] : Text{};
 }
 
 void TaskPlayer::give_answer(std::optional<std::size_t> answer) {
   restart();
-  const auto& answers = task().texts.answers;
+  const auto answers = task().sentences().answers;
   if (answer && (*answer >= answers.size() || answers[*answer].empty())) return;
   is_answered_ = true;
   answer_ = answer;

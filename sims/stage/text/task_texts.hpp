@@ -8,8 +8,7 @@
 
 namespace microsims::tasks {
 
-struct Texts {
-  const char* id = "";  // kebab-case
+struct Sentences {
   Text title{};         // ID_title
   Text setup{};         // ID_setup: the situation
   Text task{};          // ID_task: the goal, never the method
@@ -23,6 +22,12 @@ struct Texts {
 
   std::array<Text, 2> hints{};  // ID_hint_1 and ID_hint_2
   Text budget{};                // ID_budget: "Reads: {used} of {most}"
+};
+
+struct Texts {
+  const char* id;  // kebab-case
+  /// A function, so that a page doesn't have to load the whole story before its first frame.
+  Sentences (*sentences)() = [] { return Sentences{}; };
 };
 
 }  // namespace microsims::tasks

@@ -118,7 +118,7 @@ void print_task(const Sim& sim, const tasks::Task& task) {
   observe();
   for (int press = 0; press < max_presses && !has_result(); ++press) {
     const bool is_asking = player.screen() == TaskPlayer::Screen::question;
-    if (is_asking) print_line(phrase({"answer ", task.texts.answers[task.correct - 1]}));
+    if (is_asking) print_line(phrase({"answer ", task.sentences().answers[task.correct - 1]}));
     session.advance_story(is_asking ? std::optional{task.correct - 1} : std::nullopt);
     observe();
     // Advancing in run time keeps the playback speed out of the transcript.
