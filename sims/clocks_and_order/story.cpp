@@ -124,6 +124,7 @@ const tasks::Story& clocks_and_order_story() {
                  .settings = "stamp=vector",
                  .start = "save-1 ... save-1 ... save-2 ...",
                  .controls = "send-1-2",
+                 .cue = "three-editors",
                  .correct = 2,
                  .goal = goal<vector_goal>,
                  .solution = "send-1-2 ..."},

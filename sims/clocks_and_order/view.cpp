@@ -118,9 +118,23 @@ struct Verdict {
   Hue hue{};
 };
 
+// A node that has settled two writes. A task replicates nothing, so one that has seen both will do.
+std::optional<NodeId> judge_of(const ClocksAndOrder& model, std::size_t a, std::size_t b,
+                               bool is_task) {
+  if (model.replicas_agree()) return 0;
+  for (NodeId node = 0; is_task && node < ClocksAndOrder::nodes; ++node) {
+    const auto known = model.copies().known(node);
+    if (std::count(known.begin(), known.end(), a) > 0 && std::count(known.begin(), known.end(), b) > 0)
+      return node;
+  }
+  return std::nullopt;
+}
+
 // What became of two writes.
-Verdict verdict_on(const Theme& theme, const ClocksAndOrder& model, std::size_t earlier,
+Verdict verdict_on(const Canvas& canvas, const ClocksAndOrder& model, std::size_t earlier,
                    std::size_t later) {
+  const Theme& theme = canvas.theme();
+  const bool is_task = canvas.has_cue("task");
   const StampedEvents& events = model.copies().events();
   const Time done = events.done(model.stamp(), later);
   if (done > model.copies().now()) {
@@ -128,8 +142,9 @@ Verdict verdict_on(const Theme& theme, const ClocksAndOrder& model, std::size_t 
     return {fill(texts::verdict_waiting, {{"time", ms_text(wait)}}), theme.gold};
   }
   if (!model.transfers().empty()) return {texts::verdict_replicating};
-  if (!model.replicas_agree()) return {texts::verdict_diverged};
-  const auto kept = model.copies().values(0, model.stamp());
+  const auto judge = judge_of(model, earlier, later, is_task);
+  if (!judge) return {texts::verdict_diverged};
+  const auto kept = model.copies().values(*judge, model.stamp());
   const auto say = [&](Text words) {
     return fill(words, {{"earlier", model.headline(earlier)},
                         {"later", model.headline(later)},
@@ -141,7 +156,7 @@ Verdict verdict_on(const Theme& theme, const ClocksAndOrder& model, std::size_t 
     return {kept.size() > 2 ? texts::verdict_all_siblings : texts::verdict_siblings, theme.purple};
   if (model.stamp() == Stamp::bounded && kept.back() != later)
     return {say(texts::verdict_overlap), theme.gold};
-  const auto lost = model.gone();
+  const auto lost = is_task ? model.ever_gone(model.stamp()) : model.gone();
   if (std::count(lost.begin(), lost.end(), later) == 0) return {say(texts::verdict_winner)};
   if (is_causal) return {say(texts::verdict_cause_lost), theme.red};
   return {
@@ -179,7 +194,7 @@ void draw_comparison(const Canvas& canvas, const Box& strip, const ClocksAndOrde
     canvas.text(first.center(), texts::clock_names[static_cast<std::size_t>(model.stamp())],
                 {sizes.value(), theme.text, Align::center});
     canvas.text(second.center(),
-                waits ? verdict_on(theme, model, writes[0], writes[0]).words
+                waits ? verdict_on(canvas, model, writes[0], writes[0]).words
                       : std::string{model.stamp() == Stamp::vector ? texts::rule_vector
                                                                    : texts::rule_highest},
                 {size, theme.text_soft, Align::center, second.width - 12});
@@ -210,27 +225,41 @@ void draw_comparison(const Canvas& canvas, const Box& strip, const ClocksAndOrde
     pill.size = sizes.label_strong();
     kit::draw_pill(canvas, {x + (write == earlier ? -1.f : 1.f) * (width / 2 + 12), y}, pill);
   }
-  const Verdict verdict = verdict_on(theme, model, earlier, later);
+  const Verdict verdict = verdict_on(canvas, model, earlier, later);
   canvas.text(second.center(), verdict.words,
               {size, kit::text_color(theme, verdict.hue), Align::center, second.width - 12});
 }
 
+bool is_sibling(const ClocksAndOrder& model, std::size_t write) {
+  for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
+    const auto kept = model.copies().values(node, model.stamp());
+    if (kept.size() > 1 && std::count(kept.begin(), kept.end(), write) > 0) return true;
+  }
+  return false;
+}
+
 }  // namespace
+
+kit::Mood editor_mood(const ClocksAndOrder& model, NodeId node) {
+  for (const std::size_t write : model.ever_gone(model.stamp())) {
+    if (model.event(write).node == node) return kit::Mood::upset;
+  }
+  const auto kept = model.copies().values(node, model.stamp());
+  if (kept.size() > 1) return kit::Mood::worried;
+  return !kept.empty() && model.event(kept[0]).node == node ? kit::Mood::happy : kit::Mood::calm;
+}
 
 kit::Pill write_pill(const Theme& theme, const ClocksAndOrder& model, std::size_t write,
                      const ClocksAndOrder::Writes& lost) {
   NodeId holders = 0;
-  bool has_sibling = false;
   for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
     const auto kept = model.copies().values(node, model.stamp());
-    if (std::count(kept.begin(), kept.end(), write) == 0) continue;
-    ++holders;
-    has_sibling = has_sibling || kept.size() > 1;
+    holders += std::count(kept.begin(), kept.end(), write) > 0;
   }
   const bool is_lost = std::count(lost.begin(), lost.end(), write) > 0;
   const Hue hue = is_lost                           ? theme.red
                   : holders == 0                    ? Hue{}
-                  : has_sibling                     ? theme.purple
+                  : is_sibling(model, write) ? theme.purple
                   : holders == model.participants() ? theme.green
                                                     : theme.orange;
   return {.text = model.headline(write),
@@ -242,8 +271,7 @@ kit::Pill write_pill(const Theme& theme, const ClocksAndOrder& model, std::size_
 void highlight_leading_entry(const Canvas& canvas, const ClocksAndOrder& model, std::size_t write,
                              ImVec2 start, TextSize size) {
   const NodeId writer = model.event(write).node;
-  const auto kept = model.copies().values(writer, model.stamp());
-  if (kept.size() < 2 || std::count(kept.begin(), kept.end(), write) == 0) return;
+  if (!is_sibling(model, write)) return;
   const std::string text = model.timestamp(write);
   std::size_t from = 1;
   for (NodeId node = 0; node < writer; ++node) from = text.find(',', from) + 1;
@@ -257,9 +285,9 @@ void highlight_leading_entry(const Canvas& canvas, const ClocksAndOrder& model, 
 void ClocksView::draw(Canvas& canvas, const Box& area, const ClocksAndOrder& model) {
   const kit::Sizes sizes{area};
   const bool is_task = canvas.has_cue("task");
-  // A task's own sentence compares the timestamps.
+  const bool has_strip = !is_task || area.height >= 300;
   const Box strip =
-      is_task ? Box{0, area.bottom()} : kit::draw_strip_rule(canvas, area, sizes.pick(60, 40, 50));
+      has_strip ? kit::draw_strip_rule(canvas, area, sizes.pick(60, 40, 50)) : Box{0, area.bottom()};
   const Box stage =
       Box{area.x, area.y, area.width, strip.y - area.y}.inset_by(sizes.pick(16, 8, 6));
   const NodeId lanes = is_cleo_a_bystander(canvas, model) ? 2 : 3;
@@ -301,7 +329,7 @@ void ClocksView::draw(Canvas& canvas, const Box& area, const ClocksAndOrder& mod
   for (const NodeId node : order)
     is_task ? draw_moves(canvas, cards, values[node], model, node)
             : draw_headlines(canvas, values[node], model, node);
-  if (!is_task) draw_comparison(canvas, strip, model);
+  if (has_strip) draw_comparison(canvas, strip, model);
   draw_event_diagram(canvas, diagram, model);
   if (!is_task) handle_free_play(canvas, cards, model);
 }

@@ -20,6 +20,9 @@ class ClocksView : public ViewOf<ClocksAndOrder> {
   int dragged_from_ = nobody;  // the node whose card a drag started on
 };
 
+/// An editor is upset by a lost write, and worried by siblings.
+kit::Mood editor_mood(const ClocksAndOrder& model, NodeId node);
+
 /// A write's headline, colored by what has become of it. `lost` is the model's ever_gone().
 kit::Pill write_pill(const Theme& theme, const ClocksAndOrder& model, std::size_t write,
                      const ClocksAndOrder::Writes& lost);

@@ -40,7 +40,7 @@ class EventDiagram {
         transfers_(model.transfers()),
         lost_(model.ever_gone(model.stamp())),
         lanes_(is_cleo_a_bystander(canvas, model) ? 2 : 3),
-        left_(box.x + sizes_.pick(64, 48, 38)),
+        left_(box.x + sizes_.pick(104, 48, 38)),
         right_(box.right() - sizes_.pick(20, 14, 12)) {
     std::erase_if(transfers_, [&](const auto& transfer) { return transfer.to >= lanes_; });
     lay_out();
@@ -54,9 +54,18 @@ class EventDiagram {
     for (NodeId node = 0; node < lanes_; ++node) {
       const float y = y_of(node);
       canvas_.rounded({left_, y - 1, box_.right() - 6 - left_, 2}, theme.card_edge, 0);
-      canvas_.text({box_.x + sizes_.pick(16, 10, 5), y}, model_.editor(node),
-                   {sizes_.label_strong(), theme.text, Align::left});
-      if (sizes_.is_laptop() && !is_logical()) draw_clock({box_.x + 31, y - 30}, node);
+      if (!sizes_.is_laptop()) {
+        canvas_.text({box_.x + sizes_.pick(16, 10, 5), y}, model_.editor(node),
+                     {sizes_.label_strong(), theme.text, Align::left});
+        if (canvas_.has_cue("task") && y_of(1) - y_of(0) >= 76) {
+          kit::draw_face(canvas_, {box_.x + 21, y + (node == 0 ? 23.f : -23.f)}, 13, editor_mood(model_, node));
+        }
+        continue;
+      }
+      kit::draw_face(canvas_, {box_.x + 38, y - 8}, 24, editor_mood(model_, node));
+      canvas_.text({box_.x + 38, y + 27}, model_.editor(node),
+                   {sizes_.label_strong(), theme.text, Align::center});
+      if (!is_logical()) draw_clock({box_.x + 82, y + 2}, node);
     }
     for (std::size_t i = 0; i < events_.size(); ++i) {
       const auto sent = events_[i].sent;
@@ -85,6 +94,9 @@ class EventDiagram {
       if (is_arrival && last.is_arrival && last.cause == cause && last.at == at)
         return columns_.size() - 1;
       start = last.start + last.width;
+      // In a task, a message should look slower than a save.
+      const bool is_long_wait = at - last.at >= distributed::simulation::milliseconds(50);
+      if (is_long_wait && !is_logical() && canvas_.has_cue("task")) start += 1.2f;
     }
     columns_.push_back({at, start, width, cause, is_arrival});
     return columns_.size() - 1;
@@ -181,7 +193,7 @@ class EventDiagram {
             box_.bottom() - axis_height(box_) / 2 - sizes_.pick(6, 2, 1)};
   }
 
-  // Each instant gets one guide line, through its write if it has one.
+  // Each instant gets a band that spans all of its columns.
   void draw_axis() const {
     const float y = footer_start().y;
     canvas_.muted_text(footer_start(),
@@ -190,14 +202,13 @@ class EventDiagram {
       const Column* column = &columns_[i];
       if (!column->is_visible) continue;
       const std::string label = model_.clock_text(column->at);
-      while (i + 1 < columns_.size() && model_.clock_text(columns_[i + 1].at) == label) {
-        if (columns_[++i].width > column->width) column = &columns_[i];
-      }
+      while (i + 1 < columns_.size() && model_.clock_text(columns_[i + 1].at) == label) ++i;
+      const float middle = (column->x + columns_[i].x) / 2;
       const float width = canvas_.text_width(label, TextSize::small);
-      const float x = std::min(column->x, box_.right() - width / 2 - 4);
+      const float x = std::min(middle, box_.right() - width / 2 - 4);
       if (!canvas_.is_free(Box::around({x, y}, width + 8, 12))) continue;
-      draw_dashes(canvas_, LineSegment{{column->x, y_of(0)}, {column->x, y - 9}},
-                  canvas_.theme().card_edge, 1);
+      canvas_.rounded({column->x - 2, y_of(0), columns_[i].x - column->x + 4, y - 9 - y_of(0)},
+                      mixed(canvas_.theme().card, canvas_.theme().card_edge, 0.3f), 0);
       canvas_.muted_text({x, y}, label, Align::center);
     }
   }
@@ -291,9 +302,9 @@ class EventDiagram {
     canvas_.disc(position(event), sizes_.pick(5, 4, 3.5f), theme.text_soft);
     if (is_logical())
       draw_timestamp(event, sizes_.pick(18, 15, 13), sizes_.label(), theme.text_soft);
-    // On a phone, a hybrid timestamp only fits on the other side of the line from the write's.
-    if (model_.stamp() == Stamp::hybrid && events_[event].kind == Event::send)
-      draw_timestamp(event, sizes_.pick(18, 15, -20), sizes_.label(), theme.text_soft);
+    // A hybrid timestamp is so wide that it only fits on the other side of the line from a write's.
+    if (model_.stamp() == Stamp::hybrid)
+      draw_timestamp(event, -sizes_.pick(26, 21, 20), sizes_.label(), theme.text);
     explain(event, Box::around(position(event), 20, 20));
   }
 

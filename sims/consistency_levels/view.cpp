@@ -24,7 +24,8 @@ struct Layout {
   float floor = 0;  // the lowest point of the link between Nodes 1 and 3
   bool is_phone;
 
-  float inbox_y = 0;  // under the nodes, where held updates wait
+  float inbox_y = 0;      // under the nodes, where held updates wait
+  float face_radius = 0;  // of the faces above the cards, if there is room for them
 
   Layout(const Box& stage, const kit::Sizes& sizes, bool has_inbox) : is_phone(sizes.is_phone()) {
     const Box field = stage.middle(920, sizes.margin());
@@ -32,16 +33,17 @@ struct Layout {
     const float width =
         sizes.is_phone() ? pitch - 6 : std::min(pitch - 16, sizes.pick(220, 190, 0));
     const float height =
-        std::min(sizes.pick(112, 78, 74), stage.height * (has_inbox ? 0.3f : 0.38f));
+        std::min(sizes.pick(112, 78, 74), stage.height * (!has_inbox ? 0.38f : sizes.is_laptop() ? 0.24f : 0.29f));
     const float radius =
-        std::min(sizes.pick(48, 31, 33), stage.height * (has_inbox ? 0.125f : 0.15f));
+        std::min(sizes.pick(48, 31, 33), stage.height * (!has_inbox ? 0.15f : sizes.is_laptop() ? 0.1f : 0.125f));
     const float top = stage.y + std::max(sizes.margin(), (stage.height - 480) / 2);
+    if (has_inbox && stage.height >= 270) face_radius = std::min(30.f, (stage.height - 160) / 9);
     floor = stage.bottom() - (top - stage.y) - sizes.pick(8, 2, 6);
     inbox_y = floor - sizes.pick(10, 10, 8);
     const float below = has_inbox ? sizes.pick(38, 30, 28) : sizes.pick(34, 16, 20);
     for (NodeId i = 0; i < columns; ++i) {
       const float x = field.center().x + (static_cast<float>(i) - 1) * pitch;
-      cards[i] = {x - width / 2, top, width, height};
+      cards[i] = {x - width / 2, top + 1.5f * face_radius, width, height};
       nodes[i] = {.center = {x, floor - below - radius}, .radius = radius};
     }
   }
@@ -156,6 +158,24 @@ std::string earlier_knowledge(const StoreCall& read, const ConsistencyLevels& mo
                  {{"post", model.name_of_post(call.write, call.key)}});
   }
   return words;
+}
+
+kit::Mood mood_of(NodeId client, const ConsistencyLevels& model) {
+  const ConsistencyLevels::Feed feed = model.feed(client);
+  if (!feed.last) return kit::Mood::calm;
+  if (!feed.last->answered()) return model.moving() ? kit::Mood::calm : kit::Mood::worried;
+  const auto has = [&](int key) { return feed.known[key] && feed.known[key]->write != 0; };
+  // Ben wrote the reply. To anyone else, it makes no sense without the post.
+  if (client != 1 && feed.known[0] && !has(0) && has(1)) return kit::Mood::upset;
+  kit::Mood mood = feed.last->kind == Operation::write ? kit::Mood::happy : kit::Mood::calm;
+  for (const StoreCall* call : feed.known) {
+    if (!call) continue;
+    // A client can't tell that a read is merely stale.
+    const Anomaly anomaly = model.anomaly_of(*call);
+    if (anomaly != Anomaly::none && anomaly != Anomaly::stale) return kit::Mood::upset;
+    if (call->write != 0) mood = kit::Mood::happy;
+  }
+  return mood;
 }
 
 void draw_feed(Canvas& canvas, const Box& card, NodeId client, const ConsistencyLevels& model) {
@@ -406,7 +426,8 @@ kit::Callout callout_for(const Theme& theme, const StoreCall& call,
 
 void ConsistencyLevelsView::draw(Canvas& canvas, const Box& area, const ConsistencyLevels& model) {
   const bool is_task = canvas.has_cue("task");
-  const Layout layout{is_task ? area : draw_guarantees(canvas, area, model), kit::Sizes{area},
+  const bool has_strip = !is_task || area.height >= 300;
+  const Layout layout{has_strip ? draw_guarantees(canvas, area, model) : area, kit::Sizes{area},
                       is_task || model.is_holding()};
   draw_links(canvas, layout, model);
   // Keyboard focus uses the first bounds that are set, so start with the selected card.
@@ -417,7 +438,15 @@ void ConsistencyLevelsView::draw(Canvas& canvas, const Box& area, const Consiste
       takes_part |= canvas.offers(model.read_id(i, node));
     {
       const kit::Dim bystander{canvas, takes_part || !is_task ? 0 : 0.65f};
-      draw_feed(canvas, layout.cards[i], i, model);
+      const Box& card = layout.cards[i];
+      const float radius = layout.face_radius;
+      draw_feed(canvas, card, i, model);
+      if (radius > 0) {
+        kit::draw_face(canvas, {card.center().x, card.y - 0.6f * radius}, radius,
+                       mood_of(i, model));
+      } else if (is_task) {
+        kit::draw_face(canvas, {card.center().x, card.y + 7}, 11, mood_of(i, model));
+      }
     }
     draw_replica(canvas, layout.nodes[i], i, model);
   }

@@ -32,7 +32,7 @@ NodeId shown_workers(const Canvas& canvas, const CoordinationService& model) {
 
 LockLayout layout_in_rows(const Box& in, NodeId count, bool has_moves) {
   const bool is_short = in.height < 250;
-  const float service = is_short ? 64 : 68, storage = is_short ? 70 : 78,
+  const float service = is_short ? 64 : 68, storage = is_short ? 70 : in.height >= 300 ? 98 : 78,
               card = has_moves
                          ? std::min(92.f, in.height - service - storage - (is_short ? 16.f : 40.f))
                      : is_short ? 42
@@ -106,7 +106,8 @@ struct WorkerStatus {
   Hue hue{};
 };
 
-WorkerStatus status_of(const Theme& theme, const CoordinationService& model, NodeId worker) {
+WorkerStatus status_of(const Canvas& canvas, const CoordinationService& model, NodeId worker) {
+  const Theme& theme = canvas.theme();
   const auto& self = model.service().worker(worker);
   const std::string price = model.dollars(CoordinationService::prices[worker]);
   if (self.believes()) {
@@ -123,7 +124,19 @@ WorkerStatus status_of(const Theme& theme, const CoordinationService& model, Nod
   }
   const std::uint64_t token = model.expired_token(worker);
   return {fill(texts::card_sent, {{"total", model.total(token)}}),
-          fill(texts::card_sent_detail, {{"token", token}}), late_write_hue(theme, model, worker)};
+          shows_tokens(canvas, model) ? fill(texts::card_sent_detail, {{"token", token}}) : "", late_write_hue(theme, model, worker)};
+}
+
+kit::Mood mood_of(const CoordinationService& model, NodeId worker) {
+  const auto& self = model.service().worker(worker);
+  if (self.paused) return kit::Mood::asleep;
+  if (self.believes()) return kit::Mood::happy;
+  if (self.wants) return kit::Mood::worried;
+  const auto& writes = model.service().writes();
+  for (std::size_t i = writes.size(); i-- > 0;) {
+    if (writes[i].worker == worker) return model.is_lost(i) ? kit::Mood::upset : kit::Mood::happy;
+  }
+  return kit::Mood::calm;
 }
 
 // A button for each move that the worker can make, side by side.
@@ -154,7 +167,7 @@ void draw_worker(Canvas& canvas, Box box, const CoordinationService& model, Node
   const kit::Sizes sizes{canvas.region()};
   const auto& self = model.service().worker(worker);
   const std::string name = CoordinationService::name(worker);
-  const WorkerStatus status = status_of(theme, model, worker);
+  const WorkerStatus status = status_of(canvas, model, worker);
   const bool is_hovered =
       !has_moves &&
       kit::make_clickable(
@@ -176,21 +189,32 @@ void draw_worker(Canvas& canvas, Box box, const CoordinationService& model, Node
   const float pitch = std::min(sizes.pick(27, 18, 17), box.height / (has_detail ? 3.2f : 2.1f));
   const float y = box.center().y + (has_detail ? 0 : pitch / 2);
   const float top = has_headline ? y - pitch : box.center().y;
-  const std::string tag = self.believes() ? fill(texts::token_is, {{"token", self.token}}) : "";
+  const float radius = !has_moves ? 0 : box.height >= 90 ? (canvas.has_cue("three-workers") ? 15 : 22) : box.height >= 56 ? 12 : 9;
+  const float indent = radius > 0 ? 2 * radius + 1 - padding : 0;
+  if (radius > 0) {
+    kit::draw_face(canvas, {box.x + radius - 5, top + 7 - radius}, radius, mood_of(model, worker));
+  }
+  // Beside a sleeping face, the headline is free to say what the worker still believes.
+  const bool tags_pause = self.paused && self.believes() && radius > 0;
+  const std::string tag = tags_pause ? std::string{texts::card_paused}
+                          : self.believes() && shows_tokens(canvas, model)
+                              ? fill(texts::token_is, {{"token", self.token}})
+                              : "";
   const float tag_width = canvas.text_width(tag, TextSize::small);
-  const bool is_tight = canvas.text_width(name, sizes.label_strong()) + tag_width + 4 > room;
-  canvas.text({left, top}, is_tight ? std::string{model.letters[worker].label} : name,
+  const bool is_tight = indent + canvas.text_width(name, sizes.label_strong()) + tag_width + 4 > room;
+  canvas.text({left + indent, top}, is_tight ? std::string{model.letters[worker].label} : name,
               {sizes.label_strong()});
-  canvas.muted_text({left + room, top}, tag, Align::right);
+  canvas.text({left + room, top}, tag,
+              {TextSize::small, tags_pause ? theme.red.text : theme.text_soft, Align::right});
   if (!has_headline) return;
   const ImU32 color = self.paused                      ? theme.red.text
                       : self.wants && !self.believes() ? theme.text
                                                        : kit::text_color(theme, status.hue);
-  const std::string_view headline = self.paused ? texts::card_paused.view()
+  const std::string_view headline = self.paused && !tags_pause ? texts::card_paused.view()
                                     : self.believes() && room < 94
                                         ? texts::card_believes_short.view()
                                         : std::string_view{status.headline};
-  const float icon = self.believes() && (self.paused || room >= 124) ? sizes.pick(24, 18, 18) : 0;
+  const float icon = self.believes() && ((self.paused && !tags_pause) || room >= 124) ? sizes.pick(24, 18, 18) : 0;
   if (icon > 0) draw_padlock(canvas, {left + 0.32f * icon, y}, 0.72f * icon, color);
   canvas.text({left + icon, y}, headline,
               {sizes.is_laptop() && pitch >= 22 ? TextSize::strong : TextSize::small_strong, color,
@@ -225,7 +249,8 @@ void draw_unseen_expiry(const Canvas& canvas, const LockLayout& layout, NodeId w
 }
 
 // Routine traffic gets no label, which makes it a dot.
-std::string label_of(const CoordinationService& model, const Message& message, bool is_roomy) {
+std::string label_of(const Canvas& canvas, const CoordinationService& model, const Message& message) {
+  const bool is_roomy = kit::Sizes{canvas.region()}.is_laptop() && shows_tokens(canvas, model);
   using Purpose = CoordinationService::Purpose;
   const auto kind = static_cast<LockMessage::Kind>(message.kind);
   if (kind == LockMessage::Kind::refused) return texts::note_refused;
@@ -239,6 +264,7 @@ std::string label_of(const CoordinationService& model, const Message& message, b
     case Purpose::release:
       return texts::label_release;
     case Purpose::grant:
+      if (!shows_tokens(canvas, model)) return texts::label_granted;
       return fill(texts::token_is, {{"token", purpose.token}});
     case Purpose::expiry:
       return texts::grant_expired;
@@ -254,6 +280,18 @@ std::string label_of(const CoordinationService& model, const Message& message, b
 
 }  // namespace
 
+bool shows_tokens(const Canvas& canvas, const CoordinationService& model) {
+  return model.is_fencing() || !canvas.has_cue("task");
+}
+
+std::string worker_label(const Canvas& canvas, const CoordinationService& model, NodeId worker,
+                         std::uint64_t token, bool is_narrow) {
+  const Text letter = CoordinationService::letters[worker].label;
+  if (!shows_tokens(canvas, model))
+    return is_narrow && !kit::Sizes{canvas.region()}.is_laptop() ? std::string{letter} : model.name(worker);
+  return fill(is_narrow ? texts::by_short : texts::by_with_token, {{"letter", letter}, {"token", token}});
+}
+
 void CoordinationServiceView::draw(Canvas& canvas, const Box& area,
                                    const CoordinationService& model) {
   const Theme& theme = canvas.theme();
@@ -261,7 +299,7 @@ void CoordinationServiceView::draw(Canvas& canvas, const Box& area,
   Box inside = area.inset_by(sizes.margin());
   // Taller panels would be mostly empty.
   if (!sizes.is_phone())
-    inside = Box::around(inside.center(), inside.width, std::min(inside.height, 380.f));
+    inside = Box::around(inside.center(), inside.width, std::min(inside.height, 440.f));
   const NodeId count = shown_workers(canvas, model);
   const bool has_moves = canvas.has_cue("task") || model.is_by_hand();
   const LockLayout layout = sizes.is_phone() ? layout_in_rows(inside, count, has_moves)
@@ -294,7 +332,7 @@ void CoordinationServiceView::draw(Canvas& canvas, const Box& area,
                  layout, static_cast<NodeId>((is_outgoing ? from : to) - 1), from == 0 || to == 0);
              return is_outgoing ? path : path.back();
            },
-       .label = [&](const Message& message) { return label_of(model, message, sizes.is_laptop()); },
+       .label = [&](const Message& message) { return label_of(canvas, model, message); },
        .hue =
            [&](const Message& message) {
              // A green reply would suggest that a stale write went well.

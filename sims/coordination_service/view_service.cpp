@@ -24,7 +24,7 @@ void draw_servers(Canvas& canvas, const Box& row, const CoordinationService& mod
                    {.center = {row.center().x + offset * pitch, row.center().y},
                     .radius = radius,
                     .value = number_text(server + 1),
-                    .is_leader = is_up && servers.leader() == server,
+                    .is_leader = is_up && servers.leader() == server && !canvas.has_cue("task"),
                     .is_down = !is_up,
                     .click = {.control = phrase({"server-", server + 1}),
                               .tip = fill(is_up ? texts::tip_crash : texts::tip_restart,
@@ -79,9 +79,7 @@ void draw_grants(const Canvas& canvas, const Box& box, const CoordinationService
                                             : texts::grant_released;
     const Hue hue = is_held ? theme.green : grant.has_expired ? theme.red : Hue{};
     canvas.text({box.x, y},
-                fill(box.width < 160 ? texts::by_short : texts::by_with_token,
-                     {{"letter", CoordinationService::letters[grant.worker].label},
-                      {"token", grant.token}}),
+                worker_label(canvas, model, grant.worker, grant.token, box.width < 160),
                 {sizes.label(), theme.text, Align::left,
                  box.width - canvas.text_width(status, sizes.label_strong()) - 4});
     canvas.text({box.right(), y}, status,

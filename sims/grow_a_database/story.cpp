@@ -27,20 +27,28 @@ Status overload_goal(const Attempt& attempt, Store store) {
 }
 
 Status scans_goal(const Attempt& attempt, Store store) {
-  if (!is_measured(attempt, store)) return {};
+  if (attempt.count("grow,toggle-index,add-cores") == 0) return {};
   const bool has_index = store.database().setup().index;
   if (store.load().busy() > 1)
     return miss(has_index ? texts::scans_too_far : texts::scans_behind, {{"load", load_of(store)}});
   if (store.database().demand().requests < 4000) return note(texts::scans_for_now);
+  if (!is_measured(attempt, store)) return {};
   if (has_index) return won(texts::scans_result);
   return miss(texts::scans_costly,
               {{"cost", hourly_cost_text(store.present().gauges.cost_per_hour)}});
 }
 
 Status tune_goal(const Attempt& attempt, Store store) {
-  if (!is_measured(attempt, store)) return {};
-  return store.meets_targets() ? won(texts::tune_result)
-                               : note(texts::tune_behind, {{"load", load_of(store)}});
+  if (is_measured(attempt, store) && store.meets_targets()) return won(texts::tune_result);
+  // Explains the remedy that the learner has just applied.
+  const auto& setup = store.database().setup();
+  Text words;
+  for (const Mark& mark : attempt.marks) {
+    if (mark.id == "toggle-pool") words = is_in_use(setup, Remedy::pool) ? texts::tune_pool : Text{};
+    if (mark.id == "toggle-column") words = is_in_use(setup, Remedy::column) ? texts::tune_column : Text{};
+    if (mark.id == "toggle-cache") words = setup.cache ? texts::tune_cache : Text{};
+  }
+  return words.empty() ? Status{} : note(words);
 }
 
 Status replica_goal(const Attempt& attempt, Store store) {
@@ -49,12 +57,13 @@ Status replica_goal(const Attempt& attempt, Store store) {
 }
 
 Status shard_goal(const Attempt& attempt, Store store) {
-  if (!is_measured(attempt, store)) return {};
+  if (attempt.count("add-*,remove-*") == 0) return {};
   const auto& setup = store.database().setup();
   if (setup.machines() > 4) return miss(texts::shard_too_many, {{"count", setup.machines()}});
-  if (store.meets_targets()) return won(texts::shard_result, {{"load", load_of(store)}});
-  return miss(setup.shards == 1 ? texts::shard_replicas : texts::tune_behind,
-              {{"load", load_of(store)}});
+  if (setup.shards == 1) return miss(texts::shard_replicas, {{"load", load_of(store)}});
+  if (!is_measured(attempt, store)) return {};
+  return store.meets_targets() ? won(texts::shard_result, {{"load", load_of(store)}})
+                               : miss(texts::shard_behind, {{"load", load_of(store)}});
 }
 
 Status challenge(const Attempt& attempt, Store store, int changes, Text result) {
@@ -119,7 +128,7 @@ const tasks::Story& grow_a_database_story() {
       .puzzles = {{.texts = texts::tasks::forum(),
                    .start = "challenge=forum ...",
                    .controls = "toggle-pool,toggle-column,toggle-cache,add-*,remove-*",
-                   .cue = "no-hand,at-risk",
+                   .cue = "no-hand,targets",
                    .goal = goal<forum_goal>,
                    .solution = "add-replica ... toggle-column ...",
                    .budget = {"applied,taken-back", 2},
@@ -127,14 +136,15 @@ const tasks::Story& grow_a_database_story() {
                   {.texts = texts::tasks::likes(),
                    .start = "challenge=photos ...",
                    .controls = "toggle-cache,add-*,remove-*",
-                   .cue = "no-hand,at-risk",
+                   .cue = "no-hand,targets",
                    .goal = goal<likes_goal>,
                    .solution = "remove-replica remove-replica ... add-shards ...",
                    .budget = {"applied,taken-back", 3},
                    .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .unrelated_controls = "show-hint,keep,remedy,event"};
+      .unrelated_controls = "show-hint,keep,remedy,event",
+      .drawn_controls = "grow"};
   return story;
 }
 

@@ -19,8 +19,7 @@ void draw_metrics(const Canvas& canvas, const Box& box, const GrowADatabase& mod
   std::vector<Named> metrics{std::begin(texts::gauge_tips), std::end(texts::gauge_tips)};
   const bool is_task = canvas.has_cue("task");
   for (const std::string_view id : {"staleShare", "atRisk", "answeredShare"}) {
-    const bool is_untaught =
-        is_task && (id == "staleShare" || (id == "atRisk" && !canvas.has_cue("at-risk")));
+    const bool is_untaught = is_task && id == "staleShare";
     const bool has_room = box.width >= 440 || metrics.size() <= 4;
     if ((has_room && !is_untaught) || find_fact(facts, id).tone == Tone::bad) continue;
     std::erase_if(metrics, [id](const Named& metric) { return metric.id == id; });
@@ -84,31 +83,32 @@ Box take_bottom(Box& box, float height, float gap) {
 void GrowADatabaseView::draw(Canvas& canvas, const Box& area, const GrowADatabase& model) {
   const kit::Sizes sizes{area};
   Box rest = area.inset_by(sizes.pick(20, 10, 5));
-  const float gap = sizes.pick(20, 8, area.height >= 340 ? 10 : 3);
+  const float gap = sizes.pick(canvas.has_cue("task") ? 14 : 20, 8, area.height >= 340 ? 10 : 3);
   const std::size_t cards = remedy_cards(canvas).size();
   const bool is_task = canvas.has_cue("task"), can_grow = is_task && canvas.offers("grow");
   const float count = static_cast<float>(cards + can_grow);
-  if (count > 0) {
-    Box box;
-    if (sizes.is_phone()) {
-      box = take_bottom(rest, std::ceil(count / 3) * std::clamp(0.123f * area.height, 34.f, 44.f),
-                        gap);
-    } else {
-      const float width = std::clamp(0.29f * area.width, 200.f, 272.f);
-      box = {rest.right() - width, rest.y, width, std::min(rest.height, 58 * count)};
-      rest.width -= width + sizes.pick(24, 14, 0);
-    }
+  if (is_task && !canvas.has_cue("targets")) {
+    // A step's few moves go in a row, whose room stays while a prediction hides them.
+    Box row = take_bottom(rest, sizes.pick(56, 42, 42), gap).middle(280 * std::max(count, 1.f));
+    const float pitch = row.width / std::max(count, 1.f);
     if (can_grow) {
-      const Box button = sizes.is_phone() ? Box{box.x, box.y, box.width / count - 2, box.height}
-                                          : Box{box.x, box.y, box.width, box.height / count - 6};
-      kit::draw_button(canvas, model, button, {{"grow", {}}}, texts::grow, canvas.theme().accent);
-      box = sizes.is_phone()
-                ? Box{button.right() + 2, box.y, box.right() - button.right() - 2, box.height}
-                : Box{box.x, button.bottom() + 6, box.width, box.bottom() - button.bottom() - 6};
+      kit::draw_button(canvas, model, {row.x, row.y, pitch - 5, row.height}, {{"grow", {}}},
+                       texts::grow, canvas.theme().accent);
+      row = {row.x + pitch, row.y, row.width - pitch, row.height};
     }
-    if (cards > 0) draw_remedy_cards(canvas, box, sizes.is_phone() ? 3 : 1, model);
+    if (cards > 0) draw_remedy_cards(canvas, row, 3, model);
+  } else if (cards > 0 && sizes.is_phone()) {
+    const float height = std::ceil(count / 3) * std::clamp(0.123f * area.height, 34.f, 44.f);
+    draw_remedy_cards(canvas, take_bottom(rest, height, gap), 3, model);
+  } else if (cards > 0) {
+    const float width = std::clamp(0.29f * area.width, 200.f, 272.f);
+    draw_remedy_cards(
+        canvas, {rest.right() - width, rest.y, width, std::min(rest.height, 58 * count)}, 1, model);
+    rest.width -= width + sizes.pick(24, 14, 0);
   }
-  draw_metrics(canvas, take_bottom(rest, sizes.pick(78, 56, 50), gap), model);
+  // The story's steps are only about keeping up, which the customers' faces show.
+  if (!is_task || canvas.has_cue("targets"))
+    draw_metrics(canvas, take_bottom(rest, sizes.pick(78, 56, 50), gap), model);
   draw_cpu_demand(
       canvas,
       take_bottom(rest, sizes.pick(84, 58, count <= 3 && area.height >= 260 ? 56 : 47), gap),

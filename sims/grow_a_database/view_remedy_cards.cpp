@@ -110,9 +110,9 @@ void draw_remedy_card(Canvas& canvas, Box box, const GrowADatabase& model, Remed
   const float room = box.width - 2 * padding;
   const TextSize size = has_benefit ? TextSize::medium_strong : TextSize::small_strong;
   canvas.text({box.x + padding, top}, name, {size, color, Align::left, room});
-  canvas.text({box.right() - padding, top}, price,
-              {TextSize::small, muted, Align::right,
-               std::max(1.f, room - canvas.text_width(name, size) - 4)});
+  const float price_room = room - canvas.text_width(name, size) - 4;
+  if (canvas.text_width(price, TextSize::small) * 12 / 13 <= price_room)
+    canvas.text({box.right() - padding, top}, price, {TextSize::small, muted, Align::right, price_room});
   if (has_benefit) {
     canvas.text({box.x + padding, y + 9}, detail_of_remedy(model, remedy),
                 {TextSize::small, muted, Align::left, room});

@@ -1,6 +1,7 @@
 // The path that requests take, from left to right: the app, the cache, the queue and the servers.
 
 #include <algorithm>
+#include <cmath>
 
 #include "grow_a_database/text_lists.hpp"
 #include "grow_a_database/view.hpp"
@@ -11,12 +12,44 @@ namespace {
 
 namespace texts = grow_a_database_texts;
 
+// The crowd grows with the traffic, and as many of its faces are upset as requests are rejected.
+void draw_customers(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
+  const double doublings = std::log2(std::max(1.0, model.database().demand().requests / 500));
+  const int wanted = static_cast<int>(std::lround(std::pow(1.75, doublings)));
+  const int most = static_cast<int>(box.width / 14) * static_cast<int>(box.height / 14);
+  const int count = std::clamp(wanted, 1, std::max(1, most));
+  int columns = 1;
+  float pitch = 0;
+  for (int tried = 1; tried <= count; ++tried) {
+    const int rows = (count + tried - 1) / tried;
+    const float size = std::min({box.width / static_cast<float>(tried), box.height / static_cast<float>(rows), 64.f});
+    if (size <= pitch) continue;
+    pitch = size;
+    columns = tried;
+  }
+  const GrowADatabase::Queue queue = model.queue();
+  const int rows = (count + columns - 1) / columns;
+  for (int i = 0; i < count; ++i) {
+    const int row = i / columns, in_row = std::min(columns, count - row * columns);
+    const bool is_rejected = std::ceil((i + 1) * queue.refused) > std::ceil(i * queue.refused);
+    kit::draw_face(canvas,
+                   {box.center().x + pitch * (static_cast<float>(i % columns) - static_cast<float>(in_row - 1) / 2),
+                    box.center().y + pitch * (static_cast<float>(row) - static_cast<float>(rows - 1) / 2)},
+                   0.44f * pitch,
+                   is_rejected                         ? kit::Mood::upset
+                   : queue.slow || queue.refused > 0 ? kit::Mood::worried
+                                                       : kit::Mood::happy);
+  }
+}
+
 void draw_app(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
   const auto& demand = model.database().demand();
   const kit::Sizes sizes{canvas.region()};
   const float line = sizes.pick(23, 18, 16), room = box.width - 4;
-  const auto [x, y] = box.center();
+  const float crowd = box.height - 3 * line - 14, x = box.center().x;
+  const float y = crowd >= 22 ? box.bottom() - 1.5f * line - 6 : box.center().y;
   kit::draw_panel(canvas, box, {});
+  if (crowd >= 22) draw_customers(canvas, {box.x + 5, box.y + 6, box.width - 10, crowd}, model);
   canvas.text({x, y - line}, number_text(demand.requests, 0),
               {sizes.value(), 0, Align::center, room});
   canvas.muted_text({x, y + 1}, texts::requests_per_second, Align::center, room);
@@ -59,7 +92,8 @@ void draw_queue(const Canvas& canvas, const Box& box, const GrowADatabase& model
   const float x = box.center().x, room = box.width + 12;
   if (is_failing && !model.measuring()) {
     const std::string share = percent_text(queue.refused, queue.refused < 0.01 ? 1 : 0);
-    canvas.text({x, box.y - 11}, fill(texts::turned_away, {{"share", share}}),
+    const std::string words = fill(texts::turned_away, {{"share", share}});
+    canvas.text({x, box.y - 11}, canvas.text_width(words, TextSize::small_strong) * 12 / 13 <= room ? words : share,
                 {TextSize::small_strong, theme.red.text, Align::center, room});
   } else {
     canvas.text({x, box.y - 11}, texts::queue, {TextSize::small_strong, 0, Align::center, room});
@@ -256,8 +290,8 @@ void draw_sampled_requests(const Canvas& canvas, const kit::Path& path,
 void draw_request_path(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
   const kit::Sizes sizes{canvas.region()};
   const float y = box.center().y, lane = sizes.pick(34, 26, 22);
-  const float app_height = std::min(box.height, sizes.pick(88, 68, 60));
-  const Box app{box.x, y - app_height / 2, sizes.pick(box.width < 500 ? 84 : 104, 84, 76),
+  const float app_height = std::min(box.height, sizes.pick(230, 170, 170));
+  const Box app{box.x, y - app_height / 2, sizes.pick(box.width < 500 ? 84 : box.width < 620 ? 104 : 170, box.width < 600 ? 84 : 120, 80),
                 app_height};
   const bool has_cache = model.database().setup().cache;
   const float least_share = !has_cache ? 0.4f : box.height >= 100 ? 0.37f : 0.31f;

@@ -143,7 +143,16 @@ void draw_node_gauge(const Canvas& canvas, const Box& box, const ReadReplicaLoad
               {TextSize::small, is_saturated ? theme.red.text : theme.text_soft, Align::center});
   if (node == 0) draw_crown(canvas, {box.x + 4, box.y - 3}, sizes.pick(22, 16, 15));
 
-  const float header = padding + 2 * line + sizes.pick(6, 3, 3);
+  float header = padding + 2 * line + sizes.pick(6, 3, 3);
+  if (box.height >= 110) {
+    const float face = std::min({box.width / 2 - 4, box.height / 11, 20.f});
+    kit::draw_face(canvas, {x, box.y + header + face}, face,
+                   is_saturated            ? kit::Mood::upset
+                   : figures.busy() > 0.87 ? kit::Mood::worried
+                   : figures.busy() > 0    ? kit::Mood::happy
+                                           : kit::Mood::asleep);
+    header += 2 * face + sizes.pick(7, 4, 4);
+  }
   const Box gauge{box.x + padding, box.y + header, box.width - 2 * padding,
                   std::max(1.f, box.height - header - padding)};
   canvas.fill(gauge, theme.region);
@@ -178,7 +187,7 @@ void draw_node_gauge(const Canvas& canvas, const Box& box, const ReadReplicaLoad
   if (bottom - gauge.y >= 18 && !is_saturated) {
     canvas.muted_text({x, (gauge.y + bottom) / 2}, texts::idle, Align::center, gauge.width);
   }
-  if (canvas.is_hovered(box)) draw_node_tooltip(canvas, model, node);
+  if (!canvas.has_cue("task") && canvas.is_hovered(box)) draw_node_tooltip(canvas, model, node);
 }
 
 // Above a node, its queue fills from the left, and turns red once it is nearly full.
@@ -217,9 +226,16 @@ bool draw_moves(Canvas& canvas, const Box& row, const ReadReplicaLoad& model) {
   for (const int rate : ReadReplicaLoad::admitted_rates) {
     cell.x += cell.width;
     const Box box{cell.x + 2, cell.y, cell.width - 4, cell.height};
-    if (!kit::draw_button(canvas, model, box, {{phrase({"admit-", rate}), {}}}, rate_text(rate),
-                          theme.accent))
-      kit::draw_pill_in(canvas, box, {.text = rate_text(rate)});
+    const Command admit{phrase({"admit-", rate}), {}};
+    const bool is_hovered =
+        kit::tap_target(canvas, model, box, {admit, fill(texts::admit, {{"rate", rate}})});
+    const bool is_current = model.options().traffic.mean_rate == rate;
+    kit::draw_pill_in(canvas, box,
+                      {.text = rate_text(rate),
+                       .hue = theme.accent,
+                       .look = is_current   ? kit::Look::solid
+                               : is_hovered ? kit::Look::tinted
+                                            : kit::Look::outlined});
   }
   return true;
 }
@@ -289,7 +305,7 @@ void ReadReplicaLoadView::draw(Canvas& canvas, const Box& area, const ReadReplic
   const float top = stage.y + sizes.pick(14, 5, 6), card_height = sizes.pick(50, 26, 28),
               row_top = top + card_height + sizes.pick(46, 18, 26),
               note_y = bar.y - sizes.pick(is_task ? 22 : 14, is_task ? 14 : 12, 14),
-              log_y = note_y - sizes.pick(is_task ? 24 : 15, is_task ? 16 : 13, 17),
+              log_y = note_y - sizes.pick(is_task ? 29 : 15, is_task ? 19 : 13, is_task ? 20 : 17),
               count = static_cast<float>(model.nodes() + has_slot),
               pitch = std::min((bar.width + 4) / count, 170.f);
   const NodeRow row{stage.center().x - pitch * count / 2, pitch, row_top,
@@ -342,7 +358,16 @@ void ReadReplicaLoadView::draw(Canvas& canvas, const Box& area, const ReadReplic
                                       : hue});
   };
   draw_traffic(writers, texts::writers, writes, model.rejects(true), theme.orange);
-  draw_traffic(readers, texts::readers, reads, model.rejects(false), theme.blue);
+  // In a storm, the retries are most of the traffic. Writes go to the leader, which keeps up.
+  const auto& history = model.test().seconds();
+  const double retries = history.empty() ? 0 : history.back().attempts - options.traffic.mean_rate;
+  if (is_task && model.troubled_by(ReadReplicaLoad::Trouble::storm) && retries > reads / 2) {
+    const float width = std::min(1.5f * readers.width, bar.right() - readers.x);
+    draw_traffic({readers.x, readers.y, width, readers.height}, texts::with_retries,
+                 100 * std::round((reads + retries) / 100), true, theme.blue);
+  } else {
+    draw_traffic(readers, texts::readers, reads, model.rejects(false), theme.blue);
+  }
   draw_replication(canvas, row, log_y, model);
   for (std::uint32_t node = 0; node <= options.replicas; ++node) {
     draw_queue(canvas, row.at(node), model, node);

@@ -67,6 +67,7 @@ const tasks::Story& replica_repair_story() {
       .steps =
           {{.texts = texts::tasks::handoff(),
             .controls = "node-2-down,write",
+            .cue = "edit",
             .goal = goal<handoff_goal>,
             .solution = "node-2-down=true +900 write ... +1500 node-2-down=false ..."},
            {.texts = texts::tasks::reading(),

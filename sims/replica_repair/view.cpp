@@ -49,7 +49,7 @@ struct RepairLayout {
     } else {
       const float height = sizes.pick(58, 50, 0);
       client = {all.x, grid.center().y - height / 2, 0.39f * left, height};
-      stand_ins = {all.x, top - sizes.pick(18, 12, 0), 0.8f * left, sizes.pick(112, 84, 0)};
+      stand_ins = {all.x, top - sizes.pick(18, 12, 0), std::min(0.8f * left, left - 2 * radius - sizes.pick(22, 18, 0)), sizes.pick(112, 84, 0)};
     }
     for (NodeId i = 0; i < replica_count; ++i) {
       const auto place = static_cast<float>(i);
@@ -132,7 +132,7 @@ class RepairScene {
     if (canvas_.offers("photo")) canvas_.set_control_bounds("photo", layout_.grid);
     kit::draw_client(
         canvas_, layout_.client,
-        {.name = texts::client, .value = fill(texts::photo, {{"row", model_.current_row() + 1}})});
+        {.name = texts::client, .value = fill(texts::photo, {{"row", shown_row() + 1}})});
     draw_note();
     kit::draw_messages(
         canvas_, model_,
@@ -148,6 +148,12 @@ class RepairScene {
   }
 
  private:
+  // Without a selection, an edit moves on to another photo, which a task shows in advance.
+  RowId shown_row() const {
+    const bool awaits_edit = canvas_.has_cue("edit") && model_.record().messages().empty();
+    return awaits_edit ? model_.next_row() : model_.current_row();
+  }
+
   bool is_wrong(NodeId node, RowId row) const {
     const RowState state = model_.row_state(node, row);
     // A write that is still in flight isn't a fault.
@@ -232,7 +238,13 @@ class RepairScene {
     const float left = sizes_.is_phone() ? x + layout_.radius + 7 : layout_.grid.right() + 10;
     const float room =
         sizes_.is_phone() ? layout_.all.width / 3 - 36 : layout_.all.right() - left + 6;
-    canvas_.text({left, y}, model_.node_status(node),
+    const bool has_face = canvas_.has_cue("task") && spread_ > 0.95f;
+    const float face = has_face ? sizes_.pick(15, 9, 13) : 0;
+    const kit::Mood mood = !replicas_.up(node) ? kit::Mood::asleep
+                           : is_healthy        ? kit::Mood::happy
+                                               : kit::Mood::upset;
+    if (has_face) kit::draw_face(canvas_, {left + face + 2, y - face}, face, mood);
+    canvas_.text({left, y + (has_face ? 11.f : 0.f)}, model_.node_status(node),
                  {is_healthy ? sizes_.label() : sizes_.label_strong(),
                   is_healthy ? theme_.text_soft : theme_.red.text, Align::left, room});
     if (!sizes_.is_phone()) return;
@@ -302,7 +314,7 @@ class RepairScene {
   void draw_numbers() const {
     for (RowId row = 0; row < ReplicaRepair::rows; ++row) {
       const Box box = RepairLayout::column(layout_.numbers, row);
-      const bool is_current = row == model_.current_row();
+      const bool is_current = row == shown_row();
       if (!is_current && box.width < 19) continue;
       if (is_current) {
         canvas_.rounded(Box::around(box.center(), sizes_.pick(26, 22, 20), sizes_.pick(18, 15, 14)),

@@ -34,7 +34,7 @@ struct CardLayout {
     const float height =
         is_stacked ? std::min(22.f, 0.42f * card.height) : std::min(36.f, 0.6f * card.height);
     // A task has a Read button at the end of each card.
-    const float button = canvas.has_cue("task") ? sizes.pick(64, 52, 44) : 0;
+    const float button = canvas.has_cue("task") ? sizes.pick(64, 52, 48) : 0;
     const float button_height = std::min(sizes.pick(34, 28, 30), card.height - 6);
     read = {card.right() - padding - button, middle - button_height / 2, button, button_height};
     log = {x, std::floor(is_stacked ? card.bottom() - height - 5 : middle - height / 2),
@@ -195,6 +195,15 @@ void draw_node_cards(Canvas& canvas, const Box& area, const ReplicationLag& mode
     const kit::Dim noun = kit::as_noun(canvas, leads ? "lead,write,read" : "write,read");
     kit::draw_panel(canvas, card, {.hue = leads ? theme.gold : Hue{}});
     canvas.obstacles().push_back(card);
+    // A task's card has one button, which crashes the node unless it's needed for reading.
+    const Command read{phrase({"read-", node}), {}};
+    const std::string crash_tip = fill(is_down ? texts::tip_restart : texts::tip_crash,
+                               {{"node", model.name(node)}, {"lag", model.lag_words(node)}});
+    const bool has_buttons = canvas.has_cue("task") && set.last_own() && !is_down;
+    const bool has_crash_button =
+        has_buttons && !kit::draw_button(canvas, model, layout.read, {read}, texts::read_short, theme.blue) &&
+        kit::draw_button(canvas, model, layout.read, {{ReplicationLag::id(node), Value{false}}, crash_tip},
+                         texts::crash_short, theme.red);
     kit::draw_node(
         canvas, model,
         {.center = {layout.node.x, layout.node.y + (leads ? 5.f : 0.f)},  // room for the crown
@@ -202,14 +211,9 @@ void draw_node_cards(Canvas& canvas, const Box& area, const ReplicationLag& mode
          .value = node == 0 ? std::string{texts::leader_letter} : phrase({node}),
          .is_leader = leads,
          .is_down = is_down,
-         .click = {.control = ReplicationLag::id(node),
-                   .tip = fill(is_down ? texts::tip_restart : texts::tip_crash,
-                               {{"node", model.name(node)}, {"lag", model.lag_words(node)}})}});
+         .click = has_crash_button ? kit::Click{} : kit::Click{.control = ReplicationLag::id(node), .tip = crash_tip}});
     draw_card_labels(canvas, card, layout, model, node);
     draw_node_log(canvas, layout.log, window, model, node);
-    if (canvas.has_cue("task") && set.last_own() && !is_down)
-      kit::draw_button(canvas, model, layout.read, {{phrase({"read-", node}), {}}},
-                       texts::read_short, theme.blue);
   }
 }
 

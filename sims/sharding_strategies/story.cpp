@@ -28,6 +28,10 @@ Status hash_goal(const Attempt& attempt, Table table) {
   return added_shard(attempt, table, texts::hash_moving, texts::hash_result);
 }
 
+Status ring_goal(const Attempt& attempt, Table table) {
+  return added_shard(attempt, table, texts::ring_moving, texts::ring_result);
+}
+
 Status range_goal(const Attempt& attempt, Table table) {
   return added_shard(attempt, table, texts::range_moving, texts::range_result);
 }
@@ -41,8 +45,9 @@ Status signup_goal(const Attempt& attempt, Table) {
   return attempt.count("inserted") > 0 ? won(texts::signup_result) : Status{};
 }
 
-Status lookup_goal(const Attempt& attempt, Table) {
+Status lookup_goal(const Attempt& attempt, Table table) {
   if (attempt.count("query-failed") > 0) return won(texts::lookup_result);
+  if (table.controls().find("directory-down")->flag()) return note(texts::lookup_down);
   return attempt.count("query-answered") > 0 ? miss(texts::lookup_answered) : Status{};
 }
 
@@ -79,6 +84,12 @@ const tasks::Story& sharding_strategies_story() {
       .steps = {{.texts = texts::tasks::hash(),
                  .controls = "add-shard",
                  .goal = goal<hash_goal>,
+                 .solution = "add-shard ..."},
+                {.texts = texts::tasks::ring(),
+                 .settings = "hash-by=ring",
+                 .controls = "add-shard",
+                 .correct = 2,
+                 .goal = goal<ring_goal>,
                  .solution = "add-shard ..."},
                 {.texts = texts::tasks::range(),
                  .settings = "strategy=range",
@@ -126,7 +137,8 @@ const tasks::Story& sharding_strategies_story() {
             .attack = [](Table table) { return attack_design(table); },
             .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
-                texts::recap_real_systems, texts::recap_question, texts::recap_answer}};
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer},
+      .drawn_controls = "add-shard,run-query,insert,directory-down"};
   return story;
 }
 

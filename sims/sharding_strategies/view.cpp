@@ -246,6 +246,14 @@ class ShardingScene {
     return canvas_.text_width(number(most), TextSize::small) * 12 / 13 <= width ? number(rows) : "";
   }
 
+  // A shard that a query or an insert leaves alone can rest.
+  kit::Mood mood_of(int side, int shard) const {
+    if (const auto hot = model_.hot_spot(side))
+      return hot->shard == shard ? kit::Mood::upset : kit::Mood::asleep;
+    if (model_.asked()) return model_.asked_of(shard, side) ? kit::Mood::calm : kit::Mood::asleep;
+    return has_resharded() && model_.moving() ? kit::Mood::worried : kit::Mood::happy;
+  }
+
   // Returns the space for each shard's rows.
   std::vector<Box> draw_shards(int side) const {
     const Box& first = shards_[side].front();
@@ -290,10 +298,17 @@ class ShardingScene {
           canvas_.muted_text({middle, y + 14}, keys_of(side, shard), Align::center, width);
       }
       if (foot > 0) {
-        canvas_.muted_text({middle, box.bottom() - foot / 2 - 1},
-                           count_label(held[shard], most, width), Align::center, width);
+        const float foot_y = box.bottom() - foot / 2 - 1, radius = sizes_.pick(12, 8, 8);
+        const bool has_face = canvas_.has_cue("task") && box.width >= 100;
+        const float indent = has_face ? 2 * radius + 4 : 0;
+        if (has_face) {
+          kit::draw_face(canvas_, {box.x + radius + 4, box.bottom() - radius - 3}, radius,
+                         mood_of(side, shard));
+        }
+        canvas_.muted_text({middle + indent / 2, foot_y},
+                           count_label(held[shard], most, width - indent), Align::center, width - indent);
       }
-      if (canvas_.is_hovered(box))
+      if (!canvas_.has_cue("task") && canvas_.is_hovered(box))
         canvas_.tooltip(model_.words_for_shard(shard, held[shard], side));
       const float inset = is_solo_ ? sizes_.pick(8, 4, 3) : 5;
       rooms.push_back({box.x + inset, box.y + head + 2, box.width - 2 * inset,

@@ -82,7 +82,7 @@ void draw_countries(Canvas& canvas, const Box& area, const ShardingStrategies& m
           canvas, box,
           {.text = has_room ? label : "",
            .hue =
-               drag.is_lifted || drag.is_hovered ? theme.accent : node_hue(theme, country % 8 + 1),
+               drag.is_lifted || drag.is_hovered ? theme.accent : country < 8 ? node_hue(theme, country + 1) : theme.gold,
            .look = kit::Look::solid,
            .size = sizes.label_strong()});
     }

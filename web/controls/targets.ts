@@ -46,7 +46,9 @@ export class Targets {
       this.buttons.set(target.id, button);
       button.dataset.target = target.id;
       button.ariaLabel = target.label;
-      button.className = [target.kind, invitesTouch && 'cued', target === pointedAt && 'pointed']
+      const [, , width = 0, height = 0] = target.rect;
+      const shape = Math.abs(width - height) < 2 && 'round';
+      button.className = [target.kind, shape, invitesTouch && 'cued', target === pointedAt && 'pointed']
         .filter(Boolean)
         .join(' ');
       // Where targets overlap, the sim gives the pointer to the first.

@@ -123,6 +123,8 @@ struct Story {
   std::string_view unrelated_controls{};
   /// Whether a task shows the sim's main controls as well as its own, as a specification may require.
   bool shows_main_controls = false;
+  /// The panel's controls that the scene draws during a task, so the page needn't repeat them.
+  std::string_view drawn_controls{};
 
   /// The steps, then the puzzles.
   std::size_t size() const { return steps.size() + puzzles.size(); }

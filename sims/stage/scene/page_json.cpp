@@ -103,7 +103,8 @@ void write_marks(Json& json, const Session& session) {
 bool is_wanted(const Session& session, const Control& control) {
   const TaskPlayer& player = session.tasks();
   return player.is_in_task() && control.place == ControlPlace::panel &&
-         player.task().uses(control.id) && session.page().offers(control);
+         player.task().uses(control.id) && session.page().offers(control) &&
+         !is_listed(control.id, player.story()->drawn_controls);
 }
 
 void write_task_controls(Json& json, const Session& session) {

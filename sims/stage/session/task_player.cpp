@@ -262,8 +262,15 @@ void TaskPlayer::undo() {
 }
 
 void TaskPlayer::restart() {
+  // A failed attempt has revealed the answer, so trying again doesn't ask for it again.
+  const bool keeps_answer = task().asks() && status_.kind == tasks::Status::Kind::lost;
+  const auto answer = answer_;
   rewind(start_);
   open(index_, start_);
+  if (keeps_answer) {
+    is_answered_ = true;
+    answer_ = answer;
+  }
   check();
 }
 

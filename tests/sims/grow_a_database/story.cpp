@@ -19,7 +19,7 @@ TEST_CASE("Grow a Database: each task describes what the learner did", "[grow-a-
             {"scans", "add-cores grow ...", texts::scans_behind},
             {"scans", "add-cores add-cores add-cores add-cores grow ...", texts::scans_costly},
             {"scans", "toggle-index grow ...", texts::scans_result},
-            {"tune", "toggle-pool ...", texts::tune_behind},
+            {"tune", "toggle-pool ...", texts::tune_pool},
             {"replica", "", {}, {percent_text(1.08, 0)}},
             {"replica", "add-replica ...", texts::replica_result, {percent_text(0.93, 0)}},
             {"shard", "add-replica add-replica ...", texts::shard_replicas},

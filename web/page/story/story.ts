@@ -10,8 +10,6 @@ import { markTerms, nextSimActions } from './hint';
 import type { Action, Narration, Recap } from './narration';
 import { say } from './say';
 
-const MAX_RECAP_TERMS = 6;
-
 export class StoryNarrator {
   /** Called with the story whenever it may have changed. */
   onChange: (story: StoryState) => void = () => {};
@@ -151,13 +149,12 @@ function verdictOf({ correct, isSolved, isHandsOn, explanation }: StoryState): N
 const withGlossaryCase = (term: string): string =>
   glossaryTerms().find((each) => each.term.toLowerCase() === term.toLowerCase())?.term ?? term;
 
-function recapOf({ steps, puzzles, recap, definitions, isHandsOn }: StoryState, displayQuery: string): Recap {
+function recapOf({ steps, puzzles, recap, definitions }: StoryState, displayQuery: string): Recap {
   // "Quorum" and "quorums" are the same term.
   const terms = [...steps, ...puzzles]
     .flatMap((step) => step.terms)
     .filter((term, i, all) => all.findIndex((other) => definitions[other] === definitions[term]) === i)
-    .map(withGlossaryCase)
-    .slice(0, isHandsOn ? MAX_RECAP_TERMS : undefined);
+    .map(withGlossaryCase);
   const count = steps.filter(({ answered }) => answered).length;
   const right = steps.filter(({ correct }) => correct).length;
   const lab = { label: say('recap_lab'), href: `${localizedPage('index.html')}#on-a-real-database` };

@@ -23,6 +23,7 @@
 #include "stage/diagrams/kit/click.hpp"
 #include "stage/diagrams/kit/colors.hpp"
 #include "stage/diagrams/kit/dim.hpp"
+#include "stage/diagrams/kit/face.hpp"
 #include "stage/diagrams/kit/facts_strip.hpp"
 #include "stage/diagrams/kit/link.hpp"
 #include "stage/diagrams/kit/log.hpp"
