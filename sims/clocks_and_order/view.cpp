@@ -124,7 +124,8 @@ std::optional<NodeId> judge_of(const ClocksAndOrder& model, std::size_t a, std::
   if (model.replicas_agree()) return 0;
   for (NodeId node = 0; is_task && node < ClocksAndOrder::nodes; ++node) {
     const auto known = model.copies().known(node);
-    if (std::count(known.begin(), known.end(), a) > 0 && std::count(known.begin(), known.end(), b) > 0)
+    if (std::count(known.begin(), known.end(), a) > 0 &&
+        std::count(known.begin(), known.end(), b) > 0)
       return node;
   }
   return std::nullopt;
@@ -259,7 +260,7 @@ kit::Pill write_pill(const Theme& theme, const ClocksAndOrder& model, std::size_
   const bool is_lost = std::count(lost.begin(), lost.end(), write) > 0;
   const Hue hue = is_lost                           ? theme.red
                   : holders == 0                    ? Hue{}
-                  : is_sibling(model, write) ? theme.purple
+                  : is_sibling(model, write)        ? theme.purple
                   : holders == model.participants() ? theme.green
                                                     : theme.orange;
   return {.text = model.headline(write),
@@ -286,8 +287,8 @@ void ClocksView::draw(Canvas& canvas, const Box& area, const ClocksAndOrder& mod
   const kit::Sizes sizes{area};
   const bool is_task = canvas.has_cue("task");
   const bool has_strip = !is_task || area.height >= 300;
-  const Box strip =
-      has_strip ? kit::draw_strip_rule(canvas, area, sizes.pick(60, 40, 50)) : Box{0, area.bottom()};
+  const Box strip = has_strip ? kit::draw_strip_rule(canvas, area, sizes.pick(60, 40, 50))
+                              : Box{0, area.bottom()};
   const Box stage =
       Box{area.x, area.y, area.width, strip.y - area.y}.inset_by(sizes.pick(16, 8, 6));
   const NodeId lanes = is_cleo_a_bystander(canvas, model) ? 2 : 3;

@@ -58,7 +58,8 @@ class EventDiagram {
         canvas_.text({box_.x + sizes_.pick(16, 10, 5), y}, model_.editor(node),
                      {sizes_.label_strong(), theme.text, Align::left});
         if (canvas_.has_cue("task") && y_of(1) - y_of(0) >= 76) {
-          kit::draw_face(canvas_, {box_.x + 21, y + (node == 0 ? 23.f : -23.f)}, 13, editor_mood(model_, node));
+          kit::draw_face(canvas_, {box_.x + 21, y + (node == 0 ? 23.f : -23.f)}, 13,
+                         editor_mood(model_, node));
         }
         continue;
       }

@@ -33,9 +33,13 @@ struct Layout {
     const float width =
         sizes.is_phone() ? pitch - 6 : std::min(pitch - 16, sizes.pick(220, 190, 0));
     const float height =
-        std::min(sizes.pick(112, 78, 74), stage.height * (!has_inbox ? 0.38f : sizes.is_laptop() ? 0.24f : 0.29f));
+        std::min(sizes.pick(112, 78, 74), stage.height * (!has_inbox          ? 0.38f
+                                                          : sizes.is_laptop() ? 0.24f
+                                                                              : 0.29f));
     const float radius =
-        std::min(sizes.pick(48, 31, 33), stage.height * (!has_inbox ? 0.15f : sizes.is_laptop() ? 0.1f : 0.125f));
+        std::min(sizes.pick(48, 31, 33), stage.height * (!has_inbox          ? 0.15f
+                                                         : sizes.is_laptop() ? 0.1f
+                                                                             : 0.125f));
     const float top = stage.y + std::max(sizes.margin(), (stage.height - 480) / 2);
     if (has_inbox && stage.height >= 270) face_radius = std::min(30.f, (stage.height - 160) / 9);
     floor = stage.bottom() - (top - stage.y) - sizes.pick(8, 2, 6);

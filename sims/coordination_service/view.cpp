@@ -32,7 +32,10 @@ NodeId shown_workers(const Canvas& canvas, const CoordinationService& model) {
 
 LockLayout layout_in_rows(const Box& in, NodeId count, bool has_moves) {
   const bool is_short = in.height < 250;
-  const float service = is_short ? 64 : 68, storage = is_short ? 70 : in.height >= 300 ? 98 : 78,
+  const float service = is_short ? 64 : 68,
+              storage = is_short           ? 70
+                        : in.height >= 300 ? 98
+                                           : 78,
               card = has_moves
                          ? std::min(92.f, in.height - service - storage - (is_short ? 16.f : 40.f))
                      : is_short ? 42
@@ -124,7 +127,8 @@ WorkerStatus status_of(const Canvas& canvas, const CoordinationService& model, N
   }
   const std::uint64_t token = model.expired_token(worker);
   return {fill(texts::card_sent, {{"total", model.total(token)}}),
-          shows_tokens(canvas, model) ? fill(texts::card_sent_detail, {{"token", token}}) : "", late_write_hue(theme, model, worker)};
+          shows_tokens(canvas, model) ? fill(texts::card_sent_detail, {{"token", token}}) : "",
+          late_write_hue(theme, model, worker)};
 }
 
 kit::Mood mood_of(const CoordinationService& model, NodeId worker) {
@@ -189,19 +193,24 @@ void draw_worker(Canvas& canvas, Box box, const CoordinationService& model, Node
   const float pitch = std::min(sizes.pick(27, 18, 17), box.height / (has_detail ? 3.2f : 2.1f));
   const float y = box.center().y + (has_detail ? 0 : pitch / 2);
   const float top = has_headline ? y - pitch : box.center().y;
-  const float radius = !has_moves ? 0 : box.height >= 90 ? (canvas.has_cue("three-workers") ? 15 : 22) : box.height >= 56 ? 12 : 9;
-  const float indent = radius > 0 ? 2 * radius + 1 - padding : 0;
+  const float radius = !has_moves         ? 0
+                       : box.height >= 90 ? (canvas.has_cue("three-workers") ? 15 : 22)
+                       : box.height >= 56 ? 12
+                                          : 9;
+  const float indent = radius > 0 ? 2 * radius + 4 - padding : 0;
   if (radius > 0) {
-    kit::draw_face(canvas, {box.x + radius - 5, top + 7 - radius}, radius, mood_of(model, worker));
+    kit::draw_face(canvas, {box.x + radius - (radius > 12 ? 5.f : 1.f), top + 7 - radius}, radius,
+                   mood_of(model, worker));
   }
   // Beside a sleeping face, the headline is free to say what the worker still believes.
   const bool tags_pause = self.paused && self.believes() && radius > 0;
-  const std::string tag = tags_pause ? std::string{texts::card_paused}
+  const std::string tag = tags_pause && !model.is_fencing() ? std::string{texts::card_paused}
                           : self.believes() && shows_tokens(canvas, model)
                               ? fill(texts::token_is, {{"token", self.token}})
                               : "";
   const float tag_width = canvas.text_width(tag, TextSize::small);
-  const bool is_tight = indent + canvas.text_width(name, sizes.label_strong()) + tag_width + 4 > room;
+  const bool is_tight =
+      indent + canvas.text_width(name, sizes.label_strong()) + tag_width + 4 > room;
   canvas.text({left + indent, top}, is_tight ? std::string{model.letters[worker].label} : name,
               {sizes.label_strong()});
   canvas.text({left + room, top}, tag,
@@ -214,7 +223,8 @@ void draw_worker(Canvas& canvas, Box box, const CoordinationService& model, Node
                                     : self.believes() && room < 94
                                         ? texts::card_believes_short.view()
                                         : std::string_view{status.headline};
-  const float icon = self.believes() && ((self.paused && !tags_pause) || room >= 124) ? sizes.pick(24, 18, 18) : 0;
+  const float icon =
+      self.believes() && ((self.paused && !tags_pause) || room >= 124) ? sizes.pick(24, 18, 18) : 0;
   if (icon > 0) draw_padlock(canvas, {left + 0.32f * icon, y}, 0.72f * icon, color);
   canvas.text({left + icon, y}, headline,
               {sizes.is_laptop() && pitch >= 22 ? TextSize::strong : TextSize::small_strong, color,
@@ -249,7 +259,8 @@ void draw_unseen_expiry(const Canvas& canvas, const LockLayout& layout, NodeId w
 }
 
 // Routine traffic gets no label, which makes it a dot.
-std::string label_of(const Canvas& canvas, const CoordinationService& model, const Message& message) {
+std::string label_of(const Canvas& canvas, const CoordinationService& model,
+                     const Message& message) {
   const bool is_roomy = kit::Sizes{canvas.region()}.is_laptop() && shows_tokens(canvas, model);
   using Purpose = CoordinationService::Purpose;
   const auto kind = static_cast<LockMessage::Kind>(message.kind);
@@ -288,8 +299,10 @@ std::string worker_label(const Canvas& canvas, const CoordinationService& model,
                          std::uint64_t token, bool is_narrow) {
   const Text letter = CoordinationService::letters[worker].label;
   if (!shows_tokens(canvas, model))
-    return is_narrow && !kit::Sizes{canvas.region()}.is_laptop() ? std::string{letter} : model.name(worker);
-  return fill(is_narrow ? texts::by_short : texts::by_with_token, {{"letter", letter}, {"token", token}});
+    return is_narrow && !kit::Sizes{canvas.region()}.is_laptop() ? std::string{letter}
+                                                                 : model.name(worker);
+  return fill(is_narrow ? texts::by_short : texts::by_with_token,
+              {{"letter", letter}, {"token", token}});
 }
 
 void CoordinationServiceView::draw(Canvas& canvas, const Box& area,

@@ -78,8 +78,7 @@ void draw_grants(const Canvas& canvas, const Box& box, const CoordinationService
                         : grant.has_expired ? texts::grant_expired
                                             : texts::grant_released;
     const Hue hue = is_held ? theme.green : grant.has_expired ? theme.red : Hue{};
-    canvas.text({box.x, y},
-                worker_label(canvas, model, grant.worker, grant.token, box.width < 160),
+    canvas.text({box.x, y}, worker_label(canvas, model, grant.worker, grant.token, box.width < 160),
                 {sizes.label(), theme.text, Align::left,
                  box.width - canvas.text_width(status, sizes.label_strong()) - 4});
     canvas.text({box.right(), y}, status,

@@ -80,11 +80,11 @@ Box draw_writes(const Canvas& canvas, const Box& box, float pitch,
                       : model.is_lost(i) ? texts::note_lost
                       : write.overwrites ? texts::note_old
                                          : Text{};
-    canvas.text(
-        {x, y},
-worker_label(canvas, model, write.worker, write.token, box.width < (sizes.is_laptop() ? 215 : 170)),
-        {sizes.label(), theme.text, Align::left,
-         row.right() - x - canvas.text_width(note, sizes.label_strong()) - 3});
+    canvas.text({x, y},
+                worker_label(canvas, model, write.worker, write.token,
+                             box.width < (sizes.is_laptop() ? 215 : 170)),
+                {sizes.label(), theme.text, Align::left,
+                 row.right() - x - canvas.text_width(note, sizes.label_strong()) - 3});
     canvas.text({row.right(), y}, note, {sizes.label_strong(), theme.red.text, Align::right});
   }
   return row;
@@ -109,8 +109,8 @@ void draw_invoice_storage(const Canvas& canvas, const Box& box, const Coordinati
     const Box heading{x + left + gap, box.y + 7,
                       canvas.text_width(texts::writes, TextSize::small) + 4, 16};
     if (canvas.is_free(heading)) canvas.muted_text(heading.left_middle(), texts::writes);
-    draw_writes(canvas, {x + left + gap, in.y, width - left - gap, in.height + 1}, in.height / (in.height >= 60 ? 3.f : 2.f),
-                model);
+    draw_writes(canvas, {x + left + gap, in.y, width - left - gap, in.height + 1},
+                in.height / (in.height >= 60 ? 3.f : 2.f), model);
     return;
   }
   const Box total{x, in.y + sizes.pick(8, 0, 0), width, sizes.pick(68, 44, 0)};

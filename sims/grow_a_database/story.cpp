@@ -44,8 +44,10 @@ Status tune_goal(const Attempt& attempt, Store store) {
   const auto& setup = store.database().setup();
   Text words;
   for (const Mark& mark : attempt.marks) {
-    if (mark.id == "toggle-pool") words = is_in_use(setup, Remedy::pool) ? texts::tune_pool : Text{};
-    if (mark.id == "toggle-column") words = is_in_use(setup, Remedy::column) ? texts::tune_column : Text{};
+    if (mark.id == "toggle-pool")
+      words = is_in_use(setup, Remedy::pool) ? texts::tune_pool : Text{};
+    if (mark.id == "toggle-column")
+      words = is_in_use(setup, Remedy::column) ? texts::tune_column : Text{};
     if (mark.id == "toggle-cache") words = setup.cache ? texts::tune_cache : Text{};
   }
   return words.empty() ? Status{} : note(words);
@@ -67,10 +69,11 @@ Status shard_goal(const Attempt& attempt, Store store) {
 }
 
 Status challenge(const Attempt& attempt, Store store, int changes, Text result) {
-  if (!is_measured(attempt, store)) return {};
+  const bool is_last = attempt.count("applied,taken-back") >= changes;
+  if (!is_measured(attempt, store)) return is_last ? note(texts::last_change) : Status{};
   if (store.meets_targets())
     return won(result, {{"cost", hourly_cost_text(store.present().gauges.cost_per_hour)}});
-  if (attempt.count("applied,taken-back") < changes) return {};
+  if (!is_last) return {};
   return lost(texts::out_of_changes, {{"problem", store.news().head}});
 }
 

@@ -112,7 +112,8 @@ void draw_remedy_card(Canvas& canvas, Box box, const GrowADatabase& model, Remed
   canvas.text({box.x + padding, top}, name, {size, color, Align::left, room});
   const float price_room = room - canvas.text_width(name, size) - 4;
   if (canvas.text_width(price, TextSize::small) * 12 / 13 <= price_room)
-    canvas.text({box.right() - padding, top}, price, {TextSize::small, muted, Align::right, price_room});
+    canvas.text({box.right() - padding, top}, price,
+                {TextSize::small, muted, Align::right, price_room});
   if (has_benefit) {
     canvas.text({box.x + padding, y + 9}, detail_of_remedy(model, remedy),
                 {TextSize::small, muted, Align::left, room});

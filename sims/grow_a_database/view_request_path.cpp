@@ -22,7 +22,8 @@ void draw_customers(const Canvas& canvas, const Box& box, const GrowADatabase& m
   float pitch = 0;
   for (int tried = 1; tried <= count; ++tried) {
     const int rows = (count + tried - 1) / tried;
-    const float size = std::min({box.width / static_cast<float>(tried), box.height / static_cast<float>(rows), 64.f});
+    const float size = std::min(
+        {box.width / static_cast<float>(tried), box.height / static_cast<float>(rows), 64.f});
     if (size <= pitch) continue;
     pitch = size;
     columns = tried;
@@ -32,13 +33,15 @@ void draw_customers(const Canvas& canvas, const Box& box, const GrowADatabase& m
   for (int i = 0; i < count; ++i) {
     const int row = i / columns, in_row = std::min(columns, count - row * columns);
     const bool is_rejected = std::ceil((i + 1) * queue.refused) > std::ceil(i * queue.refused);
-    kit::draw_face(canvas,
-                   {box.center().x + pitch * (static_cast<float>(i % columns) - static_cast<float>(in_row - 1) / 2),
-                    box.center().y + pitch * (static_cast<float>(row) - static_cast<float>(rows - 1) / 2)},
-                   0.44f * pitch,
-                   is_rejected                         ? kit::Mood::upset
-                   : queue.slow || queue.refused > 0 ? kit::Mood::worried
-                                                       : kit::Mood::happy);
+    kit::draw_face(
+        canvas,
+        {box.center().x +
+             pitch * (static_cast<float>(i % columns) - static_cast<float>(in_row - 1) / 2),
+         box.center().y + pitch * (static_cast<float>(row) - static_cast<float>(rows - 1) / 2)},
+        0.44f * pitch,
+        is_rejected                       ? kit::Mood::upset
+        : queue.slow || queue.refused > 0 ? kit::Mood::worried
+                                          : kit::Mood::happy);
   }
 }
 
@@ -93,7 +96,8 @@ void draw_queue(const Canvas& canvas, const Box& box, const GrowADatabase& model
   if (is_failing && !model.measuring()) {
     const std::string share = percent_text(queue.refused, queue.refused < 0.01 ? 1 : 0);
     const std::string words = fill(texts::turned_away, {{"share", share}});
-    canvas.text({x, box.y - 11}, canvas.text_width(words, TextSize::small_strong) * 12 / 13 <= room ? words : share,
+    canvas.text({x, box.y - 11},
+                canvas.text_width(words, TextSize::small_strong) * 12 / 13 <= room ? words : share,
                 {TextSize::small_strong, theme.red.text, Align::center, room});
   } else {
     canvas.text({x, box.y - 11}, texts::queue, {TextSize::small_strong, 0, Align::center, room});
@@ -291,7 +295,11 @@ void draw_request_path(const Canvas& canvas, const Box& box, const GrowADatabase
   const kit::Sizes sizes{canvas.region()};
   const float y = box.center().y, lane = sizes.pick(34, 26, 22);
   const float app_height = std::min(box.height, sizes.pick(230, 170, 170));
-  const Box app{box.x, y - app_height / 2, sizes.pick(box.width < 500 ? 84 : box.width < 620 ? 104 : 170, box.width < 600 ? 84 : 120, 80),
+  const Box app{box.x, y - app_height / 2,
+                sizes.pick(box.width < 500   ? 84
+                           : box.width < 620 ? 104
+                                             : 170,
+                           box.width < 600 ? 84 : 120, 80),
                 app_height};
   const bool has_cache = model.database().setup().cache;
   const float least_share = !has_cache ? 0.4f : box.height >= 100 ? 0.37f : 0.31f;

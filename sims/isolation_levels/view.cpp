@@ -263,7 +263,8 @@ class ScheduleScene {
                                     {"statement", model_.line_text(client, index)}})};
     const bool can_run = is_next && kit::can_touch(canvas_, model_, touch.command);
     const bool is_hovered = can_run && kit::tap_target(canvas_, model_, card, touch);
-    if (!shows_sql && !canvas_.has_cue("task") && !can_run && canvas_.is_hovered(card)) canvas_.tooltip(line.sql);
+    if (!shows_sql && !canvas_.has_cue("task") && !can_run && canvas_.is_hovered(card))
+      canvas_.tooltip(line.sql);
     kit::Pill result = result_of(line);
     const bool has_run = line.execution >= 0;
     const float radius = sizes_.pick(8, 6, 5);

@@ -49,7 +49,9 @@ struct RepairLayout {
     } else {
       const float height = sizes.pick(58, 50, 0);
       client = {all.x, grid.center().y - height / 2, 0.39f * left, height};
-      stand_ins = {all.x, top - sizes.pick(18, 12, 0), std::min(0.8f * left, left - 2 * radius - sizes.pick(22, 18, 0)), sizes.pick(112, 84, 0)};
+      stand_ins = {all.x, top - sizes.pick(18, 12, 0),
+                   std::min(0.8f * left, left - 2 * radius - sizes.pick(22, 18, 0)),
+                   sizes.pick(112, 84, 0)};
     }
     for (NodeId i = 0; i < replica_count; ++i) {
       const auto place = static_cast<float>(i);

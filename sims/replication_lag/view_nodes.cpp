@@ -197,13 +197,16 @@ void draw_node_cards(Canvas& canvas, const Box& area, const ReplicationLag& mode
     canvas.obstacles().push_back(card);
     // A task's card has one button, which crashes the node unless it's needed for reading.
     const Command read{phrase({"read-", node}), {}};
-    const std::string crash_tip = fill(is_down ? texts::tip_restart : texts::tip_crash,
-                               {{"node", model.name(node)}, {"lag", model.lag_words(node)}});
+    const std::string crash_tip =
+        fill(is_down ? texts::tip_restart : texts::tip_crash,
+             {{"node", model.name(node)}, {"lag", model.lag_words(node)}});
     const bool has_buttons = canvas.has_cue("task") && set.last_own() && !is_down;
     const bool has_crash_button =
-        has_buttons && !kit::draw_button(canvas, model, layout.read, {read}, texts::read_short, theme.blue) &&
-        kit::draw_button(canvas, model, layout.read, {{ReplicationLag::id(node), Value{false}}, crash_tip},
-                         texts::crash_short, theme.red);
+        has_buttons &&
+        !kit::draw_button(canvas, model, layout.read, {read}, texts::read_short, theme.blue) &&
+        kit::draw_button(canvas, model, layout.read,
+                         {{ReplicationLag::id(node), Value{false}}, crash_tip}, texts::crash_short,
+                         theme.red);
     kit::draw_node(
         canvas, model,
         {.center = {layout.node.x, layout.node.y + (leads ? 5.f : 0.f)},  // room for the crown
@@ -211,7 +214,9 @@ void draw_node_cards(Canvas& canvas, const Box& area, const ReplicationLag& mode
          .value = node == 0 ? std::string{texts::leader_letter} : phrase({node}),
          .is_leader = leads,
          .is_down = is_down,
-         .click = has_crash_button ? kit::Click{} : kit::Click{.control = ReplicationLag::id(node), .tip = crash_tip}});
+         .click = has_crash_button
+                      ? kit::Click{}
+                      : kit::Click{.control = ReplicationLag::id(node), .tip = crash_tip}});
     draw_card_labels(canvas, card, layout, model, node);
     draw_node_log(canvas, layout.log, window, model, node);
   }

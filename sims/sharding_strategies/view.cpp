@@ -298,7 +298,7 @@ class ShardingScene {
           canvas_.muted_text({middle, y + 14}, keys_of(side, shard), Align::center, width);
       }
       if (foot > 0) {
-        const float foot_y = box.bottom() - foot / 2 - 1, radius = sizes_.pick(12, 8, 8);
+        const float foot_y = box.bottom() - foot / 2 - 1, radius = sizes_.pick(10, 7, 7);
         const bool has_face = canvas_.has_cue("task") && box.width >= 100;
         const float indent = has_face ? 2 * radius + 4 : 0;
         if (has_face) {
@@ -306,7 +306,8 @@ class ShardingScene {
                          mood_of(side, shard));
         }
         canvas_.muted_text({middle + indent / 2, foot_y},
-                           count_label(held[shard], most, width - indent), Align::center, width - indent);
+                           count_label(held[shard], most, width - indent), Align::center,
+                           width - indent);
       }
       if (!canvas_.has_cue("task") && canvas_.is_hovered(box))
         canvas_.tooltip(model_.words_for_shard(shard, held[shard], side));

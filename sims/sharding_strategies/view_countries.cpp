@@ -78,13 +78,13 @@ void draw_countries(Canvas& canvas, const Box& area, const ShardingStrategies& m
           fill(texts::country_rows, {{"country", block.label}, {"rows", rows[country]}});
       // A block that is passing over another goes unlabeled for the moment.
       const bool has_room = is_lifted || canvas.is_free(box.inset_by(1));
-      kit::draw_pill_in(
-          canvas, box,
-          {.text = has_room ? label : "",
-           .hue =
-               drag.is_lifted || drag.is_hovered ? theme.accent : country < 8 ? node_hue(theme, country + 1) : theme.gold,
-           .look = kit::Look::solid,
-           .size = sizes.label_strong()});
+      kit::draw_pill_in(canvas, box,
+                        {.text = has_room ? label : "",
+                         .hue = drag.is_lifted || drag.is_hovered ? theme.accent
+                                : country < 8                     ? node_hue(theme, country + 1)
+                                                                  : theme.gold,
+                         .look = kit::Look::solid,
+                         .size = sizes.label_strong()});
     }
   }
 }

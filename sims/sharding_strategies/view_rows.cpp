@@ -237,7 +237,8 @@ class Painter {
     if (followed_ == tile.row) canvas_.rounded(box.inset_by(-2), theme.text, radius + 2);
     canvas_.rounded(box, fill, radius);
     if (is_labeled) draw_label(tile, cell, ink);
-    if (!canvas_.has_cue("task") && canvas_.is_hovered(box)) canvas_.tooltip(model_.words_for(tile.row, side_));
+    if (!canvas_.has_cue("task") && canvas_.is_hovered(box))
+      canvas_.tooltip(model_.words_for(tile.row, side_));
   }
 
   void draw_label(const Tile& tile, ImVec2 cell, ImU32 ink) const {

@@ -118,7 +118,8 @@ void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& w
   if (player.answer()) json.member("predicted", task.sentences().answers[*player.answer()].view());
   if (task.budget.most > 0) {
     const int used = tasks::Attempt{player.attempt().moves}.count(task.budget.counts);
-    json.member("budget", fill(task.sentences().budget, {{"used", used}, {"most", task.budget.most}}));
+    json.member("budget",
+                fill(task.sentences().budget, {{"used", used}, {"most", task.budget.most}}));
   }
   if (screen != TaskPlayer::Screen::result) return;
   json.member("isSolved", player.is_puzzle() && player.place().is_own);

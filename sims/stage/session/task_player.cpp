@@ -207,7 +207,8 @@ void TaskPlayer::reword() {
 }
 
 Text TaskPlayer::hint() const {
-  return hint_at_ == timeline_.position().applied ? task().sentences().hints[hints_shown_ - 1] : Text{};
+  return hint_at_ == timeline_.position().applied ? task().sentences().hints[hints_shown_ - 1]
+                                                  : Text{};
 }
 
 void TaskPlayer::give_answer(std::optional<std::size_t> answer) {

@@ -81,7 +81,9 @@ class TaskPlayer {
   std::optional<std::size_t> answer() const { return answer_; }
   /// The hint on screen, if any.
   Text hint() const;
-  bool has_more_hints() const { return is_puzzle() && hints_shown_ < task().sentences().hints.size(); }
+  bool has_more_hints() const {
+    return is_puzzle() && hints_shown_ < task().sentences().hints.size();
+  }
   /// Whether the attempt is the learner's own, rather than a shown solution or a replayed link.
   bool is_own() const { return is_own_; }
   void set_own(bool is_own) { is_own_ = is_own; }

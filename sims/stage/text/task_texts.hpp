@@ -9,10 +9,10 @@
 namespace microsims::tasks {
 
 struct Sentences {
-  Text title{};         // ID_title
-  Text setup{};         // ID_setup: the situation
-  Text task{};          // ID_task: the goal, never the method
-  Text result{};        // ID_result: what happened, with its standard name
+  Text title{};   // ID_title
+  Text setup{};   // ID_setup: the situation
+  Text task{};    // ID_task: the goal, never the method
+  Text result{};  // ID_result: what happened, with its standard name
   // ID_why_question and ID_why: a condition or a reason that doesn't fit into the result.
   Text why_question{}, why{};
 

@@ -54,7 +54,8 @@ TEST_CASE("After a new layout nothing counts as moved, and copies change indepen
   CHECK_FALSE(other.move_logical());
 }
 
-TEST_CASE("Moving a value moves exactly its rows, and only a lookup table can do it", "[sharding]") {
+TEST_CASE("Moving a value moves exactly its rows, and only a lookup table can do it",
+          "[sharding]") {
   const Users users{1, 200, 1};
   ShardedTable table(users, {Strategy::geographic}, 3);
   const std::size_t rows = users.rows_of_values(Column::country)[0], before = table.counts()[3];
@@ -64,5 +65,6 @@ TEST_CASE("Moving a value moves exactly its rows, and only a lookup table can do
   CHECK_THROWS_AS(table.move_value(Users::countries, 1), std::invalid_argument);
   CHECK_THROWS_AS(table.move_value(0, 0), std::invalid_argument);
   CHECK_THROWS_AS(table.move_value(0, 4), std::invalid_argument);
-  CHECK_THROWS_AS(ShardedTable(users, {Strategy::range}, 3).move_value(0, 2), std::invalid_argument);
+  CHECK_THROWS_AS(ShardedTable(users, {Strategy::range}, 3).move_value(0, 2),
+                  std::invalid_argument);
 }

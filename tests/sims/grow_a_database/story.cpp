@@ -20,10 +20,13 @@ TEST_CASE("Grow a Database: each task describes what the learner did", "[grow-a-
             {"scans", "add-cores add-cores add-cores add-cores grow ...", texts::scans_costly},
             {"scans", "toggle-index grow ...", texts::scans_result},
             {"tune", "toggle-pool ...", texts::tune_pool},
+            {"tune", "toggle-pool toggle-column", texts::tune_column},
+            {"tune", "toggle-cache", texts::tune_cache},
             {"replica", "", {}, {percent_text(1.08, 0)}},
             {"replica", "add-replica ...", texts::replica_result, {percent_text(0.93, 0)}},
             {"shard", "add-replica add-replica ...", texts::shard_replicas},
             {"shard", "add-shards add-shards ...", texts::shard_too_many},
+            {"forum", "add-cores toggle-cache", texts::last_change},
             {"forum", "add-cores toggle-cache ...", texts::out_of_changes}});
   CHECK(play::correct_answer(sim, "scans") == texts::scans_answer_2);
   CHECK(play::correct_answer(sim, "replica") == texts::replica_answer_2);

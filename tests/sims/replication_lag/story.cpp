@@ -82,3 +82,15 @@ TEST_CASE("A write that is visible before it is acknowledged is labeled as such"
   CHECK(play::model_of<ReplicationLag>(*session).news().head ==
         replication_lag_texts::sees_unacknowledged.view());
 }
+
+TEST_CASE("Trying again after a failed attempt keeps the prediction", "[replication-lag]") {
+  Session session{*find_sim("replication-lag"), 1};
+  play::open_task(session, "failover");
+  const auto answer = session.tasks().answer();
+  REQUIRE(play::moves(session, "deliver-1 ... leader-1=false ...") ==
+          replication_lag_texts::failover_kept);
+  session.act_in_task(&TaskPlayer::restart);
+  CHECK(session.tasks().screen() == TaskPlayer::Screen::task);
+  CHECK(session.tasks().answer() == answer);
+  CHECK_FALSE(session.tasks().has_moves());
+}

@@ -22,16 +22,21 @@ TEST_CASE("Sharding Strategies: each prediction comes true", "[sharding-strategi
       return play::model_of<ShardingStrategies>(session);
     };
     CHECK(after("hash").table().change().moved > 30);
+    const auto& ring = after("ring").table();
+    CHECK(ring.change().moved > 0);
+    CHECK(ring.change().moved == ring.counts().back());  // every row that moved is on shard 5
     CHECK(after("range").table().change().moved < 12);
     const auto asked = after("scan").asked();
     CHECK((asked->shards.size() <= 2 && asked->beside.size() == 4));
     CHECK(after("signup").hot_spot(0)->shard == 4);
     CHECK(after("lookup").table().change().moved == 12);
   }
+  CHECK(play::correct_answer(sim, "ring") == texts::ring_answer_2);
   CHECK(play::correct_answer(sim, "range") == texts::range_answer_1);
   CHECK(play::correct_answer(sim, "scan") == texts::scan_answer_2);
   CHECK(play::correct_answer(sim, "signup") == texts::signup_answer_2);
   play::check_outcomes(sim, {{"lookup", "run-query ...", texts::lookup_answered},
+                             {"lookup", "run-query ... directory-down=true", texts::lookup_down},
                              {"lookup",
                               "directory-down=true run-query ...",
                               texts::lookup_result,

@@ -55,22 +55,33 @@ tasks::Status keep_it_shut(const tasks::Attempt& attempt, const Safe&) {
 
 const tasks::Story& safe_story() {
   static const tasks::Story story{
-      .steps = {{.texts = {.id = "open"},
-                 .controls = "dial,pull",
-                 .goal = tasks::goal<open_the_safe>,
-                 .solution = "dial=7 +100 pull @opened"},
-                {.texts = {"guess", [] { return tasks::Sentences{.answers = {"No", "Yes"}, .explanations = {"It was 7."}}; }},
-                 .start = "dial=7 pull +500",
-                 .correct = 2,
-                 .answer_controls = "knock,pull",
-                 .goal = tasks::goal<open_the_safe>,
-                 .solution = "..."}},
-      .puzzles = {{.texts = {"crack", [] { return tasks::Sentences{.hints = {"Odd.", "Prime."}}; }},
+      .steps =
+          {{.texts = {.id = "open"},
+            .controls = "dial,pull",
+            .goal = tasks::goal<open_the_safe>,
+            .solution = "dial=7 +100 pull @opened"},
+           {.texts =
+                {"guess",
+                 [] {
+                   return tasks::Sentences{.answers = {"No", "Yes"}, .explanations = {"It was 7."}};
+                 }},
+            .start = "dial=7 pull +500",
+            .correct = 2,
+            .answer_controls = "knock,pull",
+            .goal = tasks::goal<open_the_safe>,
+            .solution = "..."}},
+      .puzzles = {{.texts = {"crack",
+                             [] {
+                               return tasks::Sentences{.hints = {"Odd.", "Prime."}};
+                             }},
                    .controls = "dial,pull",
                    .goal = tasks::goal<open_the_safe>,
                    .solution = "dial=7 pull ...",
                    .budget = {"pull", 1}},
-                  {.texts = {"defend", [] { return tasks::Sentences{.hints = {"More.", "Three."}}; }},
+                  {.texts = {"defend",
+                             [] {
+                               return tasks::Sentences{.hints = {"More.", "Three."}};
+                             }},
                    .settings = "locks=2",
                    .controls = "locks",
                    .goal = tasks::goal<keep_it_shut>,
