@@ -5,6 +5,7 @@
 
 #include "replica_repair/texts.hpp"
 #include "stage/model/words.hpp"
+#include "stage/protocol/requests.hpp"
 
 namespace microsims {
 
@@ -119,8 +120,13 @@ double ReplicaRepair::time_scale() const {
 
 void ReplicaRepair::declare() {
   const auto resting = [this] { return !moving(); };
-  controls_.button("write", texts::write, MarkKind::write, [this] { write(false); });
-  controls_.button("delete", texts::erase, MarkKind::write, [this] { write(true); });
+  const auto has_room = [this] {
+    return protocol_.in_flight().size() < replica_count * request_limit;
+  };
+  controls_.button("write", texts::write, MarkKind::write, [this] { write(false); })
+      .when(has_room, full_run);
+  controls_.button("delete", texts::erase, MarkKind::write, [this] { write(true); })
+      .when(has_room, full_run);
   controls_.button("read", texts::read, [this] { read(); })
       .when([this] { return (written_ || selected_ > 0) && replicas_up() > 0; },
             [this] { return replicas_up() == 0 ? texts::all_homes_down : texts::nothing_to_read; });
