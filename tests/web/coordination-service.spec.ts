@@ -50,9 +50,13 @@ test('the sim is idle at first, and again once the worker has released the lock'
 
 test('the keyboard can crash servers and request the lock', async ({ page }) => {
   await open(page, '?paused=1');
+  const crash = (server: number) => page.getByRole('button', { name: fill(texts.tip_crash, { server }), exact: true });
+  await tabTo(page, crash(1));
   for (const server of [1, 2]) {
-    await tabTo(page, page.getByRole('checkbox', { name: fill(texts.server_is_up, { server }), exact: true }));
+    await expect(crash(server)).toBeFocused();
     await page.keyboard.press('Space');
+    await expect(crash(server)).toBeHidden();
+    await page.keyboard.press('ArrowRight');
   }
   await tabTo(page, button(page, texts.take_lock));
   await page.keyboard.press('Enter');

@@ -91,7 +91,7 @@ test('at a decisive moment the clock waits for a person who uses the keyboard, h
   await expect(page.locator('.waits')).toHaveText(stage.time_waits, { timeout: 30_000 });
   await settle(page);
   const [still, now] = [await frames(page), await page.evaluate(() => microsim.now)];
-  await expect(page.locator('#news')).toContainText(stage.time_waits);
+  await expect(page.locator('#news')).toContainText(stage.press_play);
   expect(await frames(page)).toBe(still);
   await tabTo(page, button(page, controlTexts.play));
   await page.keyboard.press('Space');

@@ -1,6 +1,6 @@
 // Replica Repair, played through on its page.
 
-import { expect, test, type Locator } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { advance, described, pressBy, settle, simPage, tabTo } from './sim';
 import { fill } from '../sentence.mjs';
 import texts from '../../sims/replica_repair/texts.json';
@@ -42,19 +42,20 @@ test('a hint covers a short outage, and anti-entropy a long one', async ({ page 
 
 test('a deleted row comes back using only the keyboard', async ({ page }) => {
   await open(page, '?paused=1');
-  const use = async (key: string, control: Locator) => {
+  const press = async (name: string) => {
+    const control = page.getByRole('button', { name, exact: true });
     await tabTo(page, control);
     await expect(control).toBeEnabled();
-    await page.keyboard.press(key);
+    await page.keyboard.press('Enter');
+    await settle(page); // the scene handles a key in its next frame
     await advance(page, 5);
   };
-  const press = (name: string) => use('Enter', page.getByRole('button', { name, exact: true }));
-  const node = () => use('Space', page.getByRole('checkbox', { name: fill(texts.node_is_down, { node: 'Node 2' }), exact: true }));
   await press(texts.write);
-  await node();
+  await page.getByRole('button', { name: fill(texts.stop_tip, { node: 'Node 2' }) }).press('Enter');
+  await settle(page);
   await press(texts.erase);
   await press(texts.days_later);
-  await node();
+  await press(fill(texts.start_tip, { node: 'Node 2' }));
   await press(texts.compare);
   await advance(page, 30);
   expect((await state(page)).revived).toBe(1);

@@ -66,7 +66,7 @@ test('crashing the directory in the scene makes lookups fail', async ({ page }) 
   await open(page, '?paused=1&strategy=directory');
   await pressBy(page, 'mouse', 'directory-down');
   // The scene handles a click in its next frame.
-  await expect(page.getByRole('checkbox', { name: texts.directory_down, exact: true })).toBeChecked();
+  await expect(page.getByRole('button', { name: texts.bring_up, exact: true })).toBeVisible();
   await pressAndAdvance(page, 'run-query', 5);
   expect((await state(page)).query).toMatchObject({ asked: [], found: 0 });
 });

@@ -226,12 +226,12 @@ test('the recap hides its answer, leads to the next sim and can be closed', asyn
   await page.waitForURL(/(?<!quorum-calculator)\/main\.html\?theme=dark$/);
 });
 
-test('a link to the end of the story opens the recap only where it covers nothing', async ({ page }) => {
-  await openScripted(page);
+test('returning to a finished story opens the recap only where it covers nothing', async ({ page }) => {
+  await openStory(page, '', '/sims/replica-repair/main.html');
   await followStory(page);
-  await page.evaluate(() => microsim.press('play-example'));
-  await page.goto(await page.evaluate(() => microsim.link('moment')));
+  await page.reload();
   await untilReady(page);
+  await expect(recap(page)).toBeAttached();
   await expect(recap(page)).toBeHidden();
   await page.setViewportSize(LAPTOP);
   await expect(recap(page)).toBeVisible();
