@@ -28,8 +28,9 @@ const tableToShip = (table, tag) =>
 
 const engineEntries = (id, tag) => moduleEntries(completeTable('shared', tag), completeTable(id, tag));
 
-/** The serialized table for the engine's `useTexts`. */
-export const serializeFullTable = (id, tag) => (tag === 'en' ? '' : serializeEntries(engineEntries(id, tag)));
+/** The serialized table for the engine's `useTexts`. A table groups digits only if it names a separator. */
+export const serializeFullTable = (id, tag) =>
+  tag === 'en' ? '@thousands\0,\0' : serializeEntries(engineEntries(id, tag));
 
 /**
  * Starts a sim in the engine and switches it to a language.

@@ -252,13 +252,15 @@ export function play(engine, runFrame, width) {
     engine.advance(0.7);
     queryAll();
   };
+  const breakMessage = () => {
+    const [message] = JSON.parse(engine.messages(1)).messages;
+    if (message) for (const fault of ['duplicate', 'delay', 'drop']) engine.set(fault, message.id);
+  };
   for (let step = 0; step < HINTS_TO_FOLLOW; ++step) {
     const { control, value } = JSON.parse(engine.hint());
     if (control) act({ id: control, value });
     engine.passTime(0.05);
-    const [message] = JSON.parse(engine.messages(1)).messages;
-    if (message && step > HINTS_TO_FOLLOW / 2)
-      for (const fault of ['duplicate', 'delay', 'drop']) engine.set(fault, message.id);
+    if (step > HINTS_TO_FOLLOW / 2) breakMessage();
     advanceAndQuery();
   }
   // A button may be disabled whenever its turn comes, so press it as soon as another control has enabled it.
@@ -299,6 +301,13 @@ export function play(engine, runFrame, width) {
   const link = new URLSearchParams(JSON.parse(engine.link('moment')).query);
   engine.reset();
   queryAll();
+  // A status line may never suggest a move that sends a message.
+  for (const { id } of buttons()) {
+    engine.press(id);
+    breakMessage();
+    engine.advance(0.7);
+    engine.reset();
+  }
   // Cover the error paths too, since a function that never runs here may end up in another sim's part.
   engine.play(`reset@0,x,${link.get('do')}`, link.get('at'));
   engine.play('', 'x');
