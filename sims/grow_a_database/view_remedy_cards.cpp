@@ -137,6 +137,7 @@ void draw_remedy_cards(Canvas& canvas, const Box& box, int columns, const GrowAD
   const auto count = static_cast<int>(order.size());
   const int rows = (count + columns - 1) / columns;
   const float down = (box.height + gap) / static_cast<float>(rows);
+  auto card = order.begin();
   for (int row = 0, first = 0; row < rows; ++row) {
     // The remaining cards are spread evenly over the remaining rows.
     const int in_row = (count - first + rows - row - 1) / (rows - row);
@@ -145,7 +146,7 @@ void draw_remedy_cards(Canvas& canvas, const Box& box, int columns, const GrowAD
       draw_remedy_card(canvas,
                        {box.x + across * static_cast<float>(column),
                         box.y + down * static_cast<float>(row), across - gap, down - gap},
-                       model, order[static_cast<std::size_t>(first + column)]);
+                       model, *card++);
     }
     first += in_row;
   }
