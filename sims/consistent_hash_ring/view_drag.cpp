@@ -22,6 +22,12 @@ ImVec2 point_on(const Circle& ring, int degrees) {
           ring.center.y - std::cos(angle) * ring.radius};
 }
 
+ImVec2 nearest_point_on(const Circle& ring, ImVec2 at) {
+  const float x = at.x - ring.center.x, y = at.y - ring.center.y;
+  const float scale = ring.radius / std::hypot(x, y);
+  return {ring.center.x + x * scale, ring.center.y + y * scale};
+}
+
 // The nearest angle that a token can have, from 10 to 360.
 int snapped(double degrees) {
   return (static_cast<int>(std::lround(degrees / snap)) * snap + 720 - snap) % 360 + snap;
@@ -96,7 +102,7 @@ TokenDrag drag_token(Canvas& canvas, const ConsistentHashRing& model, const Circ
   const std::optional<int> degrees = drag.is_dragged ? degrees_at(drag.at)
                                      : drag.spot     ? std::optional{spot_degrees[*drag.spot]}
                                                      : std::nullopt;
-  return {drag.is_dragged && degrees ? point_on(ring, *degrees) : drag.at, drag.is_hovered,
+  return {drag.is_dragged && degrees ? nearest_point_on(ring, drag.at) : drag.at, drag.is_hovered,
           drag.is_lifted, degrees};
 }
 

@@ -262,10 +262,9 @@ void RingPicture::draw(const RingFocus& focus, KeyDirections& directions) {
   draw_degrees();
   if (labels_keys_) draw_flights();
   if (held_) {
-    const ImVec2 place{canvas_.tween("held-x", held_->at.x, 0.06f),
-                       canvas_.tween("held-y", held_->at.y, 0.06f)};
-    canvas_.disc(place, node_radius_ * 1.15f + 5, canvas_.theme().card, canvas_.theme().text, 2);
-    draw_token(held_->number, place, node_radius_ * 1.15f);
+    canvas_.disc(held_->at, node_radius_ * 1.15f + 5, canvas_.theme().card, canvas_.theme().text,
+                 2);
+    draw_token(held_->number, held_->at, node_radius_ * 1.15f);
   }
 }
 

@@ -240,15 +240,6 @@ bool draw_moves(Canvas& canvas, const Box& row, const ReadReplicaLoad& model) {
   return true;
 }
 
-// An empty slot at the end of the row, which adds a replica.
-void draw_next_replica(Canvas& canvas, const Box& box, const ReadReplicaLoad& model,
-                       const Command& add) {
-  const bool is_hovered = kit::tap_target(canvas, model, box, {add, texts::add_replica});
-  const ImU32 color = kit::draw_box(canvas, box, canvas.theme().accent,
-                                    is_hovered ? kit::Look::tinted : kit::Look::dashed, 8);
-  canvas.text(box.center(), "+", {TextSize::display, color, Align::center});
-}
-
 struct Diagnosis {
   Text title, detail;  // empty if there is nothing to point at
   Text summary;        // for scenes that have no room for a callout
@@ -373,7 +364,8 @@ void ReadReplicaLoadView::draw(Canvas& canvas, const Box& area, const ReadReplic
     draw_queue(canvas, row.at(node), model, node);
     draw_node_gauge(canvas, row.at(node), model, node);
   }
-  if (has_slot) draw_next_replica(canvas, row.at(options.replicas + 1), model, add);
+  if (has_slot)
+    kit::draw_add_slot(canvas, model, row.at(options.replicas + 1), {add, texts::add_replica});
   const float button_height = sizes.pick(34, 24, 26);
   if (is_task && !canvas.has_cue("won") &&
       draw_moves(canvas, {bar.x, note_y - button_height / 2, bar.width, button_height}, model))

@@ -56,7 +56,8 @@ class ShardingScene {
     for (RowsLayout& each : rows) each.smallest_room = upper.height < lower.height ? upper : lower;
     if (is_solo_ && shows_example()) rows[0].followed = example_;
     draw_router();
-    if (has_slot_) draw_next_shard();
+    if (has_slot_)
+      kit::draw_add_slot(canvas_, model_, shards_[0].back(), {{"add-shard", {}}, texts::add_shard});
     if (has_directory_) draw_directory();
     if (is_solo_) draw_totals();
     for (int side = 0; side < sides(); ++side) draw_rows(canvas_, rows[side], model_, side);
@@ -368,15 +369,6 @@ class ShardingScene {
                                      theme_.orange)))
       return;
     kit::draw_client(canvas_, router_, router_card());
-  }
-
-  void draw_next_shard() const {
-    const Box& box = shards_[0].back();
-    const bool is_hovered =
-        kit::tap_target(canvas_, model_, box, {{"add-shard", {}}, texts::add_shard});
-    const ImU32 color = kit::draw_box(canvas_, box, theme_.accent,
-                                      is_hovered ? kit::Look::tinted : kit::Look::dashed, 8);
-    canvas_.text(box.center(), "+", {TextSize::display, color, Align::center});
   }
 
   void draw_directory() const {

@@ -1,9 +1,10 @@
 // The sim in somebody else's page.
 
 import { expect, type Page, test } from '@playwright/test';
-import { FRAME, frames, middleOf, openHost, openSim, pixels, settle, state } from './sim';
+import { FRAME, frames, middleOf, openHost, openSim, pixels, QUORUM, settle, state } from './sim';
 import { show } from './site';
 
+const RING = '/sims/consistent-hash-ring/main.html';
 const TALL = '<div style="height: 1500px">Text above or below</div>';
 
 test('the page that embeds a sim keeps its focus and its place on load', async ({ page }) => {
@@ -12,30 +13,47 @@ test('the page that embeds a sim keeps its focus and its place on load', async (
   expect(await page.evaluate(() => scrollY)).toBe(0);
 });
 
-/** Opens a book with one sim in view and one below the fold, and stops the clock while the second one waits. */
-async function openBookWithWaitingSim(page: Page): Promise<() => Promise<boolean[]>> {
-  await page.clock.install();
-  await page.clock.pauseAt(Date.now() + 60_000);
+/**
+ * Opens a book with one sim in view and one below the fold. The first can't load until `release` is called, and the clock
+ * is stopped, so the second never runs out of patience.
+ */
+async function openBookWithWaitingSim(page: Page, first = FRAME.replace(QUORUM, RING)) {
+  await page.clock.install({ time: 0 });
+  await page.clock.pauseAt(3_600_000);
+  let release = () => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/consistent-hash-ring-more.*.wasm', (route) => released.then(() => route.continue()));
   // The host has the sims' own origin, as in a book.
-  await page.route('**/book.html', (route) => route.fulfill({ contentType: 'text/html', body: `<!doctype html>${FRAME}${TALL}${FRAME}` }));
+  await page.route('**/book.html', (route) => route.fulfill({ contentType: 'text/html', body: `<!doctype html>${first}${TALL}${FRAME}` }));
   await page.goto('/book.html');
-  const isReady = () => page.locator('iframe').evaluateAll((all: HTMLIFrameElement[]) => all.map(({ contentDocument }) => !!contentDocument!.querySelector('.timeline')));
-  await expect.poll(isReady).toEqual([true, false]);
-  await page.waitForLoadState('networkidle');
-  expect(await isReady()).toEqual([true, false]);
-  return isReady;
+  const last = page.locator('iframe').last().contentFrame();
+  return { release, lastTimeline: last.locator('.timeline'), lastPlaceholder: last.locator('.loading') };
 }
 
-test('a sim below the fold waits for the ones in view, and then starts without being scrolled to', async ({ page }) => {
-  const isReady = await openBookWithWaitingSim(page);
-  await page.clock.resume();
-  await expect.poll(isReady).toEqual([true, true]);
+test('a sim below the fold waits for the one in view, and then starts without being scrolled to', async ({ page }) => {
+  const { release, lastTimeline, lastPlaceholder } = await openBookWithWaitingSim(page);
+  await page.clock.runFor(1000);
+  await expect(page.locator('iframe').first().contentFrame().locator('.loading')).toHaveCount(0);
+  await expect(lastPlaceholder).toHaveCount(1);
+  release();
+  await expect(lastTimeline).toHaveCount(1);
 });
 
 test('a sim below the fold stops waiting when it is scrolled into view', async ({ page }) => {
-  const isReady = await openBookWithWaitingSim(page);
+  const { lastTimeline } = await openBookWithWaitingSim(page);
   await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
-  await expect.poll(isReady).toEqual([true, true]);
+  await expect(lastTimeline).toHaveCount(1);
+});
+
+test('a sim below the fold stops waiting if the one in view is stuck', async ({ page }) => {
+  const { lastTimeline } = await openBookWithWaitingSim(page);
+  await page.clock.runFor(2500);
+  await expect(lastTimeline).toHaveCount(1);
+});
+
+test("a sim below the fold doesn't wait for an iframe that isn't a sim", async ({ page }) => {
+  const { lastTimeline } = await openBookWithWaitingSim(page, '<iframe srcdoc="A video"></iframe>');
+  await expect(lastTimeline).toHaveCount(1);
 });
 
 test('over the sim the wheel scrolls the host page, even after a click in the sim', async ({ page }) => {

@@ -18,8 +18,6 @@ export default defineConfig({
   expect: { timeout: 10_000 },
   workers: availableParallelism() + 1, // pages spend part of their time waiting
   fullyParallel: true,
-  // Shared machines sometimes stall; a test that passes only the second time is reported as flaky.
-  retries: process.env.CI ? 2 : 0,
   reporter: process.env.CI ? 'line' : 'list',
   webServer: {
     command: `node ../../tools/serve.mjs --port ${port}`,

@@ -7,6 +7,8 @@ import type { Screen } from '../page/screen/screen';
 import { say } from './say';
 
 const ARROW_STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+/** How much wider and taller the ring that invites a touch grows, in the scene's units. */
+const PULSE_GROWTH = 8;
 
 export class Targets {
   readonly element = element('div', { className: 'targets', role: 'toolbar', ariaLabel: say('in_picture') });
@@ -53,6 +55,7 @@ export class Targets {
         .join(' ');
       // Where targets overlap, the sim gives the pointer to the first.
       button.style.zIndex = `${targets.length - i}`;
+      button.style.setProperty('--grown', `${1 + PULSE_GROWTH / width} ${1 + PULSE_GROWTH / height}`);
       this.screen.positionOver(button, Pane.scene, target.rect);
       if (!button.parentNode) this.element.insertBefore(button, this.element.children[i] ?? null);
     });

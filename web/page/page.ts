@@ -14,6 +14,7 @@ import { reportHeight } from './api/height';
 import { embedded, keepLinksOutOfHistory, waitForHostOffer, postToHost } from './api/host-page';
 import { forwardKeysToHost } from './api/keys';
 import { loadFullTables, applyFirstTable } from './boot/language';
+import { yieldToVisibleSims } from './boot/neighbors';
 import { clearRetryState, retryLoad, loadEngine, LoadingError } from '../module/loading';
 import { listenToHost, notifyWatcher } from './api/messages';
 import { meta, instanceName } from '../module/meta';
@@ -28,7 +29,6 @@ import {
   trackAccessibilityPreferences,
   startTextOnlyClock,
   applyTheme,
-  yieldToVisibleSims,
 } from './screen/environment';
 import { loadTable } from '../common/words';
 import type { Workbench } from '../node/editor/workbench';

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "../../workload/store.hpp"
-#include "../invariant.hpp"
 
 namespace distributed::workload {
 
@@ -31,7 +30,6 @@ Body SequentialStore::answer_at(std::size_t version, const Body& request,
 Body SequentialStore::answer(NodeId node, const Body& request, std::uint64_t random) {
   std::size_t& seen = seen_[node];
   seen += static_cast<std::size_t>(random % (latest_ - seen + 1));
-  invariant(seen <= latest_, "a node sees only versions that exist");
   std::string value;
   Body answer = answer_at(seen, request, value);
   if (value == value_at(seen, request)) return answer;

@@ -196,6 +196,7 @@ class Canvas {
   std::vector<Target> take_targets() { return std::exchange(targets_, {}); }
   /// See Pointer::stroke() and Pointer::picked.
   std::optional<Stroke> stroke() const { return pointer_->stroke(); }
+  void show_trail() const { pointer_->is_slicing = true; }
   /// Whether the pointer holds one of the draggable targets added so far.
   bool is_dragging_object() const {
     return std::any_of(targets_.begin(), targets_.end(), [this](const Target& target) {

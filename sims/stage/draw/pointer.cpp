@@ -31,7 +31,7 @@ void Pointer::begin_frame() {
     is_down_ = has_moved_ = false;
   }
   activated_key_.clear();
-  pressed_ = released_ = false;
+  pressed_ = released_ = is_slicing = false;
   hovered_key_.clear();
   tip.clear();
   std::size_t processed = 0;
@@ -52,9 +52,18 @@ void Pointer::begin_frame() {
       is_down_ &&
       (has_moved_ ||
        !Box::around(pressed_at_, 2 * tap_tolerance, 2 * tap_tolerance).contains(position_));
+  has_moved_ ? extend_trail() : trail_.clear();
   events_.erase(events_.begin(), events_.begin() + static_cast<std::ptrdiff_t>(processed));
   still_over_clicked_ =
       still_over_clicked_ && inside_canvas_ && !pressed_ && clicked_box_.contains(position_);
+}
+
+// The first frame doesn't need this, so noinline lets the module splitter load it later.
+[[gnu::noinline]] void Pointer::extend_trail() {
+  constexpr std::size_t most_points = 16;
+  if (trail_.empty()) trail_.push_back(pressed_at_);
+  if (trail_.back().x != position_.x || trail_.back().y != position_.y) trail_.push_back(position_);
+  if (trail_.size() > most_points) trail_.erase(trail_.begin());
 }
 
 std::optional<Stroke> Pointer::stroke() const {

@@ -63,6 +63,10 @@ class Pointer {
   bool holds(std::string_view key) const { return captured_key_ == key; }
   /// This frame's movement, if the pointer is down and being swiped rather than tapped.
   std::optional<Stroke> stroke() const;
+  /// The last few positions of that swipe, oldest first.
+  const std::vector<ImVec2>& trail() const { return trail_; }
+  /// Set in each frame in which the swipe can cut something, so that the scene draws its trail.
+  bool is_slicing = false;
   /// The draggable object that was tapped and now waits for a spot. A press on nothing puts it down.
   std::string picked;
   /// Whether the pointer is over something clickable.
@@ -88,7 +92,10 @@ class Pointer {
     std::string key{};
   };
 
+  void extend_trail();
+
   std::vector<Event> events_;
+  std::vector<ImVec2> trail_;
   ImVec2 position_{0, 0}, pressed_at_{0, 0}, stroke_from_{0, 0};
   bool is_down_ = false, has_moved_ = false;  // has_moved_: too far for a tap, since the press
   std::string activated_key_;

@@ -108,27 +108,27 @@ void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& w
   // Indexed by tasks::Status::Kind.
   constexpr const char* tones[] = {"", "", "miss", "lost", ""};
   const tasks::Task& task = player.task();
+  const tasks::Sentences texts = task.sentences();
   const TaskPlayer::Screen screen = player.screen();
   json.member("question", words.task);
   json.member("note", words.note);
   json.member("tone", player.hint().empty() ? tones[static_cast<int>(player.status().kind)] : "");
   json.member("hasMoves", player.has_moves());
   json.member("canAttack", task.attack && screen == TaskPlayer::Screen::task);
-  if (screen == TaskPlayer::Screen::question) write_answers(json, task.sentences().answers);
-  if (player.answer()) json.member("predicted", task.sentences().answers[*player.answer()].view());
+  if (screen == TaskPlayer::Screen::question) write_answers(json, texts.answers);
+  if (player.answer()) json.member("predicted", texts.answers[*player.answer()].view());
   if (task.budget.most > 0) {
     const int used = tasks::Attempt{player.attempt().moves}.count(task.budget.counts);
-    json.member("budget",
-                fill(task.sentences().budget, {{"used", used}, {"most", task.budget.most}}));
+    json.member("budget", fill(texts.budget, {{"used", used}, {"most", task.budget.most}}));
   }
   if (screen != TaskPlayer::Screen::result) return;
   json.member("isSolved", player.is_puzzle() && player.place().is_own);
   if (player.answer()) json.member("correct", *player.answer() + 1 == task.correct);
   json.member("explanation", words.explanation.view());
-  if (task.sentences().why.empty()) return;
+  if (texts.why.empty()) return;
   json.key("why").object([&] {
-    json.member("question", task.sentences().why_question.view());
-    json.member("answer", task.sentences().why.view());
+    json.member("question", texts.why_question.view());
+    json.member("answer", texts.why.view());
   });
 }
 

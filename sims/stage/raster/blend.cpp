@@ -1,5 +1,7 @@
 #include "stage/raster/blend.hpp"
 
+#include <cstring>
+
 namespace microsims {
 namespace {
 
@@ -29,17 +31,27 @@ int lerp_texels(const std::uint8_t* texels, int fraction) {
   return texels[0] * (256 - fraction) + texels[1] * fraction;
 }
 
+unsigned texel_pair(const std::uint8_t* texels) {
+  std::uint16_t pair = 0;
+  std::memcpy(&pair, texels, sizeof pair);
+  return pair;
+}
+
 }  // namespace
 
 void fill_box(Bitmap& picture, const PixelBox& box, ImU32 color) {
+  // WebAssembly stores one pixel at a time, so copying the row above is faster unless it is short.
+  constexpr int min_copied_pixels = 24;
   const std::uint32_t opacity = color >> IM_COL32_A_SHIFT;
   color |= IM_COL32_A_MASK;
   for (int y = box.top; y < box.bottom; ++y) {
     std::uint32_t *pixel = picture.row(y) + box.left, *const end = pixel + box.right - box.left;
-    if (opacity == 255) {
+    if (opacity < 255) {
+      for (; pixel < end; ++pixel) *pixel = blend_over(*pixel, color, opacity);
+    } else if (y == box.top || end - pixel < min_copied_pixels) {
       std::fill(pixel, end, color);
     } else {
-      for (; pixel < end; ++pixel) *pixel = blend_over(*pixel, color, opacity);
+      std::memcpy(pixel, pixel - picture.width, sizeof color * (end - pixel));
     }
   }
 }
@@ -61,8 +73,16 @@ void blend_textured_row(std::uint32_t* pixels, int count, ImU32 color, const ImF
   const int row_fraction = (row + half) >> 8 & 255;
   const std::uint8_t* texels = atlas.TexPixelsAlpha8 + ((row + half) >> 16) * atlas.TexWidth;
   int value = column.value + half;
+  const int to_next_row = row_fraction ? atlas.TexWidth : 0;
   for (int i = 0; i < count; ++i, value += column.step) {
     const std::uint8_t* at = texels + (value >> 16);
+    // Most pixels are well inside or outside the shape, where there is nothing to interpolate.
+    const unsigned upper = texel_pair(at), lower = texel_pair(at + to_next_row);
+    if ((upper | lower) == 0) continue;
+    if ((upper & lower) == 0xffff) {
+      pixels[i] = opacity == 255 ? color : blend_over(pixels[i], color, opacity);
+      continue;
+    }
     const int fraction = value >> 8 & 255;
     int coverage = lerp_texels(at, fraction);
     if (row_fraction)

@@ -111,6 +111,8 @@ void fill_triangle(const DrawContext& context, const Primitive& primitive, Bitma
 
   const int row = to_fixed(static_cast<double>(uv.y) * atlas.TexHeight - 0.5);
   const TriangleEdge long_edge{upper, lower}, upper_edge{upper, middle}, lower_edge{middle, lower};
+  const ImU32 color = vertex(0).col;
+  const bool is_opaque = !textured && upper.value == 255 && v1 == 0 && v2 == 0;
   for_each_clip(primitive, clips, [&](const PixelBox& clipped) {
     for (int y = clipped.top; y < clipped.bottom; ++y) {
       const int subpixel_y = center_of(y);
@@ -122,15 +124,19 @@ void fill_triangle(const DrawContext& context, const Primitive& primitive, Bitma
       const int begin = std::max(left, clipped.left),
                 count = std::min(right, clipped.right) - begin;
       if (count <= 0) continue;
+      if (is_opaque) {
+        std::fill_n(picture.row(y) + begin, count, color);
+        continue;
+      }
       const double value = upper.value + (center_of(left) - upper.x) * gradient_x +
                            (subpixel_y - upper.y) * gradient_y;
       const FixedRamp ramp =
           FixedRamp{to_fixed(value), right - left > 1 ? to_fixed(gradient_x * subpixels) : 0}.after(
               begin - left);
       if (textured) {
-        blend_textured_row(picture.row(y) + begin, count, vertex(0).col, atlas, ramp, row);
+        blend_textured_row(picture.row(y) + begin, count, color, atlas, ramp, row);
       } else {
-        blend_gradient_row(picture.row(y) + begin, count, vertex(0).col, ramp);
+        blend_gradient_row(picture.row(y) + begin, count, color, ramp);
       }
     }
   });

@@ -32,6 +32,14 @@ namespace {
   }
 }
 
+// Draws the path of a slicing pointer, tapering like a blade.
+[[gnu::noinline]] void draw_trail(const Canvas& canvas, const std::vector<ImVec2>& trail) {
+  for (std::size_t i = 1; i < trail.size(); ++i) {
+    const float thickness = 1 + 3 * static_cast<float>(i + 1) / static_cast<float>(trail.size());
+    canvas.draw_list().AddLine(trail[i - 1], trail[i], canvas.theme().red.text, thickness);
+  }
+}
+
 }  // namespace
 
 int height_of(const Session& session, Pane pane) {
@@ -90,6 +98,7 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
   canvas.explain_terms();
   if (pane == scene_pane) {
     view_->draw(canvas, box, session_.model());
+    if (pointer.is_slicing) draw_trail(canvas, pointer.trail());
     control_bounds_ = canvas.take_control_bounds();
     targets_ = canvas.take_targets();
     const auto is_picked = [&](const Canvas::Target& each) { return each.id == canvas.picked(); };

@@ -263,7 +263,7 @@ void TaskPlayer::undo() {
 }
 
 void TaskPlayer::restart() {
-  // A failed attempt has revealed the answer, so trying again doesn't ask for it again.
+  // A failed attempt may have given the answer away, so trying again keeps the prediction.
   const bool keeps_answer = task().asks() && status_.kind == tasks::Status::Kind::lost;
   const auto answer = answer_;
   rewind(start_);

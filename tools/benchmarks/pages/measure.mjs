@@ -13,6 +13,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { brotliCompressSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
+import { GESTURES, measureGesture, SCREENS } from './dragging.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 const { positionals, values } = parseArgs({
@@ -20,7 +21,7 @@ const { positionals, values } = parseArgs({
   options: {
     rounds: { type: 'string', default: '5' },
     seconds: { type: 'string', default: '4' },
-    only: { type: 'string', default: 'loading,playing' },
+    only: { type: 'string', default: 'loading,playing,dragging' },
     against: { type: 'string' },
   },
 });
@@ -226,6 +227,19 @@ async function playing(note, graphics, whose) {
   });
 }
 
+async function dragging(note, graphics, whose) {
+  for (const [name, gesture] of Object.entries(GESTURES)) {
+    for (const [size, screen] of Object.entries(SCREENS)) {
+      await withBrowser(graphics, async () => {
+        const root = whose === 'ours' ? site : `${site}/against`;
+        const { frames, lag } = await measureGesture(await browser.newPage(), root, gesture, screen, seconds);
+        note(`${name}, slow ${size}, frames/s`, frames);
+        note(`${name}, slow ${size}, ms behind the pointer`, lag);
+      });
+    }
+  }
+}
+
 for (let round = 0; round < rounds; ++round) {
   for (const [name, flags] of Object.entries(GRAPHICS)) {
     for (const whose of round % 2 ? ['p5', 'ours'] : ['ours', 'p5']) {
@@ -236,6 +250,9 @@ for (let round = 0; round < rounds; ++round) {
       };
       if (wanted.includes('loading')) await loading(note, flags, whose);
       if (wanted.includes('playing')) await playing(note, flags, whose);
+      // The sketches have nothing to drag, and an emulated GPU would be all that a gesture measures.
+      if (wanted.includes('dragging') && name === 'no graphics card' && (whose === 'ours' || values.against))
+        await dragging(note, flags, whose);
     }
   }
 }
@@ -245,5 +262,5 @@ const other = values.against ?? 'p5.js';
 console.log(`| median of ${rounds} | ours | ${other} | ours / ${other} |\n| --- | ---: | ---: | ---: |`);
 for (const [row, { ours, p5: theirs }] of [...table].sort()) {
   const [a, b] = [median(ours), median(theirs)];
-  console.log(`| ${row} | ${a.toFixed(0)} | ${b.toFixed(0)} | ${(a / b).toFixed(2)} |`);
+  console.log(`| ${row} | ${a.toFixed(0)} | ${theirs.length ? `${b.toFixed(0)} | ${(a / b).toFixed(2)}` : '|'} |`);
 }

@@ -301,7 +301,7 @@ export function play(engine, runFrame, width) {
   const link = new URLSearchParams(JSON.parse(engine.link('moment')).query);
   engine.reset();
   queryAll();
-  // A status line may never suggest a move that sends a message.
+  // In some sims, no hint leads to a message in flight, so try every button.
   for (const { id } of buttons()) {
     engine.press(id);
     breakMessage();

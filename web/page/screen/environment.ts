@@ -42,26 +42,6 @@ export function trackVisibility(page: HTMLElement, setVisible: (visible: boolean
   update();
 }
 
-/**
- * Resolves at once, unless this page is in an iframe outside its host's viewport. A host's iframes share one thread, so
- * such a page lets the sims that the reader can see start first, unless it is scrolled into view in the meantime. A
- * cross-origin iframe can't tell, and never waits.
- */
-export async function yieldToVisibleSims(): Promise<void> {
-  const HEAD_START_MS = 300;
-  const frame = frameElement?.getBoundingClientRect();
-  if (!frame || (frame.top <= parent.innerHeight && frame.bottom >= 0)) return;
-  await new Promise<void>((resolve) => {
-    const start = () => {
-      observer.disconnect();
-      resolve();
-    };
-    const observer = new IntersectionObserver((entries) => entries.at(-1)!.isIntersecting && start());
-    observer.observe(root);
-    setTimeout(start, HEAD_START_MS);
-  });
-}
-
 /** Advances time in the text-only view, which has no frames to do it. Stops while the page is hidden. */
 export function startTextOnlyClock(engine: Engine): void {
   const TICK_SECONDS = 0.25;

@@ -79,11 +79,18 @@ bool draw_button(Canvas& canvas, const Model& model, const Box& box, Touch touch
   return true;
 }
 
+void draw_add_slot(Canvas& canvas, const Model& model, const Box& box, const Touch& touch) {
+  const Look look = tap_target(canvas, model, box, touch) ? Look::tinted : Look::dashed;
+  const ImU32 color = draw_box(canvas, box, canvas.theme().accent, look, 8);
+  canvas.text(box.center(), "+", {TextSize::display, color, Align::center});
+}
+
 bool sliceable(Canvas& canvas, const Model& model, const Path& path, const Touch& touch,
                bool is_cut, float share) {
   if (!can_touch(canvas, model, touch.command)) return false;
   const bool is_hovered = tap_target(canvas, model, Box::around(path.at(share), 0, 0), touch);
   const auto stroke = canvas.is_dragging_object() ? std::nullopt : canvas.stroke();
+  if (stroke) canvas.show_trail();
   constexpr int pieces = 12;
   for (int i = 0; stroke && !is_cut && i < pieces; ++i) {
     const auto at = [&](int piece) { return path.at(static_cast<float>(piece) / pieces); };

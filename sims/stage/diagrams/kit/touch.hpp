@@ -34,6 +34,9 @@ bool tap_target(Canvas& canvas, const Model& model, const Box& box, const Touch&
 bool draw_button(Canvas& canvas, const Model& model, const Box& box, Touch touch,
                  std::string_view text, const Hue& hue);
 
+/// Draws the empty place of one more server, with a plus sign that adds it.
+void draw_add_slot(Canvas& canvas, const Model& model, const Box& box, const Touch& touch);
+
 /// Lets a stroke across the path issue the command, as does a tap on the point at `share`. If the link
 /// `is_cut` already, only the tap does, so that one stroke can't heal it. Returns whether the pointer is
 /// over that point. In a scene that also has a draggable(), call that first.

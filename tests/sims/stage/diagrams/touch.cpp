@@ -3,6 +3,7 @@
 #include "stage/diagrams/kit/touch.hpp"
 
 #include <catch2/catch_test_macros.hpp>
+#include <catch2/generators/catch_generators.hpp>
 
 #include "../draw/paper.hpp"
 
@@ -123,6 +124,28 @@ TEST_CASE("An object that is dropped or tapped beside its spots stays where it w
   hands.is_continuous = true;
   hands.swipe({{50, 50}, {330, 120}});
   CHECK(hands.commands == Commands{{"place", 330.0}});
+}
+
+TEST_CASE("A stroke leaves a short trail until it ends, and a dragged object leaves none", "[touch]") {
+  Hands hands;
+  Pointer& pointer = hands.paper.pointer;
+  const bool is_on_piece = GENERATE(false, true);
+  pointer.move({is_on_piece ? 50.f : 340.f, 50});
+  pointer.press();
+  hands.settle();
+  CHECK_FALSE(pointer.is_slicing);
+  for (int y = 60; y <= 160; y += 2) {
+    pointer.move({340, static_cast<float>(y)});
+    hands.settle();
+  }
+  CHECK(pointer.is_slicing == !is_on_piece);
+  CHECK(pointer.trail().back().y == 160);
+  CHECK(pointer.trail().front().y > 60);
+  CHECK(pointer.trail().front().y < 150);
+  pointer.release();
+  hands.settle();
+  CHECK_FALSE(pointer.is_slicing);
+  CHECK(pointer.trail().empty());
 }
 
 TEST_CASE("A stroke cuts the link that it crosses, once", "[touch]") {

@@ -1,0 +1,35 @@
+// A host page's iframes share one thread, so a sim outside the viewport lets the ones that the reader can see start first.
+
+const MAX_WAIT_MS = 2000;
+const POLL_MS = 20;
+
+const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+function isInView(frame: Element): boolean {
+  const { top, bottom } = frame.getBoundingClientRect();
+  return top <= parent.innerHeight && bottom >= 0;
+}
+
+/** Rejects if the iframe has another origin, or if its sim fails. */
+async function untilReady(frame: HTMLIFrameElement): Promise<void> {
+  for (let waited = 0; !frame.contentWindow!.microsim && waited < MAX_WAIT_MS; waited += POLL_MS) await pause(POLL_MS);
+  await frame.contentWindow!.microsim?.ready;
+}
+
+/**
+ * Resolves once the sims in the host's viewport are ready, or this one is in view. An iframe of another origin than its
+ * host can't tell, and never waits.
+ */
+export async function yieldToVisibleSims(): Promise<void> {
+  if (!frameElement || isInView(frameElement)) return;
+  const visibleSims = [...parent.document.querySelectorAll('iframe, micro-sim')]
+    .map((each) => (each.shadowRoot?.querySelector('iframe') ?? each) as HTMLIFrameElement)
+    .filter((frame) => /main\.html/.test(frame.src) && isInView(frame));
+  let observer: IntersectionObserver | undefined;
+  const scrolledTo = new Promise<void>((resolve) => {
+    observer = new IntersectionObserver((entries) => entries.at(-1)!.isIntersecting && resolve());
+    observer.observe(document.documentElement);
+  });
+  await Promise.race([Promise.allSettled(visibleSims.map(untilReady)), scrolledTo, pause(MAX_WAIT_MS)]);
+  observer?.disconnect();
+}
