@@ -98,7 +98,7 @@ export async function measureGesture(tab, site, { path, plan }, screen, seconds)
   const [framesBefore, began] = await progress();
   // A real pointer doesn't wait for the page, so neither do these moves.
   const clock = performance.now();
-  const timer = setInterval(() => mouse('mouseMoved', at((performance.now() - clock) / 1000)), FRAME_MS / 2);
+  const timer = setInterval(() => mouse('mouseMoved', at((performance.now() - clock) / 1000)), FRAME_MS);
   await new Promise((done) => setTimeout(done, seconds * 1000));
   const [framesAfter, ended] = await progress().finally(() => clearInterval(timer));
   await mouse('mouseReleased', start);

@@ -17,10 +17,12 @@ export function forwardPointerEvents(
   const sendAt = (action: Point, { clientX, clientY }: PointerEvent) => {
     const { left, top } = canvas.getBoundingClientRect();
     send(action, clientX - left, clientY - top);
+    if (action === Point.released) canvas.classList.remove('pressed');
   };
   const press = (event: PointerEvent) => {
     sendAt(Point.moved, event);
     sendAt(Point.pressed, event);
+    canvas.classList.add('pressed');
     pendingTouch = undefined;
   };
   const cancel = (event: PointerEvent) => {
