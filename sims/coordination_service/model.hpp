@@ -101,6 +101,8 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
 
   /// The write whose total is in storage, or null if there is none.
   const LockService::Write* stored() const { return stored_before(protocol_.writes().size()); }
+  /// The last accepted write before the one with this index, or null.
+  const LockService::Write* stored_before(std::size_t write) const;
   /// How many writes storage has accepted after one with a higher token.
   std::size_t overwritten() const { return overwritten_; }
   /// Whether the stored total lacks this write's item.
@@ -156,7 +158,6 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   Purpose infer_purpose(const Message& message) const;
   bool full() const { return protocol_.writes().size() >= 200; }
   bool can_take(NodeId worker) const { return !protocol_.worker(worker).wants && !full(); }
-  const LockService::Write* stored_before(std::size_t write) const;
   std::optional<NodeId> paused_worker() const;
   bool is_writing() const;
   bool is_acquiring() const;

@@ -36,11 +36,15 @@ Status overwrite_goal(const Attempt& attempt, Locks locks) {
   return locks.has_written(b) ? note(texts::overwrite_written) : Status{};
 }
 
-Status fence_goal(const Attempt& attempt, Locks locks) {
-  if (attempt.count("refused") == 0) return {};
+Status fence_goal(const Attempt&, Locks locks) {
   const auto& writes = locks.service().writes();
-  if (!locks.has_written(a)) return note(texts::fence_rejected);
-  return won(texts::fence_result, {{"newer", writes[0].token}, {"old", writes[1].token}});
+  for (std::size_t i = 0; i < writes.size(); ++i) {
+    const auto* newer = writes[i].accepted ? nullptr : locks.stored_before(i);
+    if (!newer) continue;
+    if (!locks.has_written(a)) return note(texts::fence_rejected);
+    return won(texts::fence_result, {{"newer", newer->token}, {"old", writes[i].token}});
+  }
+  return {};
 }
 
 Status servers_goal(const Attempt& attempt, Locks locks) {

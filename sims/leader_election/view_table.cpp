@@ -20,19 +20,21 @@ std::vector<TermVotes> witnessed_terms(const LeaderElection& model) {
   return terms;
 }
 
-void draw_outcome(const Canvas& canvas, ImVec2 right, const TermVotes& votes, TextSize size) {
+void draw_outcome(const Canvas& canvas, ImVec2 right, float width, const TermVotes& votes,
+                  TextSize size) {
   using Outcome = TermVotes::Outcome;
   const Theme& theme = canvas.theme();
+  const auto write = [&](std::string_view text, ImU32 color) {
+    canvas.text(right, text, {size, color, Align::right, width});
+  };
   if (votes.winner) {
-    canvas.text(right,
-                fill(texts::outcome_won, {{"node", node_name(static_cast<int>(*votes.winner))}}),
-                {size, theme.green.text, Align::right});
+    write(fill(texts::outcome_won, {{"node", node_name(static_cast<int>(*votes.winner))}}),
+          theme.green.text);
   } else if (votes.outcome == Outcome::voting) {
-    canvas.text(right, texts::outcome_voting, {size, theme.text_soft, Align::right});
+    write(texts::outcome_voting, theme.text_soft);
   } else {
-    canvas.text(right,
-                votes.outcome == Outcome::split ? texts::outcome_split : texts::outcome_failed,
-                {size, theme.red.text, Align::right});
+    write(votes.outcome == Outcome::split ? texts::outcome_split : texts::outcome_failed,
+          theme.red.text);
   }
 }
 
@@ -78,7 +80,8 @@ void draw_tall_table(const Canvas& canvas, const Box& in, const LeaderElection& 
     canvas.rounded({in.x, y, in.width, 1}, canvas.theme().card_edge, 0);
     canvas.text({in.x, y + heading / 2 + 1}, fill(texts::term_heading, {{"term", terms[i].term}}),
                 {sizes.label_strong()});
-    draw_outcome(canvas, {in.right(), y + heading / 2 + 1}, terms[i], sizes.label_strong());
+    draw_outcome(canvas, {in.right(), y + heading / 2 + 1}, in.width, terms[i],
+                 sizes.label_strong());
     draw_ballots(canvas, {in.x, y + heading, in.width, cell}, terms[i]);
     y += pitch;
   }
@@ -98,7 +101,7 @@ void draw_flat_table(const Canvas& canvas, const Box& in, const LeaderElection& 
                 {TextSize::small_strong});
     draw_ballots(canvas, row, terms[i]);
     if (has_outcome)
-      draw_outcome(canvas, {in.right(), row.center().y}, terms[i], TextSize::small_strong);
+      draw_outcome(canvas, {in.right(), row.center().y}, right, terms[i], TextSize::small_strong);
   }
 }
 

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { advance, boxOf, button, middleOf, openSim, openStory, settle, state, takeTurn } from './sim';
+import { advance, boxOf, button, middleOf, openSim, openStory, settle, state, takeTurn, target } from './sim';
 import glossary from '../../sims/glossary.json';
 import texts from '../../sims/quorum_calculator/texts.json';
 
@@ -45,6 +45,14 @@ test('a finger drags a slider sideways', async ({ page }) => {
   const { x, y } = await middleOf(page, 'n');
   await swipe(page, { x, y }, 190, 0);
   expect((await state(page)).n).toBe(7);
+});
+
+test('where nothing can scroll, a vertical swipe slices a link', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openSim(page, '?task=split', '/sims/split-brain-scenario/main.html');
+  const box = (await target(page, 'cut-1-2').boundingBox())!;
+  await swipe(page, { x: box.x + box.width / 2, y: box.y + box.height / 2 - 40 }, 0, 80);
+  expect(await page.evaluate(() => microsim.link('moment'))).toContain('cut-1-2@');
 });
 
 test('a swipe up over the scene scrolls the page and changes nothing', async ({ page }) => {

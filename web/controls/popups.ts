@@ -87,7 +87,9 @@ export class Popups {
       this.tooltip.classList.add('definition');
     };
     const hide = (event: Event) => termOf(event) && this.showTooltip('');
-    for (const type of ['mouseover', 'focusin', 'click']) container.addEventListener(type, show);
+    for (const type of ['focusin', 'click']) container.addEventListener(type, show);
+    // Not mouseover, which also fires when a new term appears where the user last clicked or tapped.
+    container.addEventListener('pointermove', (event) => event.pointerType !== 'touch' && show(event));
     container.addEventListener('focusout', hide);
     // A term that was tapped or clicked keeps its definition for as long as it has focus.
     // The pointer can also move onto the definition, which takes a moment.

@@ -6,7 +6,8 @@ import { classifyGesture } from '../input/gesture';
 
 /**
  * Sends pointer events to the module. A finger that moves sideways drags, like a mouse. One that moves vertically
- * scrolls the page (touch-action: pan-y) and never presses anything, unless it is on a draggable object.
+ * scrolls the page (touch-action: pan-y) and never presses anything, unless it is on a draggable object or there is
+ * nothing to scroll.
  */
 export function forwardPointerEvents(
   canvas: HTMLCanvasElement,
@@ -56,8 +57,8 @@ export function forwardPointerEvents(
   on('move', (event) => {
     if (pendingTouch) {
       const gesture = classifyGesture(pendingTouch, event);
-      if (gesture === 'drag') press(pendingTouch);
-      if (gesture === 'scroll') cancel(event);
+      if (gesture === 'scroll' && !canvas.matches('.unscrolled > *')) cancel(event);
+      else if (gesture) press(pendingTouch);
     }
     if (!pendingTouch && !isCanceled) sendAt(Point.moved, event);
   });

@@ -1,5 +1,6 @@
 // The canvases that show the module's pixels, one for each pane (the scene or a chart).
 
+import { embedded } from '../api/host-page';
 import { forwardPointerEvents, watchPixelRatio } from './canvas';
 import { element, requireElement } from '../../common/element';
 import { Pane, type Engine } from '../../module/engine';
@@ -75,6 +76,10 @@ export class Screen implements Surface {
       // Older browsers don't report the zoom.
       const zoom = (canvas as { currentCSSZoom?: number }).currentCSSZoom ?? 1;
       Object.assign(target, { width: canvas.clientWidth, height: canvas.clientHeight, zoom });
+      // If no page can scroll, a vertical swipe is free to slice a link.
+      const { scrollHeight, clientHeight } = requireElement('.page');
+      if (pane === Pane.scene)
+        canvas.parentElement!.classList.toggle('unscrolled', !embedded && scrollHeight <= clientHeight);
       this.engine.resized();
     };
     measure();
