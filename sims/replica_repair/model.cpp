@@ -243,15 +243,6 @@ std::optional<ReplicaRepair::Slot> ReplicaRepair::missed_delete() const {
   return std::nullopt;
 }
 
-bool ReplicaRepair::has_tombstones() const {
-  for (NodeId node = 0; node < replica_count; ++node) {
-    for (RowId row = 0; row < rows; ++row) {
-      if (protocol_.copy(node, row).deleted) return true;
-    }
-  }
-  return false;
-}
-
 bool ReplicaRepair::is_in_sync() const {
   return replicas_up() == replica_count && protocol_.differing() == 0;
 }

@@ -47,7 +47,6 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   std::uint32_t revived() const;
   /// A copy that should have been deleted, if there is one.
   std::optional<Slot> missed_delete() const;
-  bool has_tombstones() const;
   /// Whether all replicas are up and identical.
   bool is_in_sync() const;
   std::size_t hints_of(NodeId stand_in) const;

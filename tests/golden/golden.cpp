@@ -34,4 +34,5 @@ int main() {
   golden::gossip();
   golden::failure();
   golden::workload();
+  golden::judge();
 }

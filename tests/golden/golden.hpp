@@ -54,5 +54,6 @@ void queueing();
 void gossip();
 void failure();
 void workload();
+void judge();
 
 }  // namespace golden

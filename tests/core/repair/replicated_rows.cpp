@@ -155,6 +155,22 @@ TEST_CASE("A deleted row comes back exactly if repair is later than the tombston
   }
 }
 
+TEST_CASE("A deleted row is back once the one replica that missed the delete is, whichever it is",
+          "[repair]") {
+  for (std::uint32_t absent = 0; absent < 3; ++absent) {
+    ReplicatedRows rows = rows_of({.hints = false});
+    rows.write(0);
+    settle(rows);
+    rows.crash(absent);
+    rows.erase(0);
+    settle(rows);
+    rows.skip(11 * day);
+    CHECK_FALSE(rows.is_back(0));
+    rows.restart(absent);
+    CHECK(rows.is_back(0));
+  }
+}
+
 TEST_CASE("All copies agree once every pair has compared, and no write that a node has is lost",
           "[repair]") {
   Generator rng{31};

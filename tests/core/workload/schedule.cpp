@@ -28,6 +28,12 @@ TEST_CASE("A schedule's text keeps its meaning", "[workload]") {
   CHECK(schedule_text(expected) == text);
 }
 
+TEST_CASE("A schedule's text has no trailing zeros, but keeps an item's first number",
+          "[workload]") {
+  CHECK(schedule_text({.duration = milliseconds(5), .delay = 0}) == "t5");
+  CHECK(schedule_text({.duration = 0, .delay = 0}) == "t0");
+}
+
 TEST_CASE("A malformed schedule is rejected", "[workload]") {
   for (const char* text : {"",
                            "none",

@@ -36,6 +36,10 @@ TEST_CASE("Of terms that begin alike the longest is found", "[glossary]") {
   CHECK(glossary_terms_in("semi-synchronous") == Terms{"semi-synchronous", "semi-synchronous"});
   CHECK(glossary_terms_in("by Zipf's law") == Terms{"Zipf's law", "Zipf"});
   CHECK(glossary_terms_in("Monotonic writes") == Terms{"Monotonic writes", "monotonic writes"});
+  const play::Translation both{{"term.cache", "Speicher, Speicher voll"},
+                               {"term.hash", "Wert voll, Wert"}};
+  CHECK(glossary_terms_in("Speicher voll, Wert voll") ==
+        Terms{"Speicher voll", "cache", "Wert voll", "hash"});
 }
 
 TEST_CASE("A level's name is a term, the same word in small letters is not", "[glossary]") {
