@@ -126,7 +126,8 @@ TEST_CASE("An object that is dropped or tapped beside its spots stays where it w
   CHECK(hands.commands == Commands{{"place", 330.0}});
 }
 
-TEST_CASE("A stroke leaves a short trail until it ends, and a dragged object leaves none", "[touch]") {
+TEST_CASE("A stroke leaves a short trail until it ends, and a dragged object leaves none",
+          "[touch]") {
   Hands hands;
   Pointer& pointer = hands.paper.pointer;
   const bool is_on_piece = GENERATE(false, true);
