@@ -52,8 +52,7 @@ class Witness : public Program {
     const bool is_first = call.now % seconds(3) < milliseconds(150);
     for (std::uint32_t node = 0; node < call.nodes; ++node) {
       if (node == call.node) continue;
-      effects.sent.push_back(
-          {"n" + std::to_string(node + 1), Body::of(is_first ? "beat_first" : "beat")});
+      effects.sent.push_back({node_name(node), Body::of(is_first ? "beat_first" : "beat")});
     }
     return effects;
   }

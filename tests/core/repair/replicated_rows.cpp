@@ -155,7 +155,7 @@ TEST_CASE("A deleted row comes back exactly if repair is later than the tombston
   }
 }
 
-TEST_CASE("A deleted row is back once the one replica that missed the delete is, whichever it is",
+TEST_CASE("After the grace period, any replica that missed a delete brings the row back",
           "[repair]") {
   for (std::uint32_t absent = 0; absent < 3; ++absent) {
     ReplicatedRows rows = rows_of({.hints = false});

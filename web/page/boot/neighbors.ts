@@ -17,8 +17,8 @@ async function untilReady(frame: HTMLIFrameElement): Promise<void> {
 }
 
 /**
- * Resolves once the sims in the host's viewport are ready, or this one is in view. An iframe of another origin than its
- * host can't tell, and never waits.
+ * Resolves once the sims in the host's viewport are ready, this one is in view, or MAX_WAIT_MS has passed. A cross-origin
+ * iframe can't see its neighbors, so it never waits.
  */
 export async function yieldToVisibleSims(): Promise<void> {
   if (!frameElement || isInView(frameElement)) return;

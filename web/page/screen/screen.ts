@@ -76,10 +76,11 @@ export class Screen implements Surface {
       // Older browsers don't report the zoom.
       const zoom = (canvas as { currentCSSZoom?: number }).currentCSSZoom ?? 1;
       Object.assign(target, { width: canvas.clientWidth, height: canvas.clientHeight, zoom });
-      // If no page can scroll, a vertical swipe is free to slice a link.
-      const { scrollHeight, clientHeight } = requireElement('.page');
-      if (pane === Pane.scene)
-        canvas.parentElement!.classList.toggle('unscrolled', !embedded && scrollHeight <= clientHeight);
+      // A vertical swipe can slice a link only if there is nothing for it to scroll.
+      if (pane === Pane.scene && !embedded) {
+        const { scrollHeight, clientHeight } = requireElement('.page');
+        canvas.parentElement!.classList.toggle('unscrolled', scrollHeight <= clientHeight);
+      }
       this.engine.resized();
     };
     measure();
