@@ -170,6 +170,12 @@ test('a term shows its definition by mouse and by keyboard, and the pointer can 
   await expect(page.getByRole('tooltip')).toBeVisible();
   await page.mouse.move(0, 0);
   await expect(page.getByRole('tooltip')).toBeHidden();
+  await term.hover();
+  await expect(page.getByRole('tooltip')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await term.hover({ position: { x: 3, y: 8 } });
+  await expect(page.getByRole('tooltip')).toBeHidden();
+  await page.mouse.move(0, 0);
   await tabTo(page, term);
   await expect(term).toHaveAccessibleDescription(means);
   await page.keyboard.press('Escape');

@@ -89,7 +89,13 @@ export class Popups {
     const hide = (event: Event) => termOf(event) && this.showTooltip('');
     for (const type of ['focusin', 'click']) container.addEventListener(type, show);
     // Not mouseover, which also fires when a new term appears where the user last clicked or tapped.
-    container.addEventListener('pointermove', (event) => event.pointerType !== 'touch' && show(event));
+    let hovered: Element | null = null;
+    container.addEventListener('pointermove', (event) => {
+      // Only on entering a term, so that a definition dismissed with Escape stays closed.
+      if (event.pointerType !== 'touch' && termOf(event) !== hovered) show(event);
+      hovered = termOf(event);
+    });
+    container.addEventListener('pointerleave', () => (hovered = null));
     container.addEventListener('focusout', hide);
     // A term that was tapped or clicked keeps its definition for as long as it has focus.
     // The pointer can also move onto the definition, which takes a moment.

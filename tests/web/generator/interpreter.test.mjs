@@ -1,6 +1,7 @@
 // Tests Write a Node's interpreter without the sim: calls go in as text, and effects come out (core/workload/program.hpp).
 
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import { json } from '../../../web/generator/common/files.mjs';
 import { constants, importEditorModule, installInterpreter, interpreterFiles } from '../../../web/generator/engine/interpreter.mjs';
@@ -330,6 +331,15 @@ test('under rules 2, a message takes exactly as many steps as in release 0.5.1',
   const handler = "for (let i = 0; i < 1e3; i++) await crypto.randomUUID(); node.rpc('n2', { type: 'get' }); node.reply(request, { type: 'ok' });";
   begin(`node.on('ask', async (request) => { ${handler} });`, ['rules=2', 'meter']);
   assert.deepEqual([ask()[0], ask()[0]], [['steps', '3937277'], ['steps', '3943625']]);
+});
+
+test('rules 3 load the same scripts into a node as in release 0.6.0', async () => {
+  const { inside, nodeJs } = (await constants()).SCRIPTS[3];
+  assert.equal(
+    createHash('sha256').update(inside + nodeJs).digest('hex').slice(0, 16),
+    '800300c55d4eae0d',
+    'Stored links depend on these scripts. To change them, see "For contributors" in docs/write-a-node.md.',
+  );
 });
 
 test('a reply that no RPC awaits goes to its handler, except under rules 1', () => {
