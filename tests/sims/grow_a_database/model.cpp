@@ -3,7 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../keys.hpp"
-#include "grow_a_database/texts.hpp"
+#include "grow_a_database/text_lists.hpp"
 
 using namespace microsims;
 namespace texts = grow_a_database_texts;
@@ -203,6 +203,37 @@ TEST_CASE("Grow a Database: a replica takes over after a crash", "[grow-a-databa
     press(sim, "repair");
     CHECK(sim.present().gauges.answered_share == 1);
   }
+}
+
+TEST_CASE("Grow a Database: the hints lead out of every incident", "[grow-a-database]") {
+  for (const Named& event : texts::events) {
+    for (const int replicas : {0, 1}) {
+      CAPTURE(event.id, replicas);
+      GrowADatabase sim{1};
+      apply(sim, "index");
+      if (replicas > 0) apply(sim, "replica");
+      press(sim, "grow");
+      press(sim, "grow");
+      REQUIRE_FALSE(sim.controls().set("event", std::string{event.id}));
+      press(sim, "happen");
+      for (int step = 0; !kept(sim) && step < 20; ++step) press(sim, sim.hint().control.c_str());
+      CHECK(kept(sim));
+      CHECK(sim.load().busy() <= 1);
+    }
+  }
+}
+
+TEST_CASE("Grow a Database: the hint moves a report off a busy server, to a replica",
+          "[grow-a-database]") {
+  GrowADatabase sim{1};
+  apply(sim, "index");
+  for (int doubling = 0; doubling < 3; ++doubling) press(sim, "grow");
+  REQUIRE(kept(sim));
+  REQUIRE_FALSE(sim.controls().set("event", std::string{"report"}));
+  press(sim, "happen");
+  REQUIRE_FALSE(kept(sim));
+  press(sim, "show-hint");
+  CHECK(sim.hint().control == "add-replica");
 }
 
 TEST_CASE("Grow a Database: the hints lead out of a random incident", "[grow-a-database]") {
