@@ -75,12 +75,14 @@ Status fewest_goal(const Attempt&, Cluster cluster) {
 Status calm_goal(const Attempt& attempt, Cluster cluster) {
   const int changes = attempt.count("admit-*,add-replica");
   if (changes == 0) return {};
-  if (keeps_up(cluster)) {
-    if (cluster.options().traffic.mean_rate >= 8000) return won(texts::calm_result);
-    return changes < 2 ? note(texts::calm_over) : lost(texts::calm_limited);
-  }
-  if (cluster.test().elapsed() < seconds(5)) return {};
-  return changes < 2 ? miss(texts::calm_goes_on) : lost(texts::calm_goes_on);
+  const bool is_calm = keeps_up(cluster), admits_all = cluster.options().traffic.mean_rate >= 8000;
+  const bool has_shed = attempt.count("admit-*") > 0;
+  if (is_calm && admits_all) return won(has_shed ? texts::calm_result : texts::calm_result_scaled);
+  if (!is_calm && cluster.test().elapsed() < seconds(5)) return {};
+  if (changes < 2) return is_calm ? note(texts::calm_over) : miss(texts::calm_goes_on);
+  // A verdict is final, and with less traffic the storm may still end after it.
+  if (!admits_all) return lost(texts::calm_limited);
+  return lost(has_shed ? texts::calm_too_soon : texts::calm_goes_on);
 }
 
 }  // namespace

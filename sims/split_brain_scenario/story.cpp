@@ -42,7 +42,7 @@ Status diverge_goal(const Attempt& attempt, Bank bank) {
   if (bank.cluster().value(0) == balance_a && bank.cluster().value(bank.target_b()) == balance_b &&
       bank.fate_seen_by(0) == Fate::confirmed && bank.fate_seen_by(1) == Fate::confirmed)
     return won(texts::diverge_result);
-  if (bank.cluster().leaders().size() < 2) return miss(texts::diverge_no_rival);
+  if (bank.cluster().leaders().size() < 2) return lost(texts::diverge_no_rival);
   const std::vector<ClientWrite> writes = bank.writes();
   for (const ClientWrite& write : writes) {
     if (write.fate == Fate::refused || write.fate == Fate::unanswered)

@@ -31,7 +31,11 @@ TEST_CASE("Read Replicas: each task describes what the learner did", "[read-repl
             {"calm", "add-replica +6000", texts::calm_goes_on},
             {"calm", "admit-4000 +6000", texts::calm_goes_on},
             {"calm", "admit-2000 +6000", texts::calm_over},
-            {"calm", "admit-2000 +6000 admit-6000 +3000", texts::calm_limited}});
+            {"calm", "admit-2000 +6000 admit-6000 +3000", texts::calm_limited},
+            {"calm", "add-replica +400 admit-4000 +8000", texts::calm_limited},
+            {"calm", "add-replica +500 add-replica +6000", texts::calm_goes_on},
+            {"calm", "add-replica add-replica +9000", texts::calm_result_scaled},
+            {"calm", "admit-2000 +100 admit-8000 +6000", texts::calm_too_soon}});
   CHECK(play::correct_answer(sim, "grow") == texts::grow_answer_2);
   CHECK(play::correct_answer(sim, "bulk").view() == "4000");
   CHECK(play::correct_answer(sim, "spike") == texts::spike_answer_2);
