@@ -88,6 +88,18 @@ test('the page loads untouched, and hides what the first step does not need', as
   expect(await commands(page)).toBe(1);
 });
 
+test('Reset in a puzzle clears the moves and stays in the puzzle', async ({ page }) => {
+  await openStory(page, '', '/sims/split-brain-scenario/main.html');
+  await page.locator('.stops button').last().click();
+  const place = () => page.evaluate(() => microsim.progress());
+  const before = await place();
+  await target(page, 'cut-1-2').click();
+  await expect.poll(() => commands(page)).toBe(1);
+  await widget(page, 'reset').click();
+  expect(await commands(page)).toBe(0);
+  expect(await place()).toBe(before);
+});
+
 test('a wrong move gets a reason, Undo takes it back, and a result is announced', async ({ page }) => {
   await openStory(page, '?task=shrink');
   await page.evaluate(() => (['ask-1', 'ask-3', 'ask-5'].forEach((id) => microsim.press(id)), microsim.advance(9)));

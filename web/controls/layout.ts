@@ -37,7 +37,12 @@ export class ControlLayout {
     popups: Popups,
   ) {
     const scene = requireElement('.scene');
-    this.mainRow = new Row(requireElement('.controls'), actions);
+    // Reset is in the main row only during a task. Going back to the first step would cost the learner their place.
+    const press = (id: string) =>
+      id === 'reset' && JSON.parse(engine.story()).current > 0
+        ? actions.run(() => engine.actInTask('restart'))
+        : actions.press(id);
+    this.mainRow = new Row(requireElement('.controls'), { ...actions, press });
     this.resetRow = new Row(element('div', { className: 'reset' }), actions);
     this.promptRow = new Row(element('div', { className: 'row' }), actions);
     this.hotspots = new Row(
