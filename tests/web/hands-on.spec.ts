@@ -90,7 +90,7 @@ test('the page loads untouched, and hides what the first step does not need', as
 
 test('Reset in a puzzle clears the moves and stays in the puzzle', async ({ page }) => {
   await openStory(page, '', '/sims/split-brain-scenario/main.html');
-  await page.locator('.stops button').last().click();
+  await page.locator('.stops button').nth(5).click();
   const place = () => page.evaluate(() => microsim.progress());
   const before = await place();
   await target(page, 'cut-1-2').click();

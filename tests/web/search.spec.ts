@@ -58,6 +58,7 @@ for (const [tag, queries] of Object.entries(QUERIES)) {
 
 test('sims, incidents and experiments are found too', async ({ page }) => {
   expect((await search(page, 'quorum calculator'))[0]).toBe('sims/quorum-calculator/main.html');
+  expect(await search(page, 'fencing token')).toContain('sims/coordination-service/main.html');
   expect((await search(page, 'github'))[0]).toMatch(/^sims\/replication-lag\/main\.html\?.*play=1$/);
   const experiment = page.locator('#search-index [data-kind=experiment] a').first();
   const [url] = await search(page, (await experiment.locator('b').textContent())!);

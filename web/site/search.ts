@@ -42,6 +42,11 @@ function search(query: string): { message: string; entries: Entry[] } {
   }
   const entries = covered.slice(0, isGuess ? MAX_SUGGESTIONS : MAX_RESULTS).map(({ entry }) => entry);
   if (!entries.length) return { message: say('gallery.script.nothing', { query }), entries };
+  // If the best match is a term, also offer the sim that teaches it.
+  const sim = index.find(
+    ({ item }) => item.dataset.kind === 'sim' && item.dataset.taughtIn === entries[0]!.item.dataset.taughtIn,
+  );
+  if (sim && !isGuess && !entries.includes(sim)) entries.splice(MAX_SUGGESTIONS, 0, sim);
   const message = isGuess
     ? say('gallery.script.nearest', { query })
     : say('gallery.script.results', { count: entries.length });

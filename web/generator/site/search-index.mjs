@@ -3,15 +3,17 @@
 
 import { json } from '../common/files.mjs';
 import { escapeHtml } from '../common/template.mjs';
+import { conceptData } from './concept-data.mjs';
 
 /**
  * @param {{ sims: import('./path.mjs').PathEntry[], concepts: import('./concepts.mjs').Concept[], incidents: import('./incidents.mjs').Incident[] }} content
  * @param {import('../i18n/locale.mjs').Locale} locale
  */
 export function searchIndex({ sims, concepts, incidents }, locale) {
-  const item = (kind, { id = '', title, url, text, aliases = [] }) =>
+  const item = (kind, { id = '', sim = '', title, url, text, aliases = [] }) =>
     locale.fill('search-result.html', {
       id,
+      sim,
       kind,
       label: locale.say(`search.${kind}`),
       title,
@@ -20,10 +22,11 @@ export function searchIndex({ sims, concepts, incidents }, locale) {
       aliases: [...new Set(aliases)].filter((alias) => alias !== title).join('|'),
     });
   const simItem = ({ id, title, question, aliases = [] }) =>
-    item('sim', { title, url: `sims/${id}/main.html`, text: question, aliases: [id, ...aliases] });
+    item('sim', { sim: id, title, url: `sims/${id}/main.html`, text: question, aliases: [id, ...aliases] });
   const termItem = ({ id, heading, means, term, also, spellings, aliases }) =>
     item('term', {
       id,
+      sim: conceptData().find((data) => data.id === id).sim,
       title: heading,
       url: `concepts/${id}.html`,
       text: means,
