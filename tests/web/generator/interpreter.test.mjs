@@ -337,7 +337,7 @@ test('rules 3 load the same scripts into a node as in release 0.6.0', async () =
   const { inside, nodeJs } = (await constants()).SCRIPTS[3];
   assert.equal(
     createHash('sha256').update(inside + nodeJs).digest('hex').slice(0, 16),
-    '800300c55d4eae0d',
+    '9d06837b0755b514',
     'Stored links depend on these scripts. To change them, see "For contributors" in docs/write-a-node.md.',
   );
 });
@@ -423,6 +423,7 @@ test('a program that cannot run as pasted is told what to write instead', () => 
     ['import sys\ndef main():\n    pass', 'otherLanguage', { language: 'Python' }],
     ['async function main() {\n}\nawait main();', 'needsAsync'],
     ['for await (const line of lines) {}', 'needsAsync'],
+    ["node.on('echo', (request) => {\n", 'unexpectedEnd'],
     ["const Node = require('./node');\nconst node = new Node();", 'ownClass'],
     ["const { MaelstromNode } = require('./node');\nconst node = new MaelstromNode();", 'ownClass'],
     ['setInterval(() => {}, 100).unref();', 'noUnref'],

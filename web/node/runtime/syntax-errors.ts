@@ -34,7 +34,8 @@ export const explainSyntaxError = (message: string, program: string, line: numbe
   explainIllegalCharacter(program, line) ??
   explainTypeScript(program) ??
   explainModuleSyntax(program, line) ??
-  explainMisplacedAwait(message, program, line);
+  explainMisplacedAwait(message, program, line) ??
+  (message.endsWith("in expression: ''") ? sayInOneLine('unexpectedEnd') : undefined);
 
 function explainIllegalCharacter(program: string, line: number): string | undefined {
   const tree = javascriptLanguage.parser.parse(program);
