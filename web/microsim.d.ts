@@ -14,6 +14,10 @@
 /** The value of a slider, a toggle or a choice (the id of an option). */
 export type Value = number | boolean | string;
 
+/** A sim's state as plain JSON. Its properties depend on the sim, so they aren't checked. */
+// biome-ignore lint/suspicious/noExplicitAny: with `unknown`, every read would need a cast
+export type State = Record<string, any>;
+
 /** A control and its current state. */
 export interface Control {
   /** Kebab-case; also the name of the URL parameter. */
@@ -124,8 +128,7 @@ export interface MicroSim {
    * `progress` restores it.
    */
   progress(): string;
-  /** The sim's state as plain JSON. Its properties depend on the sim. */
-  state(): object;
+  state(): State;
   /** The state as text, as a screen reader presents it. Includes the metrics under Experiments if that is open. */
   describe(): string;
   /** Advances simulated time instantly. */
@@ -221,7 +224,7 @@ export interface Room {
 
 /** A snapshot of the sim for the host page. `words` is the state as text (see MicroSim.describe()). */
 export interface Situation extends Room {
-  state: object;
+  state: State;
   words: string;
   hint: Hint;
   now: number;
@@ -263,6 +266,15 @@ export type FrameMessage =
       | ({ ok: false; error: string } & Room)
     ));
 
+/** The events of <micro-sim>, by name. */
+export interface MicroSimEvents {
+  ready: CustomEvent<Situation>;
+  change: CustomEvent<Situation>;
+  resize: CustomEvent<Room>;
+  guide: CustomEvent<Extract<FrameMessage, { type: 'microsim-guide' }>>;
+  reply: CustomEvent<Extract<FrameMessage, { type: 'microsim-reply' }>>;
+}
+
 /**
  * The <micro-sim name="quorum-calculator" n="5" w="3"> element, defined by embed.js.
  *
@@ -278,11 +290,22 @@ export type FrameMessage =
  */
 export interface MicroSimElement extends HTMLElement {
   /** The last state that the sim sent, or undefined until it is ready. */
-  readonly state: object | undefined;
+  readonly state: State | undefined;
   /** Sends the sim a message: ask({ op: 'press', control: 'simulate-write' }). */
   ask(message: Omit<HostMessage, 'type' | 'id'> & Record<string, unknown>): void;
   /** Loads the URL of a run, such as one from MicroSim.link(), then fires "ready". */
   play(address: string): void;
+  addEventListener<Name extends keyof MicroSimEvents>(
+    type: Name,
+    listener: (this: MicroSimElement, event: MicroSimEvents[Name]) => void,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  addEventListener<Name extends keyof HTMLElementEventMap>(
+    type: Name,
+    listener: (this: HTMLElement, event: HTMLElementEventMap[Name]) => void,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  addEventListener(...parameters: Parameters<HTMLElement['addEventListener']>): void;
 }
 
 declare global {

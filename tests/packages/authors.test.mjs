@@ -40,6 +40,12 @@ test('it has the tables that sims fetch, and the lessons in other languages', ()
   }
 });
 
+test("its lessons don't link to the gallery, which a book doesn't have", () => {
+  for (const file of ['index.html', 'index.de.html']) {
+    assert.doesNotMatch(readFileSync(join(folder, 'sims/cap-theorem', file), 'utf8'), /href="\.\.\/\.\.\//);
+  }
+});
+
 test('its page for authors opens from the disk, and so does a sim that it links to', async () => {
   const page = await pageOf(folder);
   await page.goto(`file://${folder}/put-it-into-your-book.html`);

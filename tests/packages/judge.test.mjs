@@ -95,7 +95,9 @@ test('a link to a site has the program after #, compressed, and replays the same
 });
 
 test('a folder stands for its programs, and each result records what it depends on', () => {
-  const results = JSON.parse(judge('--json --challenge unique-ids --seed 7 --rules 2 class').stdout);
+  const { stdout, stderr } = judge('--json --challenge unique-ids --seed 7 --rules 2 class');
+  assert.match(stderr, /^Skipped.*\n +class\/notes\.txt\n$/m);
+  const results = JSON.parse(stdout);
   assert.deepEqual(results.map(({ file, status }) => [file, status]), [['class/b/9.js', 'passed'], ['class/b/10.js', 'failed']]);
   for (const result of results) assert.deepEqual([result.challenge, result.rules, result.seed, result.version], ['unique-ids', 2, 7, version]);
   assert.match(results[1].link, /&rules=2&/);

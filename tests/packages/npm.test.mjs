@@ -53,7 +53,17 @@ export const sim = <micro-sim name="quorum-calculator" w={2} className="wide" re
 // @ts-expect-error: it lacks its name
 export const nameless = <micro-sim w={2} />;
 export const props: InstanceType<GlobalComponents['micro-sim']>['$props'] = { name: 'quorum-calculator', w: 2, class: 'wide' };
-export const state = (element: MicroSimElement) => element.state;
+export const state = (element: MicroSimElement) => element.state?.w ?? microsim.state().nodes;
+export function listen(element: MicroSimElement) {
+  element.addEventListener('change', (event) => event.detail.state.w);
+  element.addEventListener('reply', ({ detail }) => detail.ok || detail.error);
+  element.addEventListener('click', (event) => event.clientX);
+  element.addEventListener('resize', (event: UIEvent) => event.type);
+  element.addEventListener('ready', { handleEvent() {} });
+  // @ts-expect-error: a resize has no state
+  element.addEventListener('resize', (event) => event.detail.state);
+}
+export const mock: Pick<typeof microsim, 'state'> = { state: (): object => ({}) };
 `,
   );
   const options = '--noEmit --strict --target es2022 --jsx react-jsx --types react app.tsx';

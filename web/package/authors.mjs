@@ -5,6 +5,7 @@ import { text } from '../generator/common/files.mjs';
 import { html } from '../generator/common/markdown.mjs';
 import { withPolicy } from '../generator/common/policy.mjs';
 import { fill } from '../generator/common/template.mjs';
+import { withoutGalleryLink } from './npm/lessons.mjs';
 
 /**
  * Returns the zip's files as a Map from path to content, all inside a folder called `name`. Each lesson exists as
@@ -14,7 +15,9 @@ import { fill } from '../generator/common/template.mjs';
 export function authorsFiles({ name, version, sims, pages, mkdocs }) {
   const excluded = mkdocs ? /^[^/]+\/index\.html$/ : /^[^/]+\/(index\.md|answers\.html)$/;
   const files = new Map(
-    [...pages].filter(([path]) => !excluded.test(path)).map(([path, content]) => [`sims/${path}`, content]),
+    [...pages]
+      .filter(([path]) => !excluded.test(path))
+      .map(([path, content]) => [`sims/${path}`, withoutGalleryLink(path, content)]),
   );
   files.set('LICENSE', text('LICENSE'));
   const style = [...pages.keys()].find((path) => /^shared\/reading\..*css$/.test(path));

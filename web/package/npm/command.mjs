@@ -5,6 +5,7 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, st
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { HELP as JUDGE_HELP, judge } from './judge/command.mjs';
+import { withoutGalleryLink } from './lessons.mjs';
 
 const HELP = `distributed-data-microsims copy FOLDER
 
@@ -57,7 +58,7 @@ function copy(target) {
 function copyContent(source, target) {
   const old = statSync(target, { throwIfNoEntry: false });
   if (old && !(old.mode & 0o200)) chmodSync(target, old.mode | 0o200); // an older version left a read-only copy
-  if (statSync(source).isFile()) return writeFileSync(target, readFileSync(source));
+  if (statSync(source).isFile()) return writeFileSync(target, withoutGalleryLink(source, readFileSync(source)));
   mkdirSync(target, { recursive: true });
   for (const name of readdirSync(source)) copyContent(join(source, name), join(target, name));
 }

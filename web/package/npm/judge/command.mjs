@@ -5,7 +5,7 @@ import { availableParallelism, constants } from 'node:os';
 import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { findPrograms } from './programs.mjs';
-import { FORMATS, Progress } from './report.mjs';
+import { FORMATS, formatSkipped, Progress } from './report.mjs';
 
 export const HELP = `distributed-data-microsims judge --challenge NAME [OPTIONS] FILE-OR-FOLDER...
 
@@ -87,8 +87,11 @@ async function parse(args) {
   const jobs = values.jobs === undefined ? availableParallelism() : integerOption('jobs', values.jobs, 1, 256);
   const rules = integerOption('rules', values.rules ?? '3', 2, 3);
   const { version } = JSON.parse(readFileSync(PACKAGE, 'utf8'));
+  /** @type {string[]} */
+  const skipped = [];
   return {
-    files: paths.flatMap(findPrograms),
+    files: paths.flatMap((path) => findPrograms(path, (file) => skipped.push(file))),
+    skipped,
     jobs,
     format: FORMATS[json ? 'json' : csv ? 'csv' : 'text'],
     settings: { challenge, rules, seed, version },
@@ -104,9 +107,9 @@ function integerOption(name, text, min, max) {
 
 /**
  * Judges the files in parallel, prints the results in the order of the files, and returns the exit status.
- * @param {{ files: string[], jobs: number, format: import('./report.mjs').Format, settings: Settings, extras: Extras }} request
+ * @param {{ files: string[], skipped: string[], jobs: number, format: import('./report.mjs').Format, settings: Settings, extras: Extras }} request
  */
-async function judgeAll({ files, jobs, format, settings, extras }) {
+async function judgeAll({ files, skipped, jobs, format, settings, extras }) {
   /** @type {Result[]} */
   const results = [];
   const progress = new Progress(files.length);
@@ -126,6 +129,7 @@ async function judgeAll({ files, jobs, format, settings, extras }) {
   if (format.start) console.log(format.start);
   await Promise.all(Array.from({ length: jobs }, work));
   if (format.end) console.log(format.end(results));
+  if (skipped.length) console.error(formatSkipped(skipped));
   return interruption.exitStatus || (results.every(({ status }) => status === 'passed') ? 0 : 1);
 }
 

@@ -9,15 +9,16 @@ const READ_ERRORS = { ENOENT: 'There is no such file.', EACCES: 'Permission to r
  * The JavaScript files in a folder and its subfolders, sorted by name. Any other path is returned as it is, and so is a
  * folder that is empty or can't be read, so that it shows up in the results as an error.
  * @param {string} path
+ * @param {(file: string) => void} onSkipped  called for every other file in the folder, except hidden ones
  * @returns {string[]}
  */
-export function findPrograms(path) {
-  const found = programsIn(path);
+export function findPrograms(path, onSkipped) {
+  const found = programsIn(path, onSkipped);
   return found.length ? found : [path];
 }
 
-/** @type {(folder: string) => string[]} */
-function programsIn(folder) {
+/** @type {typeof findPrograms} */
+function programsIn(folder, onSkipped) {
   let entries;
   try {
     entries = readdirSync(folder, { withFileTypes: true });
@@ -29,7 +30,10 @@ function programsIn(folder) {
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
     .flatMap((entry) => {
       const path = join(folder, entry.name);
-      return entry.isDirectory() ? programsIn(path) : /\.[cm]?js$/i.test(entry.name) ? [path] : [];
+      if (entry.isDirectory()) return programsIn(path, onSkipped);
+      if (/\.[cm]?js$/i.test(entry.name)) return [path];
+      onSkipped(path);
+      return [];
     });
 }
 

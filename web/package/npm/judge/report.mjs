@@ -92,6 +92,13 @@ function formatSummary(results) {
   return `\n${count('passed')} passed, ${count('failed')} failed${errors}.${caveat}\n${settings}`;
 }
 
+/** One of these may be a submission with the wrong extension, such as .js.txt. @param {string[]} files */
+export const formatSkipped = (files) =>
+  [
+    "Skipped, because the name doesn't end in .js, .cjs or .mjs. To judge such a file, name it on the command line.",
+    ...files.map((file) => `      ${printable(file)}`),
+  ].join('\n');
+
 /** In a terminal, this keeps one status line up to date. In a log, it prints a line for each finished file. */
 export class Progress {
   /** The status of each file that is being judged, by its index. @type {Map<number, string>} */
