@@ -99,6 +99,7 @@ TEST_CASE("Simulated elections split as often as the law says, and begin when it
 
 TEST_CASE("Only the longest timeout may be infinite", "[election]") {
   CHECK(expected_first_timeout(3, 1, INFINITY) == INFINITY);
+  CHECK_THAT(expected_first_timeout(3, -1e308, 1e308), WithinRel(-0.5e308));  // the range overflows
   CHECK_THROWS_AS(expected_first_timeout(3, INFINITY, INFINITY), std::invalid_argument);
   // C(4, 2) p^2 to the first order.
   CHECK(std::abs(split_vote_probability(5, 4, 1e-100) / 6e-200 - 1) < 1e-12);

@@ -355,6 +355,7 @@ TEST_CASE("A shop refuses figures that make no sense", "[growth]") {
   CHECK_THROWS_AS(gauges({.cores = 0}, demand), std::out_of_range);
   CHECK_THROWS_AS(gauges({.replicas = 4'000'000'000}, demand), std::out_of_range);
   CHECK_THROWS_AS(load_of({.shards = 0}, demand), std::out_of_range);
+  CHECK_THROWS_AS(load_of({.shards = 1001}, demand), std::out_of_range);
   CHECK_THROWS_AS(gauges({}, {-1}), std::out_of_range);
   CHECK_THROWS_AS(gauges({}, {.write_share = 1.1}), std::out_of_range);
   CHECK_THROWS_AS(gauges({}, {.hot_share = std::nan("")}), std::out_of_range);

@@ -186,3 +186,15 @@ TEST_CASE("A placement has a shard, and keeps it", "[sharding]") {
     CHECK(later.owners_of_rows(nobody).size() == 30);
   }
 }
+
+TEST_CASE("Two schemes share a method if they differ only in the key or in unused options",
+          "[sharding]") {
+  for (const Scheme& scheme : all_schemes) {
+    for (const Scheme& other : all_schemes) CHECK(scheme.same_method(other) == (&scheme == &other));
+    Scheme variant = scheme;
+    variant.key = Column::country;
+    if (scheme.strategy != Strategy::hash) variant.hash_by = HashBy::ring;
+    if (scheme.strategy != Strategy::range) variant.growth = RangeGrowth::recut;
+    CHECK(scheme.same_method(variant));
+  }
+}

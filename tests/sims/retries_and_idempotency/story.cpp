@@ -39,6 +39,19 @@ TEST_CASE("Retries: only a unique key stops a retry that overlaps its original",
   }
 }
 
+TEST_CASE("Retries: a double charge despite a key is blamed on the right cause",
+          "[retries-and-idempotency]") {
+  const auto outcome_of = [](std::string_view script) {
+    Session session{*find_sim("retries-and-idempotency"), 1};
+    play::moves(session, script);
+    return play::model_of<Retries>(session).outcome();
+  };
+  CHECK(outcome_of("dedupe=key pause-write=true deliver ... server=false ... deliver ... "
+                   "deliver ...") == Outcome::key_lost);
+  CHECK(outcome_of("dedupe=key-in-transaction unique-key=false hold ... deliver ... deliver ... "
+                   "deliver ...") == Outcome::overlapped);
+}
+
 TEST_CASE("Retries: no timeout expires while the learner thinks", "[retries-and-idempotency]") {
   Session session{*find_sim("retries-and-idempotency"), 1};
   play::moves(session, "deliver +600000 deliver ...");

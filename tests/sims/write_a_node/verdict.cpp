@@ -54,6 +54,10 @@ TEST_CASE("A verdict names the answers that contradict each other", "[write-a-no
   run.verdict = {.kind = Verdict::program_error, .value = "ReferenceError: x", .line = 7};
   CHECK(judgment_of(run).words ==
         fill(texts::error_in_line, {{"node", 1}, {"line", 7}, {"error", "ReferenceError: x"}}));
+
+  run.settings.recovery = distributed::simulation::seconds(10);
+  run.verdict = {.kind = Verdict::no_recovery, .operations = {1}};
+  CHECK(judgment_of(run).words == fill(texts::no_recovery, {{"seconds", 10}}));
 }
 
 TEST_CASE("Each kind of verdict has its own words and advice, short enough to be said",
