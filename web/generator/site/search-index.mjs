@@ -3,7 +3,6 @@
 
 import { json } from '../common/files.mjs';
 import { escapeHtml } from '../common/template.mjs';
-import { conceptData } from './concept-data.mjs';
 
 /**
  * @param {{ sims: import('./path.mjs').PathEntry[], concepts: import('./concepts.mjs').Concept[], incidents: import('./incidents.mjs').Incident[] }} content
@@ -23,10 +22,10 @@ export function searchIndex({ sims, concepts, incidents }, locale) {
     });
   const simItem = ({ id, title, question, aliases = [] }) =>
     item('sim', { sim: id, title, url: `sims/${id}/main.html`, text: question, aliases: [id, ...aliases] });
-  const termItem = ({ id, heading, means, term, also, spellings, aliases }) =>
+  const termItem = ({ id, sim, heading, means, term, also, spellings, aliases }) =>
     item('term', {
       id,
-      sim: conceptData().find((data) => data.id === id).sim,
+      sim,
       title: heading,
       url: `concepts/${id}.html`,
       text: means,
