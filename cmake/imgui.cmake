@@ -16,6 +16,10 @@ target_compile_definitions(imgui PUBLIC
   # 16-bit indices end at 65,535 vertices, and ten thousand keys need more.
   ImDrawIdx=unsigned)
 target_compile_options(imgui PRIVATE -ffp-contract=off)  # as our own code: see own-code.cmake
+# Recent Clang warns about each constructor in which ImGui clears its own object with memset.
+if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 20)
+  target_compile_options(imgui PRIVATE $<$<COMPILE_LANGUAGE:CXX>:-Wno-nontrivial-memcall>)
+endif()
 if(EMSCRIPTEN)
   target_compile_options(imgui PRIVATE -finline-functions)
 elseif(BUILD_TESTING)

@@ -120,7 +120,8 @@ void draw_acceptor(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
   const Theme& theme = canvas.theme();
   const kit::Sizes& sizes = layout.sizes;
   const Box& box = layout.nodes[node];
-  const auto& [promised, accepted] = model.cluster().acceptor(node);
+  const auto promised = model.cluster().acceptor(node).promised;
+  const auto accepted = model.cluster().acceptor(node).accepted;
   const bool is_up = model.cluster().up(node);
   const Hue hue = accepted.exists() ? value_hue(theme, accepted.value)
                   : promised != 0   ? theme.blue
@@ -138,7 +139,7 @@ void draw_acceptor(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
   draw_node_card(canvas, model, box, sizes.is_phone() ? Hue{} : hue,
                  crash_or_restart(canvas, model, node), is_up);
 
-  const auto filled = [&, accepted = accepted, promised = promised](Text words) {
+  const auto filled = [&](Text words) {
     return fill(words, {{"name", Paxos::short_name(node)},
                         {"promised", promised},
                         {"ballot", accepted.ballot},

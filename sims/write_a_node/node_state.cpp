@@ -55,11 +55,12 @@ std::vector<StateField> fields_of(std::string_view state) {
   const std::string_view shown = json_member(state, "shown");
   std::vector<StateField> fields;
   for (const auto& [name, value] : members_of(shown)) fields.push_back({std::string{name}, value});
-  for (const auto& [name, value] : members_of(json_member(state, "disk"))) {
-    const auto same = std::find_if(fields.begin(), fields.end(),
-                                   [&, name = name, value = value](const StateField& field) {
-                                     return field.name == name && field.json == value;
-                                   });
+  for (const auto& member : members_of(json_member(state, "disk"))) {
+    // Not a structured binding, which Clang 14 can't capture.
+    const std::string_view name = member.first, value = member.second;
+    const auto same = std::find_if(fields.begin(), fields.end(), [&](const StateField& field) {
+      return field.name == name && field.json == value;
+    });
     if (same == fields.end()) {
       fields.push_back({phrase({"disk.", name}), value, true});
     } else {

@@ -4,7 +4,7 @@ namespace microsims {
 namespace {
 
 bool is_one_of(char32_t character, std::u16string_view candidates) {
-  for (const char16_t code_point : candidates) {
+  for (const char32_t code_point : candidates) {
     if (code_point == character) return true;
   }
   return false;
