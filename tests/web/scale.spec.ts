@@ -55,6 +55,17 @@ test('a larger text size in the browser also applies to the picture', async ({ p
   expect((await heightOf(page, '[data-target]')) / node).toBeCloseTo(2, 1);
 });
 
+test('if the scene grows without changing its layout, the buttons over it follow', async ({ page }) => {
+  await page.setViewportSize({ width: 1000, height: 1200 });
+  await openSim(page);
+  // A canvas this short shows the scene scaled down, so doubling it changes only the scale.
+  for (const size of [{ width: '300px', height: '100px' }, { width: '600px', height: '200px' }]) {
+    await page.locator('#canvas').evaluate(({ style }, size) => void Object.assign(style, size), size);
+    await settle(page);
+  }
+  await expectAligned(page);
+});
+
 test('an invalid scale is ignored, with one line of explanation', async ({ page }) => {
   for (const scale of ['7', '0.5', '1e0']) {
     await openSim(page, `?scale=${scale}`);

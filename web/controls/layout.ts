@@ -28,6 +28,7 @@ export class ControlLayout {
   private readonly prompt = element('div', { className: 'prompt', role: 'group', hidden: true }, this.promptText);
   /** Invisible widgets over the parts of the scene, for the keyboard and screen readers. */
   private readonly hotspots: Row;
+  private hotspotControls: Control[] = [];
   private readonly targets: Targets;
 
   constructor(
@@ -61,6 +62,11 @@ export class ControlLayout {
     if (!screen.unavailable) {
       scene.append(createTooltipNavigator(Pane.scene, say('picture_details'), engine, screen));
       showTooltipOnFocus(this.hotspots.element, engine);
+      // If a resize changes only the scene's scale, its layout stays the same and the engine reports no change.
+      new ResizeObserver(() => {
+        this.targets.position();
+        this.positionHotspots();
+      }).observe(requireElement('#canvas'));
     }
     // A checkbox in the scene stands for a clickable object, so users expect Enter to work as it does on a button.
     this.hotspots.element.addEventListener('keydown', ({ key, target }) => {
@@ -141,8 +147,12 @@ export class ControlLayout {
 
   private showHotspots(controls: Control[]): void {
     this.hotspots.show(controls);
-    if (this.screen.unavailable) return;
-    for (const { id, rect } of controls)
+    this.hotspotControls = controls;
+    if (!this.screen.unavailable) this.positionHotspots();
+  }
+
+  private positionHotspots(): void {
+    for (const { id, rect } of this.hotspotControls)
       this.screen.positionOver(this.hotspots.widgets.get(id)!.element, Pane.scene, rect!);
   }
 }

@@ -56,11 +56,15 @@ export class Targets {
       // Where targets overlap, the sim gives the pointer to the first.
       button.style.zIndex = `${targets.length - i}`;
       button.style.setProperty('--grown', `${1 + PULSE_GROWTH / width} ${1 + PULSE_GROWTH / height}`);
-      this.screen.positionOver(button, Pane.scene, target.rect);
       if (!button.parentNode) this.element.insertBefore(button, this.element.children[i] ?? null);
     });
+    this.position();
     if (!this.element.querySelector('[tabindex="0"]')) this.makeTabStop(this.buttonAt(0));
     if (focused) this.keepFocus(focused, focusedIndex);
+  }
+
+  position(): void {
+    for (const { id, rect } of this.targets) this.screen.positionOver(this.buttons.get(id)!, Pane.scene, rect);
   }
 
   private keepFocus(focused: Target, index: number): void {
