@@ -78,6 +78,13 @@ test('objects side by side are one segment, without the zeros around them', () =
   assert.deepEqual(text([COUNTER, ONE]), [[1024, 'one'], [1060, '\b\x04']]);
 });
 
+test('either half of a 64-bit constant can be a pointer', () => {
+  const neededByPair = (low, high) => [...data.neededBy([`(i64.const ${(high << 32n) + low})`])];
+  assert.deepEqual(neededByPair(1024n, 3n), [ONE]);
+  assert.deepEqual(neededByPair(3n, 1028n), [TWO]);
+  assert.deepEqual(neededByPair(1024n, -1n), [ONE]);
+});
+
 test('a number that happens to fall inside the glossary, or inside a font, brings nothing', () => {
   const map = `     400       41       54 .rodata
      400       42        4         lto.tmp:(.rodata..L.str)

@@ -98,6 +98,10 @@ export class Data {
     };
     for (const text of functions) {
       for (const [, number] of text.matchAll(/(?:i32\.const |offset=)(\d+)/g)) find(Number(number));
+      // An optimizer can pack a pointer and its neighbor, such as a string_view's length, into one 64-bit constant.
+      for (const [, number] of text.matchAll(/i64\.const (-?\d+)/g)) {
+        for (const shift of [0n, 32n]) find(Number(BigInt.asUintN(32, BigInt(number) >> shift)));
+      }
     }
     return found;
   }
