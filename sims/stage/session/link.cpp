@@ -1,5 +1,6 @@
 #include "stage/session/link.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <utility>
 
@@ -82,7 +83,17 @@ void play_entries(Session& session, const std::vector<LinkEntry>& entries,
 
 std::string settings_query(const Session& session) {
   // Apply each setting to a fresh model, as opening the link would, and omit any that it rejects.
-  const auto trial_model = session.sim().make_model(session.initial().seed);
+  auto trial_model = session.sim().make_model(session.initial().seed);
+  std::vector<const Control*> applied;
+  const auto apply = [&](const Control& control) {
+    return !trial_model->controls().set(control.id, control.value());
+  };
+  const auto count_kept = [&] {
+    return std::count_if(applied.begin(), applied.end(), [&](const Control* each) {
+      return each->kind == ControlKind::slider &&
+             trial_model->controls().find(each->id)->number() == each->number();
+    });
+  };
   std::string query;
   for (const Control* control : session.controls()) {
     const bool builtin = is_builtin(session, control);
@@ -90,8 +101,18 @@ std::string settings_query(const Session& session) {
                             control->place != ControlPlace::timeline &&
                             !(builtin && control->place == ControlPlace::parameter);
     if (!is_setting || (control->id == "question" && session.page().question() == "all")) continue;
-    const bool accepted = builtin || !trial_model->controls().set(control->id, control->value());
-    if (accepted) query += query_parameter(*control, control->value());
+    if (!builtin) {
+      const auto kept = count_kept();
+      if (!apply(*control)) continue;
+      // Also omit one that moves an earlier slider: placing node 5 on a ring of four adds a node.
+      if (count_kept() < kept) {
+        trial_model = session.sim().make_model(session.initial().seed);
+        for (const Control* each : applied) apply(*each);
+        continue;
+      }
+      applied.push_back(control);
+    }
+    query += query_parameter(*control, control->value());
   }
   append(query, {task_parameter(session), "link-version=", link_version,
                  "&seed=", session.initial().seed});

@@ -9,6 +9,7 @@
 #include "../story_walk.hpp"
 #include "consistent_hash_ring/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
+#include "stage/session/link.hpp"
 
 using namespace microsims;
 
@@ -84,4 +85,18 @@ TEST_CASE("Tapping a node leaves no tooltip over the migration", "[consistent-ha
   play::press(session, watched.click(node).at(0).id);
   REQUIRE_FALSE(session.advance(0.5));
   CHECK(watched.point(node).words.empty());
+}
+
+TEST_CASE("A link to the ring's settings keeps the number of nodes", "[consistent-hash-ring]") {
+  const Sim& sim = *find_sim("consistent-hash-ring");
+  Session session{sim, 1};
+  REQUIRE_FALSE(session.set("nodes", 5.0));
+  REQUIRE_FALSE(session.set("place-1", 40.0));
+  REQUIRE_FALSE(session.set("place-5", 200.0));
+  play::press(session, "remove-node-2");
+  std::vector<std::string> warnings;
+  const auto opened = open_link(sim, settings_query(session), warnings);
+  CHECK(warnings.empty());
+  CHECK(opened->find("nodes")->number() == 4);
+  CHECK(opened->find("place-1")->number() == 40);
 }
