@@ -50,6 +50,18 @@ foreach(file IN LISTS recorded)
   endif()
 endforeach()
 
+# The links that the next release would record must open whole. Any warning is printed on an indented line.
+if(NOT EMSCRIPTEN AND NOT MICROSIMS_SANITIZE)
+  file(GLOB folders RELATIVE "${PROJECT_SOURCE_DIR}/sims" "${PROJECT_SOURCE_DIR}/sims/*/about.json")
+  list(TRANSFORM folders REPLACE "/about.json" "")
+  list(TRANSFORM folders REPLACE "_" "-" OUTPUT_VARIABLE ids)
+  list(FILTER ids INCLUDE REGEX "^(${built_sims})$")
+  foreach(id IN LISTS ids)
+    add_test(NAME links-next-${id} COMMAND ${links} record ${id})
+    set_tests_properties(links-next-${id} PROPERTIES LABELS "sims;second-tier" FAIL_REGULAR_EXPRESSION "\n  ")
+  endforeach()
+endif()
+
 if(MICROSIMS_ONLY_SIMS)
   return()
 endif()
