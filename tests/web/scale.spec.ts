@@ -2,6 +2,7 @@
 
 import { expect, test, type Frame, type Page } from '@playwright/test';
 import { FRAME, openHost, openSim, settle, state, target } from './sim';
+import controlTexts from '../../web/controls/texts.json';
 
 const heightOf = async (page: Page | Frame, selector: string) => (await page.locator(selector).first().boundingBox())!.height;
 const buttonHeight = (page: Page | Frame) => heightOf(page, '.card .actions button');
@@ -65,6 +66,28 @@ test('if the scene grows without changing its layout, the buttons over it follow
   }
   await expectAligned(page);
 });
+
+for (const [change, width, height] of [['scale', 600, 200], ['layout', 640, 360]] as const) {
+  test(`if a resize changes the scene's ${change}, the focus ring of its details follows`, async ({ page }) => {
+    await page.setViewportSize({ width: 1000, height: 1200 });
+    await openSim(page);
+    const resize = async (width: number, height: number) => {
+      await page.locator('#canvas').evaluate(({ style }, size) => void Object.assign(style, size), { width: `${width}px`, height: `${height}px` });
+      await settle(page);
+    };
+    const details = page.getByRole('slider', { name: controlTexts.picture_details });
+    await resize(300, 100);
+    await details.focus();
+    const before = await details.boundingBox();
+    await resize(width, height);
+    const followed = await details.boundingBox();
+    // Focusing it again looks up the hotspot's position.
+    await details.blur();
+    await details.focus();
+    expect(followed).toEqual(await details.boundingBox());
+    expect(followed!.width).toBeGreaterThan(before!.width);
+  });
+}
 
 test('an invalid scale is ignored, with one line of explanation', async ({ page }) => {
   for (const scale of ['7', '0.5', '1e0']) {

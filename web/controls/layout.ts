@@ -60,13 +60,14 @@ export class ControlLayout {
     this.targets = new Targets(engine, screen);
     scene.append(this.prompt, this.targets.element, this.hotspots.element);
     if (!screen.unavailable) {
-      scene.append(createTooltipNavigator(Pane.scene, say('picture_details'), engine, screen));
+      const canvas = requireElement('#canvas');
+      scene.append(createTooltipNavigator(Pane.scene, canvas, say('picture_details'), engine, screen));
       showTooltipOnFocus(this.hotspots.element, engine);
       // If a resize changes only the scene's scale, its layout stays the same and the engine reports no change.
       new ResizeObserver(() => {
         this.targets.position();
         this.positionHotspots();
-      }).observe(requireElement('#canvas'));
+      }).observe(canvas);
     }
     // A checkbox in the scene stands for a clickable object, so users expect Enter to work as it does on a button.
     this.hotspots.element.addEventListener('keydown', ({ key, target }) => {

@@ -18,7 +18,13 @@ const showTooltip = (engine: Engine, pane: number, control = '', index = -1) =>
   JSON.parse(engine.look(pane, control, index)) as TooltipResult;
 
 /** Creates the range input that steps through a pane's hotspots. */
-export function createTooltipNavigator(pane: number, ariaLabel: string, engine: Engine, screen: Screen): HTMLElement {
+export function createTooltipNavigator(
+  pane: number,
+  canvas: Element,
+  ariaLabel: string,
+  engine: Engine,
+  screen: Screen,
+): HTMLElement {
   const input = element('input', { type: 'range', min: '0', value: '0', ariaLabel });
   const hotspot = element('div', { className: 'control details' }, input);
   let index = 0;
@@ -39,6 +45,9 @@ export function createTooltipNavigator(pane: number, ariaLabel: string, engine: 
   input.addEventListener('input', () => moveTo(input.valueAsNumber));
   input.addEventListener('focus', () => moveTo(index));
   input.addEventListener('blur', () => showTooltip(engine, pane));
+  // A resize moves the hotspots, but the engine has their new positions only after its next frame.
+  const follow = () => document.activeElement === input && moveTo(index);
+  new ResizeObserver(() => requestAnimationFrame(() => requestAnimationFrame(follow))).observe(canvas);
   return element('div', { className: 'spots' }, hotspot);
 }
 
