@@ -43,6 +43,12 @@ if(NOT built_sims)
   set(built_sims "[a-z0-9-]+")
 endif()
 
+# The ids of those sims, as a list.
+file(GLOB built_ids CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}/sims" "${PROJECT_SOURCE_DIR}/sims/*/about.json")
+list(TRANSFORM built_ids REPLACE "/about\\.json$" "")
+list(TRANSFORM built_ids REPLACE "_" "-")
+list(FILTER built_ids INCLUDE REGEX "^(${built_sims})$")
+
 # lines_of_built_sims(FILE RESULT) sets RESULT to FILE, or to a copy that has only the lines of the sims in this build.
 function(lines_of_built_sims file result)
   set(${result} "${CMAKE_CURRENT_SOURCE_DIR}/${file}" PARENT_SCOPE)

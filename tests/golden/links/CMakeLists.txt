@@ -1,26 +1,22 @@
-# Links that people may have stored, as the help of each release handed them out, and the state that each
-# led to then: RELEASE/SIM.txt. Every later build must open them whole, without a warning, and come to the
-# same state; a state may have gained members, and its sentences may be reworded. Native code and WebAssembly
-# play them alike. defaults.txt has each sim's first defaults, from which every stored link starts.
+# Stored links: RELEASE/SIM.txt lists links that a release handed out, each with the state that it led to. Every later
+# build, native or WebAssembly, must open them without warnings and reach the same state. A state may gain members, and
+# its sentences may be reworded. defaults.txt has each sim's original defaults, which every stored link starts from.
 #
-# Such a file is never written anew. Where a change is meant to lead elsewhere, RELEASE/SIM.corrections.txt
-# says so, with the reason once for all that it explains:
+# These files are never regenerated. If a change is meant to alter a result, RELEASE/SIM.corrections.txt records it:
 #
 #   A write now goes to all nodes, and waits for W of them.
 #     simulate-write  nodes.*.version    *
 #     *               lastRead.stale     false
 #
-# The reason stands at the beginning of a line. An indented line is a correction: which links (those that have
-# this text in them, or * for all), which member of the state (* stands for any item or name), and its value
-# now, as JSON. There * is any value, and all below it; `absent` is a member that is gone; `.length` is the
-# number of an array's items. The path `warning` allows a warning: only for a message that is no longer sent
-# when the link drops, delays or duplicates it. A correction that corrects nothing fails the test, and so does
-# one without a reason.
+# An unindented line gives the reason for the corrections below it. Each indented line is a correction with three
+# columns: the links (those that contain this text, or * for all), the member of the state (* matches any item or name),
+# and its new value as JSON. The value * matches anything, including nested members, and `absent` means that the member
+# was removed. `.length` is an array's length. The path `warning` allows a warning, but only for a link that drops,
+# delays or duplicates a message that is no longer sent. The test fails if a correction has no reason or no effect.
 #
-# A release brings its own folder, written once, when its sims are final, with the links that no earlier one has:
+# Each release adds its own folder once its sims are final, with the links that no earlier release has:
 #   build/native/tests/golden/links/links record quorum-calculator > tests/golden/links/0.2.0/quorum-calculator.txt
-# Links that the sim hands out though it does not open them whole are left out and named on stderr: repair
-# those first.
+# If a sim hands out a link that it can't fully restore, the recorder skips it and names it on stderr. Fix those first.
 #
 # Write a Node's links with programs are in RELEASE/programs/; see programs.mjs.
 add_golden_program(links links.cpp record.cpp)
@@ -50,13 +46,9 @@ foreach(file IN LISTS recorded)
   endif()
 endforeach()
 
-# The links that the next release would record must open whole. Any warning is printed on an indented line.
+# The links that the next release would record must open without warnings, which are printed on indented lines.
 if(NOT EMSCRIPTEN AND NOT MICROSIMS_SANITIZE)
-  file(GLOB folders RELATIVE "${PROJECT_SOURCE_DIR}/sims" "${PROJECT_SOURCE_DIR}/sims/*/about.json")
-  list(TRANSFORM folders REPLACE "/about.json" "")
-  list(TRANSFORM folders REPLACE "_" "-" OUTPUT_VARIABLE ids)
-  list(FILTER ids INCLUDE REGEX "^(${built_sims})$")
-  foreach(id IN LISTS ids)
+  foreach(id IN LISTS built_ids)
     add_test(NAME links-next-${id} COMMAND ${links} record ${id})
     set_tests_properties(links-next-${id} PROPERTIES LABELS "sims;second-tier" FAIL_REGULAR_EXPRESSION "\n  ")
   endforeach()
