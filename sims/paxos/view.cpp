@@ -120,6 +120,7 @@ void draw_acceptor(Canvas& canvas, const PaxosLayout& layout, const Paxos& model
   const Theme& theme = canvas.theme();
   const kit::Sizes& sizes = layout.sizes;
   const Box& box = layout.nodes[node];
+  // Not a structured binding, which Clang 14 can't capture.
   const auto promised = model.cluster().acceptor(node).promised;
   const auto accepted = model.cluster().acceptor(node).accepted;
   const bool is_up = model.cluster().up(node);
