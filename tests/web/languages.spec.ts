@@ -193,3 +193,14 @@ for (const id of SIMS) {
     for (const other of seen.slice(1)) expect(other).toEqual(seen[0]);
   });
 }
+
+test('on a phone, sliders in one row line up even if a label wraps', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  for (const tag of TRANSLATED_TAGS) {
+    await openStory(page, `?lang=${tag}`);
+    const tracks = page.locator('.controls > .slider input');
+    await expect(tracks).toHaveCount(3);
+    const tops = await tracks.evaluateAll((inputs) => inputs.map((input) => input.getBoundingClientRect().top));
+    expect(Math.max(...tops) - Math.min(...tops), tag).toBeLessThan(1);
+  }
+});
