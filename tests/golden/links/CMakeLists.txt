@@ -46,7 +46,7 @@ foreach(file IN LISTS recorded)
   endif()
 endforeach()
 
-# The links that the next release would record must open without warnings, which are printed on indented lines.
+# The links that the next release would record must open without warnings. A warning is an indented line.
 if(NOT EMSCRIPTEN AND NOT MICROSIMS_SANITIZE)
   foreach(id IN LISTS built_ids)
     add_test(NAME links-next-${id} COMMAND ${links} record ${id})
