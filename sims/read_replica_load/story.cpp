@@ -82,6 +82,8 @@ Status calm_goal(const Attempt& attempt, Cluster cluster) {
   if (changes < 2) return is_calm ? note(texts::calm_over) : miss(texts::calm_goes_on);
   // A verdict is final, and with less traffic the storm may still end after it.
   if (!admits_all) return lost(texts::calm_limited);
+  // Only the lowest limit ends the storm. At the others, waiting longer wouldn't have helped.
+  if (attempt.count("admit-4000,admit-6000") > 0) return lost(texts::calm_too_little);
   return lost(has_shed ? texts::calm_too_soon : texts::calm_goes_on);
 }
 
