@@ -216,6 +216,31 @@ test('the keyboard can stop the nodes that a mouse can stop, and show their tool
   await expect(page.getByRole('tooltip')).toBeHidden();
 });
 
+test('the details slider describes the scene as it is now', async ({ page }) => {
+  await openSim(page, '?n=9');
+  await settle(page);
+  const details = page.getByRole('slider', { name: controlTexts.picture_details });
+  await details.focus();
+  const first = (await details.getAttribute('aria-valuetext'))!;
+  await page.keyboard.press('End');
+  await expect(details).not.toHaveAttribute('aria-valuetext', first);
+  await details.blur();
+  await page.evaluate(() => microsim.set('n', 3));
+  await settle(page);
+  await details.focus();
+  await expect(page.getByRole('tooltip')).toHaveText((await details.getAttribute('aria-valuetext'))!);
+});
+
+test('the details slider says so if nothing in the scene has a tooltip', async ({ page }) => {
+  await openStory(page);
+  await settle(page);
+  const details = page.getByRole('slider', { name: controlTexts.picture_details });
+  await details.focus();
+  await expect(details).toHaveAttribute('aria-valuetext', controlTexts.no_details);
+  const [ring, scene] = [await centerOf(details.locator('..')), await centerOf(page.locator('#canvas'))];
+  expect(Math.hypot(ring.x - scene.x, ring.y - scene.y)).toBeLessThan(2);
+});
+
 test('a notice does not hide the part of the scene that has the focus', async ({ page }) => {
   await openSim(page, '?w=9');
   await expect(page.locator('.notice')).toBeVisible();

@@ -1,6 +1,6 @@
 // How large a sim is drawn: on a projector, in a slide, in a page with zoom.
 
-import { expect, test, type Frame, type Page } from '@playwright/test';
+import { expect, test, type Frame, type Locator, type Page } from '@playwright/test';
 import { FRAME, openHost, openSim, settle, state, target } from './sim';
 import controlTexts from '../../web/controls/texts.json';
 
@@ -19,6 +19,21 @@ async function expectAligned(page: Page): Promise<void> {
   [x - scene.x, y - scene.y, width, height].forEach((length, i) => expect(Math.abs(length - rect[i]!)).toBeLessThan(1.5));
   await page.mouse.click(x + width / 2, y + height / 2);
   await expect.poll(async () => (await state(page)).nodes[4]).toMatchObject({ down: !value });
+}
+
+async function resizeCanvas(page: Page, width: number, height: number, canvas = '#canvas'): Promise<void> {
+  const size = { width: `${width}px`, height: `${height}px` };
+  await page.locator(canvas).evaluate(({ style }, size) => void Object.assign(style, size), size);
+  await settle(page);
+}
+
+/** Expects a focused details slider to be where focusing it again puts it, and no longer at `before`. */
+async function expectFollowed(details: Locator, before: unknown): Promise<void> {
+  const followed = await details.boundingBox();
+  await details.blur();
+  await details.focus();
+  expect(followed).toEqual(await details.boundingBox());
+  expect(followed).not.toEqual(before);
 }
 
 test('a sim alone in a large window fills it, including text and controls', async ({ page }) => {
@@ -60,10 +75,8 @@ test('if the scene grows without changing its layout, the buttons over it follow
   await page.setViewportSize({ width: 1000, height: 1200 });
   await openSim(page);
   // A canvas this short shows the scene scaled down, so doubling it changes only the scale.
-  for (const size of [{ width: '300px', height: '100px' }, { width: '600px', height: '200px' }]) {
-    await page.locator('#canvas').evaluate(({ style }, size) => void Object.assign(style, size), size);
-    await settle(page);
-  }
+  await resizeCanvas(page, 300, 100);
+  await resizeCanvas(page, 600, 200);
   await expectAligned(page);
 });
 
@@ -71,23 +84,43 @@ for (const [change, width, height] of [['scale', 600, 200], ['layout', 640, 360]
   test(`if a resize changes the scene's ${change}, the focus ring of its details follows`, async ({ page }) => {
     await page.setViewportSize({ width: 1000, height: 1200 });
     await openSim(page);
-    const resize = async (width: number, height: number) => {
-      await page.locator('#canvas').evaluate(({ style }, size) => void Object.assign(style, size), { width: `${width}px`, height: `${height}px` });
-      await settle(page);
-    };
     const details = page.getByRole('slider', { name: controlTexts.picture_details });
-    await resize(300, 100);
+    await resizeCanvas(page, 300, 100);
     await details.focus();
     const before = await details.boundingBox();
-    await resize(width, height);
-    const followed = await details.boundingBox();
-    // Focusing it again looks up the hotspot's position.
-    await details.blur();
-    await details.focus();
-    expect(followed).toEqual(await details.boundingBox());
-    expect(followed!.width).toBeGreaterThan(before!.width);
+    await resizeCanvas(page, width, height);
+    await expectFollowed(details, before);
   });
 }
+
+test('if a chart is resized, the focus ring of its details follows', async ({ page }) => {
+  await openSim(page);
+  await page.evaluate(() => {
+    microsim.press('simulate-write');
+    microsim.advance(20);
+    microsim.set('diagram', true);
+  });
+  const details = page.locator('#messages .details input');
+  await details.waitFor({ state: 'attached' });
+  await settle(page);
+  await details.focus();
+  await page.keyboard.press('End');
+  const before = await details.boundingBox();
+  await resizeCanvas(page, 400, 240, '#messages canvas');
+  await expectFollowed(details, before);
+});
+
+test('a tooltip that was dismissed with Escape stays closed when the scene is resized', async ({ page }) => {
+  await openSim(page);
+  await settle(page);
+  await page.getByRole('slider', { name: controlTexts.picture_details }).focus();
+  await expect(page.getByRole('tooltip')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await resizeCanvas(page, 500, 300);
+  await expect(page.getByRole('tooltip')).toBeHidden();
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByRole('tooltip')).toBeVisible();
+});
 
 test('an invalid scale is ignored, with one line of explanation', async ({ page }) => {
   for (const scale of ['7', '0.5', '1e0']) {

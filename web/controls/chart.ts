@@ -3,7 +3,7 @@
 import { element } from '../common/element';
 import type { Engine } from '../module/engine';
 import type { Screen } from '../page/screen/screen';
-import { createTooltipNavigator } from '../reader/details';
+import { createTooltipNavigator } from './details';
 import { say } from './say';
 
 /** Appends the canvas for `pane` to `parent`, and returns the element that holds it. `name` is its accessible name. */

@@ -4,9 +4,9 @@
 import { element, requireElement, setText } from '../common/element';
 import type { Control } from '../microsim';
 import { Pane, type Engine, type Page } from '../module/engine';
-import type { Screen } from '../page/screen/screen';
+import { RESIZED, type Screen } from '../page/screen/screen';
 import type { Popups } from './popups';
-import { createTooltipNavigator, showTooltipOnFocus } from '../reader/details';
+import { createTooltipNavigator, showTooltipOnFocus } from './details';
 import { Settings } from './settings';
 import { Stage } from './stage';
 import { Targets } from './targets';
@@ -64,10 +64,10 @@ export class ControlLayout {
       scene.append(createTooltipNavigator(Pane.scene, canvas, say('picture_details'), engine, screen));
       showTooltipOnFocus(this.hotspots.element, engine);
       // If a resize changes only the scene's scale, its layout stays the same and the engine reports no change.
-      new ResizeObserver(() => {
+      canvas.addEventListener(RESIZED, () => {
         this.targets.position();
         this.positionHotspots();
-      }).observe(canvas);
+      });
     }
     // A checkbox in the scene stands for a clickable object, so users expect Enter to work as it does on a button.
     this.hotspots.element.addEventListener('keydown', ({ key, target }) => {

@@ -17,6 +17,8 @@ export class Popups {
   private readonly tooltip = element('p', { className: 'tip', role: 'tooltip', hidden: true });
   private readonly menu = element('div', { className: 'menu', role: 'group', ariaLabel: say('message'), hidden: true });
   private hideTooltipTimer = 0;
+  /** Whether the user's last action was Escape. If so, a tooltip stays closed even if its object moves or changes. */
+  private isDismissed = false;
 
   constructor(
     private readonly engine: Engine,
@@ -25,7 +27,12 @@ export class Popups {
   ) {
     this.page.append(this.tooltip, this.menu);
     screen.pointed = () => this.syncWithPointer();
-    addEventListener('keydown', ({ key }) => key === 'Escape' && this.showTooltip(''));
+    addEventListener('keydown', ({ key }) => {
+      this.isDismissed = key === 'Escape';
+      if (this.isDismissed) this.showTooltip('');
+    });
+    for (const type of ['pointermove', 'pointerdown', 'focusin', 'input'])
+      addEventListener(type, () => (this.isDismissed = false), true);
     addEventListener('pointerdown', ({ target }) => {
       // Clicks on a canvas are left to the sim, which closes the menu and ignores the click.
       if (!(target as Element).closest?.('.menu, canvas, [data-target]')) engine.closeMenu();
@@ -116,7 +123,8 @@ export class Popups {
 
   /** Updates the cursor, the tooltip and the message menu to match what the pointer is over on a canvas. */
   private syncWithPointer(): void {
-    const { pane, rect, words: text, hand, message } = JSON.parse(this.engine.pointed()) as PointerTarget;
+    const { pane, rect, words, hand, message } = JSON.parse(this.engine.pointed()) as PointerTarget;
+    const text = this.isDismissed ? '' : words;
     this.screen.showHandCursor(hand ? pane : undefined);
     const anchor = this.screen.toViewport(pane, rect);
     if (text || !this.tooltip.matches('.definition')) this.showTooltip(text, anchor);

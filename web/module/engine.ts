@@ -85,7 +85,7 @@ export interface Engine {
   speak(): string;
   /**
    * Shows the tooltip for a control or a numbered hotspot in a pane, and returns it as JSON (TooltipResult in
-   * web/reader/details.ts).
+   * web/controls/details.ts).
    */
   look(pane: number, control: string, place: number): string;
   /**

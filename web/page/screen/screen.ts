@@ -29,7 +29,12 @@ interface PaneCanvas {
   height: number;
   /** The canvas's CSS `zoom`. Reading it forces a layout, so it is stored along with the size. */
   zoom: number;
+  /** The size and scale of its last frame. */
+  drawnAs?: string;
 }
+
+/** Dispatched on a canvas after its first frame at a new size or scale, when the engine knows where things now are. */
+export const RESIZED = 'pane-resized';
 
 export class Screen implements Surface {
   /** Why the scene can't be drawn, or '' if it can. */
@@ -97,6 +102,10 @@ export class Screen implements Surface {
     const target = this.panes[pane];
     if (!target?.width || !target.height || (pane === Pane.scene && this.isSceneCovered)) return [0, 0, 1];
     const scale = this.scaleOf(pane);
+    const drawnAs = `${target.width} ${target.height} ${scale}`;
+    // A microtask runs as soon as the module has finished this frame.
+    if (drawnAs !== target.drawnAs) queueMicrotask(() => target.canvas.dispatchEvent(new Event(RESIZED)));
+    target.drawnAs = drawnAs;
     const ratio = devicePixelRatio * this.viewportScaleOf(pane);
     return [target.width / scale, target.height / scale, this.isLowRes ? Math.max(1, ratio / 2) : ratio];
   }

@@ -4,7 +4,8 @@
 
 import { element } from '../common/element';
 import { Pane, type Engine } from '../module/engine';
-import type { Screen } from '../page/screen/screen';
+import { RESIZED, type Screen } from '../page/screen/screen';
+import { say } from './say';
 
 interface TooltipResult {
   /** The number of hotspots in the pane. */
@@ -28,26 +29,32 @@ export function createTooltipNavigator(
   const input = element('input', { type: 'range', min: '0', value: '0', ariaLabel });
   const hotspot = element('div', { className: 'control details' }, input);
   let index = 0;
-  const moveTo = (targetIndex: number) => {
-    const step = targetIndex < index ? -1 : 1;
+  /** Moves to the nearest hotspot with a tooltip, from `start` in the direction of `step`. Returns whether there is one. */
+  const seek = (start: number, step: number) => {
     let result: TooltipResult;
-    // Skip hotspots that have no tooltip.
-    do result = showTooltip(engine, pane, '', targetIndex);
-    while (!result.words && (targetIndex += step) >= 0 && targetIndex < result.places);
+    do result = showTooltip(engine, pane, '', start);
+    while (!result.words && (start += step) >= 0 && start < result.places);
     if (result.words) {
-      index = targetIndex;
+      index = start;
       input.ariaValueText = result.words;
+      hotspot.classList.remove('empty');
       screen.positionOver(hotspot, pane, result.rect);
     }
     input.max = String(Math.max(0, result.places - 1));
     input.valueAsNumber = index;
+    return !!result.words;
   };
-  input.addEventListener('input', () => moveTo(input.valueAsNumber));
-  input.addEventListener('focus', () => moveTo(index));
+  // The pane may have changed since the last visit, so the current hotspot may be gone.
+  const refresh = () => {
+    if (seek(index, 1) || (index > 0 && seek(0, 1))) return;
+    input.ariaValueText = say('no_details');
+    hotspot.classList.add('empty');
+    hotspot.removeAttribute('style');
+  };
+  input.addEventListener('input', () => seek(input.valueAsNumber, input.valueAsNumber < index ? -1 : 1) || refresh());
+  input.addEventListener('focus', refresh);
   input.addEventListener('blur', () => showTooltip(engine, pane));
-  // A resize moves the hotspots, but the engine has their new positions only after its next frame.
-  const follow = () => document.activeElement === input && moveTo(index);
-  new ResizeObserver(() => requestAnimationFrame(() => requestAnimationFrame(follow))).observe(canvas);
+  canvas.addEventListener(RESIZED, () => document.activeElement === input && refresh());
   return element('div', { className: 'spots' }, hotspot);
 }
 
