@@ -41,7 +41,11 @@ export const BROWSERS = {
     // middle, is over it.
     const screen = start('Xvfb', ['-displayfd', '3', '-screen', '0', '1000x1000x24', '-nolisten', 'tcp']);
     const number = await new Promise((heard) => screen.stdio[3].once('data', (data) => heard(parseInt(data, 10))));
-    return overHttp(start, 'WebKitWebDriver', {}, { DISPLAY: `:${number}` }); // the driver finds MiniBrowser itself
+    // WebKitGTK 2.50 signals the page's thread while it compiles WebAssembly in the background. Its interpreter
+    // briefly keeps registers below the stack pointer, where the signal's frame can overwrite them. With concurrent
+    // compilation off, the thread is waiting whenever such a signal arrives.
+    const environment = { DISPLAY: `:${number}`, JSC_useConcurrentJIT: '0' };
+    return overHttp(start, 'WebKitWebDriver', {}, environment); // the driver finds MiniBrowser itself
   },
 };
 
