@@ -90,6 +90,7 @@ for (const [change, width, height] of [['scale', 600, 200], ['layout', 640, 360]
     const before = await details.boundingBox();
     await resizeCanvas(page, width, height);
     await expectFollowed(details, before);
+    expect((await details.boundingBox())!.width).toBeGreaterThan(before!.width);
   });
 }
 
