@@ -43,7 +43,8 @@ export const BROWSERS = {
     const number = await new Promise((heard) => screen.stdio[3].once('data', (data) => heard(parseInt(data, 10))));
     // WebKitGTK 2.50 signals the page's thread while it compiles WebAssembly in the background. Its interpreter
     // briefly keeps registers below the stack pointer, where the signal's frame can overwrite them. With concurrent
-    // compilation off, the thread is waiting whenever such a signal arrives.
+    // compilation off, the thread is waiting whenever such a signal arrives. Disabling the interpreter isn't enough,
+    // because pages still fail without it.
     const environment = { DISPLAY: `:${number}`, JSC_useConcurrentJIT: '0' };
     return overHttp(start, 'WebKitWebDriver', {}, environment); // the driver finds MiniBrowser itself
   },
