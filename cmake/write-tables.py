@@ -51,7 +51,7 @@ def task_texts(texts: dict) -> list:
             return "{" + ", ".join(text(f"{part}_{i + 1}") for i in range(count)) + "}"
 
         members = [*map(text, ("title", "setup", "task", "result", "why_question", "why", "question")),
-                   numbered("answer", 3), numbered("explanation", 3), numbered("hint", 2), text("budget")]
+                   numbered("answer", 3), numbered("explanation", 3), numbered("hint", 2), text("budget"), text("broke")]
         sentences = f"[] {{ return microsims::tasks::Sentences{{{', '.join(members)}}}; }}"
         lines.append(f'inline microsims::tasks::Texts {task}() {{ return {{"{task.replace("_", "-")}", {sentences}}}; }}')
     return [*lines, "}"]

@@ -12,6 +12,7 @@ namespace microsims {
 
 void Tweens::advance(float seconds) {
   moving_ = false;
+  is_first_frame_ = !is_asked_;
   std::erase_if(tweens_, [](const Tween& tween) { return !tween.used; });
   for (Tween& tween : tweens_) {
     tween.used = false;
@@ -45,6 +46,14 @@ float Tweens::toward(std::string_view key, float target, float seconds, bool imm
   }
   tween.used = true;
   return tween.value;
+}
+
+float Tweens::entrance(std::string_view key, float seconds, bool immediately) {
+  is_asked_ = true;
+  const auto has_key = [key](const Tween& tween) { return tween.key == key; };
+  if (!is_first_frame_ && std::none_of(tweens_.begin(), tweens_.end(), has_key))
+    toward(key, 0, seconds, true);
+  return toward(key, 1, seconds, immediately);
 }
 
 void fill_clip_rect(const ImDrawList*, const ImDrawCmd*) {}
@@ -237,11 +246,6 @@ bool Canvas::is_free(const Box& box) const {
                       [&](const OccupiedArea& taken) { return taken.box.overlaps(box); });
 }
 
-namespace {
-
-// Returns the end of the text starting at `from` that must stay on one line, usually a single word.
-// A number sticks to the word before it, as in "Node 1", unless that word ends with a period or
-// comma.
 std::size_t word_end(std::string_view text, std::size_t from) {
   const auto joins_next = [&](std::size_t space) {
     const char before = space > 0 ? text[space - 1] : ' ';
@@ -254,8 +258,6 @@ std::size_t word_end(std::string_view text, std::size_t from) {
   const bool has_wide = std::any_of(word.begin(), word.end(), is_cjk_lead_byte);
   return from + (has_wide ? unbreakable_length(word) : word.size());
 }
-
-}  // namespace
 
 std::vector<std::string_view> Canvas::wrap_lines(std::string_view text, float width,
                                                  TextSize size) const {

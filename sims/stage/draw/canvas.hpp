@@ -28,6 +28,7 @@
 #include "stage/draw/theme.hpp"
 #include "stage/font/faces.hpp"
 #include "stage/model/hint.hpp"
+#include "stage/model/staging.hpp"
 #include "stage/session/commands.hpp"
 
 namespace microsims {
@@ -60,6 +61,9 @@ class Tweens {
   /// Returns the current value for `key`, which animates to `target` over `seconds`, or jumps there
   /// if `immediately` is true.
   float toward(std::string_view key, float target, float seconds, bool immediately);
+  /// Goes from 0 to 1 over `seconds` once `key` starts being asked for. A key that is asked for in
+  /// the first frame starts at 1, so that a scene opens at rest.
+  float entrance(std::string_view key, float seconds, bool immediately);
   /// Whether any value is still animating.
   bool moving() const { return moving_; }
 
@@ -72,6 +76,7 @@ class Tweens {
   std::vector<Tween> tweens_;
   std::size_t search_start_ = 0;  // where the next lookup starts
   bool moving_ = false;
+  bool is_asked_ = false, is_first_frame_ = true;  // as far as entrance() is concerned
 };
 
 /// An empty Dear ImGui draw callback whose address serves as a tag. It marks a draw command as
@@ -79,6 +84,11 @@ class Tweens {
 /// those pixels directly, because alpha blending a large rectangle in software would cost more than
 /// the rest of the frame.
 void fill_clip_rect(const ImDrawList* list, const ImDrawCmd* command);
+
+/// Returns the end of the text starting at `from` that must stay on one line, usually a single word.
+/// A number sticks to the word before it, as in "Node 1", unless that word ends with a period or
+/// comma.
+std::size_t word_end(std::string_view text, std::size_t from);
 
 /// The highlighted message, shared by the scene and the space-time diagram.
 struct MessageHighlight {
@@ -111,6 +121,14 @@ class Canvas {
   std::string_view call_to_action(std::string_view words) const { return for_print_ ? "" : words; }
   ImDrawList& draw_list() const { return *draw_list_; }
   ImFont* font(TextSize size) const;
+  const Fonts& fonts() const { return *fonts_; }
+
+  /// What a board shows.
+  Staging staging;
+  /// The command that the pointing hand invites, if any.
+  std::optional<Command> hand;
+  /// What to tell someone who touches a piece that offers no action. Empty outside the story.
+  Text why_inert;
 
   /// Fills an optionally rounded box with an opaque color. This is the fast path for large boxes.
   void fill(const Box& box, ImU32 color, float rounding = 0) const;
@@ -156,6 +174,10 @@ class Canvas {
   /// A value that animates to `target` over `seconds`. It starts at the target on first use, and
   /// jumps there if the user prefers reduced motion.
   float tween(std::string_view key, float target, float seconds = 0.25f) const;
+  /// See Tweens::entrance().
+  float entrance(std::string_view key, float seconds) const {
+    return tweens_->entrance(key, seconds, reduced_motion_);
+  }
 
   /// Whether the pointer is over the box or circle, and not held down on something clickable.
   bool is_hovered(const Box& box) const;
@@ -261,6 +283,9 @@ class Canvas {
   struct OccupiedArea {
     Box box;
     std::string words;  // the text drawn there; empty for a message
+    // Only a board fills in the rest. It also lists its pieces, which have no words.
+    Box piece{};          // the bounds of the piece that this is, or that the text is on
+    float text_size = 0;  // the font size
   };
   std::vector<OccupiedArea>& occupied_areas() const { return occupied_areas_; }
   /// Whether the box overlaps none of the occupied areas.

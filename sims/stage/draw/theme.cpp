@@ -16,7 +16,8 @@ const Theme& dark_theme() {
 
 Theme with_more_contrast(Theme theme) {
   theme.region = theme.card = theme.panel;
-  theme.text_soft = theme.line = theme.card_edge = theme.text;
+  theme.text_soft = theme.line = theme.card_edge = theme.rail = theme.text;
+  for (Hue& hue : theme.pieces) hue.text = mixed(hue.text, theme.text, 0.5f);
   theme.track = mixed(theme.panel, theme.text, 0.5f);
   for (Hue* hue : {&theme.plain, &theme.orange, &theme.blue, &theme.green, &theme.red, &theme.gold,
                    &theme.teal, &theme.purple, &theme.accent}) {

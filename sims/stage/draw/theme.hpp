@@ -31,6 +31,13 @@ struct Theme {
   Hue accent;  // the primary button, the filled part of a slider
 
   std::array<Hue, 8> nodes;  // see palette.hpp
+
+  // Boards and the cast (cast/board.hpp).
+  ImU32 board, board_edge;  // the ground that pieces stand on
+  ImU32 rail;               // an idle wire
+  ImU32 paper;
+  ImU32 cloth;                // a client, and dark clothes
+  std::array<Hue, 9> pieces;  // in the order of cast::Color; `edge` is a piece's lower edge
 };
 
 const Theme& light_theme();

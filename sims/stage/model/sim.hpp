@@ -1,6 +1,7 @@
 #pragma once
 // Each folder in sims/ exports one Sim, which is looked up by id.
 
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <span>
@@ -8,6 +9,7 @@
 #include <vector>
 
 #include "stage/model/model.hpp"
+#include "stage/model/staging.hpp"
 
 namespace microsims {
 
@@ -68,6 +70,14 @@ struct Sim {
   /// Creates the editor's state. Null unless the user writes a program in this sim (see
   /// editor_state.hpp).
   std::unique_ptr<EditorState> (*make_editor)() = nullptr;
+  /// Whether the scene is drawn on a board (cast/board.hpp), and what the board shows in the
+  /// Simulation view.
+  bool has_board = false;
+  Staging shows{};
+  /// Whether a plain URL opens the Simulation view rather than the story.
+  bool opens_in_simulation = false;
+  /// Returns what the Simulation view suggests trying.
+  std::array<Text, 3> (*things_to_try)() = nullptr;
 };
 
 /// Fills in a Sim's factories from its model and view classes:

@@ -146,6 +146,7 @@ struct Recap {
   Text real_systems;  // who does this
   Text question;      // as on an exam
   Text answer;
+  Text next_problem{};  // the problem that the next sim solves
 };
 
 struct Story {

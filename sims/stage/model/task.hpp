@@ -23,6 +23,7 @@
 #include <string_view>
 #include <vector>
 
+#include "stage/model/staging.hpp"
 #include "stage/model/story.hpp"
 #include "stage/text/task_texts.hpp"
 
@@ -85,7 +86,10 @@ struct Task {
   /// The controls that the task is about: "r,ask-*". The scene offers only these, and a puzzle locks
   /// all others. A prediction without any plays its solution once it is answered.
   std::string_view controls{};
-  /// What the scene should show, as a list for Canvas::has_cue(). "won" is added once the goal is met.
+  /// The board's layout and parts, and the parts that it adds once the goal is met.
+  Staging shows{};
+  Parts shows_once_won{};
+  /// What a scene without a board should show, as a list for Canvas::has_cue(). "won" is added once the goal is met.
   /// "no-hand" hides the pointing hand, for a task in which it would suggest an answer.
   std::string_view cue{};
 

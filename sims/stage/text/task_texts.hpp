@@ -22,6 +22,7 @@ struct Sentences {
 
   std::array<Text, 2> hints{};  // ID_hint_1 and ID_hint_2
   Text budget{};                // ID_budget: "Reads: {used} of {most}"
+  Text broke{};                 // ID_broke: captions the task's picture in the recap
 };
 
 struct Texts {
