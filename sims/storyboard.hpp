@@ -44,8 +44,10 @@ inline Bitmap draw_tasks(Session& session, const Still& still) {
     for (int press = 0; press < 5; ++press) {
       do {
         const TaskWords words = task_words(session);
-        const std::string line = without_markup(
-            words.note.empty() ? phrase({words.sentence, " ", words.task}) : words.note);
+        const std::string line =
+            without_markup(!words.note.empty()   ? words.note
+                           : !words.hint.empty() ? std::string{words.hint.view()}
+                                                 : phrase({words.sentence, " ", words.task}));
         if (std::exchange(printed, line) != line) std::puts(phrase({id, ": ", line}).c_str());
       } while (session.is_performing() && session.tick(0.1));
       if (player.screen() == TaskPlayer::Screen::result) break;

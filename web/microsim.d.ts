@@ -67,7 +67,10 @@ export interface Story {
   steps: { id: string; title: string; done: boolean; terms: string[] }[];
   /** The puzzles that follow the steps. Showing a puzzle's solution doesn't make it `solved`. */
   puzzles: { id: string; title: string; solved: boolean }[];
-  /** The index of the step on screen, or the number of steps in the puzzles and the recap. */
+  /**
+   * The index of the step on screen, or the number of steps in the puzzles and the recap. In the Simulation view, it is
+   * where the story would continue.
+   */
   current: number;
   /** Whether the learner has done every step and reached the end. */
   finished: boolean;
@@ -119,7 +122,7 @@ export interface MicroSim {
   /** The next step that the sim suggests. */
   hint(): Hint;
   /**
-   * The progress of the story. In the page, every button that advances the story has the attribute `data-story-action`,
+   * The progress of the story. In the page, every button that starts or advances the story has the attribute `data-story-action`,
    * and the recap has `data-story-recap`.
    */
   story(): Story;
@@ -139,7 +142,7 @@ export interface MicroSim {
    */
   pause(): void;
   resume(): void;
-  /** Returns to the state just after loading, with the same seed. */
+  /** Returns to the state just after loading, with the same seed. In the Simulation view, it resets only that view. */
   reset(): void;
   /** The current position in the run, in simulated seconds. */
   readonly now: number;

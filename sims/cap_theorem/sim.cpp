@@ -26,6 +26,10 @@ constexpr Named moments[] = {{"refused", t::moment_error},
                              {"overwritten", t::moment_lost},
                              {"kept-both", t::moment_merged}};
 
+std::array<Text, 3> things_to_try() {
+  return {cap_theorem_texts::try_1, cap_theorem_texts::try_2, cap_theorem_texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim cap_theorem;
@@ -37,6 +41,7 @@ const Sim cap_theorem = sim_of<CapTheorem, BankView>({.id = "cap-theorem",
                                                       .first_screen_override = "choice,cut,heal",
                                                       .questions = questions,
                                                       .tasks = cap_theorem_story,
-                                                      .moments = moments});
+                                                      .moments = moments,
+                                                      .things_to_try = things_to_try});
 
 }  // namespace microsims

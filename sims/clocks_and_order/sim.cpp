@@ -94,6 +94,11 @@ constexpr Question questions[] = {
 
 constexpr Named moments[] = {{"written", texts::moment_write}, {"later-lost", texts::moment_lost}};
 
+std::array<Text, 3> things_to_try() {
+  return {clocks_and_order_texts::try_1, clocks_and_order_texts::try_2,
+          clocks_and_order_texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim clocks_and_order;
@@ -106,6 +111,7 @@ const Sim clocks_and_order =
                                         .first_screen_override = "node,write,stamp,skew,reset",
                                         .questions = questions,
                                         .tasks = clocks_and_order_story,
-                                        .moments = moments});
+                                        .moments = moments,
+                                        .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -19,6 +19,11 @@ constexpr Question questions[] = {
 constexpr Named moments[] = {{"level-broken", t::moment_violation},
                              {"began-anew", t::moment_new_level}};
 
+std::array<Text, 3> things_to_try() {
+  return {consistency_levels_texts::try_1, consistency_levels_texts::try_2,
+          consistency_levels_texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim consistency_levels;
@@ -32,6 +37,7 @@ const Sim consistency_levels = sim_of<ConsistencyLevels, ConsistencyLevelsView>(
      .moved_from_experiments = "lag,second-register,cut",
      .questions = questions,
      .tasks = consistency_levels_story,
-     .moments = moments});
+     .moments = moments,
+     .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -99,6 +99,10 @@ class ConsistentHashRingView : public ViewOf<ConsistentHashRing> {
   KeyDirections key_directions_;
 };
 
+std::array<Text, 3> things_to_try() {
+  return {texts::try_1, texts::try_2, texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim consistent_hash_ring;
@@ -115,6 +119,8 @@ const Sim consistent_hash_ring = sim_of<ConsistentHashRing, ConsistentHashRingVi
     .questions = questions,
     .tasks = consistent_hash_ring_story,
     .moments = moments,
+    .opens_in_simulation = true,
+    .things_to_try = things_to_try,
 });
 
 }  // namespace microsims

@@ -17,7 +17,7 @@ using Kind = ConsistentHashRing::Kind;
 constexpr NodeId node_c = 3, node_f = 6;
 constexpr int even_share = 3, most_keys = 4;  // the cues "max-3" and "max-4" draw them
 
-// Free play's sentence, for a move that has nothing to do with the goal.
+// The Simulation view's sentence, for a move that has nothing to do with the goal.
 Status aside(Cluster ring) {
   return {Status::Kind::note, {}, ring.hint().news};
 }
@@ -265,8 +265,7 @@ const tasks::Story& consistent_hash_ring_story() {
             return fill(sentence,
                         {{"key", key_label(ring.probe(std::min(ring.found(), 1)).index)}});
           },
-      .unrelated_controls = "follow-key",
-      .shows_main_controls = true};
+      .unrelated_controls = "follow-key"};
   return story;
 }
 

@@ -47,7 +47,7 @@ class RingPicture {
 
   /// Makes the nodes and the hub respond to taps and drags. Call this first.
   void add_targets();
-  /// What is under the pointer in free play. Clicking a key selects or deselects it.
+  /// What is under the pointer in the Simulation view. Clicking a key selects or deselects it.
   RingFocus handle_pointer() const;
   void draw(const RingFocus& focus, KeyDirections& directions);
   /// Call this last, so that the callout can keep clear of everything else.

@@ -22,6 +22,10 @@ constexpr Named moments[] = {{"granted", texts::moment_granted},
                              {"overwritten", texts::moment_overwritten},
                              {"refused", texts::moment_rejected}};
 
+std::array<Text, 3> things_to_try() {
+  return {texts::try_1, texts::try_2, texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim coordination_service;
@@ -34,6 +38,7 @@ const Sim coordination_service = sim_of<CoordinationService, CoordinationService
      .first_screen_override = "worker,take-lock,pause-worker,resume-worker,check-token,reset",
      .questions = questions,
      .tasks = coordination_service_story,
-     .moments = moments});
+     .moments = moments,
+     .things_to_try = things_to_try});
 
 }  // namespace microsims

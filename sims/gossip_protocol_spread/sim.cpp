@@ -93,6 +93,10 @@ constexpr Named moments[] = {{"noticed", texts::moment_noticed},
                              {"all", texts::moment_converged},
                              {"broadcast-sent", texts::moment_broadcast}};
 
+std::array<Text, 3> things_to_try() {
+  return {texts::try_1, texts::try_2, texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim gossip_protocol_spread;
@@ -108,6 +112,8 @@ const Sim gossip_protocol_spread = sim_of<GossipProtocolSpread, GossipProtocolSp
      .questions = questions,
      .tasks = gossip_protocol_spread_story,
      .moments = moments,
-     .defaults = "next-round-pauses=true"});
+     .defaults = "next-round-pauses=true",
+     .opens_in_simulation = true,
+     .things_to_try = things_to_try});
 
 }  // namespace microsims

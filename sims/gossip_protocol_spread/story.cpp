@@ -272,8 +272,7 @@ const tasks::Story& gossip_protocol_spread_story() {
                                    {"down", cluster.down_number()},
                                    {"budget", gossip_message_budget}});
           },
-      .unrelated_controls = "run-many,compare-styles,threshold,topic",
-      .shows_main_controls = true};
+      .unrelated_controls = "run-many,compare-styles,threshold,topic"};
   return story;
 }
 

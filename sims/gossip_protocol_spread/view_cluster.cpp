@@ -261,7 +261,7 @@ void draw_disc(const Canvas& canvas, const GossipGrid& grid, const Gossip& model
                ink, Align::center});
 }
 
-// Between runs in free play, selecting a node crashes it instead.
+// Between runs in the Simulation view, selecting a node crashes it instead.
 bool offers_picks(const Canvas& canvas, const Gossip& model) {
   return canvas.has_cue("task") || model.running() || model.is_rumor();
 }

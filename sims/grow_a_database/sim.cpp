@@ -21,6 +21,10 @@ constexpr Named moments[] = {{"grown", texts::moment_doubled},
                              {"happened", texts::moment_incident},
                              {"challenge", texts::moment_challenge}};
 
+std::array<Text, 3> things_to_try() {
+  return {grow_a_database_texts::try_1, grow_a_database_texts::try_2, grow_a_database_texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim grow_a_database;
@@ -33,6 +37,7 @@ const Sim grow_a_database =
                                               .first_screen_override = "grow,show-hint",
                                               .questions = questions,
                                               .tasks = grow_a_database_story,
-                                              .moments = moments});
+                                              .moments = moments,
+                                              .things_to_try = things_to_try});
 
 }  // namespace microsims

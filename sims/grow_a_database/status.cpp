@@ -1,4 +1,4 @@
-// The status line of free play. It describes the symptom, and names a remedy only on request.
+// The status line of the Simulation view. It describes the symptom, and names a remedy only on request.
 
 #include <algorithm>
 

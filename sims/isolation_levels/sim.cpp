@@ -53,6 +53,11 @@ class IsolationLevelsView : public ViewOf<IsolationLevels> {
   }
 };
 
+std::array<Text, 3> things_to_try() {
+  return {isolation_levels_texts::try_1, isolation_levels_texts::try_2,
+          isolation_levels_texts::try_3};
+}
+
 }  // namespace
 }  // namespace isolation_levels_sim
 
@@ -68,6 +73,7 @@ const Sim isolation_levels =
         .questions = isolation_levels_sim::questions,
         .tasks = isolation_levels_sim::isolation_story,
         .moments = isolation_levels_sim::moments,
+        .things_to_try = isolation_levels_sim::things_to_try,
     });
 
 }  // namespace microsims

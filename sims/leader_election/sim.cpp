@@ -130,6 +130,10 @@ constexpr Named moments[] = {{"elected", texts::moment_elected},
                              {"deposed", texts::moment_deposed},
                              {"given-up", texts::moment_discarded}};
 
+std::array<Text, 3> things_to_try() {
+  return {leader_election_texts::try_1, leader_election_texts::try_2, leader_election_texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim leader_election;
@@ -142,6 +146,7 @@ const Sim leader_election = sim_of<LeaderElection, LeaderElectionView>(
      .first_screen_override = "crash-leader,restart,write,heal,reset",
      .questions = questions,
      .tasks = leader_election_story,
-     .moments = moments});
+     .moments = moments,
+     .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -38,6 +38,10 @@ class PaxosView : public ViewOf<Paxos> {
   }
 };
 
+std::array<Text, 3> things_to_try() {
+  return {paxos_texts::try_1, paxos_texts::try_2, paxos_texts::try_3};
+}
+
 }  // namespace
 }  // namespace paxos_sim
 
@@ -52,6 +56,7 @@ const Sim paxos = sim_of<paxos_sim::Paxos, paxos_sim::PaxosView>({
     .questions = paxos_sim::questions,
     .tasks = paxos_story,
     .moments = paxos_sim::moments,
+    .things_to_try = paxos_sim::things_to_try,
 });
 
 }  // namespace microsims

@@ -220,8 +220,7 @@ const tasks::Story& quorum_calculator_story() {
             const auto& [n, w, r] = shop.quorum();
             return fill(sentence, {{"n", n}, {"w", w}, {"r", r}});
           },
-      .unrelated_controls = "latency,node-availability,quorum-kind",
-      .shows_main_controls = true};
+      .unrelated_controls = "latency,node-availability,quorum-kind"};
   return story;
 }
 

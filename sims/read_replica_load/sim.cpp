@@ -22,6 +22,11 @@ constexpr Named moments[] = {{"refused", texts::moment_overload},
                              {"storm", texts::moment_storm},
                              {"recovered", texts::moment_recovered}};
 
+std::array<Text, 3> things_to_try() {
+  return {read_replica_load_texts::try_1, read_replica_load_texts::try_2,
+          read_replica_load_texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim read_replica_load;
@@ -34,6 +39,7 @@ const Sim read_replica_load = sim_of<ReadReplicaLoad, ReadReplicaLoadView>(
      .first_screen_override = "rate,read-share,replicas,reads-go-to,measure",
      .questions = questions,
      .tasks = read_replica_load_story,
-     .moments = moments});
+     .moments = moments,
+     .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -1,4 +1,4 @@
-// The status line of free play.
+// The status line of the Simulation view.
 
 #include "read_replica_load/model.hpp"
 #include "read_replica_load/texts.hpp"

@@ -22,6 +22,10 @@ constexpr Named moments[] = {{"handed-back", texts::moment_handoff},
                              {"hours-skipped", texts::moment_hours},
                              {"days-skipped", texts::moment_days}};
 
+std::array<Text, 3> things_to_try() {
+  return {replica_repair_texts::try_1, replica_repair_texts::try_2, replica_repair_texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim replica_repair;
@@ -34,6 +38,7 @@ const Sim replica_repair = sim_of<ReplicaRepair, ReplicaRepairView>(
      .first_screen_override = "write,delete,read,compare,days-later",
      .questions = questions,
      .tasks = replica_repair_story,
-     .moments = moments});
+     .moments = moments,
+     .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -21,6 +21,10 @@ class ReplicationLagView : public ViewOf<ReplicationLag> {
   }
 };
 
+std::array<Text, 3> things_to_try() {
+  return {texts::try_1, texts::try_2, texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim replication_lag;
@@ -34,6 +38,7 @@ const Sim replication_lag = sim_of<ReplicationLag, ReplicationLagView>(
      .moved_from_experiments = "acks,ack-timeout,far-replica,cut-leader,remedy",
      .questions = replication_lag_questions,
      .tasks = replication_lag_story,
-     .moments = moments});
+     .moments = moments,
+     .things_to_try = things_to_try});
 
 }  // namespace microsims

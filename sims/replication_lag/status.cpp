@@ -1,4 +1,4 @@
-// The status line of free play, and when playback pauses or hurries.
+// The status line of the Simulation view, and when playback pauses or hurries.
 
 #include <algorithm>
 

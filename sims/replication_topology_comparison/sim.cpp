@@ -107,6 +107,12 @@ class ComparisonView : public ViewOf<Comparison> {
   }
 };
 
+std::array<Text, 3> things_to_try() {
+  return {replication_topology_comparison_texts::try_1,
+          replication_topology_comparison_texts::try_2,
+          replication_topology_comparison_texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim replication_topology_comparison;
@@ -122,6 +128,8 @@ const Sim replication_topology_comparison = sim_of<Comparison, ComparisonView>(
      .extra_scene_height = 120,
      .questions = questions,
      .tasks = replication_topology_comparison_story,
-     .moments = moments});
+     .moments = moments,
+     .opens_in_simulation = true,
+     .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -1,4 +1,4 @@
-// The status line of free play, which is about the highlighted topology.
+// The status line of the Simulation view, which is about the highlighted topology.
 
 #include "replication_topology_comparison/model.hpp"
 #include "stage/model/words.hpp"

@@ -265,8 +265,7 @@ const tasks::Story& replication_topology_comparison_story() {
                    .attack = [](Banks banks) { return attack_ocean(banks); },
                    .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
-                texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .shows_main_controls = true};
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer}};
   return story;
 }
 

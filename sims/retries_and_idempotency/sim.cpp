@@ -23,6 +23,11 @@ class RetriesView : public ViewOf<Retries> {
   }
 };
 
+std::array<Text, 3> things_to_try() {
+  return {retries_and_idempotency_texts::try_1, retries_and_idempotency_texts::try_2,
+          retries_and_idempotency_texts::try_3};
+}
+
 }  // namespace
 }  // namespace retries_sim
 
@@ -37,6 +42,7 @@ const Sim retries_and_idempotency = sim_of<retries_sim::Retries, retries_sim::Re
     .questions = retries_sim::questions,
     .tasks = retries_sim::retries_story,
     .moments = retries_sim::moments,
+    .things_to_try = retries_sim::things_to_try,
 });
 
 }  // namespace microsims

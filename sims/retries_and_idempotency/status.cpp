@@ -1,4 +1,4 @@
-// The status line of free play, and the description for screen readers.
+// The status line of the Simulation view, and the description for screen readers.
 
 #include "retries_and_idempotency/model.hpp"
 

@@ -23,6 +23,11 @@ constexpr Named moments[] = {{"moved", texts::moment_moved},
                              {"query-answered", texts::moment_query},
                              {"query-failed", texts::moment_query_failed}};
 
+std::array<Text, 3> things_to_try() {
+  return {sharding_strategies_texts::try_1, sharding_strategies_texts::try_2,
+          sharding_strategies_texts::try_3};
+}
+
 }  // namespace
 
 extern const Sim sharding_strategies;
@@ -36,6 +41,7 @@ const Sim sharding_strategies = sim_of<ShardingStrategies, ShardingStrategiesVie
      .moved_from_experiments = "shard-key,beside,rows,insert,hash-by,range-growth",
      .questions = questions,
      .tasks = sharding_strategies_story,
-     .moments = moments});
+     .moments = moments,
+     .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -173,8 +173,7 @@ const tasks::Story& split_brain_scenario_story() {
                    .budget = {"cut-*", 1},
                    .depth = 5}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
-                texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .shows_main_controls = true};
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer}};
   return story;
 }
 

@@ -18,6 +18,11 @@ class TwoPhaseCommitView : public ViewOf<TwoPhaseCommit> {
   }
 };
 
+std::array<Text, 3> things_to_try() {
+  return {two_phase_commit_texts::try_1, two_phase_commit_texts::try_2,
+          two_phase_commit_texts::try_3};
+}
+
 }  // namespace
 }  // namespace two_phase_commit_sim
 
@@ -32,6 +37,7 @@ const Sim two_phase_commit =
         .first_screen_override = "begin,refuse,abort-alone,reset",
         .tasks = two_phase_commit_story,
         .moments = two_phase_commit_sim::moments,
+        .things_to_try = two_phase_commit_sim::things_to_try,
     });
 
 }  // namespace microsims

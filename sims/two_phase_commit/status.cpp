@@ -1,4 +1,4 @@
-// The status line of free play, and the pace of playback.
+// The status line of the Simulation view, and the pace of playback.
 
 #include <algorithm>
 #include <cstdlib>

@@ -35,9 +35,10 @@ std::size_t characters_in(std::string_view sentence) {
 
 void check_words_on_screen(const Session& session) {
   const TaskWords words = task_words(session);
-  // In a small layout, a note takes the place of the setup.
-  const std::string all = phrase(
-      {words.explanation, words.note.empty() ? words.sentence : words.note, " ", words.task});
+  // In a small layout, a note or a hint takes the place of the setup.
+  const std::string_view remark = words.note.empty() ? words.hint.view() : words.note;
+  const std::string all =
+      phrase({words.explanation, remark.empty() ? words.sentence : remark, " ", words.task});
   INFO(all);
   CHECK(characters_in(all) <= tasks::max_screen_characters);
   CHECK(all.find('{') == std::string::npos);
@@ -76,7 +77,7 @@ TEST_CASE("A hands-on story has steps, predictions and puzzles", "[all-sims][tas
     CHECK_FALSE(sim->story);
     CHECK((story.steps.size() <= 6 && !story.puzzles.empty() && story.puzzles.size() <= 3));
     const tasks::Task& first = story.steps.front();
-    CHECK((first.settings.empty() && first.start.empty() && first.seed == 0 && !first.asks()));
+    CHECK((first.start.empty() && first.seed == 0 && !first.asks()));
     std::set<std::string_view> ids{"end"};
     int predictions = 0;
     for (std::size_t i = 0; i < story.size(); ++i) {

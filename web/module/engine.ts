@@ -22,6 +22,7 @@ export interface Engine {
   /**
    * Chooses which default settings apply. Call it before beginWith() with the names of the URL parameters, such as
    * "n,seed,at". The names show whether the URL is a saved link, which must keep the defaults it was created with.
+   * They also choose the view: some sims open in the Simulation view unless a parameter asks for the story.
    */
   chooseDefaults(names: string): void;
   /** Replaces the string table. `table` alternates keys and strings, each NUL-terminated. */
@@ -105,13 +106,21 @@ export interface Engine {
   story(): string;
   /** Presses the story's button. `answer` is the index of the user's prediction, or -1. */
   advanceStory(answer: number): void;
-  /** Starts a step or puzzle. An unknown id switches to free play. */
+  /**
+   * Goes to a step or puzzle, in the Story view. An unfinished attempt is as it was left, and a finished one starts
+   * over. An unknown id switches to the Simulation view.
+   */
   openTask(id: string): string;
   /** Like openTask(), for the URL's `task`: it keeps the URL's run, and reset() returns there. */
   loadTask(id: string): string;
-  /** Switches to free play, keeping the run. */
+  /** Switches to a view, which is as it was left. Each view has its own run, except in a scripted story. */
+  setView(view: View): void;
+  /** Goes to the screen 'finished' of a hands-on story, from anywhere. No work is lost. */
+  openRecap(): void;
+  /** For `story=0`: switches to the Simulation view and takes the run on screen along. */
   playFreely(): void;
-  actInTask(action: 'attack' | 'undo' | 'restart'): void;
+  /** 'hint' opens a puzzle's next hint. 'solution' is "Do it for me" in a step and "Show a solution" in a puzzle. */
+  actInTask(action: 'attack' | 'undo' | 'restart' | 'hint' | 'solution'): void;
   /** The learner's place and achievements, as text (sims/stage/session/story_record.hpp). */
   progress(): string;
   /** Adds those achievements and, if it `moves`, goes to that place. Returns false if the text is malformed. */
@@ -137,7 +146,13 @@ export interface Engine {
    * `new ImageData(data, width, height)` to put it on a canvas. `onPaper` omits the cues that invite a click.
    */
   picture(width: number, pixelRatio: number, dark: boolean, onPaper: boolean): Picture;
-  /** The height of that picture on paper, in CSS pixels. */
+  /**
+   * Renders only the scene of a step or puzzle once it is solved, without touching the learner's runs. The size is in
+   * CSS pixels. A scene needs at least 296 × 220, so for a thumbnail, ask for a larger one at a lower `pixelRatio`.
+   * Returns null if there is no such hands-on task, or if a side would exceed 4,096 pixels.
+   */
+  taskPicture(id: string, width: number, height: number, pixelRatio: number, dark: boolean): Picture | null;
+  /** The height of picture() on paper, in CSS pixels. */
   printedHeight(width: number, pixelRatio: number): number;
   setDark(dark: boolean): void;
   setMoreContrast(more: boolean): void;
@@ -183,6 +198,8 @@ export enum Pane {
   firstQuestion,
 }
 
+export type View = 'story' | 'simulation';
+
 export interface PaneState {
   /** The height that the pane is designed for, or 0 if it currently has nothing to draw. */
   height: number;
@@ -218,6 +235,8 @@ export interface TaskState {
   /** Whether it was solved by hand, and whether that was before its solution was ever shown. */
   solved: boolean;
   scored: boolean;
+  /** Whether a puzzle's solution has been shown. */
+  shown: boolean;
   /** Its conclusion, if the learner has reached it on this page. */
   result: string;
 }
@@ -228,27 +247,36 @@ export interface StoryState {
   isHandsOn?: boolean;
   /**
    * In 'setup' the story waits for a prediction or its button, and in 'challenge' for the learner's moves. 'away' is
-   * free play, and so is 'finished', which follows the last task. Those two have no sentence.
+   * the Simulation view, and 'finished' is the recap. Those two have no sentence.
    */
   screen: 'setup' | 'playing' | 'result' | 'challenge' | 'finished' | 'away';
-  /** The index of the task on screen, counting the steps and then the puzzles. */
+  /** The index of the task on screen, counting the steps, the puzzles and then the recap. */
   current: number;
   sentence: string;
   /** The label of the story's button. Empty while a step is playing, in a prediction and at the end. */
   action: string;
   /** The prediction's question, or the task's goal. */
   question?: string;
+  /** The task's goal on every screen, including the result. A step that is only watched has its question here. */
+  goal?: string;
   answers?: string[];
   /** The answer given in this attempt. With the result come whether it was right and, if not, why. */
   predicted?: string;
   correct?: boolean;
   explanation?: string;
-  /** A hint or a remark on the last move. Its tone is 'miss' or, if the attempt can no longer succeed, 'lost'. */
+  /** A remark on the last move. Its tone is 'miss' or, if the attempt can no longer succeed, 'lost'. */
   note?: string;
   tone?: '' | 'miss' | 'lost';
   why?: { question: string; answer: string };
+  /** Every hint of this puzzle that has been opened, in any attempt. */
+  hints?: string[];
+  hasMoreHints?: boolean;
+  /** A puzzle's budget as a sentence and as numbers. A lost attempt may have used more than the most. */
   budget?: string;
+  budgetUsed?: number;
+  budgetMost?: number;
   hasMoves?: boolean;
+  canUndo?: boolean;
   canAttack?: boolean;
   /** Whether the result on screen is of a puzzle that the learner has just solved by hand. */
   isSolved?: boolean;
@@ -256,7 +284,10 @@ export interface StoryState {
   checks?: { label: string; met: boolean }[];
   steps: TaskState[];
   puzzles: TaskState[];
-  recap: Record<'rule' | 'tradeOff' | 'finePrint' | 'realSystems' | 'question' | 'answer', string>;
+  recap: Record<'rule' | 'tradeOff' | 'finePrint' | 'realSystems' | 'question' | 'answer' | 'nextProblem', string> & {
+    /** Up to three tasks for Engine.taskPicture(). `isSpoiler` marks a puzzle that the learner has yet to finish. */
+    pictures: { id: string; caption: string; isSpoiler: boolean }[];
+  };
   /** The definition of each marked term. */
   definitions: Record<string, string>;
 }
@@ -295,22 +326,30 @@ export interface Page {
   paused: boolean;
   /** The index of the replay's caption. See Engine.addCaption(). */
   caption: number;
+  view: View;
+  /** False if the sim has no story, or `only` or an author's own guide is in use. `figure=1` hides the switch too. */
+  hasSwitch: boolean;
+  /** Up to three suggestions for the Simulation view. They can contain `**bold**` text. */
+  thingsToTry: string[];
   /** Whether a hands-on task is on screen, and whether the learner has yet to make a move in it. */
   inTask: boolean;
   invitesTouch: boolean;
   showsHand: boolean;
-  /** The ids of the controls that the task points at, and why each of those that it locks is locked. */
+  /** The move that the hand points at, while `showsHand`. */
+  hand?: { control: string; value?: Value };
+  /** The id of the hand's control if that is outside the scene, and why each control that the task locks is locked. */
   wanted: string[];
   locked: Record<string, string>;
   targets: Target[];
-  /** See Sim::has_controls_on_top and Sim::extra_scene_height. */
+  /** See Sim::has_board, Sim::has_controls_on_top and Sim::extra_scene_height. */
+  hasBoard: boolean;
   controlsOnTop: boolean;
   extraHeight: number;
   /** By id, the question that each prompted control answers. It is empty while the control is hidden. */
   prompts: Record<string, string>;
   /** Confirmation prompts to show before a control is used, by control id. May be empty. */
   warnings: Record<string, string>;
-  /** The ids of the controls on the first screen. */
+  /** The ids of the main controls or, in a hands-on task, of that task's own. */
   first: string[];
   panes: [scene: PaneState, messages: PaneState, ...questions: QuestionState[]];
   controls: Control[];

@@ -18,6 +18,7 @@
 // a noun highlights its objects (diagrams/kit/dim.hpp).
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -75,9 +76,12 @@ struct Budget {
 struct Task {
   Texts texts;
 
-  // The starting state: the sim's defaults, then `settings`, then `start`. The first step has neither.
+  // The starting state: the sim's defaults, then `settings`, then `start`. The first step has no
+  // seed and no start, and a URL's settings take the place of the defaults there.
   std::string_view settings{};  // "n=3&w=2"
-  std::uint32_t seed = 0;       // 0 for the page's
+  /// What `settings` was in an earlier release, so that links to runs of that time still open the task.
+  std::optional<std::string_view> former_settings{};
+  std::uint32_t seed = 0;  // 0 for the page's
   std::string_view start{};
   /// Returns a script that replaces `start`, to keep what the learner chose in the step before, or
   /// nothing. It must have as many commands as `start` and take as long.
@@ -125,8 +129,6 @@ struct Story {
   ModelFunction<std::string, Text> fill{};
   /// The controls that can't affect a goal, such as a chart's settings. A puzzle doesn't lock them.
   std::string_view unrelated_controls{};
-  /// Whether a task shows the sim's main controls as well as its own, as a specification may require.
-  bool shows_main_controls = false;
   /// The panel's controls that the scene draws during a task, so the page needn't repeat them.
   std::string_view drawn_controls{};
 

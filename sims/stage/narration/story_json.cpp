@@ -44,6 +44,7 @@ void write_listed(Json& json, const StoryRecord& record, const Listed& task, Ter
     json.member("correct", record.has(task.id, Flag::right));
     json.member("solved", record.has(task.id, Flag::solved));
     json.member("scored", record.has(task.id, Flag::scored));
+    json.member("shown", record.has(task.id, Flag::shown));
     json.member("result", record.conclusion(task.id));
   });
   add_terms(all_terms, record.conclusion(task.id));
@@ -57,7 +58,40 @@ void write_answers(Json& json, std::span<const Text> answers) {
   });
 }
 
-void write_recap_and_definitions(Json& json, const Recap& recap, Terms terms) {
+// The tasks that have a caption for it or, if none does, the first step, the middle one and the last.
+std::vector<std::size_t> pictured_tasks(const tasks::Story& story) {
+  constexpr std::size_t most = 3;
+  std::vector<std::size_t> indices;
+  for (std::size_t i = 0; i < story.size() && indices.size() < most; ++i) {
+    if (!story[i].sentences().broke.empty()) indices.push_back(i);
+  }
+  if (!indices.empty()) return indices;
+  const std::size_t steps = story.steps.size();
+  for (std::size_t i = 0; i < steps; ++i) {
+    if (i == 0 || i == steps / 2 || i + 1 == steps) indices.push_back(i);
+  }
+  return indices;
+}
+
+void write_pictures(Json& json, const Session& session) {
+  const tasks::Story* story = session.tasks().story();
+  if (!story) return;
+  for (const std::size_t index : pictured_tasks(*story)) {
+    const char* id = (*story)[index].texts.id;
+    const tasks::Sentences texts = (*story)[index].sentences();
+    const bool is_done = session.record().has(id, StoryRecord::Flag::done) ||
+                         session.record().has(id, StoryRecord::Flag::solved);
+    json.object([&] {
+      json.member("id", id);
+      // The caption says what the learner did, so it has to wait until they have.
+      json.member("caption", (is_done && !texts.broke.empty() ? texts.broke : texts.title).view());
+      json.member("isSpoiler", story->is_puzzle(index) && !is_done);
+    });
+  }
+}
+
+void write_recap_and_definitions(Json& json, const Session& session, const Recap& recap,
+                                 Terms terms) {
   json.key("recap").object([&] {
     const auto write = [&](const char* key, Text text) {
       json.member(key, text.view());
@@ -69,6 +103,8 @@ void write_recap_and_definitions(Json& json, const Recap& recap, Terms terms) {
     write("realSystems", recap.real_systems);
     write("question", recap.question);
     write("answer", recap.answer);
+    write("nextProblem", recap.next_problem);
+    json.key("pictures").array([&] { write_pictures(json, session); });
   });
   json.key("definitions").object([&] {
     for (const std::string_view term : terms) {
@@ -96,6 +132,7 @@ std::string task_action(const Session& session) {
       if (next == story.steps.size()) return stage_texts::task_first_puzzle;
       return fill(stage_texts::story_next, {{"title", story[next].sentences().title}});
     case TaskPlayer::Screen::free:
+      if (player.index() == story.size()) return stage_texts::story_see_recap;
       return player.index() == 0 ? stage_texts::story_start : stage_texts::story_resume;
     case TaskPlayer::Screen::question:
     case TaskPlayer::Screen::finished:
@@ -104,22 +141,31 @@ std::string task_action(const Session& session) {
   return {};
 }
 
-void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& words) {
+void write_current_task(Json& json, const Session& session, const TaskWords& words) {
+  const TaskPlayer& player = session.tasks();
   // Indexed by tasks::Status::Kind.
   constexpr const char* tones[] = {"", "", "miss", "lost", ""};
   const tasks::Task& task = player.task();
   const tasks::Sentences texts = task.sentences();
   const TaskPlayer::Screen screen = player.screen();
   json.member("question", words.task);
+  json.member("goal", task_goal(session));
   json.member("note", words.note);
-  json.member("tone", player.hint().empty() ? tones[static_cast<int>(player.status().kind)] : "");
+  json.member("tone", tones[static_cast<int>(player.status().kind)]);
   json.member("hasMoves", player.has_moves());
+  json.member("canUndo", player.can_undo());
+  json.key("hints").array([&] {
+    for (const Text hint : player.hints()) json.value(hint.view());
+  });
+  json.member("hasMoreHints", player.has_more_hints());
   json.member("canAttack", task.attack && screen == TaskPlayer::Screen::task);
   if (screen == TaskPlayer::Screen::question) write_answers(json, texts.answers);
   if (player.answer()) json.member("predicted", texts.answers[*player.answer()].view());
   if (task.budget.most > 0) {
     const int used = tasks::Attempt{player.attempt().moves}.count(task.budget.counts);
     json.member("budget", fill(texts.budget, {{"used", used}, {"most", task.budget.most}}));
+    json.member("budgetUsed", used);
+    json.member("budgetMost", task.budget.most);
   }
   if (screen != TaskPlayer::Screen::result) return;
   json.member("isSolved", player.is_puzzle() && player.place().is_own);
@@ -143,7 +189,7 @@ void write_hands_on(Json& json, const Session& session) {
   json.member("current", player.index());
   json.member("sentence", words.sentence);
   json.member("action", task_action(session));
-  if (player.is_in_task()) write_current_task(json, player, words);
+  if (player.is_in_task()) write_current_task(json, session, words);
   Terms terms;
   for (const auto* list : {&story.steps, &story.puzzles}) {
     json.key(list == &story.steps ? "steps" : "puzzles").array([&] {
@@ -161,7 +207,10 @@ void write_hands_on(Json& json, const Session& session) {
   add_terms(terms, words.sentence);
   add_terms(terms, words.note);
   add_terms(terms, words.explanation);
-  write_recap_and_definitions(json, story.recap, std::move(terms));
+  if (player.is_in_task()) {
+    for (const Text hint : player.hints()) add_terms(terms, hint);
+  }
+  write_recap_and_definitions(json, session, story.recap, std::move(terms));
 }
 
 // --- A scripted story
@@ -240,7 +289,7 @@ void write_scripted(Json& json, const Session& session) {
     }
   });
   json.key("puzzles").array([] {});
-  write_recap_and_definitions(json, player.story()->recap, std::move(terms));
+  write_recap_and_definitions(json, session, player.story()->recap, std::move(terms));
 }
 
 }  // namespace

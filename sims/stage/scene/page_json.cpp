@@ -112,13 +112,19 @@ void write_task_controls(Json& json, const Session& session) {
   json.member("inTask", player.is_in_task());
   const bool is_untouched = player.is_in_task() && !player.has_moves();
   json.member("invitesTouch", is_untouched);
-  json.member("showsHand", is_untouched && !is_listed("no-hand", player.task().cue));
+  const std::optional<Command> hand = player.hand();
+  const Control* pointed = hand ? session.find(hand->id) : nullptr;
+  const bool shows_hand = pointed && session.page().offers(*pointed);
+  json.member("showsHand", shows_hand);
+  if (shows_hand) {
+    json.key("hand").object([&] {
+      json.member("control", hand->id);
+      if (hand->value) write_value(json.key("value"), *hand->value);
+    });
+  }
   json.member("paused", session.playback().paused());
   json.key("wanted").array([&] {
-    for (const Control* control : session.controls()) {
-      if (is_untouched && is_wanted(session, *control) && !player.locks(control->id))
-        json.value(control->id);
-    }
+    if (shows_hand && is_wanted(session, *pointed)) json.value(pointed->id);
   });
   json.key("locked").object([&] {
     for (const Control& control : session.model().controls().all()) {
@@ -126,6 +132,19 @@ void write_task_controls(Json& json, const Session& session) {
       const bool asks = player.screen() == TaskPlayer::Screen::question;
       json.member(control.id,
                   (asks ? stage_texts::task_answer_first : stage_texts::task_locked).view());
+    }
+  });
+}
+
+void write_view(Json& json, const Session& session) {
+  json.member("view", session.is_in_simulation() ? "simulation" : "story");
+  const bool has_story = session.tasks().story() || session.story().story();
+  json.member("hasSwitch", has_story && session.page().offers_everything());
+  json.key("thingsToTry").array([&] {
+    // They may need controls that `only` hides.
+    if (!session.sim().things_to_try || !session.page().offers_everything()) return;
+    for (const Text thing : session.sim().things_to_try()) {
+      if (!thing.empty()) json.value(thing.view());
     }
   });
 }
@@ -149,7 +168,9 @@ void write_page_state(Json& json, const Session& session) {
   json.member("canAdvance",
               (session.timeline().can_advance() && !session.is_held()) || session.is_performing());
   json.member("caption", session.playback().caption());
+  write_view(json, session);
   write_task_controls(json, session);
+  json.member("hasBoard", session.sim().has_board);
   json.member("controlsOnTop", session.sim().has_controls_on_top);
   json.member("extraHeight", session.sim().extra_scene_height);
   json.key("prompts").object([&] {
@@ -162,8 +183,7 @@ void write_page_state(Json& json, const Session& session) {
       if (control->warning) json.member(control->id, control->warning().view());
     }
   });
-  const bool shows_main =
-      !session.tasks().is_in_task() || session.tasks().story()->shows_main_controls;
+  const bool shows_main = !session.tasks().is_in_task();
   json.key("first").array([&] {
     for (const Control* control : session.controls()) {
       if ((shows_main && session.page().on_first_screen(*control)) || is_wanted(session, *control))

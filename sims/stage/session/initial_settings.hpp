@@ -31,6 +31,8 @@ struct InitialSettings {
   /// applied in control_order. Returns the error for the last entry of `values`, if it was rejected.
   /// If `query` isn't null, appends URL parameters that reproduce the result without the defaults.
   std::optional<Error> apply_to(const Model& model, std::string* query = nullptr) const;
+
+  bool operator==(const InitialSettings&) const = default;
 };
 
 }  // namespace microsims

@@ -196,6 +196,7 @@ std::unique_ptr<Session> open_link(const Sim& sim, std::string_view query,
   std::string names;
   for (const auto& [name, text] : parameters) append(names, {name, ","});
   if (is_generated_link(names)) session->ignore_defaults();
+  session->choose_view(names);
 
   // Copy the ids, because set_initial() may replace the model and its controls.
   std::vector<std::string> ids;
@@ -218,6 +219,8 @@ std::unique_ptr<Session> open_link(const Sim& sim, std::string_view query,
   const std::string* task = find_parameter(parameters, "task");
   if (const auto error = task ? session->load_task(*task) : std::nullopt)
     warnings.push_back(error->reason);
+  if (const std::string* story = find_parameter(parameters, "story"); story && *story == "0")
+    session->play_freely();
   return session;
 }
 

@@ -1,6 +1,7 @@
 #include "stage/session/page_state.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "stage/text/sentences.hpp"
 #include "stage/texts.hpp"
@@ -24,6 +25,18 @@ void PageState::set_open(Panel panel, bool open) {
     panel_ = Panel::none;
   }
   if (panel_ != Panel::experiments) question_ = "all";
+}
+
+void PageState::stow_panel() {
+  if (panel_ == Panel::none) return;
+  stowed_panel_ = std::exchange(panel_, Panel::none);
+  stowed_question_ = std::exchange(question_, "all");
+}
+
+void PageState::restore_panel() {
+  if (stowed_panel_ == Panel::none) return;
+  panel_ = std::exchange(stowed_panel_, Panel::none);
+  question_ = stowed_question_;
 }
 
 void PageState::select_question(std::string_view id) {

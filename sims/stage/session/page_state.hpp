@@ -22,6 +22,9 @@ class PageState {
   Panel panel() const { return panel_; }
   /// Opens or closes a panel. Opening one closes the other.
   void set_open(Panel panel, bool open);
+  /// Closes the open panel while the story is on screen, and opens it again afterward.
+  void stow_panel();
+  void restore_panel();
 
   /// The entries of Experiments: the sim's questions, then a built-in one with the clock controls.
   /// Empty if the sim has no questions.
@@ -50,9 +53,9 @@ class PageState {
 
  private:
   const Sim* sim_;
-  Panel panel_ = Panel::none;
+  Panel panel_ = Panel::none, stowed_panel_ = Panel::none;
   std::vector<Question> questions_;
-  std::string question_ = "all";
+  std::string question_ = "all", stowed_question_;
   std::string offered_ids_;  // comma-separated ids; empty means that all controls are offered
   bool shows_timeline_ = true;
 };

@@ -110,6 +110,16 @@ void Playback::reset() {
   moments_shown_.clear();
 }
 
+void Playback::restore(Clock clock) {
+  after_restart();
+  speed_ = clock.speed;
+  if (requested_pause_ != State::paused_by_script)
+    requested_pause_ =
+        clock.requested_pause == State::paused_by_user ? State::paused_by_user : State::playing;
+  automatic_stop_ = clock.automatic_stop;
+  moments_shown_ = std::move(clock.moments_shown);
+}
+
 void Playback::advance(Milliseconds time) {
   const bool was_in_past = !timeline_.at_end();
   const std::size_t applied_before = timeline_.position().applied;

@@ -81,6 +81,16 @@ class Playback {
   /// Restores the default speed, lifts a user's pause, and lets each moment stop the clock again.
   void reset();
 
+  /// The speed and the reasons to stop, which stay with a run while another one is on screen.
+  struct Clock {
+    double speed;
+    State requested_pause, automatic_stop;
+    std::vector<std::string_view> moments_shown;
+  };
+  Clock clock() const { return {speed_, requested_pause_, automatic_stop_, moments_shown_}; }
+  /// Call this after Timeline::exchange(). A script's pause applies to the whole page, so it stays as it is.
+  void restore(Clock clock);
+
  private:
   void advance(Milliseconds time);
   Milliseconds take_whole_milliseconds(double milliseconds);

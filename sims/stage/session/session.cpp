@@ -5,6 +5,7 @@
 
 #include "stage/session/builtin_controls.hpp"
 #include "stage/session/link_format.hpp"
+#include "stage/texts.hpp"
 
 namespace microsims {
 
@@ -24,6 +25,7 @@ Session::Session(const Sim& sim, std::uint32_t seed)
     count_jump();
   };
   declare_controls();
+  add_opening_settings();
 }
 
 void Session::ignore_defaults() {
@@ -32,6 +34,13 @@ void Session::ignore_defaults() {
 }
 
 std::optional<Error> Session::set_initial(std::string_view id, std::string_view text) {
+  drop_opening_settings();
+  auto error = add_initial(id, text);
+  add_opening_settings();
+  return error;
+}
+
+std::optional<Error> Session::add_initial(std::string_view id, std::string_view text) {
   if (editor_ && id == "program") return editor_->set_program(*this, text, true);
   // If a URL opens both panels, Experiments wins.
   if (id == "diagram" && page_.panel() == Panel::experiments)
@@ -47,7 +56,10 @@ std::optional<Error> Session::set_initial(std::string_view id, std::string_view 
     initial_.values.pop_back();
     return error;
   }
-  if (needs_new_model) reset();
+  if (needs_new_model) {
+    reset();
+    drop_opening_settings();
+  }
   timeline_.discard_checkpoints();
   if (control) timeline_.follow(story_for(model()));
   if (sim_->tasks && (page_.panel() != Panel::none ||
@@ -61,8 +73,7 @@ std::optional<Error> Session::offer_only(std::string_view ids) {
   auto error = page_.offer_only(ids, controls_);
   if (error) return error;
   if (!is_story_pinned_) {
-    story_.set_hidden(!page_.offers_everything());
-    tasks_.set_hidden(!page_.offers_everything());
+    hide_story(!page_.offers_everything());
   }
   ++counters_.changes;
   return std::nullopt;
@@ -70,9 +81,15 @@ std::optional<Error> Session::offer_only(std::string_view ids) {
 
 void Session::pin_story(bool is_shown) {
   is_story_pinned_ = true;
-  story_.set_hidden(!is_shown);
-  tasks_.set_hidden(!is_shown);
+  hide_story(!is_shown);
   ++counters_.changes;
+}
+
+void Session::hide_story(bool is_hidden) {
+  drop_opening_settings();
+  story_.set_hidden(is_hidden);
+  tasks_.set_hidden(is_hidden);
+  add_opening_settings();
 }
 
 void Session::hide_timeline() {
@@ -97,6 +114,25 @@ std::optional<Error> Session::set(std::string_view id, const Value& value) {
 std::optional<Error> Session::set_text(std::string_view id, std::string_view text) {
   const auto value = control_set_for(id).value_of(id, text);
   return value ? set(id, *value) : control_set_for(id).validate_text(id, text);
+}
+
+std::optional<Error> Session::perform_gesture(std::span<const Command> commands) {
+  std::optional<Error> first_error;
+  std::optional<std::size_t> first_move;
+  for (const Command& command : commands) {
+    auto error = sim_->has_board && tasks_.is_unaffordable(command.id)
+                     ? Error{Error::Kind::range, stage_texts::task_budget_spent}
+                 : command.value ? set(command.id, *command.value)
+                                 : press(command.id);
+    // The index is only known afterward, because a move first takes back any attack.
+    const std::size_t applied = timeline_.position().applied;
+    const bool is_logged =
+        !error && applied > 0 && timeline_.commands()[applied - 1].command.id == command.id;
+    if (is_logged && !first_move) first_move = applied - 1;
+    if (!first_error) first_error = std::move(error);
+  }
+  if (first_move) tasks_.end_gesture(*first_move);
+  return first_error;
 }
 
 bool Session::tick(double wall_seconds) {
@@ -155,20 +191,38 @@ std::optional<Error> Session::seek(double seconds) {
 }
 
 void Session::reset() {
-  if (original_settings_) initial_ = *std::exchange(original_settings_, std::nullopt);
+  // Behind the recap is the Simulation view's run, which resetting the story must not touch.
+  if (tasks_.story() && tasks_.screen() == TaskPlayer::Screen::finished) set_run_aside();
+  if (original_settings_ || has_loaded_task_settings_) use_settings(settings_after_reset());
   if (editor_) editor_->reset();
-  playback_.reset();
   restart();
+  reset_playback();
+  reset_story();
+  add_opening_settings();
+}
+
+InitialSettings Session::settings_after_reset() const {
+  return is_in_simulation() ? simulation_settings() : loaded_settings();
+}
+
+void Session::use_settings(InitialSettings settings) {
+  if (!original_settings_) original_settings_ = initial_;
+  initial_ = std::move(settings);
+  if (initial_ == *original_settings_) original_settings_.reset();
+}
+
+void Session::reset_playback() {
+  playback_.reset();
   // Reapply initial values of built-in controls, such as the speed, but leave the panels as they are.
   for (const auto& [id, text] : initial_.values) {
     if (is_builtin(id) && !is_listed(id, "explore,question,diagram"))
       (void)builtin_controls_.set_text(id, text);
   }
-  reset_story();
 }
 
 bool Session::touched() const {
-  return original_settings_ || timeline_.end() != Timeline::Position{} || playback_.speed() != 1;
+  return timeline_.end() != Timeline::Position{} || playback_.speed() != 1 ||
+         ((original_settings_ || has_loaded_task_settings_) && initial_ != settings_after_reset());
 }
 
 void Session::start_over(std::uint32_t seed, std::string_view overrides, bool permanent) {
@@ -195,6 +249,11 @@ void Session::start_over(std::uint32_t seed, std::string_view overrides, bool pe
 
 void Session::retranslate() {
   timeline_.rebuild(new_model());
+  for (const std::unique_ptr<SavedRun>& saved : saved_runs_) {
+    if (!saved) continue;
+    saved->timeline.rebuild(new_model(saved->settings));
+    saved->attempt.status = {};
+  }
   playback_.after_rebuild();
   if (story_.is_performing()) playback_.review();
   story_.interrupt();
@@ -203,10 +262,10 @@ void Session::retranslate() {
   count_jump();
 }
 
-std::unique_ptr<Model> Session::new_model() const {
-  auto model = sim_->make_model(initial_.seed);
+std::unique_ptr<Model> Session::new_model(const InitialSettings& settings) const {
+  auto model = sim_->make_model(settings.seed);
   if (editor_) editor_->attach_program(*model);
-  (void)initial_.apply_to(*model);
+  (void)settings.apply_to(*model);
   if (const Story* story = story_for(*model)) model->story() = {*story, *model};
   return model;
 }
@@ -270,8 +329,11 @@ std::optional<Error> Session::execute(Command command) {
   if (builtin && !fault) {
     auto error = command.value ? builtin_controls_.set(command.id, *command.value)
                                : builtin_controls_.press(command.id);
-    // Messages and Experiments belong to free play.
-    if (page_.panel() != Panel::none) tasks_.leave(true);
+    // Messages and Experiments belong to the Simulation view. A script that opens them means this run.
+    if (page_.panel() != Panel::none) {
+      drop_opening_settings();
+      tasks_.leave(true);
+    }
     return error;
   }
   if (editor_ && editor_->intercept(*this, command)) return std::nullopt;

@@ -9,6 +9,9 @@
 //   StoryRecord   finished steps, first answers and solved puzzles
 //   PageState     open panels and offered controls
 //
+// The Simulation view and each task of a hands-on story have a run of their own. The timeline holds the
+// one on screen, and the others are set aside (session_views.cpp).
+//
 //   Session session{*find_sim("quorum-calculator"), seed};
 //   session.set_initial("n", "5");     // a URL parameter
 //   session.press("simulate-write");
@@ -22,6 +25,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -44,6 +48,10 @@ class Session {
   const Sim& sim() const { return *sim_; }
   const Model& model() const { return timeline_.model(); }
   const InitialSettings& initial() const { return initial_; }
+  /// The settings that the page loaded with. A task's run starts from other ones.
+  const InitialSettings& loaded_settings() const {
+    return original_settings_ ? *original_settings_ : initial_;
+  }
   /// The timeline, for seeking. Send commands through the session instead, which validates them.
   Timeline& timeline() { return timeline_; }
   const Timeline& timeline() const { return timeline_; }
@@ -65,6 +73,9 @@ class Session {
 
   /// Starts from the model as it is constructed, without Sim::defaults.
   void ignore_defaults();
+  /// Opens the Simulation view if the sim starts there, unless one of these URL parameters, such as
+  /// "seed,story", asks for the story.
+  void choose_view(std::string_view parameter_names);
   /// Sets a control's initial value, which reset() returns to.
   std::optional<Error> set_initial(std::string_view id, std::string_view text);
   /// See PageState::offer_only().
@@ -81,32 +92,47 @@ class Session {
   std::optional<Error> set(std::string_view id, const Value& value);
   /// Like set(), but parses the value from text as it appears in a URL.
   std::optional<Error> set_text(std::string_view id, std::string_view text);
+  /// Executes the commands of one finished gesture, which a task's Undo then takes back together. It skips
+  /// any that are invalid or, on a board, over the puzzle's budget, and returns the first error.
+  std::optional<Error> perform_gesture(std::span<const Command> commands);
+
+  // The two views (session_views.cpp).
+
+  /// Whether the Simulation view is on screen. It is the only view of a page that shows no story.
+  bool is_in_simulation() const;
+  /// Each returns to its view as it was left. A scripted story shares one run between them.
+  void show_simulation();
+  void show_story();
+  /// Shows the recap of a hands-on story.
+  void show_recap();
+  /// Switches to the Simulation view and takes the run on screen along, which scripts and URLs expect.
+  void play_freely();
 
   // The story (session_story.cpp). These do nothing if it is hidden.
 
   /// The ids of its steps, then of its puzzles.
   std::vector<std::string_view> task_ids() const;
-  /// The id of the step or puzzle on screen. Empty in free play.
+  /// The id of the step or puzzle on screen. Empty in the Simulation view and the recap.
   std::string current_task() const;
-  /// Starts a step or puzzle on a run of its own. An unknown id switches to free play.
+  /// Starts a step or puzzle on a new run. An unknown id switches to the Simulation view.
   std::optional<Error> open_task(std::string_view id);
+  /// Like open_task(), but returns to an attempt that was left unfinished, if there is one.
+  std::optional<Error> go_to_task(std::string_view id);
   /// Like open_task(), for the URL parameter `task`: it keeps the URL's run, and reset() returns here.
   std::optional<Error> load_task(std::string_view id);
-  /// Switches to free play, keeping the run.
-  void play_freely();
   /// Answers the prediction, gives a hint, plays the solution or goes on, whichever is next.
   void advance_story(std::optional<std::size_t> answer = std::nullopt);
   /// Whether the story can only go on from a fresh run, because this one no longer has its start.
   bool must_restart_story() const;
   /// See StoryPlayer::return_to().
   void return_to_step(std::size_t step);
-  /// Calls TaskPlayer::attack(), undo() or restart(), if a task is on screen.
+  /// Calls one of the actions of TaskPlayer, such as undo(), if a task is on screen.
   void act_in_task(void (TaskPlayer::*action)());
   /// The record and the place in the story, as text (story_record.hpp).
   std::string progress() const;
   /// Adds to the record. If it `moves`, it also goes to the text's place. False if the text is malformed.
   bool restore_progress(std::string_view text, bool moves);
-  /// Call these around the commands of a link, which earn no credit and open in free play.
+  /// Call these around the commands of a link, which earn no credit and open in the Simulation view.
   void begin_replay();
   void end_replay();
 
@@ -135,7 +161,8 @@ class Session {
 
   // Resetting and restarting.
 
-  /// Returns to the state that the sim had when the page loaded. Open panels stay open.
+  /// Returns to the state that the sim had when the page loaded. Open panels stay open. The view
+  /// stays too, and the other view keeps its work.
   void reset();
   /// Whether reset() would change anything.
   bool touched() const;
@@ -153,14 +180,37 @@ class Session {
   const Counters& counters() const { return counters_; }
 
  private:
-  std::unique_ptr<Model> new_model() const;
+  /// A run that isn't on screen.
+  struct SavedRun {
+    InitialSettings settings;
+    Timeline timeline;
+    Playback::Clock clock;
+    TaskPlayer::State attempt;
+  };
+
+  std::unique_ptr<Model> new_model() const { return new_model(initial_); }
+  std::unique_ptr<Model> new_model(const InitialSettings& settings) const;
+  std::size_t task_index(std::string_view id) const;
+  InitialSettings simulation_settings() const;
+  InitialSettings settings_after_reset() const;
+  void use_settings(InitialSettings settings);
+  void set_run_aside();
+  void bring_back_run(std::size_t slot);
+  void bring_back_simulation();
+  bool has_unfinished_attempt(std::size_t index) const;
+  void switch_to_task(std::size_t index, std::string_view start, bool continues);
+  void reset_playback();
+  void hide_story(bool is_hidden);
   const Story* story_for(const Model& initial_model) const;
   bool has_default_settings(const Model& initial_model, std::string_view unrelated) const;
-  InitialSettings settings_for(const tasks::Task& task) const;
+  InitialSettings settings_for(std::string_view task_settings, std::uint32_t seed) const;
+  bool is_at_opening_with_settings() const;
+  void add_opening_settings();
+  void drop_opening_settings();
+  std::optional<Error> add_initial(std::string_view id, std::string_view text);
   void begin_task(std::size_t index, std::string_view start);
   void advance_task(std::optional<std::size_t> answer);
   void join_task(std::size_t index);
-  void show_scene();
   void check_story();
   void reset_story();
   void restart();
@@ -175,7 +225,7 @@ class Session {
 
   const Sim* sim_;
   InitialSettings initial_;
-  // The settings from before start_over(), which reset() restores.
+  // The settings that the page loaded with, once a task or start_over() has replaced them.
   std::optional<InitialSettings> original_settings_;
   std::unique_ptr<EditorState> editor_;
   Timeline timeline_;
@@ -184,7 +234,10 @@ class Session {
   StoryPlayer story_;
   TaskPlayer tasks_;
   bool is_story_pinned_ = false, is_replaying_ = false;
-  std::string loaded_task_;  // the task in the URL
+  std::string loaded_task_;                // the task in the URL
+  bool has_loaded_task_settings_ = false;  // whether the URL's settings are that task's own
+  // One slot for each task of a hands-on story, then one for the Simulation view. Empty until it is needed.
+  std::vector<std::unique_ptr<SavedRun>> saved_runs_;
   PageState page_;
   Controls builtin_controls_;
   std::vector<const Control*> controls_;

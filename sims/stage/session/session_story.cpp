@@ -6,6 +6,17 @@
 #include "stage/texts.hpp"
 
 namespace microsims {
+namespace {
+
+void add_values(InitialSettings& settings, std::string_view query) {
+  while (!query.empty()) {
+    std::string_view parameter = take_until(query, '&');
+    const std::string_view id = take_until(parameter, '=');
+    settings.values.emplace_back(id, parameter);
+  }
+}
+
+}  // namespace
 
 std::vector<std::string_view> Session::task_ids() const {
   std::vector<std::string_view> ids;
@@ -23,19 +34,25 @@ std::string Session::current_task() const {
   return place.is_free || place.id == "end" ? "" : place.id;
 }
 
+// The number of tasks, if none has this id.
+std::size_t Session::task_index(std::string_view id) const {
+  const std::vector<std::string_view> ids = task_ids();
+  return static_cast<std::size_t>(std::find(ids.begin(), ids.end(), id) - ids.begin());
+}
+
 std::optional<Error> Session::open_task(std::string_view id) {
   const std::vector<std::string_view> ids = task_ids();
-  const auto index = static_cast<std::size_t>(std::find(ids.begin(), ids.end(), id) - ids.begin());
+  const std::size_t index = task_index(id);
   if (index == ids.size()) {
-    play_freely();
+    show_simulation();
     std::string names;
     for (const std::string_view each : ids) append(names, {names.empty() ? "" : ", ", each});
     return Error{Error::Kind::range,
                  fill(stage_texts::no_such_task, {{"id", quoted(id)}, {"names", names}})};
   }
-  show_scene();
+  page_.stow_panel();
   if (tasks_.story()) {
-    begin_task(index, (*tasks_.story())[index].start);
+    switch_to_task(index, (*tasks_.story())[index].start, false);
   } else if (index <= timeline_.latest_model().story().results().size() && !timeline_.truncated()) {
     return_to_step(index);
   } else {
@@ -46,15 +63,27 @@ std::optional<Error> Session::open_task(std::string_view id) {
   return std::nullopt;
 }
 
+std::optional<Error> Session::go_to_task(std::string_view id) {
+  const std::size_t index = task_index(id);
+  if (!tasks_.story() || index == tasks_.story()->size()) return open_task(id);
+  // A script may have taken the attempt to the Simulation view.
+  if (index == tasks_.index()) (void)tasks_.resume();
+  switch_to_task(index, (*tasks_.story())[index].start, has_unfinished_attempt(index));
+  return std::nullopt;
+}
+
 std::optional<Error> Session::load_task(std::string_view id) {
-  const std::vector<std::string_view> ids = task_ids();
-  const auto index = static_cast<std::size_t>(std::find(ids.begin(), ids.end(), id) - ids.begin());
-  if (index == ids.size()) return open_task(id);
+  const std::size_t index = task_index(id);
+  if (index == task_ids().size()) return open_task(id);
   const bool has_run = timeline_.end() != Timeline::Position{};
   if (tasks_.story()) {
     loaded_task_ = id;
-    show_scene();
+    page_.stow_panel();
+    drop_opening_settings();
     join_task(index);
+    add_opening_settings();
+    has_loaded_task_settings_ =
+        tasks_.is_in_task() && (index > 0 || !tasks_.task().settings.empty());
   } else if (!has_run && index > 0 && story_.screen() != StoryPlayer::Screen::away) {
     // A scripted story finds its place in the run, so it only needs the id if there is no run yet.
     loaded_task_ = id;
@@ -67,18 +96,24 @@ std::optional<Error> Session::load_task(std::string_view id) {
 void Session::join_task(std::size_t index) {
   const tasks::Task& task = (*tasks_.story())[index];
   const auto initial_model = sim_->make_model(initial_.seed);
-  std::string given, wanted;
+  std::string given;
   (void)initial_.apply_to(*initial_model, &given);
-  const InitialSettings settings = settings_for(task);
-  (void)settings.apply_to(*sim_->make_model(settings.seed), &wanted);
+  const auto was_given = [&](std::string_view task_settings) {
+    const InitialSettings settings = settings_for(task_settings, task.seed);
+    std::string wanted;
+    (void)settings.apply_to(*sim_->make_model(settings.seed), &wanted);
+    return given == wanted && settings.seed == initial_.seed;
+  };
+  const bool has_run = timeline_.end() != Timeline::Position{};
   // The first step starts from whatever the page has loaded.
-  if (index == 0 || (given == wanted && settings.seed == initial_.seed)) {
+  if (index == 0 || was_given(task.settings) ||
+      (has_run && task.former_settings && was_given(*task.former_settings))) {
     tasks_.join(index, *initial_model);
   } else {
     tasks_.leave(false);
     tasks_.set_index(index);
   }
-  if (tasks_.is_in_task() || timeline_.end() != Timeline::Position{}) return;
+  if (tasks_.is_in_task() || has_run) return;
   // The URL has no run. Start the task, and make the URL's settings its first moves.
   const auto values = initial_.values;
   begin_task(index, task.start);
@@ -88,12 +123,6 @@ void Session::join_task(std::size_t index) {
     tasks_.set_own(false);
     (void)set_text(id, text);
   }
-}
-
-void Session::play_freely() {
-  story_.set_free(true);
-  tasks_.leave(true);
-  ++counters_.changes;
 }
 
 void Session::advance_story(std::optional<std::size_t> answer) {
@@ -114,19 +143,18 @@ void Session::advance_task(std::optional<std::size_t> answer) {
     case TaskPlayer::Screen::question:
       return tasks_.give_answer(answer);
     case TaskPlayer::Screen::task:
-      return tasks_.help();
+      return tasks_.has_more_hints() ? tasks_.open_hint() : tasks_.show_solution();
     case TaskPlayer::Screen::playing:
       return playback_.resume();
     case TaskPlayer::Screen::result: {
-      if (index + 1 == story.size()) return tasks_.finish();
+      if (index + 1 == story.size()) return show_recap();
       const tasks::Task& next = story[index + 1];
       const std::string carried = next.carry ? next.carry(model()) : "";
-      return begin_task(index + 1, carried.empty() ? next.start : carried);
+      return switch_to_task(index + 1, carried.empty() ? next.start : carried,
+                            has_unfinished_attempt(index + 1));
     }
     case TaskPlayer::Screen::free:
-      show_scene();
-      if (!tasks_.resume()) begin_task(index, story[index].start);
-      return;
+      return show_story();
     case TaskPlayer::Screen::finished:
       return;
   }
@@ -159,20 +187,21 @@ bool Session::restore_progress(std::string_view text, bool moves) {
   ++counters_.changes;
   if (!place || !moves || place->id.empty() || task_ids().empty()) return place.has_value();
   const bool has_run = timeline_.end() != Timeline::Position{};
-  const std::vector<std::string_view> ids = task_ids();
-  const auto index =
-      static_cast<std::size_t>(std::find(ids.begin(), ids.end(), place->id) - ids.begin());
-  if (place->id == "end" && tasks_.story()) {
-    tasks_.finish();
-  } else if (place->id == "end" || place->is_free) {
-    if (index < ids.size()) tasks_.set_index(index);
-    if (model().story().phase() != StoryProgress::Phase::finished) play_freely();
+  const std::size_t index = task_index(place->id);
+  const bool is_end = place->id == "end", is_known = index < task_ids().size();
+  if (tasks_.story() && place->is_free) {
+    show_simulation();
     tasks_.leave(false);
+    if (is_known || is_end) tasks_.set_index(index);
+  } else if (tasks_.story() && is_end) {
+    show_recap();
+  } else if (is_end || place->is_free) {
+    if (model().story().phase() != StoryProgress::Phase::finished) play_freely();
   } else if (place->id == current_task() && has_run) {
     // The run came along in the same URL, as it does when the language changes.
     tasks_.set_own(place->is_own);
     story_.after_replay(place->is_own);
-  } else if (index < ids.size() && place->id != current_task()) {
+  } else if (is_known && place->id != current_task()) {
     (void)open_task(place->id);
   }
   return true;
@@ -180,6 +209,7 @@ bool Session::restore_progress(std::string_view text, bool moves) {
 
 void Session::begin_replay() {
   is_replaying_ = true;
+  drop_opening_settings();
   tasks_.leave(false);
 }
 
@@ -207,24 +237,41 @@ bool Session::has_default_settings(const Model& initial_model, std::string_view 
   return true;
 }
 
-InitialSettings Session::settings_for(const tasks::Task& task) const {
-  InitialSettings settings = original_settings_.value_or(initial_);
-  if (task.seed) settings.seed = task.seed;
+InitialSettings Session::settings_for(std::string_view task_settings, std::uint32_t seed) const {
+  InitialSettings settings = loaded_settings();
+  if (seed) settings.seed = seed;
   settings.defaults = sim_->defaults;
   std::erase_if(settings.values, [this](const auto& value) { return !is_builtin(value.first); });
-  for (std::string_view rest = task.settings; !rest.empty();) {
-    std::string_view parameter = take_until(rest, '&');
-    const std::string_view id = take_until(parameter, '=');
-    settings.values.emplace_back(id, parameter);
-  }
+  add_values(settings, task_settings);
   return settings;
+}
+
+// Whether the first step is on screen, has settings of its own, and has no run yet.
+bool Session::is_at_opening_with_settings() const {
+  return tasks_.is_in_task() && tasks_.index() == 0 && !tasks_.task().settings.empty() &&
+         timeline_.end() == Timeline::Position{};
+}
+
+// A session starts in the first step, before it is known whether the URL stays there. So that step's
+// settings are dropped whenever the URL changes something, and added again if the step remains.
+void Session::add_opening_settings() {
+  if (!is_at_opening_with_settings()) return;
+  InitialSettings settings = loaded_settings();
+  add_values(settings, tasks_.task().settings);
+  use_settings(std::move(settings));
+  restart();
+}
+
+void Session::drop_opening_settings() {
+  if (!is_at_opening_with_settings()) return;
+  use_settings(loaded_settings());
+  restart();
 }
 
 // Gives the task a run of its own. reset() returns to the settings of the URL.
 void Session::begin_task(std::size_t index, std::string_view start) {
-  InitialSettings settings = settings_for((*tasks_.story())[index]);
-  if (!original_settings_) original_settings_ = initial_;
-  initial_ = std::move(settings);
+  const tasks::Task& task = (*tasks_.story())[index];
+  use_settings(settings_for(task.settings, task.seed));
   restart();
   playback_.continue_story();
   tasks_.begin(index, start);
@@ -240,24 +287,22 @@ void Session::restart_for_story() {
   story_.after_replay(true);
 }
 
-void Session::show_scene() {
-  page_.set_open(page_.panel(), false);
-}
-
 void Session::check_story() {
   if (is_replaying_) return;
   story_.check();
   tasks_.check();
 }
 
-// Returns to the task with which the page loaded. Free play stays free play, and the record stays too.
+// Returns to the task with which the page loaded. The Simulation view stays open, and the record stays too.
 void Session::reset_story() {
   story_.after_replay(true);
-  const bool was_in_task = tasks_.is_in_task();
+  const bool was_in_story = tasks_.story() && !is_in_simulation();
   tasks_.leave(false);
-  if (!loaded_task_.empty() && (was_in_task || !sim_->tasks)) {
+  // The last slot is the Simulation view's.
+  for (std::size_t i = 0; was_in_story && i + 1 < saved_runs_.size(); ++i) saved_runs_[i].reset();
+  if (!loaded_task_.empty() && (was_in_story || !sim_->tasks)) {
     (void)load_task(std::string{loaded_task_});
-  } else if (was_in_task && has_default_settings(model(), sim_->tasks().unrelated_controls)) {
+  } else if (was_in_story && has_default_settings(model(), sim_->tasks().unrelated_controls)) {
     tasks_.begin(0, "");
   }
 }

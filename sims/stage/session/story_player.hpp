@@ -57,6 +57,8 @@ class StoryPlayer {
   void skip_to(std::size_t step);
   /// Switches to free play, or back from it.
   void set_free(bool is_free);
+  /// Whether the user has chosen free play, or the run has left the story.
+  bool is_free() const { return is_free_ || screen() == Screen::away; }
   StoryRecord::Place place() const;
   /// Whether the clock waits for the story's button, so that Play can't run past a question.
   bool holds_clock() const { return is_waiting_ && story(); }

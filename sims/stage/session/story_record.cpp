@@ -41,6 +41,11 @@ void StoryRecord::set_conclusion(std::string_view id, std::string_view sentence)
   entry(id).conclusion = sentence;
 }
 
+std::size_t StoryRecord::hints_opened(std::string_view id) const {
+  const Entry* found = find(id);
+  return found ? found->hints_opened : 0;
+}
+
 std::string StoryRecord::text(const Place& place) const {
   std::string text = phrase({"1_", place.id, place.is_free ? ".f" : place.is_own ? ".o" : ""});
   for (const Entry& each : entries_) {

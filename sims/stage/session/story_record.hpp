@@ -29,7 +29,7 @@ class StoryRecord {
   /// Where the learner is.
   struct Place {
     std::string id{};      // of a task, or "end"
-    bool is_free = false;  // in free play
+    bool is_free = false;  // in the Simulation view
     bool is_own = false;   // the current attempt can still earn credit
   };
 
@@ -42,6 +42,9 @@ class StoryRecord {
   /// A step's conclusion, for the recap. It isn't stored, because it is in one language.
   std::string_view conclusion(std::string_view id) const;
   void set_conclusion(std::string_view id, std::string_view sentence);
+  /// How many of a puzzle's hints have been opened on this page.
+  std::size_t hints_opened(std::string_view id) const;
+  void open_hint(std::string_view id) { ++entry(id).hints_opened; }
 
   std::string text(const Place& place) const;
   /// Adds what a text() holds, and returns its place. Changes nothing if the text is malformed.
@@ -50,6 +53,7 @@ class StoryRecord {
  private:
   struct Entry {
     std::string id, flags{}, conclusion{};
+    std::size_t hints_opened = 0;
   };
   const Entry* find(std::string_view id) const;
   Entry& entry(std::string_view id);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace microsims {
 namespace {
@@ -19,16 +20,16 @@ void TaskPlayer::set_hidden(bool hidden) {
 }
 
 TaskPlayer::Screen TaskPlayer::screen() const {
-  if (index_ == story_->size()) return Screen::finished;
   if (is_free_) return Screen::free;
-  if (task().asks() && !is_answered_) return Screen::question;
-  if (script_) return Screen::playing;
-  return status_.kind == tasks::Status::Kind::won ? Screen::result : Screen::task;
+  if (index_ == story_->size()) return Screen::finished;
+  if (task().asks() && !state_.is_answered) return Screen::question;
+  if (state_.script) return Screen::playing;
+  return state_.status.kind == tasks::Status::Kind::won ? Screen::result : Screen::task;
 }
 
 StoryRecord::Place TaskPlayer::place() const {
-  if (index_ == story_->size()) return {"end"};
-  return {task().texts.id, is_free_, is_own_ && !is_shown_};
+  if (index_ == story_->size()) return {"end", is_free_};
+  return {task().texts.id, is_free_, state_.is_own && !state_.is_shown};
 }
 
 std::string TaskPlayer::cue() const {
@@ -39,7 +40,7 @@ std::string TaskPlayer::cue() const {
 bool TaskPlayer::offers_in_scene(std::string_view control) const {
   if (!is_in_task()) return true;
   if (screen() == Screen::question) return is_listed(control, task().answer_controls);
-  return !script_ && task().uses(control);
+  return !state_.script && task().uses(control);
 }
 
 bool TaskPlayer::locks(std::string_view control) const {
@@ -48,8 +49,29 @@ bool TaskPlayer::locks(std::string_view control) const {
   return is_puzzle() && !task().uses(control);
 }
 
+bool TaskPlayer::is_unaffordable(std::string_view control) const {
+  if (!is_in_task() || !matches_any(control, task().budget.counts)) return false;
+  return tasks::Attempt{attempt().moves}.count(task().budget.counts) >= task().budget.most;
+}
+
 bool TaskPlayer::holds_clock() const {
-  return is_in_task() && screen() == Screen::question && !has_moves();
+  if (!story()) return false;
+  return screen() == Screen::finished || (screen() == Screen::question && !has_moves());
+}
+
+std::optional<Command> TaskPlayer::hand() const {
+  if (!is_in_task() || is_puzzle() || task().asks() || screen() != Screen::task || has_moves() ||
+      is_listed("no-hand", task().cue))
+    return std::nullopt;
+  const Model& model = timeline_.model();
+  for (std::string_view rest = task().solution; !rest.empty();) {
+    std::optional<Command> command = command_in(take_until(rest, ' '), model);
+    if (!command || !task().uses(command->id)) continue;
+    const Control* control = model.controls().find(command->id);
+    const bool is_set_already = control && command->value && control->value() == *command->value;
+    if (!is_set_already) return command;
+  }
+  return std::nullopt;
 }
 
 TaskPlayer::Point TaskPlayer::point_of(const Timeline& timeline) {
@@ -63,16 +85,16 @@ void TaskPlayer::begin(std::size_t index, std::string_view start) {
 }
 
 void TaskPlayer::open(std::size_t index, Point start) {
-  if (index != index_) hints_shown_ = 0;
   index_ = index;
-  start_ = start;
-  is_free_ = is_answered_ = is_shown_ = false;
-  is_own_ = true;
-  answer_ = hint_at_ = std::nullopt;
-  status_ = {};
-  script_.reset();
-  attack_start_.reset();
-  attack_end_.reset();
+  is_free_ = false;
+  state_ = {.start = start};
+}
+
+void TaskPlayer::restore(std::size_t index, State state) {
+  index_ = index;
+  is_free_ = false;
+  state_ = std::move(state);
+  check();
 }
 
 void TaskPlayer::join(std::size_t index, const Model& initial) {
@@ -101,8 +123,8 @@ void TaskPlayer::join(std::size_t index, const Model& initial) {
   }
   if (!continues(*start)) return;
   open(index, point_of(*start));
-  is_answered_ = position != start->position();
-  is_own_ = !is_answered_;
+  state_.is_answered = position != start->position();
+  state_.is_own = !state_.is_answered;
   if (wanted.attack && !find_attack(initial)) return leave(false);
   check();
 }
@@ -123,11 +145,11 @@ bool TaskPlayer::find_attack(const Model& initial) {
   Timeline design{initial.copy()};
   for (std::size_t i = 0; i < commands.size(); ++i) {
     design.wait_until(commands[i].at);
-    if (i >= start_.applied && locks(commands[i].command.id)) {
-      attack_start_ = point_of(design);
+    if (i >= state_.start.applied && locks(commands[i].command.id)) {
+      state_.attack_start = point_of(design);
       TaskScript{task().attack(design.model()), design.model()}.play(design);
-      attack_end_ = design.position();
-      return continues(design) && attack_end_->applied == commands.size();
+      state_.attack_end = design.position();
+      return continues(design) && state_.attack_end->applied == commands.size();
     }
     if (validate_command(design.model(), commands[i].command)) return false;
     design.append(commands[i].command);
@@ -138,12 +160,16 @@ bool TaskPlayer::find_attack(const Model& initial) {
 void TaskPlayer::finish() {
   leave(false);
   index_ = story_->size();
+  is_free_ = false;
 }
 
 void TaskPlayer::leave(bool can_return) {
-  if (!is_free_ && !script_) left_at_ = timeline_.position();
-  if (!can_return || script_) left_at_.reset();
-  script_.reset();
+  if (!can_return || state_.script) {
+    left_at_.reset();
+  } else if (!is_free_) {
+    left_at_ = timeline_.position();
+  }
+  state_.script.reset();
   is_free_ = true;
 }
 
@@ -155,6 +181,8 @@ bool TaskPlayer::resume() {
 
 bool TaskPlayer::intercept(const Command& command) {
   left_at_.reset();
+  if (story() && screen() == Screen::finished) leave(false);
+  forget_later_gestures();
   if (!is_in_task() || is_listed(command.id, story_->unrelated_controls)) return false;
   std::string_view pointable = screen() == Screen::question ? task().answer_controls : "";
   for (std::size_t answer = 0; !pointable.empty(); ++answer) {
@@ -162,32 +190,33 @@ bool TaskPlayer::intercept(const Command& command) {
     give_answer(answer);
     return true;
   }
-  script_.reset();
+  state_.script.reset();
   // A new design starts from the cluster as it was before the attack.
-  if (attack_start_ && task().uses(command.id)) rewind(*attack_start_);
+  if (state_.attack_start && task().uses(command.id)) rewind(*state_.attack_start);
   return false;
 }
 
 tasks::Attempt TaskPlayer::attempt() const {
-  const std::span<const Mark> marks = timeline_.model().record().marks_since(start_.marks);
-  const std::size_t moves = attack_start_ ? attack_start_->marks - start_.marks : marks.size();
+  const std::span<const Mark> marks = timeline_.model().record().marks_since(state_.start.marks);
+  const std::size_t moves =
+      state_.attack_start ? state_.attack_start->marks - state_.start.marks : marks.size();
   return {marks, marks.first(std::min(moves, marks.size())),
-          attack_end_ && !is_before(timeline_.position(), *attack_end_)};
+          state_.attack_end && !is_before(timeline_.position(), *state_.attack_end)};
 }
 
 void TaskPlayer::check() {
   if (!is_in_task()) return;
   const Timeline::Position position = timeline_.position();
-  if (timeline_.truncated() || is_before(position, start_)) return leave(false);
-  if (!timeline_.at_end()) script_.reset();
-  if (attack_start_ && is_before(position, *attack_start_)) {
-    attack_start_.reset();
-    attack_end_.reset();
+  if (timeline_.truncated() || is_before(position, state_.start)) return leave(false);
+  if (!timeline_.at_end()) state_.script.reset();
+  if (state_.attack_start && is_before(position, *state_.attack_start)) {
+    state_.attack_start.reset();
+    state_.attack_end.reset();
   }
   if (screen() == Screen::question) return;
-  if (!status_.is_final() || is_before(position, checked_at_)) {
-    status_ = story_->judge(index_, attempt(), timeline_.model());
-    checked_at_ = position;
+  if (!state_.status.is_final() || is_before(position, state_.checked_at)) {
+    state_.status = story_->judge(index_, attempt(), timeline_.model());
+    state_.checked_at = position;
   }
   if (screen() == Screen::result) record_win();
 }
@@ -195,94 +224,122 @@ void TaskPlayer::check() {
 void TaskPlayer::record_win() {
   const char* id = task().texts.id;
   if (task().asks()) record_.add_answer(id, std::nullopt);
-  if (!is_own_) return;
+  if (!state_.is_own) return;
   record_.add(id, StoryRecord::Flag::done);
-  record_.set_conclusion(id, status_.sentence);
-  if (is_puzzle() && !is_shown_) record_.add_solution_by_hand(id);
+  record_.set_conclusion(id, state_.status.sentence);
+  if (is_puzzle() && !state_.is_shown) record_.add_solution_by_hand(id);
 }
 
 void TaskPlayer::reword() {
-  status_ = {};
+  state_.status = {};
   check();
 }
 
-Text TaskPlayer::hint() const {
-  return hint_at_ == timeline_.position().applied ? task().sentences().hints[hints_shown_ - 1]
-                                                  : Text{};
+std::vector<Text> TaskPlayer::hints() const {
+  const auto all = task().sentences().hints;
+  const auto opened = std::span{all}.first(record_.hints_opened(task().texts.id));
+  return {opened.begin(), opened.end()};
 }
 
 void TaskPlayer::give_answer(std::optional<std::size_t> answer) {
   restart();
   const auto answers = task().sentences().answers;
   if (answer && (*answer >= answers.size() || answers[*answer].empty())) return;
-  is_answered_ = true;
-  answer_ = answer;
+  state_.is_answered = true;
+  state_.answer = answer;
   if (answer) record_.add_answer(task().texts.id, *answer + 1 == task().correct);
-  if (task().controls.empty()) perform(task().solution);
+  if (is_only_watched()) perform(task().solution);
   check();
 }
 
-void TaskPlayer::help() {
-  if (has_more_hints()) {
-    ++hints_shown_;
-    hint_at_ = timeline_.position().applied;
-    return;
-  }
-  rewind(start_);
-  is_own_ = true;
-  is_shown_ = is_puzzle();
-  if (is_shown_) record_.add(task().texts.id, StoryRecord::Flag::shown);
+void TaskPlayer::open_hint() {
+  if (has_more_hints()) record_.open_hint(task().texts.id);
+}
+
+void TaskPlayer::show_solution() {
+  if (screen() != Screen::task) return;
+  rewind(state_.start);
+  state_.is_own = true;
+  state_.is_shown = is_puzzle();
+  if (state_.is_shown) record_.add(task().texts.id, StoryRecord::Flag::shown);
   perform(task().solution);
 }
 
 void TaskPlayer::attack() {
-  if (!task().attack || script_) return;
-  if (attack_start_) rewind(*attack_start_);
+  if (!task().attack || state_.script) return;
+  if (state_.attack_start) rewind(*state_.attack_start);
   timeline_.wait_until(timeline_.now());  // forks the run if it has been rewound
-  attack_start_ = point_of(timeline_);
+  state_.attack_start = point_of(timeline_);
   perform(task().attack(timeline_.model()));
 }
 
-void TaskPlayer::undo() {
-  if (!has_moves()) return;
+void TaskPlayer::end_gesture(std::size_t first) {
+  const std::size_t end = timeline_.position().applied;
+  if (is_in_task() && first < end) state_.gestures.push_back({first, end});
+}
+
+// Call this before the run forks, since other commands will take the place of those after this position.
+void TaskPlayer::forget_later_gestures() {
+  const std::size_t applied = timeline_.position().applied;
+  while (!state_.gestures.empty() && state_.gestures.back().first >= applied)
+    state_.gestures.pop_back();
+  if (!state_.gestures.empty())
+    state_.gestures.back().end = std::min(state_.gestures.back().end, applied);
+}
+
+std::size_t TaskPlayer::start_of_last_move() const {
   const std::size_t last = timeline_.position().applied - 1;
-  if (attack_start_) return rewind(*attack_start_);
-  // Dragging a slider sends a command for each value that it passes, but is one move.
+  std::size_t earliest = state_.start.applied;
+  for (const Gesture& gesture : state_.gestures) {
+    if (gesture.first > last) break;
+    if (last < gesture.end) return gesture.first;
+    earliest = gesture.end;
+  }
+  // Dragging a slider of the page sends a command for each value that it passes, but is one move.
   const auto commands = timeline_.commands();
-  const auto is_same_drag = [&](std::size_t i) {
-    const Control* control = timeline_.model().controls().find(commands[i].command.id);
-    return control && control->kind == ControlKind::slider &&
-           commands[i].command.id == commands[last].command.id;
-  };
+  const Control* control = timeline_.model().controls().find(commands[last].command.id);
+  if (!control || control->kind != ControlKind::slider) return last;
   std::size_t first = last;
-  while (first > start_.applied && is_same_drag(first - 1)) --first;
+  while (first > earliest && commands[first - 1].command.id == control->id) --first;
+  return first;
+}
+
+void TaskPlayer::undo() {
+  if (!can_undo()) return;
+  if (is_only_watched()) {
+    rewind(state_.start);
+    return open(index_, state_.start);
+  }
+  if (state_.attack_start) return rewind(*state_.attack_start);
+  const auto commands = timeline_.commands();
+  const std::size_t first = start_of_last_move();
   rewind({commands[first].at, first});
   if (has_moves()) return;
-  is_own_ = true;
-  is_shown_ = false;
+  state_.is_own = true;
+  state_.is_shown = false;
 }
 
 void TaskPlayer::restart() {
   // A failed attempt may have given the answer away, so trying again keeps the prediction.
-  const bool keeps_answer = task().asks() && status_.kind == tasks::Status::Kind::lost;
-  const auto answer = answer_;
-  rewind(start_);
-  open(index_, start_);
+  const bool keeps_answer = task().asks() && state_.status.kind == tasks::Status::Kind::lost;
+  const auto answer = state_.answer;
+  rewind(state_.start);
+  open(index_, state_.start);
   if (keeps_answer) {
-    is_answered_ = true;
-    answer_ = answer;
+    state_.is_answered = true;
+    state_.answer = answer;
   }
   check();
 }
 
 // Goes back to a position, and abandons what came after it.
 void TaskPlayer::rewind(Timeline::Position position) {
-  script_.reset();
-  attack_start_.reset();
-  attack_end_.reset();
-  hint_at_.reset();
-  status_ = {};
+  state_.script.reset();
+  state_.attack_start.reset();
+  state_.attack_end.reset();
+  state_.status = {};
   if (position != timeline_.position()) timeline_.go_to(position);
+  forget_later_gestures();
   timeline_.wait_until(timeline_.now());
   playback_.continue_story();
   check();
@@ -290,30 +347,29 @@ void TaskPlayer::rewind(Timeline::Position position) {
 
 void TaskPlayer::perform(std::string_view script) {
   playback_.continue_story();
-  script_.emplace(script, timeline_.model());
-  hint_at_.reset();
-  leftover_ms_ = 0;
+  state_.script.emplace(script, timeline_.model());
+  state_.leftover_ms = 0;
   skip(0ms);
 }
 
 void TaskPlayer::tick(double wall_seconds) {
   const double available_ms =
-      leftover_ms_ + 1000 * wall_seconds * playback_.speed() * timeline_.model().time_scale();
-  leftover_ms_ = available_ms - std::floor(available_ms);
+      state_.leftover_ms + 1000 * wall_seconds * playback_.speed() * timeline_.model().time_scale();
+  state_.leftover_ms = available_ms - std::floor(available_ms);
   skip(Milliseconds{static_cast<std::int64_t>(available_ms)});
 }
 
 Milliseconds TaskPlayer::skip(Milliseconds time) {
-  while (script_) {
-    time = script_->play(timeline_, time);
-    if (!script_->at_end()) break;
-    script_.reset();
-    if (attack_start_) {
-      attack_end_ = timeline_.position();
+  while (state_.script) {
+    time = state_.script->play(timeline_, time);
+    if (!state_.script->at_end()) break;
+    state_.script.reset();
+    if (state_.attack_start) {
+      state_.attack_end = timeline_.position();
     } else if (task().attack) {
       // A solution is only a design, so attack it.
-      attack_start_ = point_of(timeline_);
-      script_.emplace(task().attack(timeline_.model()), timeline_.model());
+      state_.attack_start = point_of(timeline_);
+      state_.script.emplace(task().attack(timeline_.model()), timeline_.model());
     }
   }
   check();

@@ -4,12 +4,13 @@
 // and undoing are all a jump to a position:
 //
 //   |-- the task's start --|-- the learner's moves --|-- an attack --|
-//   beginning              start_                    attack_start_
+//   beginning              start                     attack_start
 
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "stage/model/task.hpp"
 #include "stage/session/playback.hpp"
@@ -25,8 +26,31 @@ class TaskPlayer {
     task,      ///< the learner is working toward the goal
     playing,   ///< a solution or an attack
     result,
-    finished,  ///< past the last puzzle: free play, with the recap
-    free       ///< free play
+    finished,  ///< the recap
+    free       ///< the Simulation view
+  };
+
+  /// A position, with the number of marks before it.
+  struct Point : Timeline::Position {
+    std::size_t marks = 0;
+  };
+  /// The commands that one gesture gave, as indices into the log.
+  struct Gesture {
+    std::size_t first, end;
+  };
+  /// Everything about an attempt that isn't in its run.
+  struct State {
+    Point start{};
+    bool is_answered = false, is_own = true, is_shown = false;
+    std::optional<std::size_t> answer{};
+    tasks::Status status{};
+    Timeline::Position checked_at{};  // a final status stands until the run is rewound past this
+    std::vector<Gesture> gestures{};
+
+    std::optional<TaskScript> script{};
+    double leftover_ms = 0;
+    std::optional<Point> attack_start{};
+    std::optional<Timeline::Position> attack_end{};
   };
 
   /// `story` may be null. All four must outlive the player.
@@ -40,7 +64,8 @@ class TaskPlayer {
   bool is_in_task() const { return story() && !is_free_ && index_ < story_->size(); }
 
   Screen screen() const;
-  /// The index of the task on screen, or of the one that free play returns to.
+  /// The index of the task on screen, or of the one that the Story view returns to. The recap comes
+  /// after the last.
   std::size_t index() const { return index_; }
   StoryRecord::Place place() const;
   /// See Canvas::has_cue().
@@ -49,25 +74,36 @@ class TaskPlayer {
   bool offers_in_scene(std::string_view control) const;
   /// Whether the page must keep the learner from using this control of the model.
   bool locks(std::string_view control) const;
-  bool is_performing() const { return script_.has_value(); }
-  /// Whether the clock waits for the answer to a question.
+  /// Whether using this control once more would exceed the budget of the puzzle on screen.
+  bool is_unaffordable(std::string_view control) const;
+  bool is_performing() const { return state_.script.has_value(); }
+  /// Whether the clock waits for the answer to a question, or for the learner to leave the recap.
   bool holds_clock() const;
+  /// The move that the hand points at: the first one in the solution that the learner can make. There is
+  /// none once a step has been touched, or in a puzzle or a prediction, where it would give the answer away.
+  std::optional<Command> hand() const;
 
   /// Starts a task on a new run that has its settings.
   void begin(std::size_t index, std::string_view start);
   /// Puts a task on screen if the run is an attempt at it. `initial` is the model that the task starts
   /// from. The attempt earns no credit if it has any moves yet.
   void join(std::size_t index, const Model& initial);
+  /// Puts an earlier attempt back on screen, once the timeline has its run again.
+  void restore(std::size_t index, State state);
+  const State& state() const { return state_; }
+  /// Shows the recap.
   void finish();
-  /// Switches to free play. `can_return` keeps the attempt for resume().
+  /// Hands the run over to the Simulation view. `can_return` keeps the attempt for resume().
   void leave(bool can_return);
   /// Returns to the attempt, unless the run has changed since leave().
   bool resume();
-  /// Sets the task that free play returns to.
+  /// Sets the task that the Story view returns to.
   void set_index(std::size_t index) { index_ = index; }
 
   /// Call this before each command. Returns true if the command only answered a question.
   bool intercept(const Command& command);
+  /// Makes the commands from this index on a single move for undo().
+  void end_gesture(std::size_t first);
   /// Checks the goal. Call this after each command and jump, and after time has passed.
   void check();
   /// Call this when the language has changed.
@@ -75,24 +111,27 @@ class TaskPlayer {
 
   const tasks::Task& task() const { return (*story_)[index_]; }
   bool is_puzzle() const { return story_->is_puzzle(index_); }
-  const tasks::Status& status() const { return status_; }
+  const tasks::Status& status() const { return state_.status; }
   tasks::Attempt attempt() const;
   /// The index of the answer given in this attempt.
-  std::optional<std::size_t> answer() const { return answer_; }
-  /// The hint on screen, if any.
-  Text hint() const;
+  std::optional<std::size_t> answer() const { return state_.answer; }
+  /// The hints that have been opened. They stay open for every later attempt.
+  std::vector<Text> hints() const;
   bool has_more_hints() const {
-    return is_puzzle() && hints_shown_ < task().sentences().hints.size();
+    return is_puzzle() && record_.hints_opened(task().texts.id) < task().sentences().hints.size();
   }
   /// Whether the attempt is the learner's own, rather than a shown solution or a replayed link.
-  bool is_own() const { return is_own_; }
-  void set_own(bool is_own) { is_own_ = is_own; }
-  bool has_moves() const { return timeline_.position().applied > start_.applied; }
+  bool is_own() const { return state_.is_own; }
+  void set_own(bool is_own) { state_.is_own = is_own; }
+  bool has_moves() const { return timeline_.position().applied > state_.start.applied; }
+
+  bool can_undo() const { return has_moves() || (is_only_watched() && state_.is_answered); }
 
   void give_answer(std::optional<std::size_t> answer);
-  /// Shows the next hint or, if there is none, plays the solution.
-  void help();
+  void open_hint();
+  void show_solution();
   void attack();
+  /// Takes back the last move. A step that is only watched goes back to its question.
   void undo();
   void restart();
 
@@ -102,15 +141,14 @@ class TaskPlayer {
   Milliseconds skip(Milliseconds time);
 
  private:
-  /// A position, with the number of marks before it.
-  struct Point : Timeline::Position {
-    std::size_t marks = 0;
-  };
   static Point point_of(const Timeline& timeline);
 
   void open(std::size_t index, Point start);
   bool continues(const Timeline& other) const;
   bool find_attack(const Model& initial);
+  bool is_only_watched() const { return task().asks() && task().controls.empty(); }
+  std::size_t start_of_last_move() const;
+  void forget_later_gestures();
   void rewind(Timeline::Position position);
   void perform(std::string_view script);
   void record_win();
@@ -123,18 +161,7 @@ class TaskPlayer {
   std::optional<Timeline::Position> left_at_;
 
   std::size_t index_ = 0;
-  Point start_;
-  bool is_answered_ = false, is_own_ = true, is_shown_ = false;
-  std::optional<std::size_t> answer_;
-  std::size_t hints_shown_ = 0;
-  std::optional<std::size_t> hint_at_;  // a hint stays up until the next command
-  tasks::Status status_;
-  Timeline::Position checked_at_;  // a final status stands until the run is rewound past this
-
-  std::optional<TaskScript> script_;
-  double leftover_ms_ = 0;
-  std::optional<Point> attack_start_;
-  std::optional<Timeline::Position> attack_end_;
+  State state_;
 };
 
 }  // namespace microsims

@@ -13,6 +13,7 @@
 #include <cstddef>
 #include <memory>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "stage/session/commands.hpp"
@@ -85,6 +86,11 @@ class Timeline {
 
   /// Discards both runs and starts a new one.
   void restart(std::unique_ptr<Model> initial);
+  /// Trades everything but on_jump with another timeline, without calling it.
+  void exchange(Timeline& other) {
+    std::swap(*this, other);
+    std::swap(on_jump, other.on_jump);
+  }
   /// Call this after changing the initial model's settings directly, before the first command.
   void discard_checkpoints() { checkpoints_.clear(); }
   /// Sets the initial model's story, or removes it. Call this before the first command.

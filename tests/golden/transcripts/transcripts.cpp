@@ -112,7 +112,8 @@ void print_task(const Sim& sim, const tasks::Task& task) {
   const auto observe = [&] {
     transcript.print_marks();
     const TaskWords words = task_words(session);
-    transcript.print_sentences({words.sentence, words.task, words.note});
+    transcript.print_sentences(
+        {words.sentence, words.task, std::string{words.hint.view()}, words.note});
   };
   const auto has_result = [&] { return player.screen() == TaskPlayer::Screen::result; };
   observe();

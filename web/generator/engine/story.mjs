@@ -23,7 +23,7 @@ const storyState = (engine) => JSON.parse(engine.story());
  * @type {(engine: Engine, id: string) => Generator<Step>}
  */
 export function* playStory(engine, id) {
-  openLink(engine, id, '');
+  openLink(engine, id, 'story=1');
   const { steps = [], puzzles = [] } = storyState(engine) ?? {};
   for (const [i, { id: stepId, title, terms }] of [...steps, ...puzzles].entries()) {
     const name = `Step "${stepId}" of the story of ${id}`;

@@ -56,6 +56,7 @@ export function windowFactory(script, paint = ignore, onMissingGlyph = ignore) {
     /**
      * Makes the same calls as web/page/page.ts, up to the first frame. `only` limits the visible controls, as the URL
      * parameter does. `stored` opens the sim as a saved link would, with the defaults that such a link keeps.
+     * `story` opens it as `story=1` does.
      */
     const open = (
       id,
@@ -69,12 +70,13 @@ export function windowFactory(script, paint = ignore, onMissingGlyph = ignore) {
         only = '',
         settings = [],
         stored = false,
+        story = false,
       } = {},
     ) => {
       size = [width, height, dark ? 2 : 1];
       allPanes = false;
       engine.start(id, seed);
-      engine.chooseDefaults(stored ? 'link-version' : '');
+      engine.chooseDefaults([stored && 'link-version', story && 'story'].filter(Boolean).join());
       if (!timeline) engine.leaveTimelineOut();
       engine.offerOnly(only);
       engine.controls();

@@ -21,7 +21,7 @@ export function searchIndex({ sims, concepts, incidents }, locale) {
       aliases: [...new Set(aliases)].filter((alias) => alias !== title).join('|'),
     });
   const simItem = ({ id, title, question, aliases = [] }) =>
-    item('sim', { sim: id, title, url: `sims/${id}/main.html`, text: question, aliases: [id, ...aliases] });
+    item('sim', { sim: id, title, url: `sims/${id}/main.html?story=1`, text: question, aliases: [id, ...aliases] });
   const termItem = ({ id, sim, heading, means, term, also, spellings, aliases }) =>
     item('term', {
       id,

@@ -92,16 +92,19 @@ export const createProfiler = (shared) => async (id) => {
   const newInstance = () => instantiate(shared, calledSlots);
   const { engine, open, runFrame, covered } = await newInstance();
   engine.simIds();
-  for (const width of WIDTHS)
-    for (const height of HEIGHTS) open(id, { width, height, dark: height > 300, contrast: height > 300 });
-  for (let width = 400; width <= 1200; width += 50) for (const height of [320, 600]) open(id, { width, height });
-  for (const only of ['first', 'x']) open(id, { only, timeline: false, stored: true });
+  for (const story of [false, true]) {
+    for (const width of WIDTHS)
+      for (const height of HEIGHTS) open(id, { story, width, height, dark: height > 300, contrast: height > 300 });
+    for (let width = 400; width <= 1200; width += 50)
+      for (const height of [320, 600]) open(id, { story, width, height });
+    for (const only of ['first', 'x']) open(id, { story, only, timeline: false, stored: true });
+  }
   for (const settings of settingsToTry(JSON.parse(engine.controls()))) open(id, { settings });
   openPrograms(engine, runFrame, () => open(id));
   const first = covered();
   // Scenes draw callouts and details only where they have room.
   for (const size of STORY_SIZES) {
-    open(id, size);
+    open(id, { ...size, story: true });
     playStory(engine, runFrame);
   }
   for (const width of WIDTHS.slice(0, 2)) {
@@ -129,14 +132,15 @@ function profileTranslated({ engine, open, runFrame, covered, clearCoverage }, t
   // 'long' is the pseudo-locale from i18n/tables.mjs, which ends every sentence with ⟧.
   const pseudoLocalize = (table) => `${table.replaceAll('⟧', 'ä字。⟧')}@decimal\0,\0@thousands\0.\0`;
   engine.useFirstTexts(pseudoLocalize(serializeFirstTable(tableEngine, id, 'long')));
-  for (const width of WIDTHS) open(id, { width, dark: width > 700 });
+  for (const width of WIDTHS) for (const story of [false, true]) open(id, { story, width, dark: width > 700 });
   for (const tag of TRANSLATED_TAGS) {
     engine.useFirstTexts(serializeFirstTable(tableEngine, id, tag));
-    for (const width of WIDTHS) open(id, { width, height: width / 2 });
+    for (const width of WIDTHS) for (const story of [false, true]) open(id, { story, width, height: width / 2 });
   }
   const first = covered();
   clearCoverage();
   engine.textAddresses();
+  engine.setView('simulation'); // a run that has been set aside is translated too
   for (const table of ['x\0', '@plural\0x\0stage.node_name\0{x}\0', pseudoLocalize(serializeFullTable(id, 'long'))])
     engine.useTexts(table);
   const tables = covered();
@@ -188,11 +192,21 @@ function playStory(engine, runFrame) {
     engine.openTask(id);
     if (isHandsOn) touchTargets(engine, show);
   }
+  for (const view of ['simulation', 'story', 'simulation', 'story']) {
+    engine.setView(view);
+    if (view === 'simulation') engine.set('diagram', true);
+    show();
+  }
+  engine.openRecap();
+  show();
+  for (const { id } of [...(story()?.recap.pictures ?? []), { id: 'x' }]) engine.taskPicture(id, 640, 360, 0.5, false);
+  engine.openTask(steps[1]?.id ?? '');
   engine.playFreely();
   show();
   engine.advanceStory(0);
   for (const task of ['x', steps[0]?.id ?? '']) engine.loadTask(task);
-  for (const text of [engine.progress(), '1_end', `1_${steps[1]?.id}.o_x.d`, 'x']) engine.restoreProgress(text, true);
+  for (const text of [engine.progress(), '1_end', '1_end.f', `1_${steps[1]?.id}.o_x.d`, 'x'])
+    engine.restoreProgress(text, true);
 }
 
 function touchTargets(engine, show) {
@@ -213,7 +227,7 @@ function touchTargets(engine, show) {
     show();
   }
   engine.spotlight('');
-  for (const action of ['attack', 'undo', 'restart']) {
+  for (const action of ['attack', 'undo', 'hint', 'solution', 'restart']) {
     engine.actInTask(action);
     engine.advance(20);
     show();
@@ -223,7 +237,7 @@ function touchTargets(engine, show) {
 /** Exercises every control and calls every query method of the engine. */
 export function play(engine, runFrame, width) {
   engine.setVisible(true);
-  if (JSON.parse(engine.story())?.isHandsOn) engine.playFreely();
+  if (JSON.parse(engine.story())?.isHandsOn) engine.setView('simulation');
   const act = ({ id, value }) => (value === undefined ? engine.press(id) : engine.set(id, value));
   const queryAll = () => {
     runFrame();

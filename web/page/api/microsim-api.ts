@@ -104,7 +104,7 @@ export class MicroSimApi implements MicroSim {
       steps: story?.steps.map(({ id, title, done, terms }) => ({ id, title, done, terms })) ?? [],
       puzzles: story?.puzzles.map(({ id, title, solved }) => ({ id, title, solved })) ?? [],
       current: story ? Math.min(story.current, story.steps.length) : 0,
-      finished: story?.screen === 'finished' && story.steps.every(({ done }) => done),
+      finished: !!story && hasReachedRecap(story) && story.steps.every(({ done }) => done),
     };
   }
 
@@ -171,6 +171,11 @@ export class MicroSimApi implements MicroSim {
     if (!this.engine) throw new Error('The sim hasn’t loaded yet. Wait for microsim.ready first.');
     return this.engine;
   }
+}
+
+/** It stays true when the learner goes on from the recap to the Simulation view. */
+function hasReachedRecap({ screen, isHandsOn, current, steps, puzzles }: StoryState): boolean {
+  return isHandsOn ? current === steps.length + puzzles.length : screen === 'finished';
 }
 
 function checkId(id: unknown): string {

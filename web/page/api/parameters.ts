@@ -9,7 +9,7 @@
 // An invalid value is ignored, and a notice says why. Unknown names get no notice, only a line in the help dialog,
 // because learning platforms often add parameters of their own.
 
-import { MAX_QUERY_LENGTH } from '../../common/url';
+import { MAX_QUERY_LENGTH, parseBoolean } from '../../common/url';
 import { withDecimalPoint } from '../../common/decimal';
 import type { Engine, StoryState } from '../../module/engine';
 import { meta } from '../../module/meta';
@@ -38,6 +38,7 @@ const PAGE_PARAMETERS = [
   'score',
   'story',
   'task',
+  'figure',
   'progress',
   'scale',
   'renderer',
@@ -65,7 +66,9 @@ export class Parameters {
   readonly guide: boolean | 'own';
   /** Whether to score the story's puzzles rather than its predictions. */
   readonly scoresPuzzles: boolean;
-  /** False to open in free play. */
+  /** Whether the page shows a single step or puzzle, without navigation. */
+  readonly isFigure: boolean;
+  /** False if the URL asks for the Simulation view. */
   private readonly opensStory: boolean;
   /** The query string that starts the host page's own guide, if there is one. */
   ownGuideQuery = '';
@@ -100,6 +103,7 @@ export class Parameters {
     );
     this.scoresPuzzles = this.read('score', false, 'bad_score', (text) => text === 'puzzles' || undefined);
     this.opensStory = this.read('story', true, 'bad_switch', parseBoolean);
+    this.isFigure = this.read('figure', false, 'bad_switch', parseBoolean);
     this.playsFromStart = this.read('play', false, 'bad_switch', parseBoolean);
     this.scale = this.read('scale', 0, 'bad_scale', parseScale, { most: MAX_SCALE });
     this.renderer = this.read('renderer', 'auto', 'bad_renderer', (text) =>
@@ -193,12 +197,19 @@ export class Parameters {
     return this.guide === true || (this.scoresPuzzles && !this.guide);
   }
 
+  /** Whether showing a puzzle's solution gives up its point. */
+  get chargesForSolutions(): boolean {
+    return this.scoresPuzzles && this.isScored;
+  }
+
   /** Goes to the URL's place in the story. Call this after play(). */
   openStory(engine: Engine): void {
     const [task, progress] = [this.urlParams.get('task'), this.urlParams.get('progress')];
-    // A scored story, or one that the URL names a task of, stays on the page even with `only`.
-    if (this.guide === 'own' || this.isScored || task !== null) engine.pinStory(this.guide !== 'own');
-    const story = task === null && this.isScored ? (JSON.parse(engine.story()) as StoryState | null) : null;
+    // A figure without a task shows the first step, unless it is playing a link to a run.
+    const needsTask = this.isScored || (this.isFigure && !['do', 'at'].some((name) => this.urlParams.has(name)));
+    // A story that the URL needs a task of stays on the page even with `only`.
+    if (this.guide === 'own' || needsTask || task !== null) engine.pinStory(this.guide !== 'own');
+    const story = task === null && needsTask ? (JSON.parse(engine.story()) as StoryState | null) : null;
     const id = task ?? story?.steps[0]?.id;
     const error = id !== undefined && this.guide !== 'own' && engine.loadTask(id);
     if (error) this.warn('task', id, 'ignored', JSON.parse(error) as { reason: string });
@@ -226,8 +237,9 @@ export class Parameters {
    * has loaded.
    */
   get showsInitialState(): boolean {
-    const later = ['do', 'at', 'play', 'program', 'task', 'progress', 'story'];
-    return !this.paused && !this.guide && !this.isScored && !later.some((name) => this.urlParams.has(name));
+    const later = ['do', 'at', 'play', 'program', 'task', 'progress', 'figure'];
+    const opensAsUsual = this.opensStory && !this.paused && !this.guide && !this.isScored;
+    return opensAsUsual && !later.some((name) => this.urlParams.has(name));
   }
 
   /** Whether the URL changes the layout, so that the page's height isn't known until the sim has loaded. */
@@ -251,7 +263,8 @@ export class Parameters {
     const renderer = this.renderer === 'auto' ? '' : `&renderer=${this.renderer}`;
     const scale = this.scale ? `&scale=${this.scale}` : '';
     const only = this.only && `&only=${this.only}`;
-    return theme + only + (this.timeline ? '' : '&timeline=0') + scale + renderer + (this.lang && `&lang=${this.lang}`);
+    const parts = (this.timeline ? '' : '&timeline=0') + (this.isFigure ? '&figure=1' : '');
+    return theme + only + parts + scale + renderer + (this.lang && `&lang=${this.lang}`);
   }
 
   /**
@@ -294,11 +307,6 @@ function extractCommands(search: string, decoded: string | null): string {
   const commands = decoded !== null && countValidCommands(decoded) > countValidCommands(raw) ? decoded : raw;
   // No command starts with a digit, so the commas in "loss=0,5@1,5" can only be decimal commas.
   return commands.replace(/(?<=[=@])\d+,\d+(?=[@,]|$)/g, withDecimalPoint);
-}
-
-function parseBoolean(text: string): boolean | undefined {
-  if (['', '1', 'true'].includes(text)) return true; // a bare name means true, as in HTML
-  return ['0', 'false'].includes(text) ? false : undefined;
 }
 
 function parseSeed(text: string): number | undefined {

@@ -1,7 +1,8 @@
-// Remembers a learner's progress: the place in the story for this tab and URL, and the solved puzzles for this browser.
+// Remembers a learner's progress: the view and the place in the story for this tab and URL, and the finished steps and
+// solved puzzles for this browser.
 
 import { loadBookmark, saveBookmark } from '../../common/bookmark';
-import { markSolved, solvedPuzzles } from '../../common/played';
+import { finishedSteps, markFinished, markSolved, solvedPuzzles } from '../../common/played';
 import type { Engine, StoryState } from '../../module/engine';
 import { restoreProgress } from '../guide/progress';
 
@@ -14,7 +15,7 @@ interface EarlierPlace {
 }
 
 export class StoryMemory {
-  /** A scored page counts only what was solved on it, so it doesn't read the browser's list. */
+  /** A scored page counts only what was done on it, so it doesn't read the browser's lists. */
   constructor(
     private readonly id: string,
     private readonly engine: Engine,
@@ -26,13 +27,23 @@ export class StoryMemory {
     // A reload starts the step over, so a link's run can't take the place of the learner's own attempt.
     if (typeof saved === 'string') engine.restoreProgress(saved.replace(/^(1_[^_]*)\.o/, '$1'), true);
     else if (isScored) this.restoreEarlierFormat();
-    if (!isScored) engine.restoreProgress(['1_', ...solvedPuzzles(id).map((puzzle) => `${puzzle}.s`)].join('_'), false);
+    const achieved = [
+      ...finishedSteps(id).map((step) => `${step}.d`),
+      ...solvedPuzzles(id).map((puzzle) => `${puzzle}.s`),
+    ];
+    if (!isScored) engine.restoreProgress(['1_', ...achieved].join('_'), false);
     addEventListener('pagehide', () => saveBookmark(key, engine.progress()));
   }
 
-  note({ puzzles }: StoryState): void {
-    const solved = puzzles.flatMap(({ id, solved }) => (solved ? [id] : []));
-    if (solved.length) markSolved(this.id, solved);
+  note({ steps, puzzles }: StoryState): void {
+    markFinished(
+      this.id,
+      steps.flatMap(({ id, done }) => (done ? [id] : [])),
+    );
+    markSolved(
+      this.id,
+      puzzles.flatMap(({ id, solved }) => (solved ? [id] : [])),
+    );
   }
 
   private restoreEarlierFormat(): void {
@@ -47,7 +58,7 @@ export class StoryMemory {
       const answer = !asks ? '' : results[i] || spare-- > 0 ? 'r' : isDone ? 'w' : '';
       return `${id}.${isDone ? 'd' : ''}${answer}`;
     });
-    // Opening a hands-on step would replace the saved run with the step's own, so the run stays in free play.
+    // Opening a hands-on step would replace the saved run with the step's own, so the run stays in the Simulation view.
     if (story.isHandsOn) return void this.engine.restoreProgress(['1_', ...entries].join('_'), false);
     const next = story.steps[results.length]?.id ?? 'end';
     this.engine.restoreProgress([`1_${next}.o`, ...entries].join('_'), true);

@@ -169,7 +169,7 @@ TEST_CASE("Two hints come before the solution, which costs the score but not the
   play::open_task(session, "crack");
   for (const char* hint : {"Odd.", "Prime."}) {
     session.advance_story();
-    CHECK(task_words(session).note == hint);
+    CHECK(task_words(session).hint.view() == hint);
   }
   session.advance_story();
   play::moves(session,

@@ -1,0 +1,121 @@
+// The part of a session that switches between its two views. In a hands-on story, the timeline holds a
+// task's run while that task is on screen, and the Simulation view's run at all other times.
+
+#include <utility>
+
+#include "stage/session/session.hpp"
+
+namespace microsims {
+
+void Session::choose_view(std::string_view parameter_names) {
+  if (!sim_->opens_in_simulation) return;
+  for (const char* name : {"story", "task", "figure", "score", "guide", "progress"}) {
+    if (is_listed(name, parameter_names)) return;
+  }
+  drop_opening_settings();
+  tasks_.leave(false);
+}
+
+bool Session::is_in_simulation() const {
+  if (tasks_.story()) return tasks_.screen() == TaskPlayer::Screen::free;
+  return !story_.story() || story_.is_free();
+}
+
+void Session::show_simulation() {
+  if (is_in_simulation()) return;
+  if (tasks_.is_in_task()) bring_back_simulation();
+  tasks_.leave(false);
+  story_.set_free(true);
+  page_.restore_panel();
+  ++counters_.changes;
+}
+
+void Session::show_story() {
+  if (!is_in_simulation() || task_ids().empty()) return;
+  page_.stow_panel();
+  ++counters_.changes;
+  if (story_.story()) {
+    return story_.screen() == StoryPlayer::Screen::away ? advance_story() : story_.set_free(false);
+  }
+  const std::size_t index = tasks_.index();
+  if (index == tasks_.story()->size()) return show_recap();
+  if (tasks_.resume()) return add_opening_settings();
+  switch_to_task(index, (*tasks_.story())[index].start, !saved_runs_.empty() && saved_runs_[index]);
+}
+
+void Session::show_recap() {
+  if (!tasks_.story()) return;
+  if (tasks_.is_in_task()) bring_back_simulation();
+  page_.stow_panel();
+  tasks_.finish();
+  ++counters_.changes;
+}
+
+void Session::play_freely() {
+  drop_opening_settings();
+  story_.set_free(true);
+  tasks_.leave(tasks_.has_moves());
+  ++counters_.changes;
+}
+
+// A link to a task spells out that task's settings, which the Simulation view must not inherit.
+InitialSettings Session::simulation_settings() const {
+  return has_loaded_task_settings_ ? settings_for("", 0) : loaded_settings();
+}
+
+// This leaves the timeline without a model, so the caller must restart it or bring back another run.
+void Session::set_run_aside() {
+  saved_runs_.resize(tasks_.story()->size() + 1);
+  auto& saved = tasks_.is_in_task() ? saved_runs_[tasks_.index()] : saved_runs_.back();
+  saved = std::make_unique<SavedRun>(
+      SavedRun{initial_, Timeline{nullptr}, playback_.clock(), tasks_.state()});
+  timeline_.exchange(saved->timeline);
+}
+
+void Session::bring_back_run(std::size_t slot) {
+  const std::unique_ptr<SavedRun> saved = std::move(saved_runs_[slot]);
+  use_settings(std::move(saved->settings));
+  timeline_.exchange(saved->timeline);
+  playback_.restore(std::move(saved->clock));
+  rebuild_control_list();
+  count_jump();
+  if (slot + 1 < saved_runs_.size()) tasks_.restore(slot, std::move(saved->attempt));
+}
+
+void Session::bring_back_simulation() {
+  set_run_aside();
+  tasks_.leave(false);
+  if (saved_runs_.back()) return bring_back_run(saved_runs_.size() - 1);
+  use_settings(simulation_settings());
+  restart();
+  reset_playback();
+}
+
+// A finished task starts over when it is opened again, because the record keeps what it achieved.
+bool Session::has_unfinished_attempt(std::size_t index) const {
+  const auto is_unfinished = [](const TaskPlayer::State& attempt, const Timeline& run) {
+    return attempt.status.kind != tasks::Status::Kind::won &&
+           (attempt.is_answered || run.position().applied > attempt.start.applied);
+  };
+  if (tasks_.is_in_task() && tasks_.index() == index)
+    return is_unfinished(tasks_.state(), timeline_);
+  return !saved_runs_.empty() && saved_runs_[index] &&
+         is_unfinished(saved_runs_[index]->attempt, saved_runs_[index]->timeline);
+}
+
+// If it `continues`, the task must have an attempt to return to. Otherwise it begins with `start`.
+void Session::switch_to_task(std::size_t index, std::string_view start, bool continues) {
+  const bool was_in_task = tasks_.is_in_task();
+  page_.stow_panel();
+  set_run_aside();
+  if (continues) return bring_back_run(index);
+  saved_runs_[index].reset();
+  // The story has no speed control, so it doesn't take over the Simulation view's speed.
+  if (!was_in_task) {
+    restart();
+    reset_playback();
+  }
+  begin_task(index, start);
+}
+
+}  // namespace microsims
