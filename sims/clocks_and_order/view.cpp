@@ -104,7 +104,7 @@ void draw_moves(Canvas& canvas, std::span<const Box> cards, Box values, const Cl
   for (NodeId to = 0; to < cards.size(); ++to) {
     if (to == node) continue;
     headline.spots.push_back({cards[to], {{model.send_id(node, to), {}}, model.editor(to)}});
-    can_send |= kit::can_touch(canvas, model, headline.spots.back().touch.command);
+    can_send |= kit::can_touch(canvas, model, headline.spots.back().action.command);
   }
   const kit::Drag drag = kit::draggable(canvas, model, headline);
   draw_headlines(canvas, values.inset_by(drag.is_hovered || drag.is_lifted ? -2 : 0), model, node,
@@ -321,13 +321,7 @@ void ClocksView::draw(Canvas& canvas, const Box& area, const ClocksAndOrder& mod
     values.push_back(
         draw_node_card(canvas, cards.back(), model, node, node == lanes && !sizes.is_phone()));
   }
-  // The targets of a lifted headline must come before the buttons that they cover.
-  std::vector<NodeId> order{0, 1, 2};
-  order.resize(count);
-  for (NodeId node = 1; node < count; ++node) {
-    if (canvas.picked() == phrase({"headline-", node + 1})) std::swap(order[0], order[node]);
-  }
-  for (const NodeId node : order)
+  for (NodeId node = 0; node < count; ++node)
     is_task ? draw_moves(canvas, cards, values[node], model, node)
             : draw_headlines(canvas, values[node], model, node);
   if (has_strip) draw_comparison(canvas, strip, model);

@@ -345,6 +345,7 @@ void draw_inbox(Canvas& canvas, const Layout& layout, NodeId to, const Consisten
     const std::string control = model.deliver_id(from, to);
     kit::draw_waiting_message(canvas, model,
                               {.at = at,
+                               .to = layout.nodes[to].center,
                                .text = !key        ? t::message_copy
                                        : *key == 0 ? t::message_post
                                                    : t::message_reply,
@@ -383,7 +384,7 @@ void draw_moves(Canvas& canvas, const Layout& layout, NodeId client,
   if (reload.spots.empty()) return;
   reload.box = place(1);
   if (reload.spots.size() == 1) {
-    kit::draw_button(canvas, model, reload.box, {reload.spots[0].touch.command}, t::reload,
+    kit::draw_button(canvas, model, reload.box, {reload.spots[0].action.command}, t::reload,
                      theme.blue);
     return;
   }

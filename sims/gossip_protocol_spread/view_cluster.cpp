@@ -147,9 +147,12 @@ class Envelopes {
     const kit::Dim dim = kit::as_noun(canvas, "write");
     const float width = grid_.radius() >= 28 ? 46 : 34;
     for (const auto& [at, drop] : envelopes_) {
-      const bool is_hovered = kit::tap_target(canvas, model, Box::around(at, width, 34), drop);
-      draw_letter(canvas, Box::around(at, width, 0.68f * width),
-                  is_hovered ? canvas.theme().red : canvas.theme().orange);
+      const Box box = Box::around(at, width, 0.68f * width);
+      const bool can_drop = kit::can_touch(canvas, model, drop.command);
+      const bool is_sliced =
+          can_drop && touch::envelope(canvas, model, box, at, {}, drop.command).is_sliced;
+      draw_letter(canvas, box, is_sliced ? canvas.theme().red : canvas.theme().orange);
+      kit::draw_drop_button(canvas, model, {box.right() + 4, box.y}, drop);
     }
   }
 

@@ -124,6 +124,7 @@ class LogsScene {
       kit::draw_waiting_message(
           canvas_, model_,
           {.at = first.center(),
+           .to = {log_left(), y},
            .text = name_of(*logs_.cluster.next_entry(node)),
            .hue = theme.orange,
            .deliver = {{copy, {}}, fill(texts::copy, {{"node", node_name(node)}})},

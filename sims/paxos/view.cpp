@@ -286,6 +286,7 @@ void draw_waiting_requests(Canvas& canvas, const PaxosLayout& layout, const Paxo
     kit::draw_waiting_message(
         canvas, model,
         {.at = layout.path(proposer, acceptor).at(layout.envelope_share()),
+         .to = layout.path(proposer, acceptor).to,
          .text = text,
          .hue = message_hue(canvas.theme(), &*request),
          .deliver = {{Paxos::deliver_control(proposer, acceptor), {}},

@@ -223,6 +223,7 @@ class ShopPainter {
       kit::draw_waiting_message(
           canvas_, model_,
           {.at = stop,
+           .to = center_of(node),
            .text = price,
            .hue = theme_.orange,
            .deliver = {{phrase({"deliver-", node + 1}), {}},

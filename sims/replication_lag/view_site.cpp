@@ -210,6 +210,7 @@ void draw_held_log(Canvas& canvas, const SiteLayout& layout, const ReplicationLa
     kit::draw_waiting_message(
         canvas, model,
         {.at = at,
+         .to = layout.cards[node].center(),
          .text = canvas.text_width(words, TextSize::small_strong) + 12 <= layout.links_width ? words
                                                                                              : "",
          .hue = canvas.theme().orange,

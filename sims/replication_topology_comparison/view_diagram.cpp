@@ -405,13 +405,19 @@ class Diagram {
                            fill(texts::deliver_to, {{"node", node + 1}})};
     const kit::Dim dim = kit::as_noun(canvas_, "write");
     if (!is_alone_ || has_regions_ || radius_ < 17) {
-      kit::tap_target(canvas_, model_, Box::around(at, 0, 0), touch);
-      return canvas_.disc(at, 6, theme_.orange.fill, theme_.card, 1.5f);
+      const ImVec2 offset =
+          kit::can_touch(canvas_, model_, touch.command)
+              ? touch::envelope(canvas_, model_, Box::around(at, 12, 12), centers_[node], touch, {})
+                    .offset
+              : ImVec2{};
+      return canvas_.disc({at.x + offset.x, at.y + offset.y}, 6, theme_.orange.fill, theme_.card,
+                          1.5f);
     }
     // A copy of two conflicting versions has no one balance to show.
     const bool is_split = !clusters_.siblings(topology_, *source).empty();
     kit::draw_waiting_message(canvas_, model_,
                               {.at = at,
+                               .to = centers_[node],
                                .text = is_split ? "" : dollars_text(database_.value(*source)),
                                .hue = theme_.orange,
                                .deliver = touch,

@@ -280,10 +280,12 @@ std::string envelope_text(const Layout& layout, const Retries& model, std::size_
 }
 
 // The message that waits for the learner, halfway along its line.
-void draw_waiting(Canvas& canvas, const Layout& layout, const Retries& model, ImVec2 at,
+void draw_waiting(Canvas& canvas, const Layout& layout, const Retries& model, const kit::Path& line,
                   const std::string& text, const Hue& hue) {
+  const ImVec2 at = line.at(0.5f);
   const Box envelope = kit::draw_waiting_message(canvas, model,
                                                  {.at = at,
+                                                  .to = line.to,
                                                   .text = text,
                                                   .hue = hue,
                                                   .deliver = {{"deliver", {}}, texts::deliver},
@@ -338,7 +340,7 @@ void draw_traffic(Canvas& canvas, const Layout& layout, const Retries& model, st
   if (waiting && belongs(*waiting)) {
     const Theme& theme = canvas.theme();
     const bool is_refusal = waiting->kind == static_cast<int>(retries::Message::Kind::sold_out);
-    draw_waiting(canvas, layout, model, path(waiting->from, waiting->to).at(0.5f),
+    draw_waiting(canvas, layout, model, path(waiting->from, waiting->to),
                  envelope_text(layout, model, waiting->kind),
                  waiting->from == retries::client ? hue_of(theme, attempt.operation)
                  : is_refusal                     ? theme.red
@@ -414,7 +416,7 @@ void draw_checkout(Canvas& canvas, const Box& area, const Retries& model) {
     const LineSegment line = request_line(layout, {}, layout.request_y(0));
     draw_dashes(canvas, line, canvas.theme().line, 1.5f, 4);
     if (is_task) {
-      draw_waiting(canvas, layout, model, line.at(0.5f), envelope_text(layout, model, 0),
+      draw_waiting(canvas, layout, model, line, envelope_text(layout, model, 0),
                    canvas.theme().orange);
     } else {
       kit::draw_pill(

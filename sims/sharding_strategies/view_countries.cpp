@@ -59,18 +59,11 @@ void draw_countries(Canvas& canvas, const Box& area, const ShardingStrategies& m
            {{model.move_id(country, to), {}}, fill(texts::shard_number, {{"shard", to}})}});
     }
   }
-  // Where targets overlap, the first wins. So a lifted block's spots go first, and then the block under the pointer.
-  std::vector<std::optional<kit::Drag>> drags(blocks.size());
-  for (const int pass : {0, 1, 2}) {
-    for (std::size_t i = 0; i < blocks.size(); ++i) {
-      const bool is_due = pass == 0 ? canvas.picked() == blocks[i].id
-                                    : pass == 2 || blocks[i].box.contains(canvas.pointer());
-      if (is_due && !drags[i]) drags[i] = kit::draggable(canvas, model, blocks[i]);
-    }
-  }
+  std::vector<kit::Drag> drags;
+  for (const kit::Draggable& block : blocks) drags.push_back(kit::draggable(canvas, model, block));
   for (const bool is_lifted : {false, true}) {
     for (std::uint32_t country = 0; country < Users::countries; ++country) {
-      const kit::Drag drag = drags[country].value_or(kit::Drag{});
+      const kit::Drag& drag = drags[country];
       if (drag.is_lifted != is_lifted) continue;
       const kit::Draggable& block = blocks[country];
       const Box box = Box::around(drag.at, block.box.width, block.box.height);

@@ -9,7 +9,7 @@ compile_together(stage-model)
 precompile(stage-model sims)
 target_sources(stage-model PRIVATE "${generated}/stage/texts.cpp")
 
-file(GLOB draw_sources CONFIGURE_DEPENDS font/*.cpp draw/*.cpp diagrams/*.cpp diagrams/kit/*.cpp scene/*.cpp)
+file(GLOB draw_sources CONFIGURE_DEPENDS font/*.cpp draw/*.cpp touch/*.cpp diagrams/*.cpp diagrams/kit/*.cpp scene/*.cpp)
 file(GLOB cast_sources CONFIGURE_DEPENDS cast/*.cpp)
 add_library(stage-draw STATIC ${draw_sources} ${cast_sources})
 target_link_libraries(stage-draw PUBLIC stage-model imgui PRIVATE own-code)

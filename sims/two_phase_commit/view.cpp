@@ -235,6 +235,7 @@ void draw_waiting_messages(Canvas& canvas, const CommitLayout& layout,
     kit::draw_waiting_message(
         canvas, model,
         {.at = {node.center().x, node.y - (is_large ? 30.f : 19.f)},
+         .to = node.center(),
          .text = text,
          .hue = kind == CommitMessage::Kind::prepare  ? theme.blue
                 : kind == CommitMessage::Kind::commit ? theme.green

@@ -6,9 +6,37 @@ import { Pane, type Engine, type Page, type Target } from '../module/engine';
 import type { Screen } from '../page/screen/screen';
 import { say } from './say';
 
+/** Targets whose centers are no farther apart vertically than this, in the scene's units, form a row. */
+const ROW_HEIGHT = 24;
 const ARROW_STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+const LAYERS = { link: 1, tap: 2, envelope: 2, drag: 2, spot: 3 };
 /** How much wider and taller the ring that invites a touch grows, in the scene's units. */
 const PULSE_GROWTH = 8;
+
+function centerOf({ rect: [left = 0, top = 0, width = 0, height = 0] }: Target): { x: number; y: number } {
+  return { x: left + width / 2, y: top + height / 2 };
+}
+
+/** Row by row from the top, and from left to right in each row. */
+function inReadingOrder(targets: Target[]): Target[] {
+  const rows: Target[][] = [];
+  for (const target of [...targets].sort((a, b) => centerOf(a).y - centerOf(b).y)) {
+    const row = rows.at(-1);
+    if (row && centerOf(target).y - centerOf(row[0]!).y <= ROW_HEIGHT) row.push(target);
+    else rows.push([target]);
+  }
+  return rows.flatMap((row) => row.sort((a, b) => centerOf(a).x - centerOf(b).x));
+}
+
+/** The index of the nearest target below (1) or above (-1) this one, preferring its column. -1 if there is none. */
+function nearestVertically(targets: Target[], from: Target, direction: number): number {
+  const costs = targets.map((target) => {
+    const ahead = direction * (centerOf(target).y - centerOf(from).y);
+    return ahead > ROW_HEIGHT ? ahead + 2 * Math.abs(centerOf(target).x - centerOf(from).x) : Infinity;
+  });
+  const least = Math.min(...costs);
+  return least < Infinity ? costs.indexOf(least) : -1;
+}
 
 export class Targets {
   readonly element = element('div', { className: 'targets', role: 'toolbar', ariaLabel: say('in_picture') });
@@ -29,37 +57,37 @@ export class Targets {
     this.element.addEventListener('focusin', ({ target }) => this.makeTabStop(target as HTMLElement));
   }
 
-  show({ targets, invitesTouch, showsHand }: Page): void {
+  show({ targets, invitesTouch, hasBoard }: Page): void {
     const focusedIndex = this.targets.findIndex(({ id }) => this.buttons.get(id) === document.activeElement);
     const focused = this.targets[focusedIndex];
-    this.targets = targets;
+    this.targets = inReadingOrder(targets);
     this.element.hidden = !targets.length;
     for (const [id, button] of this.buttons) {
       if (targets.some((target) => target.id === id)) continue;
       button.remove();
       this.buttons.delete(id);
     }
-    // The hand points at the middle one of the first kind of target.
-    const kindOf = ({ id }: Target) => id.replace(/[\d=].*/, '');
-    const firstKind = targets.filter((target) => kindOf(target) === kindOf(targets[0]!));
-    const pointedAt = showsHand && firstKind[Math.floor((firstKind.length - 1) / 2)];
+    // A board draws its own hand, and doesn't pulse.
+    const pointedAt = !hasBoard && targets.find(({ hasHand }) => hasHand);
     targets.forEach((target, i) => {
       const button = this.buttons.get(target.id) ?? element('button', { type: 'button', tabIndex: -1 });
       this.buttons.set(target.id, button);
       button.dataset.target = target.id;
       button.ariaLabel = target.label;
+      button.ariaDisabled = target.isRefused ? 'true' : null;
       const [, , width = 0, height = 0] = target.rect;
       const shape = Math.abs(width - height) < 2 && 'round';
-      button.className = [target.kind, shape, invitesTouch && 'cued', target === pointedAt && 'pointed']
+      button.className = [target.kind, shape, invitesTouch && !hasBoard && 'cued', target === pointedAt && 'pointed']
         .filter(Boolean)
         .join(' ');
-      // Where targets overlap, the sim gives the pointer to the first.
-      button.style.zIndex = `${targets.length - i}`;
+      // The sim decides which target the pointer is on. The top element decides only whether a swipe can scroll.
+      button.style.zIndex = `${LAYERS[target.kind] * targets.length - i}`;
       button.style.setProperty('--grown', `${1 + PULSE_GROWTH / width} ${1 + PULSE_GROWTH / height}`);
-      if (!button.parentNode) this.element.insertBefore(button, this.element.children[i] ?? null);
     });
+    this.arrange();
     this.position();
-    if (!this.element.querySelector('[tabindex="0"]')) this.makeTabStop(this.buttonAt(0));
+    if (!this.element.querySelector('[tabindex="0"]'))
+      this.makeTabStop(this.buttons.get(targets.find(({ hasHand }) => hasHand)?.id ?? '') ?? this.buttonAt(0));
     if (focused) this.keepFocus(focused, focusedIndex);
   }
 
@@ -67,8 +95,19 @@ export class Targets {
     for (const { id, rect } of this.targets) this.screen.positionOver(this.buttons.get(id)!, Pane.scene, rect);
   }
 
+  /** Puts the buttons in reading order. It moves the others around the focused one, which a move would blur. */
+  private arrange(): void {
+    let next: Element | null = null;
+    for (let i = this.targets.length - 1; i >= 0; --i) {
+      const button = this.buttonAt(i)!;
+      const isInPlace = button.parentNode && button.nextElementSibling === next;
+      if (!isInPlace && button !== document.activeElement) this.element.insertBefore(button, next);
+      next = button;
+    }
+  }
+
   private keepFocus(focused: Target, index: number): void {
-    const firstSpot = this.targets.findIndex(({ kind }) => kind === 'spot');
+    const firstSpot = this.targets.findIndex(({ kind, isRefused }) => kind === 'spot' && !isRefused);
     if (focused.kind === 'drag' && firstSpot >= 0 && this.picked !== focused.id) {
       this.picked = focused.id;
       this.buttonAt(firstSpot)?.focus({ preventScroll: true });
@@ -88,8 +127,9 @@ export class Targets {
     const buttons = this.targets.map(({ id }) => this.buttons.get(id)!);
     const index = buttons.indexOf(event.target as HTMLButtonElement);
     const step = ARROW_STEPS[event.key];
-    const next = step ? (index + step) % buttons.length : { Home: 0, End: -1 }[event.key];
-    if (event.key === 'Escape') this.engine.activate('');
+    const isVertical = event.key === 'ArrowDown' || event.key === 'ArrowUp';
+    const inColumn = isVertical ? nearestVertically(this.targets, this.targets[index]!, step!) : -1;
+    const next = inColumn >= 0 ? inColumn : step ? (index + step) % buttons.length : { Home: 0, End: -1 }[event.key];
     if (event.repeat && event.key === 'Enter') event.preventDefault(); // the focus moves on as targets are used up
     if (next === undefined) return;
     event.preventDefault();

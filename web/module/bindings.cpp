@@ -188,13 +188,13 @@ void open_canvas() {
   run_loop(*stage);
 }
 
-/// Queues a pointer event in a pane as an SDL event. `action` is 0 (move), 1 (down), 2 (up) or 3
-/// (leave).
+/// Queues a pointer event in a pane as an SDL event. `action` is 0 (move), 1 (down), 2 (up), 3
+/// (leave) or 4 (cancel).
 void queue_pointer_event(unsigned pane, unsigned action, int x, int y) {
   constexpr Uint32 types[] = {SDL_MOUSEMOTION, SDL_MOUSEBUTTONDOWN, SDL_MOUSEBUTTONUP,
-                              SDL_WINDOWEVENT};
+                              SDL_WINDOWEVENT, SDL_USEREVENT};
   SDL_Event event{};
-  event.type = types[action % 4];
+  event.type = types[action % std::size(types)];
   event.motion.windowID = pane;
   event.motion.x = x;
   event.motion.y = y;
@@ -219,7 +219,8 @@ void write_controls_with_rects(Json& json, const std::vector<const Control*>& co
 }
 
 void write_targets(Json& json) {
-  constexpr const char* kinds[] = {"tap", "drag", "spot"};  // indexed by Canvas::Target::Kind
+  // Indexed by Canvas::Target::Kind.
+  constexpr const char* kinds[] = {"tap", "drag", "spot", "envelope", "link"};
   if (!stage) return;
   for (const Canvas::Target& target : stage->scene().targets()) {
     json.object([&] {
@@ -227,6 +228,8 @@ void write_targets(Json& json) {
       json.member("label", target.label);
       json.member("control", target.control);
       json.member("kind", kinds[static_cast<int>(target.kind)]);
+      json.member("isRefused", target.is_refused);
+      json.member("hasHand", target.has_hand);
       write_rect(json, target.box);
     });
   }
@@ -369,6 +372,7 @@ std::string hover_target_json() {
     write_rect(json, hover.box);
     json.member("words", hover.words);
     json.member("hand", hover.hand);
+    json.member("refusal", hover.refusal);
     const Message* message = session->model().record().find(hover.message);
     if (message) write_message(json.key("message"), *message);
   });

@@ -125,7 +125,7 @@ export interface Engine {
   progress(): string;
   /** Adds those achievements and, if it `moves`, goes to that place. Returns false if the text is malformed. */
   restoreProgress(text: string, moves: boolean): boolean;
-  /** Clicks one of the scene's targets. An empty id puts down the object that is picked up. */
+  /** Clicks one of the scene's targets. An empty id cancels the gesture in progress. */
   activate(target: string): void;
   /** Highlights the objects of a colored noun, such as 'write'. An empty string clears the highlight. */
   spotlight(color: string): void;
@@ -298,7 +298,11 @@ export interface Target {
   label: string;
   /** The control that it operates. */
   control: string;
-  kind: 'tap' | 'drag' | 'spot';
+  kind: 'tap' | 'drag' | 'spot' | 'envelope' | 'link';
+  /** Whether touching it only says why it does nothing. */
+  isRefused: boolean;
+  /** Whether the pointing hand invites its command. */
+  hasHand: boolean;
   rect: number[];
 }
 
@@ -386,16 +390,19 @@ export interface PointerTarget {
   words: string;
   /** Whether it can be clicked, and so gets a hand cursor. */
   hand: boolean;
+  /** If `words` say why a gesture did nothing, a number that is new for each such gesture. Otherwise 0. */
+  refusal: number;
   /** The message whose menu is open. */
   message?: Message;
 }
 
-/** The kind of pointer event. `left` means that the pointer left the pane. */
+/** The kind of pointer event. `left` means that the pointer left the pane, and `canceled` that its gesture is void. */
 export enum Point {
   moved,
   pressed,
   released,
   left,
+  canceled,
 }
 
 /** Opaque RGBA pixels, row by row from the top. */

@@ -202,30 +202,23 @@ class Canvas {
   /// True for the one frame in which the box is clicked.
   bool clicked(std::string_view key, const Box& box) const { return touch(key, box).clicked; }
 
-  /// A part of the scene that the page covers with a named element. diagrams/kit/touch.hpp makes them.
+  /// A part of the scene that the page covers with a named element. touch/touch.hpp makes them.
   struct Target {
-    enum class Kind { tap, drag, spot };
+    enum class Kind { tap, drag, spot, envelope, link };
     std::string id, label;
     Box box;
     std::string control;  // the one that it operates
     Kind kind = Kind::tap;
+    bool is_refused = false;  // touching it only says why it does nothing
+    bool has_hand = false;    // it gives the command that `hand` invites
   };
-  Interaction add_target(Target target) {
+  void add_target(Target target) {
     if (explains_terms_) clickable_boxes_.push_back(target.box);
     targets_.push_back(std::move(target));
-    return pointer_->touch(targets_.back().id, targets_.back().box);
   }
   std::vector<Target> take_targets() { return std::exchange(targets_, {}); }
-  /// See Pointer::stroke() and Pointer::picked.
-  std::optional<Stroke> stroke() const { return pointer_->stroke(); }
-  void show_trail() const { pointer_->is_slicing = true; }
-  /// Whether the pointer holds one of the draggable targets added so far.
-  bool is_dragging_object() const {
-    return std::any_of(targets_.begin(), targets_.end(), [this](const Target& target) {
-      return target.kind == Target::Kind::drag && pointer_->holds(target.id);
-    });
-  }
-  std::string& picked() const { return pointer_->picked; }
+  /// The pointer's whole state, for touch/touch.hpp.
+  Pointer& input() const { return *pointer_; }
 
   /// These query and set the highlighted message. See MessageHighlight.
   bool is_highlighted(MessageNumber message) const {

@@ -6,6 +6,7 @@
 #include "stage/text/glossary.hpp"
 #include "stage/text/text.hpp"
 #include "stage/texts.hpp"
+#include "stage/touch/touch.hpp"
 
 namespace microsims {
 namespace {
@@ -45,6 +46,7 @@ bool is_decided(const Session& session) {
 [[gnu::noinline]] void stage_task(Canvas& canvas, const Session& session) {
   const TaskPlayer& player = session.tasks();
   const TaskPlayer::Screen screen = player.screen();
+  canvas.hand = player.hand();
   canvas.staging = player.task().shows;
   if (screen == TaskPlayer::Screen::result)
     canvas.staging.parts.bits |= player.task().shows_once_won.bits;
@@ -52,14 +54,6 @@ bool is_decided(const Session& session) {
                      : screen == TaskPlayer::Screen::playing ? stage_texts::task_is_playing
                      : is_decided(session)                   ? stage_texts::task_is_over
                                                              : stage_texts::task_no_move_here;
-}
-
-// Draws the path of a slicing pointer, tapering like a blade.
-[[gnu::noinline]] void draw_trail(const Canvas& canvas, const std::vector<ImVec2>& trail) {
-  for (std::size_t i = 1; i < trail.size(); ++i) {
-    const float thickness = 1 + 3 * static_cast<float>(i + 1) / static_cast<float>(trail.size());
-    canvas.draw_list().AddLine(trail[i - 1], trail[i], canvas.theme().red.text, thickness);
-  }
 }
 
 }  // namespace
@@ -121,20 +115,27 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
   if (canvas.menu_message()) close_menu_if_dismissed(canvas, session_);
   const bool had_menu = canvas.menu_message() != 0;
 
-  canvas.explain_terms();
+  // Nothing opens unasked over a board.
+  if (pane != scene_pane || !session_.sim().has_board) canvas.explain_terms();
   if (pane == scene_pane) {
     view_->draw(canvas, box, session_.model());
-    if (pointer.is_slicing) draw_trail(canvas, pointer.trail());
+    if (pointer.gestures.shows_trail) touch::draw_trail(canvas);
     control_bounds_ = canvas.take_control_bounds();
     targets_ = canvas.take_targets();
-    const auto is_picked = [&](const Canvas::Target& each) { return each.id == canvas.picked(); };
-    if (std::none_of(targets_.begin(), targets_.end(), is_picked)) canvas.picked().clear();
+    std::string& picked = pointer.gestures.picked;
+    const auto is_picked = [&](const Canvas::Target& each) { return each.id == picked; };
+    if (std::none_of(targets_.begin(), targets_.end(), is_picked)) picked.clear();
     occupied_areas_ = std::move(canvas.occupied_areas());
   } else {
     draw_panel_pane(canvas, session_, pane);
   }
   if (!had_menu && canvas.menu_message()) menu_pane_ = pane;
   if (canvas.hovered_term()) append_definition(pointer.tip, *canvas.hovered_term());
+  if (pointer.gestures.shows_trail) pointer.tip.clear();
+  // A refusal stays until the next gesture, or until the pointer moves on to another tooltip.
+  if (auto& refusal = pointer.gestures.refusal;
+      !pointer.tip.empty() && !Box::around(refusal.pointer, 40, 40).contains(pointer.at()))
+    refusal = {};
   answer = std::move(canvas.answer());
   return canvas.take_commands();
 }
@@ -150,7 +151,9 @@ HitResult Scene::hit_test(Pane pane, const RenderOptions& options, DrawContext& 
     draw(pane, {0, 0, size.x, size.y}, options, context);
   };
   // Draw once to collect the hotspots, and again with the pointer on the target to get its tooltip.
+  const int rebound_count = pointer.gestures.rebound_count;
   pointer = {};
+  pointer.gestures.rebound_count = rebound_count;
   std::vector<Box> hotspot_boxes;
   pointer.hotspots = &hotspot_boxes;
   draw_again();
@@ -183,6 +186,13 @@ HoverInfo Scene::hover_info() const {
   }
   for (Pane pane = 0; pane < panes_.size(); ++pane) {
     const Pointer& pointer = panes_[pane].pointer;
+    if (const auto& refusal = pointer.gestures.refusal; !refusal.words.empty()) {
+      return {.pane = pane,
+              .box = finger_sized(refusal.box),
+              .words = refusal.words,
+              .hand = pointer.over_clickable(),
+              .refusal = pointer.gestures.rebound_count};
+    }
     if (pointer.tip.empty() && !pointer.over_clickable()) continue;
     // For a large target, anchor the tooltip to the pointer instead.
     constexpr float max_anchor_size = 120;

@@ -55,6 +55,7 @@ struct HoverInfo {
   std::string words{};        // the tooltip text, which may be empty
   bool hand = false;          // whether it is clickable, so the cursor should be a hand
   MessageNumber message = 0;  // the message whose menu is open, or 0 for none
+  int refusal = 0;            // if `words` say why a gesture did nothing, a new number each time
 };
 
 class Scene {

@@ -59,6 +59,8 @@ class TextureScreen : public Screen {
     if (is_hovered && (!was_hovered || mouse_delta.x != 0 || mouse_delta.y != 0))
       queue_event(SDL_MOUSEMOTION);
     if (ImGui::IsItemActivated()) queue_event(SDL_MOUSEBUTTONDOWN);
+    if (ImGui::IsKeyPressed(ImGuiKey_Escape) || ImGui::IsMouseClicked(ImGuiMouseButton_Right))
+      queue_event(SDL_USEREVENT);
     if (ImGui::IsItemDeactivated()) queue_event(SDL_MOUSEBUTTONUP);
     // The stage reads a window event as the pointer leaving the pane.
     if (std::exchange(was_hovered, is_hovered) && !is_hovered) queue_event(SDL_WINDOWEVENT);

@@ -58,6 +58,7 @@ void Stage::wake_after_page_command() {
   notified_running_ = session_.running();
   last_notified_ms_ = SDL_GetTicks64();
   positions_before_command_ = control_positions();
+  scene_.pointer(scene_pane).gestures.refusal = {};  // it may no longer be true
   wake();
 }
 
@@ -94,7 +95,7 @@ void Stage::highlight(MessageNumber number) {
 
 void Stage::activate(std::string_view target) {
   Pointer& pointer = scene_.pointer(scene_pane);
-  target.empty() ? pointer.picked.clear() : pointer.activate(target);
+  target.empty() ? pointer.cancel() : pointer.activate(target);
   wake();
 }
 
@@ -119,7 +120,7 @@ HitResult Stage::hit_test(Pane pane, std::string_view control, std::size_t hotsp
 void Stage::read_events() {
   SDL_Event event;
   while (SDL_PeepEvents(&event, 1, SDL_GETEVENT, SDL_FIRSTEVENT, SDL_LASTEVENT) > 0) {
-    // Mouse and window events have `windowID` at the same offset.
+    // Mouse, window and user events have `windowID` at the same offset.
     const Pane pane = event.window.windowID;
     if (pane >= scene_.panes()) continue;
     Pointer& pointer = scene_.pointer(pane);
@@ -129,6 +130,7 @@ void Stage::read_events() {
     if (event.type == SDL_MOUSEBUTTONDOWN) pointer.press();
     if (event.type == SDL_MOUSEBUTTONUP) pointer.release();
     if (event.type == SDL_WINDOWEVENT) pointer.leave();
+    if (event.type == SDL_USEREVENT) pointer.cancel();
   }
 }
 
@@ -144,18 +146,18 @@ void Stage::draw(Pane pane) {
   const std::vector<Command> commands =
       scene_.draw(pane, {0, 0, size.x, size.y}, options_, context);
   screen_->show(pane, context, options_);
-  for (const Command& command : commands) {
-    // This fails only if the control has changed since the click, in which case the click is ignored.
-    (void)(command.value ? session_.set(command.id, *command.value) : session_.press(command.id));
-    frames_to_draw_ = std::max(frames_to_draw_, 2);
-  }
+  if (commands.empty()) return;
+  // This fails only if a control has changed since the gesture, in which case its command is ignored.
+  (void)session_.perform_gesture(commands);
+  frames_to_draw_ = std::max(frames_to_draw_, 2);
 }
 
 void Stage::notify_hover() {
   HoverInfo latest = scene_.hover_info();
   const bool hover_unchanged = latest.words == hover_.words && latest.hand == hover_.hand &&
                                latest.message == hover_.message && latest.pane == hover_.pane &&
-                               latest.box.x == hover_.box.x && latest.box.y == hover_.box.y;
+                               latest.refusal == hover_.refusal && latest.box.x == hover_.box.x &&
+                               latest.box.y == hover_.box.y;
   hover_ = std::move(latest);
   if (!hover_unchanged && on_hover_changed) on_hover_changed();
 }
@@ -184,7 +186,9 @@ void Stage::notify_changes() {
       positions_before_command_ && *positions_before_command_ != control_positions();
   positions_before_command_.reset();
   std::string targets;
-  for (const Canvas::Target& target : scene_.targets()) append(targets, {target.id, target.label});
+  for (const Canvas::Target& target : scene_.targets())
+    append(targets,
+           {target.id, target.label, target.is_refused ? "-" : "", target.has_hand ? "+" : ""});
   const bool targets_changed = std::exchange(notified_targets_, targets) != targets;
   const bool must_notify = animation_ended || controls_moved || targets_changed ||
                            (running && now - last_notified_ms_ >= notify_interval_ms);

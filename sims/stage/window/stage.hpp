@@ -25,7 +25,8 @@ class Stage {
  public:
   Stage(Session& session, std::unique_ptr<Screen> screen);
 
-  /// Runs one frame. Mouse events in SDL's queue carry their pane in `windowID`.
+  /// Runs one frame. Mouse events in SDL's queue carry their pane in `windowID`. A window event
+  /// means that the pointer has left the pane, and a user event cancels its gesture.
   void frame();
 
   /// Whether the next frame would differ from the last.
@@ -48,7 +49,7 @@ class Stage {
 
   /// Highlights a message in all panes. 0 removes the highlight.
   void highlight(MessageNumber number);
-  /// Clicks one of the scene's targets. An empty id puts down the object that is picked up.
+  /// Clicks one of the scene's targets. An empty id cancels the gesture in progress.
   void activate(std::string_view target);
   /// See Canvas::spotlight().
   void set_spotlight(std::string_view color);
@@ -101,7 +102,7 @@ class Stage {
   // The session's change counter as of the last frame and the last notification.
   std::uint64_t drawn_changes_ = 0, notified_changes_ = 0;
   bool notified_running_ = false;  // Session::running() as of the last notification
-  std::string notified_targets_;   // their ids and labels
+  std::string notified_targets_;   // their ids, labels and states
   bool was_animating_ = false;     // Scene::moving() as of the last frame
   // The scene's size now and at the last notification.
   ImVec2 scene_size_{0, 0}, notified_scene_size_{0, 0};

@@ -190,7 +190,7 @@ function playStory(engine, runFrame) {
   const { steps = [], puzzles = [], isHandsOn } = story() ?? {};
   for (const { id } of [...steps, ...puzzles].slice(0, isHandsOn ? undefined : 2).reverse()) {
     engine.openTask(id);
-    if (isHandsOn) touchTargets(engine, show);
+    if (isHandsOn) touchTargets(engine, show, runFrame);
   }
   for (const view of ['simulation', 'story', 'simulation', 'story']) {
     engine.setView(view);
@@ -209,7 +209,7 @@ function playStory(engine, runFrame) {
     engine.restoreProgress(text, true);
 }
 
-function touchTargets(engine, show) {
+function touchTargets(engine, show, runFrame) {
   if (JSON.parse(engine.story()).answers) engine.advanceStory(0);
   engine.spotlight('write');
   for (let move = 0; move < MOVES_PER_TASK; ++move) {
@@ -220,12 +220,25 @@ function touchTargets(engine, show) {
     show();
     engine.advance(3);
   }
-  // Drag from the first target across the scene, and then slice back.
-  const [x, y] = JSON.parse(engine.page()).targets[0]?.rect.map((length) => length + 20) ?? [0, 0];
-  for (const [action, left, top] of [[0, x, y], [1], [0, 280, 200], [2], [1], [0, 2, 2], [2]]) {
-    engine.point(0, action, left ?? 0, top ?? 0);
-    show();
+  // Drag the first target of each kind two ways, cancel a drag, tap, and slice across the scene.
+  const { targets } = JSON.parse(engine.page());
+  const swipes = [[[0, 2, 2], [1], [0, 280, 200], [0, 2, 300], [2]]];
+  for (const { rect } of new Map(targets.reverse().map((target) => [target.kind, target])).values()) {
+    const [x, y] = [rect[0] + rect[2] / 2, rect[1] + rect[3] / 2];
+    for (const [dx, end] of [
+      [60, 4],
+      [60, 2],
+      [-60, 2],
+      [0, 2],
+    ])
+      swipes.push([[0, x, y], [1], [0, x + dx, y + dx], [end]]);
   }
+  for (const [action, left, top] of swipes.flat()) {
+    engine.point(0, action, left ?? 0, top ?? 0);
+    if (action) runFrame();
+    if (action >= 2) engine.pointed();
+  }
+  show();
   engine.spotlight('');
   for (const action of ['attack', 'undo', 'hint', 'solution', 'restart']) {
     engine.actInTask(action);

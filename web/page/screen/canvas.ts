@@ -1,84 +1,113 @@
-// Routes input between the canvas and the page. Keys, the wheel and vertical swipes go to the page. The canvas gets the
-// mouse, taps and sideways drags.
+// Routes input between the canvas and the page. Keys, the wheel, zooming and scrolling go to the page. The canvas gets
+// the mouse, taps, drags and strokes.
 
 import { Point } from '../../module/engine';
-import { classifyGesture } from '../input/gesture';
+import { classifyGesture, isZoomedIn, watchZoom } from '../input/gesture';
+
+const RIGHT_BUTTON = 2;
 
 /**
- * Sends pointer events to the module. A finger that moves sideways drags, like a mouse. One that moves vertically
+ * Sends pointer events to the module. A finger or pen that moves sideways drags, like a mouse. One that moves vertically
  * scrolls the page (touch-action: pan-y) and never presses anything, unless it is on a draggable object or there is
- * nothing to scroll.
+ * nothing to scroll. On a page that is zoomed in, every swipe pans.
  */
 export function forwardPointerEvents(
   canvas: HTMLCanvasElement,
   send: (action: Point, x: number, y: number) => void,
 ): void {
-  let pendingTouch: PointerEvent | undefined; // a touch that could still turn into a scroll
-  let isCanceled = false;
+  const parent = canvas.parentElement!;
+  /** The pointer that is down. It is 'undecided' while it could still scroll, and 'void' once it is canceled. */
+  let gesture: { start: PointerEvent; state: 'undecided' | 'pressed' | 'void' } | undefined;
+  let blocksContextMenu = false;
   const sendAt = (action: Point, { clientX, clientY }: PointerEvent) => {
     const { left, top } = canvas.getBoundingClientRect();
     send(action, clientX - left, clientY - top);
-    if (action === Point.released) canvas.classList.remove('pressed');
   };
-  const press = (event: PointerEvent) => {
-    sendAt(Point.moved, event);
-    sendAt(Point.pressed, event);
+  const press = () => {
+    sendAt(Point.moved, gesture!.start);
+    send(Point.pressed, 0, 0);
     canvas.classList.add('pressed');
-    pendingTouch = undefined;
+    gesture!.state = 'pressed';
   };
-  const cancel = (event: PointerEvent) => {
-    // Releasing over the pressed object would count as a click, so first report that the pointer has left the canvas.
-    sendAt(Point.left, event);
-    sendAt(Point.released, event);
-    pendingTouch = undefined;
-    isCanceled = true;
+  const beginDrag = () => {
+    canvas.setPointerCapture(gesture!.start.pointerId); // so that it continues outside the canvas
+    press();
   };
+  const cancel = () => {
+    if (!gesture || gesture.state === 'void') return;
+    if (gesture.state === 'pressed') send(Point.canceled, 0, 0);
+    send(Point.left, 0, 0);
+    canvas.classList.remove('pressed');
+    gesture.state = 'void';
+  };
+  const isGesture = (event: PointerEvent) => event.pointerId === gesture?.start.pointerId;
   // The buttons over the scene's targets (controls/targets.ts) count as part of the canvas.
   const isPartOfCanvas = (target: EventTarget | null) =>
-    target === canvas ||
-    (target instanceof Element && target.matches('[data-target]') && canvas.parentElement!.contains(target));
-  const on = (type: string, listener: (event: PointerEvent) => void) =>
-    canvas.parentElement!.addEventListener(
-      `pointer${type}`,
-      (event) => (event as PointerEvent).isPrimary && isPartOfCanvas(event.target) && listener(event as PointerEvent),
-      true,
-    );
-  on('down', (event) => {
-    if (event.button !== 0) return;
-    isCanceled = false;
-    const isDraggable = (event.target as Element).matches('.drag');
-    if ((event.pointerType === 'touch' || event.pointerType === 'pen') && !isDraggable) {
-      pendingTouch = event;
+    target === canvas || (target instanceof Element && target.matches('[data-target]') && parent.contains(target));
+  // On the window, because a second finger or a release can land anywhere.
+  const on = <Type extends keyof WindowEventMap>(type: Type, listener: (event: WindowEventMap[Type]) => void) =>
+    addEventListener(type, listener, true);
+
+  on('pointerdown', (event) => {
+    blocksContextMenu = false;
+    if (gesture && gesture.state !== 'void' && !isGesture(event)) return cancel();
+    if (!event.isPrimary) return;
+    cancel();
+    gesture = undefined;
+    if (!isPartOfCanvas(event.target)) {
+      // A tapped object stays hovered, so that its tooltip stays up, until the user taps elsewhere.
+      if (event.pointerType === 'touch') send(Point.left, 0, 0);
       return;
     }
-    canvas.setPointerCapture(event.pointerId); // so that a drag continues outside the canvas
-    press(event);
+    if (event.button !== 0) return send(Point.canceled, 0, 0);
+    gesture = { start: event, state: 'undecided' };
+    const canScroll = event.pointerType === 'touch' || event.pointerType === 'pen';
+    if (!canScroll || ((event.target as Element).matches('.drag, .envelope') && !isZoomedIn())) beginDrag();
   });
-  on('move', (event) => {
-    if (pendingTouch) {
-      const gesture = classifyGesture(pendingTouch, event);
-      if (gesture === 'scroll' && !canvas.matches('.unscrolled > *')) cancel(event);
-      else if (gesture) press(pendingTouch);
+  on('pointermove', (event) => {
+    if (!gesture) return void (event.isPrimary && isPartOfCanvas(event.target) && sendAt(Point.moved, event));
+    if (!isGesture(event)) return;
+    // A second button doesn't fire pointerdown, and a release outside the window may fire nothing.
+    if (event.buttons & RIGHT_BUTTON) blocksContextMenu = true;
+    if (event.buttons !== 1) cancel();
+    if (!event.buttons) gesture = undefined;
+    if (gesture?.state === 'undecided') {
+      const swipe = classifyGesture(gesture.start, event);
+      if (swipe && (isZoomedIn() || (swipe === 'scroll' && !parent.matches('.unscrolled')))) cancel();
+      else if (swipe) beginDrag();
     }
-    if (!pendingTouch && !isCanceled) sendAt(Point.moved, event);
+    if (gesture?.state === 'pressed') sendAt(Point.moved, event);
   });
-  on('up', (event) => {
-    if (pendingTouch) press(event);
-    sendAt(Point.released, event);
-    isCanceled = false;
+  on('pointerup', (event) => {
+    if (!isGesture(event)) return;
+    const isTap = !classifyGesture(gesture!.start, event);
+    if (gesture!.state === 'undecided' && isTap) press();
+    if (gesture!.state === 'pressed') {
+      send(Point.released, 0, 0);
+      // A finger that has lifted isn't hovering over the end of its swipe.
+      if (event.pointerType === 'touch' && !isTap) send(Point.left, 0, 0);
+    }
+    canvas.classList.remove('pressed');
+    gesture = undefined;
   });
-  on('cancel', (event) => {
-    cancel(event);
-    isCanceled = false;
+  on('pointercancel', (event) => {
+    if (!isGesture(event)) return;
+    cancel();
+    gesture = undefined;
   });
-  on('leave', (event) => {
+  on('lostpointercapture', (event) => event.target === canvas && isGesture(event) && cancel());
+  on('blur', ({ target }) => target === window && cancel());
+  on('contextmenu', (event) => blocksContextMenu && event.preventDefault());
+  on(
+    'keydown',
+    ({ key }) => key === 'Escape' && (gesture?.state === 'pressed' ? cancel() : send(Point.canceled, 0, 0)),
+  );
+  on('pointerout', (event) => {
     // Moving between the canvas and a target isn't leaving.
-    if (event.pointerType !== 'touch' && !isPartOfCanvas(event.relatedTarget)) sendAt(Point.left, event);
+    const hasLeft = isPartOfCanvas(event.target) && !isPartOfCanvas(event.relatedTarget);
+    if (hasLeft && event.pointerType !== 'touch' && gesture?.state !== 'pressed') send(Point.left, 0, 0);
   });
-  // A tapped object stays hovered, so that its tooltip stays up. End the hover when the user taps outside the canvas.
-  addEventListener('pointerdown', (event) => {
-    if (event.pointerType === 'touch' && !isPartOfCanvas(event.target)) sendAt(Point.left, event);
-  });
+  watchZoom((isZoomed) => parent.classList.toggle('zoomed', isZoomed));
 }
 
 /** Calls back whenever devicePixelRatio changes. */

@@ -1,0 +1,38 @@
+// Things that are only tapped.
+
+#include "stage/touch/outcome.hpp"
+
+namespace microsims::touch {
+namespace {
+
+Feedback respond_to_tap(Canvas& canvas, const Model& model, const Thing& thing,
+                        const Command& command) {
+  const Interaction touch = canvas.input().reach({thing.key, thing.box});
+  if (touch.clicked) attempt(canvas, model, thing, command);
+  return feedback_of(canvas, thing, touch);
+}
+
+}  // namespace
+
+Feedback tap(Canvas& canvas, const Model& model, const Box& box, const Action& action) {
+  const Access allowed = access(canvas, model, action.command);
+  if (allowed == Access::hidden) return {};
+  const Thing thing{target_id_of(action.command), box};
+  add_element(canvas, thing, action, Canvas::Target::Kind::tap, allowed);
+  return respond_to_tap(canvas, model, thing, action.command);
+}
+
+Feedback tap_also(Canvas& canvas, const Model& model, const Box& box, const Command& command) {
+  if (access(canvas, model, command) == Access::hidden) return {};
+  const std::string key = canvas.input().unnamed_key(target_id_of(command));
+  return respond_to_tap(canvas, model, {key, box}, command);
+}
+
+void explain(Canvas& canvas, const Box& box, std::string_view why) {
+  if (why.empty() || canvas.for_print()) return;
+  const Thing thing{canvas.input().unnamed_key("explain"), box};
+  if (canvas.input().reach({thing.key, box, Area::Layer::backdrop}).clicked)
+    refuse(canvas, thing, why);
+}
+
+}  // namespace microsims::touch
