@@ -46,7 +46,7 @@ export class Targets {
   private picked = '';
 
   constructor(
-    private readonly engine: Engine,
+    engine: Engine,
     private readonly screen: Screen,
   ) {
     this.element.addEventListener('click', ({ target, detail }) => {

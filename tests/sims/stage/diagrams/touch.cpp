@@ -55,6 +55,7 @@ struct Hands {
     kit::sliceable(canvas, board, kit::straight({0, 200}, {400, 200}), {{"cut", true}, "Cut"});
     kit::draw_waiting_message(canvas, board,
                               {.at = {100, 300},
+                               .to = {100, 390},
                                .deliver = {{"deliver", {}}, "Deliver"},
                                .drop = {{"discard", {}}, "Drop"}});
     kit::tap_target(canvas, board, {300, 300, 50, 50}, {{"never", {}}, "Never"});
@@ -67,6 +68,7 @@ struct Hands {
     frame();
   }
   void swipe(std::initializer_list<ImVec2> points) {
+    frame();  // the pointer aims at what was drawn last
     for (const ImVec2& point : points) {
       paper.pointer.move(point);
       if (&point == points.begin()) paper.pointer.press();
@@ -131,21 +133,22 @@ TEST_CASE("A stroke leaves a short trail until it ends, and a dragged object lea
   Hands hands;
   Pointer& pointer = hands.paper.pointer;
   const bool is_on_piece = GENERATE(false, true);
+  hands.frame();
   pointer.move({is_on_piece ? 50.f : 340.f, 50});
   pointer.press();
   hands.settle();
-  CHECK_FALSE(pointer.is_slicing);
+  CHECK_FALSE(pointer.gestures.shows_trail);
   for (int y = 60; y <= 160; y += 2) {
     pointer.move({340, static_cast<float>(y)});
     hands.settle();
   }
-  CHECK(pointer.is_slicing == !is_on_piece);
+  CHECK(pointer.gestures.shows_trail == !is_on_piece);
   CHECK(pointer.trail().back().y == 160);
   CHECK(pointer.trail().front().y > 60);
   CHECK(pointer.trail().front().y < 150);
   pointer.release();
   hands.settle();
-  CHECK_FALSE(pointer.is_slicing);
+  CHECK_FALSE(pointer.gestures.shows_trail);
   CHECK(pointer.trail().empty());
 }
 
@@ -166,9 +169,11 @@ TEST_CASE("A stroke cuts the link that it crosses, once", "[touch]") {
   CHECK(hands.commands == Commands{{"cut", true}});
 }
 
-TEST_CASE("A waiting message is delivered by a tap, and dropped by its cross", "[touch]") {
+TEST_CASE("A waiting message is delivered by a tap or a drag, and dropped by its cross",
+          "[touch]") {
   Hands hands;
   hands.swipe({{100, 300}});
   hands.swipe({{141, 300}});
-  CHECK(hands.commands == Commands{{"deliver", {}}, {"discard", {}}});
+  hands.swipe({{100, 300}, {105, 350}});
+  CHECK(hands.commands == Commands{{"deliver", {}}, {"discard", {}}, {"deliver", {}}});
 }

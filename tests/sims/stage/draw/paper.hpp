@@ -42,7 +42,7 @@ class Paper {
   /// A new frame, with nothing on it.
   Canvas canvas(bool reduced_motion = false) {
     begin();
-    return {{0, 0, width_, height_}, light_theme(), fonts_, draw_list_, tweens_, pointer,
+    return {{0, 0, width_, height_}, light_theme(), fonts_, draw_list_, tweens, pointer,
             message_highlight,       reduced_motion};
   }
 
@@ -87,6 +87,7 @@ class Paper {
   }
 
   Pointer pointer;
+  Tweens tweens;
   MessageHighlight message_highlight;
 
  private:
@@ -112,7 +113,6 @@ class Paper {
   ImDrawListSharedData shared_;
   ImDrawList draw_list_{&shared_};
   Fonts fonts_;
-  Tweens tweens_;
 };
 
 }  // namespace microsims
