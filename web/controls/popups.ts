@@ -12,6 +12,11 @@ const BRIEF_TOOLTIP_MS = 3000;
 const HOVER_GRACE_MS = 300;
 const GAP_PX = 6;
 
+function countTargetsIn({ left, right, top, bottom }: DOMRect): number {
+  const boxes = [...document.querySelectorAll('[data-target]')].map((target) => target.getBoundingClientRect());
+  return boxes.filter((box) => box.left < right && left < box.right && box.top < bottom && top < box.bottom).length;
+}
+
 export class Popups {
   private readonly page = requireElement('.layout');
   private readonly tooltip = element('p', { className: 'tip', role: 'tooltip', hidden: true });
@@ -19,6 +24,8 @@ export class Popups {
   private hideTooltipTimer = 0;
   /** Whether the user's last action was Escape. If so, a tooltip stays closed even if its object moves or changes. */
   private isDismissed = false;
+  /** The number of the scene's refusal that was shown last. See PointerTarget. */
+  private refusal = 0;
 
   constructor(
     private readonly engine: Engine,
@@ -123,11 +130,14 @@ export class Popups {
 
   /** Updates the cursor, the tooltip and the message menu to match what the pointer is over on a canvas. */
   private syncWithPointer(): void {
-    const { pane, rect, words, hand, message } = JSON.parse(this.engine.pointed()) as PointerTarget;
+    const { pane, rect, words, hand, message, refusal } = JSON.parse(this.engine.pointed()) as PointerTarget;
     const text = this.isDismissed ? '' : words;
     this.screen.showHandCursor(hand ? pane : undefined);
     const anchor = this.screen.toViewport(pane, rect);
-    if (text || !this.tooltip.matches('.definition')) this.showTooltip(text, anchor);
+    if (!refusal && (text || !this.tooltip.matches('.definition'))) this.showTooltip(text, anchor);
+    if (refusal && refusal !== this.refusal)
+      this.actions.explainUnavailable(words, { getBoundingClientRect: () => anchor });
+    this.refusal = refusal;
     const { menu } = this;
     if (!message && menu.contains(document.activeElement)) requireElement('#canvas').focus({ preventScroll: true });
     menu.hidden = !message;
@@ -141,17 +151,20 @@ export class Popups {
     menu.querySelector('button')!.focus({ preventScroll: true });
   }
 
-  /** Positions the popup below `anchor`, or above it if it would overflow the viewport or the page. */
+  /** Positions the popup below `anchor`, or above it if it would overflow or cover more of the scene's targets. */
   private place(popup: HTMLElement, anchor: DOMRect): void {
     const page = this.page.getBoundingClientRect();
     popup.style.left = '0'; // so the page's edge doesn't squeeze it while we measure
     const { width, height } = popup.getBoundingClientRect();
     const fitsBelow = anchor.bottom + GAP_PX + height <= Math.min(page.bottom, innerHeight);
-    const top = fitsBelow ? anchor.bottom + GAP_PX : Math.max(0, page.top, anchor.top - GAP_PX - height);
     const left = Math.max(
       GAP_PX,
       Math.min(anchor.left + anchor.width / 2 - width / 2 - page.left, page.width - width - GAP_PX),
     );
+    const [below, above] = [anchor.bottom + GAP_PX, Math.max(0, page.top, anchor.top - GAP_PX - height)];
+    const targetsUnder = (y: number) => countTargetsIn(new DOMRect(page.left + left, y, width, height));
+    const top =
+      fitsBelow && (above + height > anchor.top || targetsUnder(below) <= targetsUnder(above)) ? below : above;
     Object.assign(popup.style, { left: `${left}px`, top: `${top - page.top}px` });
   }
 }

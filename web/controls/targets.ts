@@ -72,12 +72,12 @@ export class Targets {
     targets.forEach((target, i) => {
       const button = this.buttons.get(target.id) ?? element('button', { type: 'button', tabIndex: -1 });
       this.buttons.set(target.id, button);
-      button.dataset.target = target.id;
+      Object.assign(button.dataset, { target: target.id, kind: target.kind });
       button.ariaLabel = target.label;
       button.ariaDisabled = target.isRefused ? 'true' : null;
       const [, , width = 0, height = 0] = target.rect;
       const shape = Math.abs(width - height) < 2 && 'round';
-      button.className = [target.kind, shape, invitesTouch && !hasBoard && 'cued', target === pointedAt && 'pointed']
+      button.className = [shape, invitesTouch && !hasBoard && 'cued', target === pointedAt && 'pointed']
         .filter(Boolean)
         .join(' ');
       // The sim decides which target the pointer is on. The top element decides only whether a swipe can scroll.

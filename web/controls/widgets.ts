@@ -18,7 +18,7 @@ export interface Actions {
   /** Renders the page again. */
   refresh(): void;
   /** Shows the reason why a control is disabled, next to the element `beside`. */
-  explainUnavailable(why: string, beside: Element): void;
+  explainUnavailable(why: string, beside: Pick<Element, 'getBoundingClientRect'>): void;
 }
 
 let radioGroupCount = 0;

@@ -12,6 +12,15 @@ Feedback respond_to_tap(Canvas& canvas, const Model& model, const Thing& thing,
   return feedback_of(canvas, thing, touch);
 }
 
+// Whether the hand invites the value that this step gives, or one beyond it.
+bool leads_to_hand(const Canvas& canvas, const Command& step, bool is_up) {
+  if (!canvas.hand || canvas.hand->id != step.id || !canvas.hand->value || !step.value)
+    return false;
+  const double *goal = std::get_if<double>(&*canvas.hand->value),
+               *next = std::get_if<double>(&*step.value);
+  return goal && next && (is_up ? *goal >= *next : *goal <= *next);
+}
+
 }  // namespace
 
 Feedback tap(Canvas& canvas, const Model& model, const Box& box, const Action& action) {
@@ -20,6 +29,22 @@ Feedback tap(Canvas& canvas, const Model& model, const Box& box, const Action& a
   const Thing thing{target_id_of(action.command), box};
   add_element(canvas, thing, action, Canvas::Target::Kind::tap, allowed);
   return respond_to_tap(canvas, model, thing, action.command);
+}
+
+Feedback step(Canvas& canvas, const Model& model, const Box& box, const Action& action, bool is_up,
+              std::string_view why_not) {
+  const Access allowed = access(canvas, model, action.command);
+  if (allowed == Access::hidden) return {};
+  const Thing thing{phrase({action.command.id, is_up ? "+" : "-"}), box};
+  const Command& stands_for =
+      leads_to_hand(canvas, action.command, is_up) ? *canvas.hand : action.command;
+  add_element(canvas, thing, {stands_for, action.label}, Canvas::Target::Kind::tap,
+              why_not.empty() ? allowed : Access::refused);
+  const Interaction touch = canvas.input().reach({thing.key, box});
+  if (touch.clicked)
+    why_not.empty() ? attempt(canvas, model, thing, action.command)
+                    : refuse(canvas, thing, why_not);
+  return feedback_of(canvas, thing, touch);
 }
 
 Feedback tap_also(Canvas& canvas, const Model& model, const Box& box, const Command& command) {

@@ -44,6 +44,10 @@ struct Feedback {
 
 /// A named target, such as a chip. If its command is refused, a tap shakes it and says why.
 Feedback tap(Canvas& canvas, const Model& model, const Box& box, const Action& action);
+/// One of a stepper's two buttons. It is like tap(), but its id ("r+" or "r-") doesn't change with the
+/// value, so it keeps the focus. If `why_not` isn't empty, it is refused with that reason.
+Feedback step(Canvas& canvas, const Model& model, const Box& box, const Action& action, bool is_up,
+              std::string_view why_not = "");
 /// A second, unnamed area for the same command, such as the server that a chip hangs on.
 Feedback tap_also(Canvas& canvas, const Model& model, const Box& box, const Command& command);
 /// Makes a thing that does nothing say why when it is tapped. It has no element, and yields to

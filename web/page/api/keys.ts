@@ -19,7 +19,8 @@ export function forwardKeysToHost(id: string, closeMenu: () => boolean): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (key === 'Tab') wasFocusedByPointer = false;
     if (!HOST_KEYS.has(key) || document.querySelector('dialog[open], :popover-open')) return;
-    if (key === 'Escape' && closeMenu()) return event.preventDefault();
+    // During a drag, Escape cancels it (screen/canvas.ts).
+    if (key === 'Escape' && (document.querySelector('canvas.pressed') || closeMenu())) return event.preventDefault();
     if (!embedded || !wasFocusedByPointer) return;
     // Suppress the key's default action if the host page handles it (embed.js does) or if it would change a control.
     // Otherwise, let the browser scroll the host page.

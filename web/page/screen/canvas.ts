@@ -5,6 +5,7 @@ import { Point } from '../../module/engine';
 import { classifyGesture, isZoomedIn, watchZoom } from '../input/gesture';
 
 const RIGHT_BUTTON = 2;
+const DRAGGABLE = '[data-kind=drag], [data-kind=envelope]';
 
 /**
  * Sends pointer events to the module. A finger or pen that moves sideways drags, like a mouse. One that moves vertically
@@ -62,7 +63,7 @@ export function forwardPointerEvents(
     if (event.button !== 0) return send(Point.canceled, 0, 0);
     gesture = { start: event, state: 'undecided' };
     const canScroll = event.pointerType === 'touch' || event.pointerType === 'pen';
-    if (!canScroll || ((event.target as Element).matches('.drag, .envelope') && !isZoomedIn())) beginDrag();
+    if (!canScroll || ((event.target as Element).matches(DRAGGABLE) && !isZoomedIn())) beginDrag();
   });
   on('pointermove', (event) => {
     if (!gesture) return void (event.isPrimary && isPartOfCanvas(event.target) && sendAt(Point.moved, event));

@@ -130,3 +130,18 @@ TEST_CASE("The hand is on the target of its command, or the object that leads to
   for (const Canvas::Target& target : scene.targets) pointed_at += target.has_hand ? target.id : "";
   CHECK(pointed_at == expected);
 }
+
+TEST_CASE("A stepper's buttons keep their ids, and lead the hand toward its value", "[touch]") {
+  Table table{[](Canvas& canvas, const Model& model) {
+    canvas.hand = Command{"place", 9.0};
+    touch::step(canvas, model, {0, 0, 40, 40}, {{"place", 4.0}, "Less"}, false, "Too few");
+    touch::step(canvas, model, {100, 0, 40, 40}, {{"place", 6.0}, "More"}, true);
+  }};
+  CHECK(table.targets.at(0).is_refused);
+  CHECK_FALSE(table.targets.at(0).has_hand);
+  CHECK(table.targets.at(1).has_hand);
+  table.activate("place-");
+  CHECK(table.refusal() == "Too few");
+  table.activate("place+");
+  CHECK(table.gestures == Gestures{{{"place", 6.0}}});
+}
