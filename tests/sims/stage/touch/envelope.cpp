@@ -1,7 +1,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "stage/texts.hpp"
-#include "table.hpp"
+#include "tabletop.hpp"
 
 using namespace microsims;
 
@@ -12,7 +12,7 @@ struct Mail {
   const char *deliver = "a", *drop = "b";
   bool has_link = false;
   touch::Feedback feedback;
-  Table table{[this](Canvas& canvas, const Model& model) {
+  Tabletop table{[this](Canvas& canvas, const Model& model) {
     feedback = touch::envelope(canvas, model, Box::around({100, 100}, 46, 30), {300, 100},
                                button_action(deliver), {drop, {}});
     const ImVec2 path[] = {{0, 200}, {400, 200}};

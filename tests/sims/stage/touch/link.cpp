@@ -1,7 +1,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/generators/catch_generators.hpp>
 
-#include "table.hpp"
+#include "tabletop.hpp"
 
 using namespace microsims;
 
@@ -14,7 +14,7 @@ struct TwoLinks {
   Text why_inert;
   std::function<void(Canvas&, const Model&)> more = [](Canvas&, const Model&) {};
   touch::Feedback first;
-  Table table{[this](Canvas& canvas, const Model& model) {
+  Tabletop table{[this](Canvas& canvas, const Model& model) {
     canvas.why_inert = why_inert;
     const ImVec2 upper[] = {{20, 100}, {380, 100}}, lower[] = {{20, 130}, {380, 130}};
     first = touch::link(canvas, model, upper, {200, 100}, button_action("a"), is_cut);

@@ -1,7 +1,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "stage/texts.hpp"
-#include "table.hpp"
+#include "tabletop.hpp"
 
 using namespace microsims;
 
@@ -15,7 +15,7 @@ struct Shelf {
                      {{Box::around({250, 50}, 100, 100), button_action("a")},
                       {Box::around({250, 250}, 100, 100), button_action("locked")}}};
   touch::Move move;
-  Table table{[this](Canvas& canvas, const Model& model) {
+  Tabletop table{[this](Canvas& canvas, const Model& model) {
     touch::tap(canvas, model, Box::around({270, 70}, 30, 30), button_action("b"));
     move = touch::movable(canvas, model, key);
   }};

@@ -2,7 +2,7 @@
 #include <catch2/generators/catch_generators.hpp>
 
 #include "stage/texts.hpp"
-#include "table.hpp"
+#include "tabletop.hpp"
 
 using namespace microsims;
 
@@ -21,7 +21,7 @@ TEST_CASE("A command is hidden, refused or open", "[touch]") {
 }
 
 TEST_CASE("The smallest target answers within 20 px of its center", "[touch]") {
-  Table table{[](Canvas& canvas, const Model& model) {
+  Tabletop table{[](Canvas& canvas, const Model& model) {
     touch::tap(canvas, model, Box::around({100, 100}, 2, 2), button_action("a"));
   }};
   for (const ImVec2 at : {ImVec2{120, 100}, {80, 100}, {100, 120}, {86, 86}})
@@ -38,7 +38,7 @@ TEST_CASE("The nearest target wins, whichever is drawn first", "[touch]") {
                                                   {"d", Box::around({200, 300}, 120, 120)},
                                                   {"cut", Box::around({240, 300}, 4, 4)}};
   if (GENERATE(false, true)) std::reverse(things.begin(), things.end());
-  Table table{[&](Canvas& canvas, const Model& model) {
+  Tabletop table{[&](Canvas& canvas, const Model& model) {
     for (const auto& [id, box] : things) touch::tap(canvas, model, box, button_action(id));
   }};
   CHECK(table.tapped({107, 100}) == "a");
@@ -49,7 +49,7 @@ TEST_CASE("The nearest target wins, whichever is drawn first", "[touch]") {
 }
 
 TEST_CASE("A tap that slips toward a neighbor stays with what was pressed", "[touch]") {
-  Table table{[](Canvas& canvas, const Model& model) {
+  Tabletop table{[](Canvas& canvas, const Model& model) {
     touch::tap(canvas, model, Box::around({100, 100}, 6, 6), button_action("a"));
     touch::tap(canvas, model, Box::around({116, 100}, 6, 6), button_action("b"));
   }};
@@ -65,7 +65,7 @@ TEST_CASE("A refused target is named, and says why by pointer and by keyboard", 
                                             {{"place", -1.0}, stage_texts::touch_at_minimum},
                                             {{"place", 401.0}, stage_texts::touch_at_maximum}}));
   const touch::Action action{command, "Try"};
-  Table scene{[&](Canvas& canvas, const Model& model) {
+  Tabletop scene{[&](Canvas& canvas, const Model& model) {
     touch::tap(canvas, model, {0, 0, 50, 50}, action);
   }};
   CHECK(scene.targets.at(0).is_refused);
@@ -80,7 +80,7 @@ TEST_CASE("A refused target is named, and says why by pointer and by keyboard", 
 
 TEST_CASE("A refused target shakes and comes to rest, unless motion is reduced", "[touch]") {
   touch::Feedback feedback;
-  Table table{[&](Canvas& canvas, const Model& model) {
+  Tabletop table{[&](Canvas& canvas, const Model& model) {
     feedback = touch::tap(canvas, model, {0, 0, 50, 50}, button_action("locked"));
   }};
   table.has_reduced_motion = GENERATE(false, true);
@@ -97,7 +97,7 @@ TEST_CASE("A refused target shakes and comes to rest, unless motion is reduced",
 }
 
 TEST_CASE("A server does what its chip does, or explains itself, and has no element", "[touch]") {
-  Table table{[](Canvas& canvas, const Model& model) {
+  Tabletop table{[](Canvas& canvas, const Model& model) {
     touch::explain(canvas, {200, 0, 100, 100}, "First");
     touch::explain(canvas, {200, 200, 100, 100}, "Second");
     touch::tap_also(canvas, model, {0, 0, 100, 100}, {"a", {}});
@@ -120,7 +120,7 @@ TEST_CASE("The hand is on the target of its command, or the object that leads to
   const auto [hand, expected] = GENERATE(table<Command, std::string>(
       {{{"b", {}}, "b"}, {{"place", 2.0}, "key"}, {{"place", 3.0}, ""}, {{"c", {}}, ""}}));
   const Command invited = hand;
-  const Table scene{[&](Canvas& canvas, const Model& model) {
+  const Tabletop scene{[&](Canvas& canvas, const Model& model) {
     canvas.hand = invited;
     for (const char* id : {"a", "b"}) touch::tap(canvas, model, {}, button_action(id));
     touch::movable(canvas, model,
@@ -132,7 +132,7 @@ TEST_CASE("The hand is on the target of its command, or the object that leads to
 }
 
 TEST_CASE("A stepper's buttons keep their ids, and lead the hand toward its value", "[touch]") {
-  Table table{[](Canvas& canvas, const Model& model) {
+  Tabletop table{[](Canvas& canvas, const Model& model) {
     canvas.hand = Command{"place", 9.0};
     touch::step(canvas, model, {0, 0, 40, 40}, {{"place", 4.0}, "Less"}, false, "Too few");
     touch::step(canvas, model, {100, 0, 40, 40}, {{"place", 6.0}, "More"}, true);

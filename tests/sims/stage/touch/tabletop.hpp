@@ -1,7 +1,7 @@
 #pragma once
 // A scene that a test describes as a function, with a pointer over it.
 //
-//   Table table{[](Canvas& canvas, const Model& model) { touch::tap(canvas, model, box, action); }};
+//   Tabletop table{[](Canvas& canvas, const Model& model) { touch::tap(canvas, model, box, action); }};
 //   table.swipe({{50, 50}, {90, 50}});
 //   CHECK(table.gestures == Gestures{{{"a", {}}}});
 
@@ -45,8 +45,8 @@ inline touch::Action button_action(const char* id) {
   return {{id, {}}, id};
 }
 
-struct Table {
-  explicit Table(std::function<void(Canvas&, const Model&)> draw) : scene(std::move(draw)) {
+struct Tabletop {
+  explicit Tabletop(std::function<void(Canvas&, const Model&)> draw) : scene(std::move(draw)) {
     frame();
   }
 
