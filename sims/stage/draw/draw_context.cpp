@@ -7,7 +7,11 @@
 namespace microsims {
 
 bool DrawContext::set_pixel_ratio(float pixel_ratio) {
-  if (std::abs(pixel_ratio - pixel_ratio_) < 0.01f) return false;
+  // Resizing a board leaves faces of every size behind, so start over once there are many.
+  constexpr std::size_t most_faces = 40;
+  if (std::abs(pixel_ratio - pixel_ratio_) < 0.01f &&
+      fonts_.glyph_cache->face_count() <= most_faces)
+    return false;
   pixel_ratio_ = pixel_ratio;
   fonts_ = load_fonts(atlas_, pixel_ratio);
   shared_.TexUvWhitePixel = atlas_.TexUvWhitePixel;

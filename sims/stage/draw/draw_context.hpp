@@ -18,8 +18,8 @@ namespace microsims {
 
 class DrawContext {
  public:
-  /// Sets the number of device pixels per CSS pixel. Returns true if it changed, which rebuilds the
-  /// font atlas.
+  /// Sets the number of device pixels per CSS pixel. Returns true if it rebuilt the font atlas,
+  /// as it does whenever the ratio has changed.
   bool set_pixel_ratio(float pixel_ratio);
   float pixel_ratio() const { return pixel_ratio_; }
 

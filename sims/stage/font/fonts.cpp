@@ -46,18 +46,45 @@ GlyphCache::GlyphCache(ImFontAtlas& atlas, float pixel_ratio)
       oversampling_(pixel_ratio < 1.5f ? 2 : 1) {}
 
 // ImGui defines a font's size as the height from ascender to descender, in whole pixels.
-ImFont* GlyphCache::add_face(Weight weight, float size, Atlas& packer) {
-  const float height = typeface_.ascender + typeface_.descender;
+ImFont& GlyphCache::new_face(Weight weight, float line_height) {
   ImFont* font = IM_NEW(ImFont);
   atlas_.Fonts.push_back(font);
   font->ContainerAtlas = &atlas_;
-  font->FontSize = std::floor(size * pixel_ratio_ * height / typeface_.units_per_em);
-  const float scale = font->FontSize / height, oversampling = static_cast<float>(oversampling_);
+  font->FontSize = line_height;
+  const float scale = line_height / (typeface_.ascender + typeface_.descender);
   font->Ascent = std::floor(typeface_.ascender * scale + 1);
   font->Descent = -std::floor(typeface_.descender * scale + 1);
-  const Face face{static_cast<std::size_t>(weight),
-                  {scale * oversampling, scale},
-                  std::vector<std::uint8_t>(typeface_.glyphs.size())};
+  faces_.push_back(
+      {static_cast<std::size_t>(weight), {scale * static_cast<float>(oversampling_), scale}, {}});
+  return *font;
+}
+
+ImFont& GlyphCache::sized_face(Weight weight, float size, float least) {
+  const float per_pixel =
+      pixel_ratio_ * (typeface_.ascender + typeface_.descender) / typeface_.units_per_em;
+  const float line_height = std::max(std::round(size * per_pixel), std::ceil(least * per_pixel));
+  for (std::size_t i = 0; i < faces_.size(); ++i) {
+    ImFont& font = *atlas_.Fonts[static_cast<int>(i)];
+    if (faces_[i].is_rasterized.empty() && faces_[i].weight == static_cast<std::size_t>(weight) &&
+        font.FontSize == line_height) {
+      return font;
+    }
+  }
+  return new_face(weight, line_height);
+}
+
+float GlyphCache::size_of(const ImFont& font) const {
+  return font.FontSize * typeface_.units_per_em / (typeface_.ascender + typeface_.descender) /
+         pixel_ratio_;
+}
+
+ImFont* GlyphCache::add_face(Weight weight, float size, Atlas& packer) {
+  const float height = typeface_.ascender + typeface_.descender;
+  ImFont* font =
+      &new_face(weight, std::floor(size * pixel_ratio_ * height / typeface_.units_per_em));
+  Face& face = faces_.back();
+  face.is_rasterized.resize(typeface_.glyphs.size());
+  const float scale = face.placement.scale_y, oversampling = static_cast<float>(oversampling_);
   for (const Glyph& glyph_entry : typeface_.glyphs) {
     const Coverage bounds = glyph_bounds(glyph_entry.outlines[face.weight], face.placement);
     const int width = bounds.width + oversampling_ - 1;
@@ -73,7 +100,6 @@ ImFont* GlyphCache::add_face(Weight weight, float size, Atlas& packer) {
                    top + static_cast<float>(bounds.height), from.x, from.y, to.x, to.y,
                    glyph_entry.advances[face.weight] * scale);
   }
-  faces_.push_back(face);
   return font;
 }
 
@@ -87,7 +113,7 @@ void GlyphCache::ensure_glyphs(ImFont& font, std::string_view text) {
   for (const char *at = text.data(), *const end = at + text.size(); at < end;) {
     unsigned character = static_cast<unsigned char>(*at);
     at += character < 0x80 ? 1 : ImTextCharFromUtf8(&character, at, end);
-    if (character >= 0x80 && !font.FindGlyphNoFallback(static_cast<ImWchar>(character))) {
+    if (character >= ' ' && !font.FindGlyphNoFallback(static_cast<ImWchar>(character))) {
       add_glyph(font, static_cast<char16_t>(character));
     }
   }

@@ -35,6 +35,13 @@ class GlyphCache {
   /// Allocates atlas space for each glyph of a face. `size` is the em size in CSS pixels.
   ImFont* add_face(Weight weight, float size, Atlas& packer);
 
+  /// A face of about `size` CSS pixels, and no less than `least`, for text that is scaled with a board.
+  /// It is made on first use, and has no glyphs until ensure_glyphs() adds them.
+  ImFont& sized_face(Weight weight, float size, float least);
+  /// A face's em size in CSS pixels.
+  float size_of(const ImFont& font) const;
+  std::size_t face_count() const { return faces_.size(); }
+
   /// Adds any characters in `text` that the font lacks. Call this before measuring the text.
   void ensure_glyphs(ImFont& font, std::string_view text);
 
@@ -53,8 +60,9 @@ class GlyphCache {
     int shelf_height = 0;                     // the height of the atlas shelf that `next` is on
   };
 
+  ImFont& new_face(Weight weight, float line_height);
   Face& face_of(const ImFont& font);
-  // Adds and rasterizes a character that the font lacks. Defined in missing_letters.cpp.
+  // Adds and rasterizes a character that the face lacks. Defined in missing_letters.cpp.
   void add_glyph(ImFont& font, char16_t character);
   std::optional<Atlas::Place> allocate_glyph_space(Face& face, int width, int height);
 

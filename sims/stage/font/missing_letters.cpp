@@ -1,4 +1,4 @@
-// Adds glyphs that the font lacks when they are first used. English text never reaches this code.
+// Adds glyphs when they are first used: those that the font lacks, and all those of a sized face.
 
 #include <imgui_internal.h>
 
@@ -65,6 +65,21 @@ GlyphImage fallback_glyph(char16_t character, float em, bool bold, int oversampl
   return {crop_to_glyph(cell, width, height), advance};
 }
 
+GlyphImage image_of(const Glyph& glyph, std::size_t weight, const Placement& placement) {
+  return {rasterize(glyph.outlines[weight], placement), glyph.advances[weight] * placement.scale_y};
+}
+
+// English text never gets here, so noinline lets the module splitter load this with a translation.
+[[gnu::noinline]] GlyphImage foreign_glyph(const Typeface& typeface, char16_t character,
+                                           std::size_t weight, const Placement& placement,
+                                           int oversampling) {
+  // latin_glyph() has nothing from U+2100 up, so skip it there to avoid loading its data.
+  const auto latin = character < 0x2100 ? latin_glyph(typeface, character) : std::nullopt;
+  return latin ? image_of(*latin, weight, placement)
+               : fallback_glyph(character, placement.scale_y * typeface.units_per_em, weight > 0,
+                                oversampling);
+}
+
 }  // namespace
 
 // Allocates atlas space for an added glyph, growing the atlas if needed. Returns nullopt if it is
@@ -103,14 +118,13 @@ GlyphImage fallback_glyph(char16_t character, float em, bool bold, int oversampl
 
 [[gnu::noinline]] void GlyphCache::add_glyph(ImFont& font, char16_t character) {
   Face& face = face_of(font);
-  const float scale = face.placement.scale_y, x_scale = static_cast<float>(oversampling_);
-  // latin_glyph() has nothing from U+2100 up, so skip it there to avoid loading its data.
-  const auto latin = character < 0x2100 ? latin_glyph(typeface_, character) : std::nullopt;
+  const float x_scale = static_cast<float>(oversampling_);
+  const auto own = std::find_if(typeface_.glyphs.begin(), typeface_.glyphs.end(),
+                                [&](const Glyph& glyph) { return glyph.character == character; });
   auto [coverage, advance] =
-      latin ? GlyphImage{rasterize(latin->outlines[face.weight], face.placement),
-                         latin->advances[face.weight] * scale}
-            : fallback_glyph(character, scale * typeface_.units_per_em, face.weight > 0,
-                             oversampling_);
+      own != typeface_.glyphs.end()
+          ? image_of(*own, face.weight, face.placement)
+          : foreign_glyph(typeface_, character, face.weight, face.placement, oversampling_);
   if (oversampling_ == 2) box_filter(coverage);
   const auto slot = allocate_glyph_space(face, coverage.width, coverage.height);
   if (!slot) coverage = {};  // the atlas is full: draw nothing, but still advance

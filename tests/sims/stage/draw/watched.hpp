@@ -40,14 +40,21 @@ struct Watched {
   DrawContext context;
 };
 
-/// The words and messages of the scene, and where they stand.
-inline std::vector<Canvas::OccupiedArea> taken_in_scene(const Session& session, ImVec2 size) {
+/// The words, messages and pieces of the scene in the order of drawing, and where they are.
+inline std::vector<Canvas::OccupiedArea> drawn_in_scene(const Session& session, ImVec2 size) {
   static DrawContext context;
   Scene scene{session};
   context.set_pixel_ratio(1);
   context.begin(size);
   scene.draw(scene_pane, {0, 0, size.x, size.y}, {.size = size}, context);
   return scene.occupied_areas();
+}
+
+/// The same without a board's pieces.
+inline std::vector<Canvas::OccupiedArea> taken_in_scene(const Session& session, ImVec2 size) {
+  std::vector<Canvas::OccupiedArea> areas = drawn_in_scene(session, size);
+  std::erase_if(areas, [](const auto& area) { return area.words.empty() && area.piece.width > 0; });
+  return areas;
 }
 
 }  // namespace microsims

@@ -1,0 +1,179 @@
+#include "stage/cast/board.hpp"
+
+#include <cmath>
+
+#include "stage/font/fonts.hpp"
+#include "stage/text/figures.hpp"
+
+namespace microsims::cast {
+namespace {
+
+// Indexed by Size.
+constexpr std::array<float, 4> wide_sizes{20, 24, 30, 40}, narrow_sizes{14, 17, 21, 28};
+constexpr float line_spacing = 1.22f;
+
+// How a story's sentences name each Color.
+constexpr const char* noun_colors[] = {"",    "lead", "write",    "read", "good",
+                                       "bad", "peer", "conflict", "bad"};
+
+float scale_to_fit(const Box& board, const Box& area) {
+  return std::min(area.width / board.width, area.height / board.height);
+}
+
+std::string localized(std::string_view words) {
+  return is_translated() || has_long_number(words) ? localize_number(words) : std::string{words};
+}
+
+}  // namespace
+
+Board::Board(Canvas& canvas, const Box& area, const Model& model)
+    : Pen(canvas),
+      model_(model),
+      is_wide_(wide_sizes[0] * scale_to_fit(wide_board, area) >=
+               narrow_sizes[0] * scale_to_fit(narrow_board, area)),
+      pixels_per_unit_(scale_to_fit(bounds(), area)) {
+  state_ = {.origin = Point{area.center()} - Point{bounds().center()} * pixels_per_unit_,
+            .across = {pixels_per_unit_, 0},
+            .down = {0, pixels_per_unit_},
+            .scale = pixels_per_unit_};
+  entrance("board");  // so that whatever enters after this frame is animated
+}
+
+Board::~Board() {
+  if (invited_) draw_hand(*invited_);
+}
+
+Box Board::kept_inside(Box box) const {
+  constexpr float margin = 2;
+  box.x = std::max(margin, std::min(box.x, bounds().width - margin - box.width));
+  box.y = std::max(margin, std::min(box.y, bounds().height - margin - box.height));
+  return box;
+}
+
+float Board::em(Size size) const {
+  return pick(wide_sizes, narrow_sizes)[static_cast<std::size_t>(size)];
+}
+
+ImFont& Board::font_for(const Type& type) const {
+  // A page keeps its board large enough for 12 px, up to rounding. A thumbnail is scaled freely.
+  constexpr float smallest = 12, thumbnail = 11;
+  const float size = em(type.size) * pixels_per_unit_;
+  return canvas_.fonts().glyph_cache->sized_face(type.is_bold ? Weight::semibold : Weight::regular,
+                                                 size, size < thumbnail ? 1 : smallest);
+}
+
+float Board::width_of(std::string_view line, ImFont& font) const {
+  canvas_.fonts().glyph_cache->ensure_glyphs(font, line);
+  const float height = font.FontSize * canvas_.fonts().scale;
+  return font.CalcTextSizeA(height, 1e6f, 0, line.data(), line.data() + line.size()).x /
+         pixels_per_unit_;
+}
+
+std::vector<std::string_view> Board::lines_of(std::string_view words, const Type& type) const {
+  std::vector<std::string_view> lines;
+  ImFont& font = font_for(type);
+  std::size_t start = 0, end = 0;  // of the line being built
+  for (std::size_t word = 0; word < words.size();) {
+    const std::size_t stop = type.width > 0 ? word_end(words, word) : words.size();
+    if (end > start && width_of(words.substr(start, stop - start), font) > type.width) {
+      lines.push_back(words.substr(start, end - start));
+      start = word;
+    }
+    end = stop;
+    word = stop + words.substr(stop).starts_with(' ');
+  }
+  if (end > start) lines.push_back(words.substr(start, end - start));
+  return lines;
+}
+
+Point Board::measure(std::string_view words, const Type& type) const {
+  const std::string shown = localized(words);
+  Point size;
+  for (const std::string_view line : lines_of(shown, type)) {
+    size.x = std::max(size.x, width_of(line, font_for(type)));
+    size.y += line_spacing * em(type.size);
+  }
+  return size;
+}
+
+Box Board::text(Point at, std::string_view words, const Type& type) const {
+  const std::string shown = localized(words);
+  const std::vector<std::string_view> lines = lines_of(shown, type);
+  ImFont& font = font_for(type);
+  const float pitch = line_spacing * em(type.size), height = font.FontSize * canvas_.fonts().scale;
+  const float anchor = static_cast<float>(type.align) / 2;  // 0 at the left end, 1 at the right
+  const Seats seats = column(static_cast<int>(lines.size()), at, pitch);
+  float widest = 0;
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    const std::string_view line = lines[i];
+    const float width = width_of(line, font);
+    widest = std::max(widest, width);
+    const Point corner = to_canvas(seats[static_cast<int>(i)]) -
+                         Point{anchor * width * pixels_per_unit_, height / 2};
+    // Dear ImGui rounds the position down.
+    canvas_.draw_list().AddText(&font, height, corner + Point{0.5f, 0},
+                                shade(type.color ? type.color : theme().text), line.data(),
+                                line.data() + line.size());
+    // Glyphs fill only the middle of a line's height.
+    canvas_.occupied_areas().push_back(
+        {{corner.x, corner.y + 0.15f * height, width * pixels_per_unit_, 0.7f * height},
+         std::string{line},
+         state_.piece,
+         canvas_.fonts().glyph_cache->size_of(font)});
+  }
+  const float total = pitch * static_cast<float>(lines.size());
+  return {at.x - anchor * widest, at.y - total / 2, widest, total};
+}
+
+Pen::Scope Board::as_noun(Color color) {
+  const std::string_view noun = canvas_.spotlight();
+  // Green is where a write and a read agree, so it belongs to both.
+  const bool is_named = noun.empty() || noun == noun_colors[static_cast<std::size_t>(color)] ||
+                        (color == Color::good && is_listed(noun, "write,read"));
+  return fade(is_named ? 0 : 0.78f);
+}
+
+Pen::Scope Board::piece(const Box& box, Color color) {
+  const auto next = [&] {
+    const Scope noun = as_noun(color);
+    state_.piece = to_canvas(box);
+    return state_;
+  }();
+  canvas_.occupied_areas().push_back({next.piece, "", next.piece});
+  return {*this, next};
+}
+
+void Board::explain_inert(const Box& box) const {
+  if (!canvas_.why_inert.empty()) touch::explain(canvas_, to_canvas(box), canvas_.why_inert);
+}
+
+void Board::invite(const Command& command, const Box& box) {
+  if (!invited_ && canvas_.hand == command) invited_ = box;
+}
+
+// The fingertip rests on the first corner of the target from which the hand covers no text.
+[[gnu::noinline]] void Board::draw_hand(const Box& target) {
+  const float size = em() / 20;
+  for (const Point way : {Point{1, 1}, Point{-1, 1}, Point{1, -1}, Point{-1, -1}}) {
+    const Point tip = Point{target.center()} + Point{way.x * (target.width / 2 - 5 * size),
+                                                     way.y * (target.height / 2 - 3 * size)};
+    const Box reach = Box::around(tip + way * (22 * size), 44 * size, 44 * size);
+    const Box inside = kept_inside(reach), placed = to_canvas(reach);
+    const auto& taken = canvas_.occupied_areas();
+    const bool covers_text = std::any_of(taken.begin(), taken.end(), [&](const auto& area) {
+      return !area.words.empty() && area.box.overlaps(placed);
+    });
+    if (covers_text || inside.x != reach.x || inside.y != reach.y) continue;
+    const Scope solid = piece(reach, Color::idle);
+    const Scope turned =
+        place(tip, size, way.y > 0 ? -0.6f : 0.6f + full_turn / 2, way.x * way.y < 0);
+    path(
+        "M-4 5C-4 -1 4 -1 4 5L4 16C10 14 21 18 21 24C21 33 18 36 17 41L0 41C-4 35 -10 30 -13 25"
+        "C-14 20 -8 20 -4 26Z",
+        {theme().region, theme().text, 2.2f});
+    box({-2, 41, 21, 7}, 2, {theme().text});
+    return;
+  }
+}
+
+}  // namespace microsims::cast

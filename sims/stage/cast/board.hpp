@@ -1,0 +1,106 @@
+#pragma once
+// A scene is composed on one of two boards, which is scaled to fit the canvas. A view has one plan
+// for each, and no other size thresholds.
+//
+//   constexpr Plan wide{.server = {500, 280}, .radius = 60}, narrow{.server = {195, 200}, .radius = 32};
+//
+//   Board board{canvas, area, model};
+//   const Plan& plan = board.pick(wide, narrow);
+//   draw_server(board, {.at = plan.server, .radius = plan.radius, .number = "1"});
+//   if (board.shows(Part::receipt)) ...
+
+#include <string_view>
+
+#include "stage/cast/pen.hpp"
+#include "stage/touch/touch.hpp"
+
+namespace microsims::cast {
+
+constexpr Box wide_board{0, 0, 1000, 560}, narrow_board{0, 0, 390, 410};
+
+/// How long a piece takes to move, in seconds.
+constexpr float motion_time = 0.35f;
+
+/// Colors by their meaning: gray, gold, orange, blue, green, red, teal, purple and slate.
+enum class Color { idle, lead, write, read, good, bad, peer, conflict, down };
+
+/// The type scale: 20, 24, 30 and 40 units on the wide board, and 14, 17, 21 and 28 on the narrow one.
+enum class Size { label, subhead, heading, figure };
+
+struct Type {
+  Size size = Size::label;
+  ImU32 color = 0;  // 0 for the theme's text color
+  Align align = Align::center;
+  float width = 0;  // longer text wraps; 0 for no limit
+  bool is_bold = true;
+};
+
+class Board : public Pen {
+ public:
+  /// Picks the board whose text comes out larger in `area`.
+  Board(Canvas& canvas, const Box& area, const Model& model);
+  Board(const Board&) = delete;
+  Board& operator=(const Board&) = delete;
+  /// Draws the pointing hand, which has to know where all the text is.
+  ~Board();
+
+  template <typename Plan>
+  const Plan& pick(const Plan& wide, const Plan& narrow) const {
+    return is_wide_ ? wide : narrow;
+  }
+  const Box& bounds() const { return pick(wide_board, narrow_board); }
+  /// Moves a box as little as it takes to put it on the board.
+  Box kept_inside(Box box) const;
+
+  /// The layout and parts that the task or the sim has chosen. See model/staging.hpp.
+  bool shows(Enumeration auto part) const { return canvas_.staging.parts.has(part); }
+  bool has_layout(Enumeration auto layout) const {
+    return canvas_.staging.layout == static_cast<unsigned>(layout);
+  }
+
+  const Model& model() const { return model_; }
+  const Hue& hue(Color color) const { return theme().pieces[static_cast<std::size_t>(color)]; }
+  /// The font size in units. The cast derives its own measurements from the smallest.
+  float em(Size size = Size::label) const;
+
+  /// The width and height that text() would take.
+  Point measure(std::string_view words, const Type& type = {}) const;
+  /// Draws lines that are centered vertically on `at`, and returns their bounds.
+  Box text(Point at, std::string_view words, const Type& type = {}) const;
+
+  /// Fades what follows while the learner points at a noun of another color in the story.
+  Scope as_noun(Color color);
+  /// Like as_noun(), and declares a solid piece. Tests check that the text which follows stays on it,
+  /// and that it covers no other text.
+  Scope piece(const Box& box, Color color);
+
+  /// Eases from 0 to 1 when `is_on` turns true, and back. `key` identifies it across frames.
+  float phase(std::string_view key, bool is_on) const {
+    return canvas_.tween(key, is_on ? 1 : 0, motion_time);
+  }
+  /// Eases from 0 to 1 when something with this key starts being drawn.
+  float entrance(std::string_view key) const { return canvas_.entrance(key, motion_time); }
+
+  touch::Access access(const Command& command) const {
+    return touch::access(canvas_, model_, command);
+  }
+  /// Whether the learner can give this command right now.
+  bool allows(const Command& command) const { return access(command) == touch::Access::open; }
+  /// Makes a piece that offers no action say so when it is touched.
+  void explain_inert(const Box& box) const;
+  /// Points the hand at this box if it is meant to invite this command.
+  void invite(const Command& command, const Box& box);
+
+ private:
+  ImFont& font_for(const Type& type) const;
+  float width_of(std::string_view line, ImFont& font) const;
+  std::vector<std::string_view> lines_of(std::string_view words, const Type& type) const;
+  void draw_hand(const Box& target);
+
+  const Model& model_;
+  bool is_wide_;
+  float pixels_per_unit_;
+  std::optional<Box> invited_;
+};
+
+}  // namespace microsims::cast

@@ -1,0 +1,129 @@
+#include "stage/cast/chip.hpp"
+
+#include "stage/texts.hpp"
+
+namespace microsims::cast {
+namespace {
+
+float chip_height(const Board& board) {
+  return board.pick(38.f, 29.f);
+}
+
+// Draws a pressable key, and returns the center of its face and the color to print on it.
+std::pair<Point, ImU32> draw_key(Board& board, const Box& box, Color color, bool is_open,
+                                 const touch::Feedback& feedback) {
+  const Theme& theme = board.theme();
+  const float depth = is_open ? 0.18f * board.em() : 0;
+  const Box base = moved(box, Point{feedback.offset} * (1 / board.scale()));
+  const Box face = moved(base, {0, feedback.is_pressed ? depth : 0});
+  const ImU32 edge = is_open ? theme.text : theme.rail;
+  board.box(moved(base, {0, depth}), box.height, {edge, edge});
+  board.box(face, box.height, {is_open && feedback.is_hovered ? theme.board : theme.region, edge});
+  return {face.center(), !is_open               ? theme.text_soft
+                         : color == Color::idle ? theme.text
+                                                : board.hue(color).text};
+}
+
+void draw_chip_in(Board& board, const Box& box, const Chip& chip, const Box* owner) {
+  touch::Action action = chip.action;
+  if (action.label.empty()) action.label = chip.text;
+  touch::Feedback feedback =
+      touch::tap(board.canvas(), board.model(), board.to_canvas(box), action);
+  if (owner) {
+    const touch::Feedback also =
+        touch::tap_also(board.canvas(), board.model(), board.to_canvas(*owner), action.command);
+    feedback.is_hovered |= also.is_hovered;
+    feedback.is_pressed |= also.is_pressed;
+  }
+  board.invite(action.command, box);
+  const Pen::Scope piece = board.piece(box, chip.color);
+  const auto [at, color] = draw_key(board, box, chip.color, board.allows(action.command), feedback);
+  board.text(at, chip.text, {.color = color});
+}
+
+bool is_offered(const Board& board, const Chip& chip) {
+  return board.access(chip.action.command) != touch::Access::hidden;
+}
+
+}  // namespace
+
+Point chip_size(const Board& board, std::string_view text) {
+  return {board.measure(text).x + 1.2f * board.em(), chip_height(board)};
+}
+
+void hang_chips(Board& board, const Box& owner, const Chips& chips) {
+  // Indexed by Side.
+  constexpr Point ways[] = {{0, 1}, {0, -1}, {-1, 0}, {1, 0}};
+  const Point out = ways[static_cast<std::size_t>(chips.side)];
+  const Point along{out.y * out.y, out.x * out.x};
+  const auto scaled = [](Point way, Point size) { return Point{way.x * size.x, way.y * size.y}; };
+  const float gap = 0.5f * board.em();
+  const auto room_for = [&](const Chip& chip) {
+    return scaled(along, chip_size(board, chip.text)) + along * gap;
+  };
+
+  int count = 0;
+  Point next = Point{owner.center()} + scaled(out, {owner.width / 2, owner.height / 2});
+  const Point knot = next;
+  for (const Chip& chip : chips.all) {
+    if (!is_offered(board, chip)) continue;
+    ++count;
+    next = next - room_for(chip) * 0.5f;
+  }
+  for (const Chip& chip : chips.all) {
+    if (!is_offered(board, chip)) continue;
+    const Point size = chip_size(board, chip.text);
+    const Point at =
+        next + room_for(chip) * 0.5f + scaled(out, size) * 0.5f + out * (gap + chips.reach);
+    next = next + room_for(chip);
+    const Box box = board.kept_inside(Box::around(at, size.x, size.y));
+    const ImU32 string =
+        board.allows(chip.action.command) ? board.theme().text : board.theme().rail;
+    board.line({knot, Point{box.center()} - scaled(out, size) * 0.5f}, string, 2);
+    board.disc(knot, 0.17f * board.em(), {string});
+    draw_chip_in(board, box, chip, count == 1 && chips.is_owner_tappable ? &owner : nullptr);
+  }
+  if (!chips.is_owner_tappable) return;
+  if (count == 0) board.explain_inert(owner);
+  if (count > 1) touch::explain(board.canvas(), board.to_canvas(owner), stage_texts::choose_action);
+}
+
+void draw_chip(Board& board, Point at, const Chip& chip) {
+  if (!is_offered(board, chip)) return;
+  const Point size = chip_size(board, chip.text);
+  draw_chip_in(board, board.kept_inside(Box::around(at, size.x, size.y)), chip, nullptr);
+}
+
+bool draw_stepper(Board& board, Point at, std::string_view control, Color color, float gap,
+                  double step) {
+  const Control& slider = *board.model().controls().find(control);
+  const double value = slider.number();
+  if (board.access({slider.id, value}) == touch::Access::hidden) return false;
+  const Range range = slider.range();
+  const float side = chip_height(board);
+  for (const float sign : {-1.f, 1.f}) {
+    const double next =
+        std::clamp(value + sign * (step > 0 ? step : range.step), range.min, range.max);
+    const Box box =
+        Box::around(at + Point{sign * (side + gap + 0.4f * board.em()) / 2, 0}, side, side);
+    const NamedValues names = {{"control", slider.label}};
+    const touch::Feedback feedback = touch::step(
+        board.canvas(), board.model(), board.to_canvas(box),
+        {{slider.id, next}, fill(sign < 0 ? stage_texts::step_down : stage_texts::step_up, names)},
+        sign > 0,
+        next != value ? ""
+                      : fill(sign < 0 ? stage_texts::at_least : stage_texts::at_most,
+                             {{"control", slider.label}, {"value", number_text(value, 6)}}));
+    const auto& hand = board.canvas().hand;
+    if (hand && hand->id == slider.id && (std::get<double>(*hand->value) - value) * sign > 0)
+      board.invite(*hand, box);
+    const Pen::Scope piece = board.piece(box, color);
+    const auto [center, print] =
+        draw_key(board, box, color, next != value && slider.is_enabled(), feedback);
+    const Pen::Scope placed = board.place(center, side / 38);
+    board.path(sign < 0 ? "M-7 0L7 0" : "M-7 0L7 0M0 -7L0 7", {0, print, 3});
+  }
+  return true;
+}
+
+}  // namespace microsims::cast

@@ -1,0 +1,34 @@
+#pragma once
+// The parts of the cast that say something and can't be touched. Each sizes itself to its words, wraps
+// them at `width` if that isn't 0, stays on the board, and returns its bounds.
+
+#include <string_view>
+
+#include "stage/cast/board.hpp"
+
+namespace microsims::cast {
+
+enum class Icon { none, check, cross, alert, wait, snow, clock };
+
+/// The ground that the pieces in one place stand on.
+void draw_ground(Board& board, const Box& box, float radius);
+
+void draw_icon(Board& board, Icon icon, Point at, float radius, ImU32 color);
+/// An icon on a disc, for the rim of another piece.
+void draw_badge(Board& board, Icon icon, Point at, float radius, Color color);
+
+/// Light, muted text beside the thing that it describes.
+Box draw_note(Board& board, Point at, std::string_view words, Align align = Align::center,
+              float width = 0);
+/// A flat tag on the thing that it describes. Use it to say why something happened.
+Box draw_label(Board& board, Point at, std::string_view words, Color color, float width = 0);
+/// The verdict, which lands on the edge of the damaged thing. `Color::good` gives it a check mark.
+Box draw_stamp(Board& board, Point at, std::string_view words, Color color = Color::bad,
+               Size size = Size::label, float width = 0);
+/// A program that sends requests.
+Box draw_client(Board& board, Point at, std::string_view name, std::string_view detail = "",
+                float width = 0);
+/// Speech, with a tail that ends at `speaker`.
+Box draw_bubble(Board& board, Point at, std::string_view words, Point speaker, float width = 0);
+
+}  // namespace microsims::cast
