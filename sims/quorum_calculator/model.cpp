@@ -21,6 +21,10 @@ constexpr Named latencies[] = {{"lnkd-ssd", texts::ssd},
                                {"wan", texts::wan}};
 constexpr Named quorum_kinds[] = {{"strict", texts::strict}, {"sloppy", texts::sloppy}};
 
+bool contains(const std::vector<int>& nodes, int node) {
+  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+}
+
 }  // namespace
 
 QuorumCalculator::QuorumCalculator(std::uint64_t seed)
@@ -82,12 +86,12 @@ void QuorumCalculator::declare_hands_on() {
     controls_
         .button(phrase({"ask-", i + 1}), fill(texts::ask_replica, {{"number", i + 1}}),
                 MarkKind::read, [this, i] { ask(i); })
-        .when(
-            [this, i] {
-              return i < quorum_.n && store_.up(i) &&
-                     std::find(picked_.begin(), picked_.end(), i) == picked_.end();
-            },
-            texts::cannot_ask);
+        .when([this, i] { return i < quorum_.n && store_.up(i) && !contains(picked_, i); },
+              [this, i] {
+                return i >= quorum_.n ? texts::no_such_node
+                       : store_.up(i) ? texts::already_picked
+                                      : texts::cannot_ask;
+              });
   }
   controls_.place(ControlPlace::picture, first);
 }
@@ -132,6 +136,34 @@ void QuorumCalculator::change(int n, int w, int r) {
   for (int node = 0; node < most_replicas && begun; ++node) store_.set_up(node, true);
   note({.origin = -ahead_});
   record_.end_all(Delivery::lost, now());
+}
+
+bool QuorumCalculator::is_rejected(bool is_write) const {
+  return refused_ && refused_->is_write == is_write && quorum_.n - down() < refused_->needed;
+}
+
+bool QuorumCalculator::has_failed(bool is_write) const {
+  const auto& request = is_write ? store_.last_write() : store_.last_read();
+  return is_rejected(is_write) || (request && request->over && !request->succeeded);
+}
+
+const Sale* QuorumCalculator::current_sale() const {
+  const auto& read = store_.last_read();
+  return read && read->succeeded && !has_failed(false) && !sales_.empty() ? &sales_.back()
+                                                                          : nullptr;
+}
+
+bool QuorumCalculator::has_acknowledged(int node) const {
+  return !is_rejected(true) && store_.last_write() && contains(store_.last_write()->answered, node);
+}
+
+bool QuorumCalculator::is_asked(int node) const {
+  const auto& read = store_.last_read();
+  return !is_rejected(false) && (contains(picked_, node) || (read && contains(read->asked, node)));
+}
+
+bool QuorumCalculator::has_answered(int node) const {
+  return !is_rejected(false) && store_.last_read() && contains(store_.last_read()->answered, node);
 }
 
 bool QuorumCalculator::must_meet() const {

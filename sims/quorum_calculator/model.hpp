@@ -25,6 +25,9 @@ std::string price_of(int version);
 /// Lists zero-based replicas by their numbers on screen: "1, 3 and 4".
 std::string node_numbers(std::vector<int> nodes);
 
+/// Ann, Ben and Cleo take turns as the customer.
+Text customer_name(std::size_t customer);
+
 /// What a customer paid after a successful read.
 struct Sale {
   std::size_t customer;  // counts up
@@ -55,6 +58,16 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   const std::vector<int>& picked() const { return picked_; }
   /// The last two sales since the last write.
   const std::vector<Sale>& sales() const { return sales_; }
+  /// The sale that the last read led to, or null if that read isn't over, failed or has been forgotten.
+  const Sale* current_sale() const;
+  /// How many sales there have been in all.
+  std::size_t customers() const { return customers_; }
+  /// Whether the last write or read failed, or was rejected and still would be.
+  bool has_failed(bool is_write) const;
+  /// Whether a replica counted toward the last write, is part of the read, or has answered it.
+  bool has_acknowledged(int node) const;
+  bool is_asked(int node) const;
+  bool has_answered(int node) const;
   int down() const { return quorum_.n - static_cast<int>(store_.live().size()); }
   /// Whether every read overlaps the last write, which may have used a different W than the current one.
   bool must_meet() const;
@@ -73,6 +86,8 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   std::vector<Fact> facts() const override;
   /// The guarantee or a fault tolerance in words: "Write fault tolerance: can lose 2 nodes".
   static std::string label_for(const Fact& fact);
+  /// When the guarantee holds, or why it doesn't.
+  Text guarantee_condition() const;
   /// The latencies from wars(), and the time until reads are fresh.
   std::vector<Fact> waits() const;
   std::string freshness() const;
@@ -101,6 +116,7 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   Microseconds store_now() const { return Microseconds{store_.now()}; }
   void change(int n, int w, int r);
   bool can_read_past() const;
+  bool is_rejected(bool is_write) const;
   bool enough(bool is_write, int needed);
   void write();
   void begin_write();

@@ -1,3 +1,4 @@
+#include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/story.hpp"
 #include "quorum_calculator/texts.hpp"
 #include "quorum_calculator/view.hpp"
@@ -36,6 +37,13 @@ const Sim quorum_calculator = sim_of<QuorumCalculator, QuorumCalculatorView>(
      .first_screen_override = "n,w,r,simulate-write,simulate-read,simulate-stale-read",
      .questions = questions,
      .tasks = quorum_calculator_story,
-     .moments = moments});
+     .moments = moments,
+     .defaults = "write-anyway=true",
+     .has_board = true,
+     .shows = show(quorum_scene::Layout::calculator, quorum_scene::Part::prices),
+     .opens_in_simulation = true,
+     .things_to_try = [] {
+       return std::array{texts::try_stale, texts::try_one, texts::try_crashes};
+     }});
 
 }  // namespace microsims

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "quorum_calculator/model.hpp"
+#include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/texts.hpp"
 
 namespace microsims {
@@ -12,9 +13,13 @@ namespace {
 
 namespace texts = quorum_calculator_texts;
 using namespace tasks;
+using quorum_scene::Layout;
+using quorum_scene::Part;
 using Shop = const QuorumCalculator&;
 
 constexpr std::string_view written_to_three = "deliver-1 deliver-2 deliver-4 ...";
+// Nothing crashes in the tasks that use this, and their stored links have the setting turned off.
+constexpr std::string_view as_released = "write-anyway=false";
 constexpr int crashes_to_survive = 3;
 
 // Keeps the write quorum that the learner chose in the first step.
@@ -71,8 +76,11 @@ Status shrink_goal(const Attempt&, Shop shop) {
   if (!has_read(shop)) return {};
   const Request& read = *shop.store().last_read();
   const int sum = read.waited_for + read.needed;
-  if (read.stale())
-    return won(texts::shrink_result, {{"old", price_of(read.version)}, {"sum", sum}});
+  if (read.stale()) {
+    return won(texts::shrink_result, {{"name", customer_name(shop.sales().back().customer)},
+                                      {"old", price_of(read.version)},
+                                      {"sum", sum}});
+  }
   return sum > shop.quorum().n ? miss(texts::shrink_overlaps, {{"sum", sum}})
                                : asked_fresh_replica(shop);
 }
@@ -99,7 +107,8 @@ Status failed_goal(const Attempt&, Shop shop) {
   if (write->succeeded) return lost(texts::failed_succeeded);
   if (!read || !read->succeeded) return note(texts::failed_now_read);
   if (read->version != write->version) return {};
-  return won(texts::failed_result, {{"price", price_of(read->version)}});
+  return won(texts::failed_result, {{"name", customer_name(shop.sales().back().customer)},
+                                    {"price", price_of(read->version)}});
 }
 
 // A read that misses the write needs no crash. Otherwise, which replicas crash makes no difference.
@@ -155,27 +164,31 @@ const tasks::Story& quorum_calculator_story() {
   static const tasks::Story story{
       .steps = {{.texts = texts::tasks::write(),
                  .controls = "deliver-*",
-                 .cue = "draft",
+                 .shows = show(Layout::office, Part::prices, Part::draft),
                  .goal = goal<write_goal>,
                  .solution = "deliver-1 +500 deliver-2 +500 deliver-4 ..."},
                 {.texts = texts::tasks::read(),
+                 .settings = as_released,
                  .start = written_to_three,
                  .carry = [](Shop shop) { return same_write_quorum(shop); },
                  .controls = "ask-*",
-                 .cue = "checkout,bars-once-won",
+                 .shows = show(Layout::cafe, Part::prices),
+                 .shows_once_won = parts(Part::bars),
                  .goal = goal<read_goal>,
                  .solution = "simulate-worst-read ..."},
                 {.texts = texts::tasks::shrink(),
+                 .settings = as_released,
                  .start = written_to_three,
                  .carry = [](Shop shop) { return same_write_quorum(shop); },
                  .controls = "r,ask-*",
-                 .cue = "checkout,bars",
+                 .shows = show(Layout::cafe, Part::prices, Part::bars, Part::steppers),
                  .goal = goal<shrink_goal>,
                  .solution = "r=2 +900 simulate-worst-read ..."},
                 {.texts = texts::tasks::crash(),
                  .settings = "w=4&r=2&write-anyway=true",
                  .controls = "node-*,simulate-write",
-                 .cue = "hide-tolerance",
+                 // Without prices, the failed write doesn't give the next step away.
+                 .shows = show(Layout::office),
                  .correct = 2,
                  .goal = goal<crash_goal>,
                  .solution = "node-2-down=true +600 simulate-write ... +1500 node-4-down=true +600 "
@@ -184,43 +197,48 @@ const tasks::Story& quorum_calculator_story() {
                  .settings = "w=4&r=2&write-anyway=true",
                  .start = "node-2-down=true node-4-down=true",
                  .controls = "simulate-write,ask-*",
-                 .cue = "checkout",
+                 .shows = show(Layout::cafe, Part::prices),
                  .correct = 2,
                  .goal = goal<failed_goal>,
                  .solution = "simulate-write ... +1200 ask-1 +400 ask-5 ..."}},
       .puzzles = {{.texts = texts::tasks::survive(),
                    .settings = "n=3&w=2&r=2&write-anyway=true",
                    .controls = "n,w,r",
-                   .cue = "checkout,bars,design",
+                   .shows = show(Layout::cafe, Part::prices, Part::steppers),
+                   .shows_once_won = parts(Part::bars),
                    .goal = goal<survive_goal>,
                    .solution = "n=7 +500 w=4 +500 r=4 +700",
                    .attack = [](Shop shop) { return attack_design(shop); },
                    .depth = 3},
                   {.texts = texts::tasks::resize(),
+                   .settings = as_released,
                    .start = written_to_three,
                    .controls = "w,r,ask-*",
-                   .cue = "checkout",
+                   .shows = show(Layout::cafe, Part::prices, Part::bars, Part::steppers,
+                                 Part::guarantee),
                    .goal = goal<resize_goal>,
                    .solution = "w=4 +900 r=2 +900 ask-3 +400 ask-5 ...",
                    .budget = {"fresh-read,stale-read", 1},
                    .depth = 4},
                   {.texts = texts::tasks::rewind(),
-                   .settings = "n=3&w=2&r=2",
+                   .settings = "n=3&w=2&r=2&write-anyway=false",
                    .start = "send-write ...",
                    .controls = "deliver-*,ask-*",
-                   .cue = "checkout,two-receipts",
+                   .shows = show(Layout::cafe, Part::prices, Part::bars, Part::two_receipts),
                    .goal = goal<rewind_goal>,
                    .solution = "deliver-1 ... ask-1 +400 ask-2 ... +1200 ask-2 +400 ask-3 ...",
                    .budget = {"fresh-read,stale-read", 2},
                    .depth = 7}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
-                texts::recap_real_systems, texts::recap_question, texts::recap_answer},
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer,
+                texts::recap_next_problem},
       .fill =
           [](Text sentence, Shop shop) {
             const auto& [n, w, r] = shop.quorum();
             return fill(sentence, {{"n", n}, {"w", w}, {"r", r}});
           },
-      .unrelated_controls = "latency,node-availability,quorum-kind"};
+      .unrelated_controls = "latency,node-availability,quorum-kind",
+      .drawn_controls = "n,w,r,simulate-write"};
   return story;
 }
 

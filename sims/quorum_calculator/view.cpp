@@ -1,368 +1,329 @@
 #include "quorum_calculator/view.hpp"
 
-#include <algorithm>
-
+#include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/texts.hpp"
-#include "quorum_calculator/view_rule_strip.hpp"
-#include "stage/diagrams/kit/kit.hpp"
-#include "stage/draw/easing.hpp"
+#include "quorum_calculator/view_replicas.hpp"
 
-namespace microsims {
+namespace microsims::quorum_scene {
 namespace {
 
+using namespace cast;
 namespace texts = quorum_calculator_texts;
+using Shop = const QuorumCalculator&;
 
-constexpr Text customers[] = {texts::ann, texts::ben, texts::cleo, texts::dev};
+// --- The calculator
 
-bool has(const std::vector<int>& nodes, int node) {
-  return std::count(nodes.begin(), nodes.end(), node) > 0;
+struct CalculatorPlan {
+  Shelf shelf;
+  float reader, rule;
+  Box bars;  // empty if there is no room for them
+  float figures_left;
+  float figures[5];  // the sum, both fault tolerances, the verdict and its condition
+};
+constexpr CalculatorPlan wide_calculator{
+    {{500, 42}, 112, 198, 54, 332}, 378, 408, {30, 428, 400, 124}, 480, {436, 468, 494, 522, 548}};
+constexpr CalculatorPlan narrow_calculator{{{195, 31}, 76, 124, 29, 234}, 266, 288, {}, 10,
+                                           {307, 334, 353, 377, 398}};
+
+// --- The story
+
+struct CafePlan {
+  Shelf shelf;
+  Point dev;
+  float dev_height, ticket_width, speech_width;
+  Box quorums;  // three rows and a caption
+  float receipts_top, receipt_width;
+  float one_receipt, two_receipts[2];
+  float customer_gap, customer_height;
+  float drop;  // how much lower everything is without a checkout
+};
+constexpr CafePlan wide_cafe{{{500, 96}, 166, 256, 57, 392},
+                             {356, 98},
+                             96,
+                             150,
+                             240,
+                             {24, 398, 470, 126},
+                             430,
+                             140,
+                             770,
+                             {610, 850},
+                             112,
+                             156,
+                             84};
+constexpr CafePlan narrow_cafe{{{195, 67}, 110, 163, 31, 252},
+                               {122, 68},
+                               64,
+                               92,
+                               76,
+                               {4, 268, 222, 102},
+                               282,
+                               88,
+                               284,
+                               {222, 334},
+                               78,
+                               104,
+                               66};
+
+// W is filled in from the left and R from the right, so the slots under both are the least overlap.
+void draw_quorums(Board& board, Shop shop, Box box, bool has_bars) {
+  const auto& [n, w, r] = shop.quorum();
+  const float em = board.em(), height = box.height / 3;
+  const Box names = cut_left(box, 3.4f * em);
+  const Box steppers = cut_left(box, board.shows(Part::steppers) ? 5.2f * em : 0);
+  const float slot = box.width / static_cast<float>(n);
+  const auto draw_row = [&](int index, const char* id, const char* name, int value, Color color) {
+    const float y = column(3, box.center(), height)[index].y;
+    const Pen::Scope noun = board.as_noun(color);
+    board.text({names.x, y}, phrase({name, " = ", value}),
+               {.color = board.hue(color).text, .align = Align::left});
+    if (board.shows(Part::steppers)) draw_stepper(board, {steppers.center().x, y}, id, color);
+    if (!has_bars || color == Color::idle) return;
+    const float width = board.canvas().tween(id, slot * static_cast<float>(value));
+    const float left = color == Color::write ? box.x : box.right() - width;
+    board.box({left + 2, y - 0.4f * height, width - 4, 0.8f * height}, 5, {board.hue(color).fill});
+  };
+  draw_row(0, "w", "W", w, Color::write);
+  draw_row(1, "n", "N", n, Color::idle);
+  draw_row(2, "r", "R", r, Color::read);
+  for (int i = 0; i < n && has_bars; ++i) {
+    const bool is_shared = i < w && i >= n - r;
+    const Pen::Scope noun = board.as_noun(is_shared ? Color::good : Color::idle);
+    board.box(Box::around(row(n, box.center(), slot)[i], slot - 4, 0.66f * height), 4,
+              {is_shared ? board.hue(Color::good).fill : board.theme().rail});
+  }
+  if (!has_bars || shop.quorum().consistent()) return;
+  const float seam = box.x + slot * static_cast<float>(n + w - r) / 2;
+  board.dashes({{seam, box.y}, {seam, box.bottom()}}, board.hue(Color::bad).text, 0.15f * em,
+               0.25f * em, 0.35f * em);
 }
 
-class ShopPainter {
- public:
-  ShopPainter(Canvas& canvas, const Box& stage, const QuorumCalculator& model)
-      : canvas_(canvas),
-        theme_(canvas.theme()),
-        model_(model),
-        store_(model.store()),
-        stage_(stage),
-        is_narrow_(stage.width < phone_width),
-        is_tall_(stage.height >= 350 && !is_narrow_),
-        has_checkout_(!canvas.has_cue("task") || canvas.has_cue("checkout") || store_.last_read() ||
-                      !model.sales().empty() || rejection_of(false)) {
-    const float margin = pick(16, 6, 4), office_height = pick(50, 32, 26);
-    const float above = pick(84, 48, 34), below = pick(40, 14, 6), counter = pick(92, 62, 44);
-    office_ =
-        Box::around({stage.center().x, stage.y + margin + office_height / 2}, 0, office_height);
-    counter_ = {stage.x, stage.bottom() - margin - counter, stage.width, counter};
-    pitch_ = std::min((stage.width - 12) / static_cast<float>(store_.size()), 156.f);
-    const float room = counter_.y - office_.bottom() - above - below;
-    radius_ = std::clamp(std::min(room / 2, pitch_ * 0.48f), 14.f, is_tall_ ? 56.f : 42.f);
-    // Until the story reads, the replicas also have the checkout's room.
-    const float slack =
-        std::max(0.f, room - 2 * radius_) * 0.55f + (has_checkout_ ? 0 : counter * 0.6f);
-    row_ = office_.bottom() + above + radius_ + canvas.tween("slack", slack, 0.4f);
-    const float width = is_tall_ ? 190 : is_narrow_ ? 116 : 150;
-    checkout_ = Box::around(counter_.center(), width, pick(66, 48, 40));
+Color verdict_color(Shop shop) {
+  return shop.quorum().consistent() ? Color::good : Color::bad;
+}
+
+void draw_figures(Board& board, Shop shop, const CalculatorPlan& plan) {
+  const std::vector<Fact> facts = shop.facts();
+  const auto at = [&](int line) { return Point{plan.figures_left, plan.figures[line]}; };
+  const ImU32 color = board.hue(verdict_color(shop)).text;
+  board.text(at(0), fill(texts::sum_is, {{"sum", shop.quorum().w + shop.quorum().r}}),
+             {Size::heading, color, Align::left});
+  for (const int line : {1, 2}) {
+    const Fact& fact = find_fact(facts, line == 1 ? "writeTolerance" : "readTolerance");
+    const bool is_exceeded = fact.tone == Tone::bad;
+    board.text(at(line), QuorumCalculator::label_for(fact),
+               {.color = is_exceeded ? board.hue(Color::bad).text : 0,
+                .align = Align::left,
+                .is_bold = false});
+  }
+  board.text(at(3), QuorumCalculator::label_for(find_fact(facts, "consistent")),
+             {Size::subhead, color, Align::left});
+  draw_note(board, at(4), shop.guarantee_condition(), Align::left);
+}
+
+// A client, with the outcome of its request beside it.
+Box draw_caller(Board& board, Point at, std::string_view name, Text outcome, Color color) {
+  const Box client = draw_client(board, at, name);
+  const Point beside{client.right() + 0.5f * board.em(), client.center().y};
+  if (color == Color::bad) {
+    draw_stamp(board, beside + Point{board.measure(outcome).x / 2 + 1.3f * board.em(), 0}, outcome);
+  } else {
+    const Pen::Scope noun = board.as_noun(color);
+    board.text(beside, outcome,
+               {.color = board.hue(color).text,
+                .align = Align::left,
+                .width = board.bounds().width - beside.x});
+  }
+  return client;
+}
+
+void draw_calculator(Board& board, Shop shop) {
+  const CalculatorPlan& plan = board.pick(wide_calculator, narrow_calculator);
+  const auto &write = shop.store().last_write(), &read = shop.store().last_read();
+  const float em = board.em(), middle = plan.shelf.writer.x;
+  const auto named = [](Text name, int version) {
+    return version > 0 ? fill(texts::tells, {{"fact", name}, {"value", price_of(version)}}) : name;
+  };
+
+  const Box office = draw_caller(board, plan.shelf.writer - Point{0, em},
+                                 named(texts::office, write ? write->version : 0),
+                                 shop.has_failed(true)       ? texts::failed
+                                 : write && write->succeeded ? texts::acknowledged
+                                                             : Text{},
+                                 shop.has_failed(true) ? Color::bad : Color::write);
+  if (const Command deliver{"let-them-arrive", {}}; board.allows(deliver) && !shop.store().busy())
+    hang_chips(board, office,
+               {{{texts::deliver, {deliver, texts::let_arrive}, Color::write}}, Side::left});
+
+  const Sale* sale = shop.current_sale();
+  const Text outcome = shop.has_failed(false)   ? texts::failed
+                       : sale && sale->is_stale ? texts::stale_stamp
+                       : read                   ? texts::consulted
+                                                : Text{};
+  const Box checkout = draw_caller(
+      board, {middle, plan.reader}, named(texts::checkout, sale ? sale->version : 0), outcome,
+      shop.has_failed(false) || (sale && sale->is_stale) ? Color::bad : Color::read);
+
+  board.line({{0.5f * em, plan.rule}, {board.bounds().width - 0.5f * em, plan.rule}},
+             board.theme().board_edge, 2);
+  if (plan.bars.width > 0) draw_quorums(board, shop, plan.bars, true);
+  draw_figures(board, shop, plan);
+  draw_replicas(board, shop, plan.shelf, checkout.top_middle());
+}
+
+// Dev, the price that he writes, and how far that write has come.
+void draw_office(Board& board, Shop shop, const CafePlan& plan, float drop) {
+  const auto& write = shop.store().last_write();
+  const Sale* sale = shop.current_sale();
+  const bool has_failed = shop.has_failed(true),
+             is_saved = write && write->succeeded && !has_failed;
+  const int next = shop.store().latest() + 1;
+  const std::string price = price_of(write ? write->version : next);
+  const Box ticket = draw_paper(board, {.kind = Paper::Kind::ticket,
+                                        .top = {plan.shelf.writer.x, 4 + drop},
+                                        .width = plan.ticket_width,
+                                        .title = texts::new_price,
+                                        .value = price,
+                                        .color = Color::write});
+
+  const float em = board.em(), left = ticket.right() + 0.9f * em,
+              room = board.bounds().width - left;
+  const Point headline{left, ticket.y + 1.1f * em};
+  const int needed = write ? write->needed : shop.quorum().w;
+  const std::string count = fill(
+      is_saved ? texts::by_replicas : texts::count_acknowledged,
+      {{"count", write ? write->answered.size() : 0}, {"needed", needed}, {"n", shop.quorum().n}});
+  if (has_failed) {
+    draw_stamp(board, headline + Point{board.measure(texts::failed).x / 2 + 0.6f * em, 0},
+               texts::failed);
+  } else if (write) {
+    board.text(headline, is_saved ? texts::acknowledged : texts::waiting, {.align = Align::left});
+  }
+  const float count_height = board.measure(count, {.width = room, .is_bold = false}).y;
+  draw_note(board, headline + Point{0, (has_failed ? 1.2f : 0.7f) * em + count_height / 2}, count,
+            Align::left, room);
+  if (is_saved)
+    draw_badge(board, Icon::check, {ticket.right(), ticket.bottom() - 0.8f * em}, 0.7f * em,
+               Color::good);
+
+  const Text complaint = !sale            ? Text{}
+                         : sale->is_stale ? texts::dev_raised
+                         : has_failed     ? texts::dev_failed
+                                          : Text{};
+  const Chip send{fill(texts::write_price, {{"price", price_of(next)}}),
+                  {{"simulate-write", {}}},
+                  Color::write};
+  const bool can_send = complaint.empty() && !shop.store().busy();
+  const Figure dev = draw_person(
+      board, {.who = Who::dev,
+              .feet = plan.dev + Point{0, drop},
+              .height = plan.dev_height,
+              .mood = has_failed || !complaint.empty() ? Mood::wronged
+                      : write && !is_saved             ? Mood::waiting
+                                                       : Mood::calm,
+              .is_bust = true,
+              .chips = {can_send ? std::vector{send} : std::vector<Chip>{}, Side::left}});
+  if (complaint.empty()) return;
+  const std::string words = fill(complaint, {{"price", price}});
+  const Point ear{dev.bounds.x - 0.3f * em, dev.mouth.y + 0.5f * em};
+  const float half = board.measure(words, {.width = plan.speech_width}).x / 2;
+  draw_bubble(board, ear - Point{half + 1.5f * em, 0}, words, ear, plan.speech_width);
+}
+
+// The sim's one prop.
+void draw_coffee(Board& board, Point at, float scale) {
+  const Pen::Scope placed = board.place(at, scale);
+  board.path("M-12 -26L12 -26L9 4L-9 4Z", {white, ink, 1.6f});
+  board.path("M-11 -17L11 -17L10 -5L-10 -5Z", {rgb(0xb48d62)});
+  board.box({-14, -32, 28, 7}, 3, {rgb(0x54413f)});
+}
+
+// A customer and their receipt, which is blank until `sale` has happened.
+void draw_checkout(Board& board, Shop shop, const CafePlan& plan, float x, const Sale* sale) {
+  const std::size_t customer = (sale ? sale->customer : shop.customers()) % 3;
+  const bool is_wrong = sale && (sale->is_stale || sale->went_back);
+  const Box receipt = draw_paper(
+      board, {.top = {x, plan.receipts_top},
+              .width = plan.receipt_width,
+              .title = fill(sale ? texts::paid : texts::pays, {{"name", customer_name(customer)}}),
+              .value = sale ? price_of(sale->version) : "?",
+              .color = is_wrong ? Color::bad
+                       : sale   ? Color::read
+                                : Color::idle,
+              .footer = 0.6f * board.em()});
+  const Point foot = Point{receipt.bottom_middle()} + Point{0, 0.15f * board.em()};
+  if (is_wrong) draw_stamp(board, foot, sale->is_stale ? texts::stale_stamp : texts::older_stamp);
+  if (!sale && shop.has_failed(false)) draw_stamp(board, foot, texts::failed);
+  if (!sale && !shop.picked().empty()) {
+    draw_label(board, foot,
+               fill(texts::count_picked, {{"count", shop.picked().size()}, {"r", shop.quorum().r}}),
+               Color::read);
   }
 
-  void draw() {
-    draw_wires(true);
-    if (has_checkout_) draw_wires(false);
-    for (int node = 0; node < store_.size(); ++node) draw_replica(node);
-    draw_office();
-    for (int node = 0; node < store_.size(); ++node) draw_waiting_write(node);
-    if (has_checkout_) draw_counter();
-    draw_messages(true);
-    draw_messages(false);
+  const Point feet{x + plan.customer_gap, plan.receipts_top + 6 * board.em()};
+  if (board.shows(Part::two_receipts) &&
+      plan.two_receipts[1] + plan.customer_gap > board.bounds().width)
+    return;
+  const Figure figure = draw_person(board, {.who = static_cast<Who>(customer),
+                                            .feet = feet,
+                                            .height = plan.customer_height,
+                                            .mood = sale                     ? Mood::pleased
+                                                    : shop.has_failed(false) ? Mood::wronged
+                                                                             : Mood::calm,
+                                            .faces_left = true});
+  if (sale) draw_coffee(board, figure.hand, plan.customer_height / 230);
+}
+
+void draw_cafe(Board& board, Shop shop) {
+  const CafePlan& plan = board.pick(wide_cafe, narrow_cafe);
+  const bool has_two = board.shows(Part::two_receipts);
+  Box quorums = plan.quorums;
+  if (has_two) quorums.width = plan.two_receipts[0] - 0.7f * plan.receipt_width - quorums.x;
+  if (board.shows(Part::bars) || board.shows(Part::steppers))
+    draw_quorums(board, shop, quorums, board.shows(Part::bars));
+  if (board.shows(Part::bars)) {
+    const auto& [n, w, r] = shop.quorum();
+    const std::string caption =
+        board.shows(Part::guarantee)
+            ? QuorumCalculator::label_for(find_fact(shop.facts(), "consistent"))
+        : w + r > n ? fill(texts::least_overlap, {{"count", w + r - n}})
+                    : texts::no_overlap;
+    const Pen::Scope noun = board.as_noun(verdict_color(shop));
+    board.text({quorums.x, board.bounds().height - 0.9f * board.em()}, caption,
+               {.color = board.hue(verdict_color(shop)).text, .align = Align::left});
   }
 
- private:
-  float pick(float tall, float medium, float low) const {
-    return is_tall_ ? tall : stage_.height >= 225 ? medium : low;
+  // With two receipts, the second customer steps up once the first has paid.
+  const std::vector<Sale>& sales = shop.sales();
+  const bool is_second = has_two && !sales.empty() && !(sales.size() == 1 && shop.current_sale());
+  const float counter = has_two ? plan.two_receipts[is_second] : plan.one_receipt;
+  if (has_two) {
+    for (std::size_t i = 0; i < std::min<std::size_t>(sales.size() + 1, 2); ++i)
+      draw_checkout(board, shop, plan, plan.two_receipts[i],
+                    i < sales.size() ? &sales[i] : nullptr);
+  } else {
+    draw_checkout(board, shop, plan, counter, shop.current_sale());
   }
-  const std::optional<Request>& request_of(bool is_write) const {
-    return is_write ? store_.last_write() : store_.last_read();
-  }
-  const Hue& hue_of(bool is_write) const { return is_write ? theme_.orange : theme_.blue; }
-  // Whether the last request was rejected, and there are still too few replicas up.
-  bool rejection_of(bool is_write) const {
-    const auto& refused = model_.refused();
-    return refused && refused->is_write == is_write &&
-           store_.size() - model_.down() < refused->needed;
-  }
-  bool has_failed(bool is_write) const {
-    const auto& request = request_of(is_write);
-    return rejection_of(is_write) || (request && request->over && !request->succeeded);
-  }
-  // While the learner designs a cluster, the scene shows the two quorums that overlap least.
-  bool shows_design() const {
-    return canvas_.has_cue("design") && !store_.last_write() && model_.down() == 0;
-  }
-  bool is_in_set(bool is_write, int node) const {
-    const auto& [n, w, r] = model_.quorum();
-    if (shows_design()) return is_write ? node < w : node >= n - r;
-    if (rejection_of(is_write)) return false;
-    const auto& request = request_of(is_write);
-    if (is_write) return request && has(request->answered, node);
-    return has(model_.picked(), node) || (request && has(request->asked, node));
-  }
+  draw_office(board, shop, plan, 0);
+  draw_replicas(board, shop, plan.shelf, {counter, plan.receipts_top - 2});
+}
 
-  ImVec2 center_of(int node) const {
-    const float offset = static_cast<float>(node) - static_cast<float>(store_.size() - 1) / 2;
-    return {stage_.center().x + pitch_ * offset, row_};
-  }
-  // From the client. A write's wire turns early, so that an envelope on it is right above its replica.
-  kit::Path path_to(bool is_write, int node) const {
-    const auto [x, y] = center_of(node);
-    if (!is_write) return kit::vertical_curve(checkout_.top_middle(), {x, y + radius_});
-    const ImVec2 from = office_.bottom_middle();
-    const float drop = y - radius_ - from.y;
-    return {from, {from.x, from.y + 0.55f * drop}, {x, from.y - 0.05f * drop}, {x, y - radius_}};
-  }
-
-  void draw_wires(bool is_write) const {
-    const kit::Dim dim = kit::as_noun(canvas_, is_write ? "write" : "read");
-    // Active wires go on top, since they all meet at the client.
-    for (const bool is_active : {false, true}) {
-      for (int node = 0; node < store_.size(); ++node) {
-        if ((is_in_set(is_write, node) && store_.up(node)) != is_active) continue;
-        kit::draw_link(
-            canvas_, path_to(is_write, node),
-            {.hue = is_active ? hue_of(is_write) : Hue{}, .is_dashed = !store_.up(node)});
-      }
-    }
-  }
-
-  // A tap crashes or restarts the replica if the task allows that, and otherwise asks it.
-  kit::Touch touch_for(int node) const {
-    const bool is_up = store_.up(node);
-    const Command crash{phrase({node_id(node), "-down"}), is_up};
-    if (canvas_.offers(crash.id))
-      return {crash, fill(is_up ? texts::take_down : texts::bring_up, {{"node", node_name(node)}})};
-    return {{phrase({"ask-", node + 1}), {}},
-            fill(texts::ask_which_has,
-                 {{"number", node + 1}, {"price", price_of(store_.version(node))}})};
-  }
-
-  void draw_replica(int node) {
-    const bool wrote = is_in_set(true, node), was_read = is_in_set(false, node);
-    const int version = store_.version(node);
-    kit::Database database{.center = center_of(node),
-                           .radius = radius_,
-                           .hue = wrote && was_read ? theme_.green
-                                  : wrote           ? theme_.orange
-                                  : was_read        ? theme_.blue
-                                                    : Hue{},
-                           .name = number_text(node + 1),
-                           .value = price_of(version),
-                           .detail = fill(texts::version, {{"version", version}}),
-                           .is_down = !store_.up(node)};
-    database.is_hovered = kit::tap_target(canvas_, model_, database.bounds(), touch_for(node));
-    // Someone who is told to deliver to a replica is likely to tap the replica.
-    const Command deliver{phrase({"deliver-", node + 1}), {}};
-    if (!canvas_.offers(phrase({"ask-", node + 1})) && kit::can_touch(canvas_, model_, deliver) &&
-        canvas_.clicked(phrase({"under ", deliver.id}), database.bounds()))
-      canvas_.press(deliver.id);
-    const kit::Dim dim = kit::as_noun(canvas_, database.is_down    ? "bad"
-                                               : wrote && was_read ? "write,read,good"
-                                               : wrote             ? "write"
-                                               : was_read          ? "read"
-                                                                   : "");
-    kit::draw_database(canvas_, database);
-  }
-
-  // One slot for each reply that the request needs.
-  void draw_slots(ImVec2 middle, bool is_write, int filled, int needed) const {
-    const float pitch = slot_pitch();
-    const ImU32 edge = kit::stroke_color(theme_, hue_of(is_write));
-    for (int i = 0; i < needed; ++i) {
-      const float offset = static_cast<float>(i) - static_cast<float>(needed - 1) / 2;
-      canvas_.disc({middle.x + pitch * offset, middle.y}, pitch * 0.36f,
-                   i < filled ? hue_of(is_write).fill : theme_.card, edge, 2);
-    }
-  }
-  float slot_pitch() const { return is_tall_ ? 22 : 15; }
-
-  void draw_office() {
-    const auto& write = store_.last_write();
-    const bool is_shown = write && !rejection_of(true), failed = has_failed(true);
-    const int needed = is_shown ? write->needed : model_.quorum().w;
-    const Text state = rejection_of(true) ? texts::office_refused
-                       : !write           ? texts::office
-                       : failed           ? texts::office_failed
-                       : write->over      ? texts::office_saved
-                                          : texts::office_saving;
-    const std::string label = fill(state, {{"price", price_of(store_.latest())}});
-    const TextSize size = is_tall_ ? TextSize::large : TextSize::medium_strong;
-    const float slots = slot_pitch() * static_cast<float>(needed), pad = is_tall_ ? 16 : 10;
-    const float width =
-        std::min(canvas_.text_width(label, size) + slots + 3 * pad, stage_.width - 8);
-    const Box box = Box::around(office_.center(), width, office_.height);
-    const Hue& hue = failed ? theme_.red : theme_.orange;
-    const kit::Dim dim = kit::as_noun(canvas_, failed ? "write,bad" : "write");
-    canvas_.fill(box, kit::stroke_color(theme_, hue), 10);
-    canvas_.fill(box.inset_by(2.5f), failed ? kit::tint_color(theme_, hue) : theme_.card, 7.5f);
-    canvas_.text({box.x + pad, box.center().y}, label,
-                 {size, hue.text, Align::left, width - slots - 3 * pad + 1});
-    draw_slots({box.right() - pad - slots / 2, box.center().y}, true,
-               is_shown ? static_cast<int>(write->answered.size()) : 0, needed);
-    canvas_.obstacles().push_back(box);
-    draw_office_button(box);
-  }
-
-  // In a task that writes, the office has a button for that. In free play, it delivers the delayed writes.
-  void draw_office_button(const Box& office) {
-    const bool writes = canvas_.has_cue("task");
-    const kit::Touch touch{
-        {writes ? "simulate-write" : "let-them-arrive", {}},
-        writes ? fill(texts::write_price, {{"price", price_of(store_.latest() + 1)}})
-               : std::string{texts::let_arrive.view()}};
-    if (!kit::can_touch(canvas_, model_, touch.command) || store_.busy()) return;
-    const kit::Pill pill{.text = writes ? touch.label : std::string{texts::deliver.view()},
-                         .hue = theme_.orange,
-                         .look = writes ? kit::Look::solid : kit::Look::outlined,
-                         .size = is_tall_ ? TextSize::strong : TextSize::small_strong};
-    const float width = kit::pill_bounds(canvas_, {}, pill).width + (is_tall_ ? 12.f : 4.f);
-    const float height = office.height * (is_tall_ ? 0.8f : 0.94f), left = office.right() + 8;
-    const Box box{left, office.center().y - height / 2, std::min(width, stage_.right() - left - 2),
-                  height};
-    if (box.width < 30) return;
-    const bool is_hovered = kit::tap_target(canvas_, model_, box, touch);
-    kit::draw_pill_in(canvas_, box.inset_by(is_hovered ? -1.5f : 0), pill);
-  }
-
-  void draw_waiting_write(int node) {
-    const kit::Dim dim = kit::as_noun(canvas_, "write");
-    const bool is_large = pitch_ >= 56 && pick(1, 1, 0) > 0;
-    const float width = is_large ? 48 : 36;
-    const auto [x, y] = center_of(node);
-    const ImVec2 stop{x, y - radius_ - (is_tall_ ? 27.f : is_large ? 21.f : 16.f)};
-    const auto draw_waiting = [&](int version, Command drop) {
-      const std::string price = price_of(version);
-      kit::draw_waiting_message(
-          canvas_, model_,
-          {.at = stop,
-           .to = center_of(node),
-           .text = price,
-           .hue = theme_.orange,
-           .deliver = {{phrase({"deliver-", node + 1}), {}},
-                       fill(texts::deliver_price, {{"price", price}, {"number", node + 1}})},
-           .drop = {std::move(drop), fill(texts::drop_write, {{"number", node + 1}})},
-           .width = width});
-    };
-    if (!store_.last_write() && canvas_.has_cue("draft") && store_.up(node))
-      return draw_waiting(store_.latest() + 1, {});
-    for (const Store::Packet& packet : store_.in_flight()) {
-      const auto progress = store_.delayed_progress(packet);
-      if (!progress || static_cast<int>(packet.to) != node) continue;
-      const float there = ease_in_out(2 * *progress), beyond = ease_in_out(2 * *progress - 1);
-      if (store_.is_late(packet) && (there == 1 || canvas_.reduced_motion() || !model_.moving())) {
-        return draw_waiting(store_.latest(),
-                            pitch_ >= 120 ? Command{"drop", phrase({"m", packet.id})} : Command{});
-      }
-      const ImVec2 waiting =
-          LineSegment{path_to(true, node).at(0.8f * there), stop}.at(there * there);
-      const kit::Dim fading{canvas_, 0.6f * beyond * beyond};
-      kit::draw_envelope(canvas_, LineSegment{waiting, {x, y - radius_}}.at(beyond), "",
-                         theme_.orange, width);
-    }
-  }
-
-  void draw_counter() const {
-    const float gap = is_narrow_ ? 8 : 22, side = checkout_.x - stage_.x - gap - 6;
-    const std::vector<Sale>& sales = model_.sales();
-    const bool has_two =
-        sales.size() == 2 && (canvas_.has_cue("two-receipts") || sales[1].went_back);
-    const bool has_bars = !canvas_.has_cue("task") || canvas_.has_cue("bars") ||
-                          (canvas_.has_cue("bars-once-won") && canvas_.has_cue("won"));
-    if (has_bars && !has_two) {
-      const float width = std::min(side - 4, is_tall_ ? 190.f : 150.f);
-      draw_quorum_bars(canvas_,
-                       {checkout_.x - 2 * gap + (is_narrow_ ? gap : 0) - width,
-                        counter_.y + (is_tall_ ? 4.f : 0), width, counter_.height},
-                       model_.quorum());
-    }
-    draw_checkout();
-    const float width = std::min(side, is_tall_ ? 128.f : 104.f);
-    if (has_two)
-      draw_receipt(sales[0], {checkout_.x - gap - width, counter_.y, width, counter_.height});
-    // A receipt stays until the next read, except where the point is to compare two.
-    const bool is_current =
-        store_.last_read() && store_.last_read()->succeeded && !has_failed(false);
-    if (sales.empty() || !(is_current || canvas_.has_cue("two-receipts"))) return;
-    const bool waits_for_second = sales.size() == 1 && canvas_.has_cue("two-receipts");
-    draw_receipt(sales.back(),
-                 {waits_for_second ? checkout_.x - gap - width : checkout_.right() + gap,
-                  counter_.y, width, counter_.height});
-  }
-
-  void draw_checkout() const {
-    const auto& read = store_.last_read();
-    const bool failed = has_failed(false);
-    const Hue& hue = failed ? theme_.red : theme_.blue;
-    const kit::Dim dim = kit::as_noun(canvas_, failed ? "read,bad" : "read");
-    canvas_.fill(checkout_, kit::stroke_color(theme_, hue), 10);
-    canvas_.fill(checkout_.inset_by(2.5f), failed ? kit::tint_color(theme_, hue) : theme_.card,
-                 7.5f);
-    const auto [x, y] = checkout_.center();
-    const float spread = checkout_.height * 0.2f;
-    canvas_.text({x, y - spread}, failed ? texts::checkout_failed : texts::checkout,
-                 {is_tall_ ? TextSize::large : TextSize::medium_strong, hue.text, Align::center,
-                  checkout_.width - 10});
-    const bool is_shown = read && !rejection_of(false);
-    draw_slots({x, y + spread + 1}, false,
-               static_cast<int>((is_shown ? read->asked : model_.picked()).size()),
-               is_shown ? read->needed : model_.quorum().r);
-    canvas_.obstacles().push_back(checkout_);
-  }
-
-  void draw_receipt(const Sale& sale, const Box& box) const {
-    const bool is_wrong = sale.is_stale || sale.went_back;
-    const kit::Dim dim = kit::as_noun(canvas_, is_wrong ? "read,bad" : "read");
-    kit::draw_receipt(canvas_, box,
-                      {.title = fill(texts::paid, {{"name", customers[sale.customer % 4]}}),
-                       .value = price_of(sale.version),
-                       .remark = sale.is_stale            ? texts::receipt_stale
-                                 : sale.went_back         ? texts::receipt_older
-                                 : sale.is_unacknowledged ? texts::receipt_unacknowledged
-                                                          : Text{},
-                       .hue = is_wrong ? theme_.red : Hue{}});
-  }
-
-  bool is_waiting_write(const Message& message) const {
-    const auto packets = store_.in_flight();
-    return message.is_in_flight() &&
-           std::any_of(packets.begin(), packets.end(), [&](const auto& each) {
-             return each.id == message.number && store_.delayed_progress(each);
-           });
-  }
-
-  std::string label_of(const Message& message) const {
-    switch (static_cast<Store::Kind>(message.kind)) {
-      case Store::Kind::write:
-        return price_of(store_.latest());
-      case Store::Kind::acknowledgement:
-        return texts::acknowledgement;
-      case Store::Kind::read:
-        return texts::read;
-      default:
-        return price_of(store_.version(message.from - 1));
-    }
-  }
-
-  void draw_messages(bool is_write) {
-    const kit::Dim dim = kit::as_noun(canvas_, is_write ? "write" : "read");
-    kit::draw_messages(canvas_, model_,
-                       {.path =
-                            [&](int from, int to) {
-                              return from == 0 ? path_to(is_write, to - 1)
-                                               : path_to(is_write, from - 1).back();
-                            },
-                        .label = [&](const Message& message) { return label_of(message); },
-                        .hue = [&](const Message&) { return hue_of(is_write); },
-                        .shown =
-                            [&](const Message& message) {
-                              return QuorumCalculator::is_of_read(message) != is_write &&
-                                     !is_waiting_write(message);
-                            }});
-  }
-
-  Canvas& canvas_;
-  const Theme& theme_;
-  const QuorumCalculator& model_;
-  const Store& store_;
-  Box stage_;
-  bool is_narrow_, is_tall_, has_checkout_;
-  Box office_, checkout_;
-  Box counter_;  // the row with the checkout, its receipts and the quorum bars
-  float pitch_, radius_, row_;
-};
+void draw_office_alone(Board& board, Shop shop) {
+  const CafePlan& plan = board.pick(wide_cafe, narrow_cafe);
+  Shelf shelf = plan.shelf;
+  for (float* y : {&shelf.writer.y, &shelf.envelopes, &shelf.replicas, &shelf.read_lane})
+    *y += plan.drop;
+  draw_office(board, shop, plan, plan.drop);
+  draw_replicas(board, shop, shelf, {shelf.writer.x, board.bounds().height});
+}
 
 }  // namespace
+}  // namespace microsims::quorum_scene
 
-void QuorumCalculatorView::draw(Canvas& canvas, const Box& area, const QuorumCalculator& model) {
-  ShopPainter{canvas, draw_rule_strip(canvas, area, model), model}.draw();
+void microsims::QuorumCalculatorView::draw(Canvas& canvas, const Box& area,
+                                           const QuorumCalculator& model) {
+  using namespace quorum_scene;
+  cast::Board board{canvas, area, model};
+  if (board.has_layout(Layout::calculator)) draw_calculator(board, model);
+  if (board.has_layout(Layout::office)) draw_office_alone(board, model);
+  if (board.has_layout(Layout::cafe)) draw_cafe(board, model);
 }
-
-}  // namespace microsims

@@ -1,6 +1,5 @@
 #pragma once
-// The scene: the office that writes a price, the replicas that store it, the checkout that reads it,
-// and the figures that follow from N, W and R.
+// The scene: a writer on top, a shelf of replicas in the middle and a reader below.
 
 #include "quorum_calculator/model.hpp"
 #include "stage/draw/view.hpp"

@@ -51,6 +51,11 @@ std::string node_numbers(std::vector<int> nodes) {
   return list_of_numbers(nodes);
 }
 
+Text customer_name(std::size_t customer) {
+  constexpr Text names[] = {texts::ann, texts::ben, texts::cleo};
+  return names[customer % std::size(names)];
+}
+
 void QuorumCalculator::note_rejection() {
   const auto& [is_write, up, needed] = *refused_;
   record_.mark(now(), MarkKind::lost, outcome_of(refused_, store_),
@@ -115,6 +120,14 @@ std::string QuorumCalculator::label_for(const Fact& fact) {
     return fill(texts::can_lose, {{"fact", fact.label}, {"count", static_cast<int>(*fact.value)}});
   }
   return fill(texts::tells, {{"fact", fact.label}, {"value", value_text(fact)}});
+}
+
+// The verdict is about the current W, which the last write may not have used.
+Text QuorumCalculator::guarantee_condition() const {
+  const auto& write = store_.last_write();
+  if (must_meet() != quorum_.consistent() && (!write || write->over))
+    return texts::remark_next_write;
+  return quorum_.consistent() ? texts::remark_acknowledged : texts::remark_can_miss;
 }
 
 std::vector<Fact> QuorumCalculator::waits() const {

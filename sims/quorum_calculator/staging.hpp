@@ -1,0 +1,23 @@
+#pragma once
+// The scene's layouts and parts, for the story and the view to agree on.
+
+#include "stage/model/staging.hpp"
+
+namespace microsims::quorum_scene {
+
+enum class Layout {
+  calculator,  ///< the specified sim: two clients, and the figures that follow from N, W and R
+  office,      ///< Dev writes a price
+  cafe         ///< Dev writes a price, and customers read it
+};
+
+enum class Part {
+  prices,     ///< on the replicas
+  draft,      ///< envelopes for a write that the first delivery will send
+  steppers,   ///< for N, W and R
+  bars,       ///< how much the quorums must overlap
+  guarantee,  ///< the caption of the bars gives the verdict instead of the overlap
+  two_receipts
+};
+
+}  // namespace microsims::quorum_scene

@@ -1,0 +1,184 @@
+#include "quorum_calculator/view_replicas.hpp"
+
+#include "quorum_calculator/staging.hpp"
+#include "quorum_calculator/texts.hpp"
+#include "stage/draw/easing.hpp"
+
+namespace microsims::quorum_scene {
+namespace {
+
+using namespace cast;
+namespace texts = quorum_calculator_texts;
+
+struct Replicas {
+  Board& board;
+  const QuorumCalculator& model;
+  const Shelf& shelf;
+  Point reader;
+
+  const Store& store = model.store();
+  int count = store.size();
+  float pitch = board.bounds().width * 0.95f / static_cast<float>(std::max(count, 5));
+  float radius = std::min(shelf.radius, 0.46f * pitch);
+  Seats seats = row(count, {shelf.writer.x, shelf.replicas}, pitch);
+
+  // The wires leave side by side, and the outer ones turn first, so that none cross.
+  Route write_route(int node) const {
+    const float gap = 1.5f * wire_width(board);
+    const auto from_end = static_cast<float>(std::min(node, count - 1 - node));
+    return lane(row(count, shelf.writer, gap)[node], seats[node] - Point{0, radius + 2},
+                shelf.writer.y + gap * (1.1f + from_end));
+  }
+
+  Route read_route(int node) const {
+    return lane(seats[node] + Point{0, radius}, reader, shelf.read_lane);
+  }
+
+  Color color_of(int node) const {
+    const bool wrote = model.has_acknowledged(node), was_read = model.is_asked(node);
+    return wrote && was_read ? Color::good
+           : wrote           ? Color::write
+           : was_read        ? Color::read
+                             : Color::idle;
+  }
+
+  bool has_write(int node) const {
+    return store.last_write() && store.version(node) == store.latest();
+  }
+
+  void draw_wires() const {
+    for (int node = 0; node < count; ++node) {
+      const bool is_held_up = !store.up(node) || store.waiting_for(node);
+      if (!has_write(node)) draw_idle_wire(board, write_route(node), is_held_up);
+      if (model.is_asked(node) && !model.has_answered(node))
+        draw_idle_wire(board, read_route(node));
+    }
+    for (int node = 0; node < count; ++node) {
+      if (has_write(node)) draw_wire(board, write_route(node), Color::write);
+      if (model.has_answered(node)) draw_wire(board, read_route(node), Color::read);
+    }
+  }
+
+  // A replica can be crashed where that is offered, and otherwise read.
+  Chips chips_of(int node) const {
+    const bool is_up = store.up(node);
+    const NamedValues name = {{"node", node_name(node)}};
+    Chip chip{is_up ? texts::crash_chip : texts::restart_chip,
+              {{phrase({node_id(node), "-down"}), is_up},
+               fill(is_up ? texts::take_down : texts::bring_up, name)}};
+    if (board.access(chip.action.command) == touch::Access::hidden) {
+      chip = {texts::read,
+              {{phrase({"ask-", node + 1}), {}},
+               fill(texts::ask_which_has,
+                    {{"number", node + 1}, {"price", price_of(store.version(node))}})},
+              Color::read};
+    }
+    // In a tight row, every other chip hangs lower.
+    const Point widest = chip_size(board, model.down() > 0 ? texts::restart_chip : chip.text);
+    return {{chip}, Side::below, widest.x + 3 > pitch && node % 2 == 1 ? widest.y + 4 : 0};
+  }
+
+  void draw_replica(int node) const {
+    const bool has_price = board.shows(Part::prices);
+    draw_server(board,
+                {.at = seats[node],
+                 .radius = radius,
+                 .number = number_text(node + 1),
+                 .name = node_name(node),
+                 .value = has_price ? price_of(store.version(node)) : "",
+                 .detail = fill(texts::version, {{"version", store.version(node)}}),
+                 .color = color_of(node),
+                 .condition = !store.up(node) ? Condition::down : Condition::up,
+                 .glows = board.has_layout(Layout::calculator) && color_of(node) != Color::idle,
+                 .chips = chips_of(node)});
+  }
+
+  void draw_waiting_write(int node, int version, Command drop) const {
+    const std::string price = price_of(version);
+    const Point at{seats[node].x, shelf.envelopes};
+    const float beside = envelope_size(board, price).x / 2 + 0.5f * board.em();
+    const bool has_room = 2 * beside + chip_size(board, texts::delayed).x < pitch && count <= 5;
+    const Command deliver{phrase({"deliver-", node + 1}), {}};
+    draw_waiting_envelope(
+        board,
+        {.at = at,
+         .label = price,
+         .destination = seats[node],
+         .deliver = {deliver, fill(texts::deliver_price, {{"price", price}, {"number", node + 1}})},
+         .drop = {std::move(drop), fill(texts::drop_write, {{"number", node + 1}})},
+         .drop_side =
+             has_room ? std::optional{node == 0 ? Side::right : Side::left} : std::nullopt});
+    if (has_room && !board.allows(deliver) && !store.last_write()->is_held && node > 0)
+      draw_note(board, at - Point{beside, 0}, texts::delayed, Align::right);
+  }
+
+  // A delayed write travels to its replica, waits in front of it, and goes in once it is delivered.
+  void draw_delayed_writes() const {
+    for (int node = 0; node < count && board.shows(Part::draft) && !store.last_write(); ++node)
+      draw_waiting_write(node, store.latest() + 1, {});
+    for (const Store::Packet& packet : store.in_flight()) {
+      const auto progress = store.delayed_progress(packet);
+      if (!progress) continue;
+      const auto node = static_cast<int>(packet.to);
+      const bool has_stopped =
+          *progress >= 0.5f || board.canvas().reduced_motion() || !model.moving();
+      if (store.is_late(packet) && has_stopped) {
+        draw_waiting_write(node, store.latest(), {"drop", phrase({"m", packet.id})});
+        continue;
+      }
+      const Point stop{seats[node].x, shelf.envelopes};
+      const Route there = write_route(node).trimmed(0, shelf.replicas - radius - 2 - stop.y);
+      draw_flying_envelope(board,
+                           *progress < 0.5f
+                               ? there.at(ease_in_out(2 * *progress))
+                               : between(stop, seats[node], ease_in_out(2 * *progress - 1)),
+                           price_of(store.latest()), Color::write);
+    }
+  }
+
+  std::optional<Flight> flight_of(const Message& message) const {
+    const int node = std::max(message.from, message.to) - 1;
+    const auto packets = store.in_flight();
+    const bool is_delayed = std::any_of(packets.begin(), packets.end(), [&](const auto& packet) {
+      return packet.id == message.number && store.delayed_progress(packet);
+    });
+    if (is_delayed || node >= count) return std::nullopt;
+    switch (static_cast<Store::Kind>(message.kind)) {
+      case Store::Kind::write:
+        return Flight{write_route(node), price_of(store.latest())};
+      case Store::Kind::acknowledgement:
+        return Flight{write_route(node).reversed(), texts::acknowledgement, Color::good};
+      case Store::Kind::read:
+        return Flight{read_route(node).reversed(), "", Color::read};
+      default:
+        return Flight{read_route(node), price_of(store.version(node)), Color::read};
+    }
+  }
+
+  void draw() const {
+    const float height = 2.75f * radius;
+    draw_ground(
+        board,
+        Box::around({shelf.writer.x, shelf.replicas + 0.12f * radius},
+                    pitch * static_cast<float>(count - 1) + std::min(height, 1.3f * pitch), height),
+        height / 2);
+    draw_wires();
+    for (int node = 0; node < count; ++node) draw_replica(node);
+    for (int node = 0; node < count; ++node) {
+      if (color_of(node) != Color::good) continue;
+      draw_label(board, {seats[node].x, shelf.envelopes - 0.3f * board.em()}, texts::in_both,
+                 Color::good);
+      break;  // the others are green too, and their labels wouldn't fit side by side
+    }
+    draw_delayed_writes();
+    draw_traffic(board, [this](const Message& message) { return flight_of(message); });
+  }
+};
+
+}  // namespace
+
+void draw_replicas(Board& board, const QuorumCalculator& model, const Shelf& shelf, Point reader) {
+  Replicas{board, model, shelf, reader}.draw();
+}
+
+}  // namespace microsims::quorum_scene
