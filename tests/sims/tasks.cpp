@@ -49,6 +49,7 @@ void check_words_on_screen(const Session& session) {
 class LabelCheck {
  public:
   void observe(const Session& session, std::span<const ImVec2> sizes = play::scene_sizes) {
+    if (session.sim().has_board) return;  // boards.cpp has stricter checks for those
     for (const ImVec2 size : sizes) {
       const auto areas = taken_in_scene(session, size);
       for (std::size_t later = 0; later < areas.size(); ++later) {

@@ -1,0 +1,199 @@
+// The drawing test for every sim that has a board. On both boards, and with strings 35% longer, no
+// text may be too small, off the board, outside its piece, or covered by other text or another piece.
+
+#include <catch2/catch_test_macros.hpp>
+#include <cctype>
+#include <set>
+
+#include "random/distributions.hpp"
+#include "stage/cast/board.hpp"
+#include "stage/text/wording.hpp"
+#include "task_walk.hpp"
+#include "tested_sims.hpp"
+
+using namespace microsims;
+
+namespace {
+
+// Each board at its own size, and at the smallest that a page gives it.
+constexpr ImVec2 board_sizes[] = {{1000, 560}, {600, 336}, {390, 410}, {335, 352}};
+
+std::vector<const Sim*> sims_with_boards() {
+  std::vector<const Sim*> sims = tested_sims();
+  std::erase_if(sims, [](const Sim* sim) { return !sim->has_board; });
+  return sims;
+}
+
+// Repeats 35% of the letters, so that words get longer too, as they do in German.
+std::string lengthened(std::string_view sentence) {
+  std::string longer;
+  int depth = 0, owed = 50;
+  for (const char letter : sentence) {
+    depth += (letter == '{') - (letter == '}');
+    longer += letter;
+    if (depth > 0 || !std::isalpha(static_cast<unsigned char>(letter))) continue;
+    if ((owed += 35) < 100) continue;
+    owed -= 100;
+    longer += letter;
+  }
+  return longer;
+}
+
+class BoardCheck {
+ public:
+  BoardCheck(const Sim& sim, bool is_long) : table_(sim.texts()), is_long_(is_long) {
+    for (const auto& [key, sentence] : table_.english()) {
+      // A formula or a price is the same in every language.
+      const std::string_view words = sentence;
+      const bool has_word = std::any_of(words.begin(), words.end(), ::islower);
+      if (has_word) table_.replace(sentence, lengthened(words));
+    }
+    set_string_table(is_long ? &table_ : nullptr);
+  }
+  BoardCheck(const BoardCheck&) = delete;
+  BoardCheck& operator=(const BoardCheck&) = delete;
+  ~BoardCheck() { set_string_table(nullptr); }
+
+  void observe(const Session& session) {
+    for (const ImVec2 size : board_sizes) {
+      const auto areas = drawn_in_scene(session, size);
+      CHECK_FALSE(areas.empty());
+      for (std::size_t i = 0; i < areas.size(); ++i) {
+        if (areas[i].words.empty()) continue;
+        const std::string fault = fault_in(areas, i, {0, 0, size.x, size.y});
+        const std::string report = phrase({"'", areas[i].words, "' ", fault});
+        if (fault.empty() || !reported_.insert(play::without_numbers(report)).second) continue;
+        FAIL_CHECK(session.sim().id << ": " << report << (is_long_ ? " with long strings" : "")
+                                    << " at '" << play::link_to(session) << "' width=" << size.x
+                                    << " height=" << size.y);
+      }
+    }
+  }
+
+ private:
+  static bool holds(const Box& outer, const Box& inner) {
+    const Box lenient = outer.inset_by(-1);
+    return lenient.contains(inner.top_left()) && lenient.contains(inner.bottom_right());
+  }
+
+  static std::string fault_in(const std::vector<Canvas::OccupiedArea>& areas, std::size_t index,
+                              const Box& canvas) {
+    const Canvas::OccupiedArea& text = areas[index];
+    const bool is_on_piece = text.piece.width > 0;
+    if (text.text_size < 12) return "is smaller than 12 px";
+    if (!holds(canvas, text.box)) return "is off the board";
+    if (is_on_piece && !holds(text.piece, text.box)) return "sticks out of its piece";
+    for (std::size_t i = 0; i < areas.size(); ++i) {
+      const Canvas::OccupiedArea& other = areas[i];
+      if (i == index || !other.box.inset_by(0.5f).overlaps(text.box)) continue;
+      if (!other.words.empty()) return "overlaps '" + other.words + "'";
+      // A piece may lie on top of an earlier one, as a stamp does on a receipt.
+      if (i > index || !is_on_piece) return "overlaps a piece";
+    }
+    return "";
+  }
+
+  StringTable table_;
+  bool is_long_;
+  std::set<std::string> reported_;
+};
+
+void check_each_board(void (*play)(const Sim&, BoardCheck&)) {
+  for (const Sim* sim : sims_with_boards()) {
+    for (const bool is_long : {false, true}) {
+      BoardCheck check{*sim, is_long};
+      play(*sim, check);
+    }
+  }
+}
+
+std::vector<Value> extremes_of(const Control& control) {
+  std::vector<Value> values;
+  if (control.kind == ControlKind::slider) values = {control.range().min, control.range().max};
+  if (control.kind == ControlKind::toggle) values = {false, true};
+  for (const Option& option : control.choices()) values.emplace_back(option.id);
+  return values;
+}
+
+}  // namespace
+
+TEST_CASE("Every step and puzzle fits both boards, from its start to its result",
+          "[all-sims][boards]") {
+  check_each_board([](const Sim& sim, BoardCheck& check) {
+    Session session{sim, 1};
+    for (const std::string_view id : session.task_ids()) {
+      REQUIRE_FALSE(session.open_task(id));
+      for (int press = 0; session.tasks().screen() != TaskPlayer::Screen::result; ++press) {
+        REQUIRE(press < 5);
+        check.observe(session);
+        session.advance_story(0);
+        for (int frame = 0; session.is_performing(); ++frame) {
+          REQUIRE(frame < 200);
+          session.tick(MICROSIMS_SANITIZED ? 3 : 0.4);
+          check.observe(session);
+        }
+      }
+      check.observe(session);
+    }
+  });
+}
+
+TEST_CASE("Wrong moves fit both boards", "[all-sims][boards]") {
+  check_each_board([](const Sim& sim, BoardCheck& check) {
+    for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 1 : 4); ++seed) {
+      Session session{sim, seed};
+      distributed::Generator rng{seed};
+      for (const std::string_view id : session.task_ids()) {
+        play::open_task(session, id);
+        Watched watched{session};
+        for (int move = 0; move < 8; ++move) {
+          watched.frame();
+          const auto& targets = watched.scene.targets();
+          if (targets.empty()) break;
+          const auto chosen =
+              distributed::uniform_below(rng, static_cast<unsigned>(targets.size()));
+          watched.scene.pointer(scene_pane).activate(targets[chosen].id);
+          for (const Command& command : watched.frame())
+            (void)(command.value ? session.set(command.id, *command.value)
+                                 : session.press(command.id));
+          REQUIRE_FALSE(session.advance(distributed::uniform_below(rng, 2500) / 1000.0));
+          check.observe(session);
+        }
+        if (!session.tasks().task().attack) continue;
+        play::attack(session);
+        check.observe(session);
+      }
+    }
+  });
+}
+
+TEST_CASE("The Simulation view fits both boards at the extremes of each control",
+          "[all-sims][boards]") {
+  check_each_board([](const Sim& sim, BoardCheck& check) {
+    const Session plain{sim, 1};
+    for (const Control& varied : plain.model().controls().all()) {
+      if (varied.place != ControlPlace::panel) continue;
+      for (const Value& value : extremes_of(varied)) {
+        Session session{sim, 1};
+        session.play_freely();
+        if (session.set(varied.id, value)) continue;
+        check.observe(session);
+        // Each button in turn, then each switch in the scene, then the buttons again.
+        for (const ControlKind kind :
+             {ControlKind::button, ControlKind::toggle, ControlKind::button}) {
+          for (const Control& used : plain.model().controls().all()) {
+            const ControlPlace place =
+                kind == ControlKind::button ? ControlPlace::panel : ControlPlace::picture;
+            if (used.kind != kind || used.place != place) continue;
+            if (used.press ? session.press(used.id) : session.set(used.id, !used.flag())) continue;
+            REQUIRE_FALSE(session.advance(MICROSIMS_SANITIZED ? 30 : 1));
+            check.observe(session);
+            if (MICROSIMS_SANITIZED) continue;
+            REQUIRE_FALSE(session.advance(30));
+            check.observe(session);
+          }
+        }
+      }
+    }
+  });
+}
