@@ -39,13 +39,13 @@ void draw_servers_and_people(Board& board) {
   const Server servers[] = {{.at = {}, .detail = "v1"},
                             {.at = {}, .detail = "term 2", .color = Color::lead, .has_crown = true},
                             {.at = {}, .detail = "v2", .color = Color::write, .glows = true},
-                            {.at = {}, .condition = Condition::behind},
-                            {.at = {}, .color = Color::bad, .condition = Condition::blocked},
-                            {.at = {}, .condition = Condition::frozen},
-                            {.at = {}, .color = Color::bad, .condition = Condition::overloaded}};
+                            {.at = {}, .health = Health::behind},
+                            {.at = {}, .color = Color::bad, .health = Health::blocked},
+                            {.at = {}, .health = Health::frozen},
+                            {.at = {}, .color = Color::bad, .health = Health::overloaded}};
   const char* captions[] = {"Server",  "Leader", "Written",   "Behind",
                             "Blocked", "Frozen", "Overloaded"};
-  const Seats seats = row(7, {500, 100}, 142);
+  const Seats seats = row(7, {490, 100}, 140);
   for (int i = 0; i < 7; ++i) {
     Server server = servers[i];
     server.at = seats[i];
@@ -69,7 +69,7 @@ void draw_servers_and_people(Board& board) {
   draw_server(board, {.at = {670, 330},
                       .radius = 54,
                       .number = "8",
-                      .condition = Condition::down,
+                      .health = Health::down,
                       .chips = {{{"Restart", {{"act", {}}}}}}});
   draw_note(board, {670, 544}, "Down, with a chip");
   std::vector<Color> members(240, Color::idle);

@@ -88,7 +88,7 @@ struct Replicas {
                  .value = has_price ? price_of(store.version(node)) : "",
                  .detail = fill(texts::version, {{"version", store.version(node)}}),
                  .color = color_of(node),
-                 .condition = !store.up(node) ? Condition::down : Condition::up,
+                 .health = !store.up(node) ? Health::down : Health::up,
                  .glows = board.has_layout(Layout::calculator) && color_of(node) != Color::idle,
                  .chips = chips_of(node)});
   }

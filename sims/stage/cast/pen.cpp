@@ -97,8 +97,8 @@ void Pen::box(const Box& box, float radius, Paint paint) const {
 // The atlas's discs take far fewer triangles than a polygon, but can't be enlarged or turned.
 void Pen::fill_box(const Box& box, float radius, ImU32 color) const {
   if (box.width <= 0 || box.height <= 0) return;
-  const bool is_disc = std::max(box.width, box.height) <= 2 * radius + 0.01f;
   radius = std::clamp(radius, 0.f, std::min(box.width, box.height) / 2);
+  const bool is_disc = std::max(box.width, box.height) <= 2 * radius + 0.01f;
   const Fonts& fonts = canvas_.fonts();
   const Box placed = to_canvas(box);
   if (radius * scale() > fonts.discs.back().radius * fonts.scale ||

@@ -92,12 +92,12 @@ void write_on_token(Board& board, const Server& server, ImU32 color) {
 }  // namespace
 
 Box draw_server(Board& board, const Server& server) {
-  // Indexed by Condition.
+  // Indexed by Health.
   constexpr Icon badges[] = {Icon::none, Icon::clock, Icon::wait,
                              Icon::snow, Icon::alert, Icon::cross};
-  const Condition condition = server.condition;
-  const bool is_down = condition == Condition::down;
-  const bool is_alarming = is_down || condition == Condition::overloaded;
+  const Health health = server.health;
+  const bool is_down = health == Health::down;
+  const bool is_alarming = is_down || health == Health::overloaded;
   const float radius = server.radius, scale = radius / token_radius;
   const Box face = Box::around(server.at, 2 * radius, 2 * radius);
   const Box bounds{face.x, face.y, face.width, face.height + token_depth * scale};
@@ -112,11 +112,11 @@ Box draw_server(Board& board, const Server& server) {
       const Pen::Scope placed = board.place(server.at, scale);
       if (glow > 0)
         board.disc({0, 6}, 52 + 11 * glow, {mixed(board.theme().region, hue.fill, 0.28f)});
-      if (condition == Condition::overloaded) draw_rays(board);
+      if (health == Health::overloaded) draw_rays(board);
       is_down ? draw_broken_token(board, split) : draw_token(board, hue);
-      if (condition == Condition::blocked)
+      if (health == Health::blocked)
         board.disc({}, 46, {rgb(0xfff4f1), board.hue(Color::bad).fill, 8});
-      if (condition == Condition::frozen) draw_ice(board);
+      if (health == Health::frozen) draw_ice(board);
       if (crown > 0) draw_crown_on(board, crown);
     }
     if (is_down) {
@@ -124,11 +124,11 @@ Box draw_server(Board& board, const Server& server) {
       board.disc(server.at, std::max(0.42f * radius, 0.7f * board.em()), {hue.edge});
       board.text(server.at, server.number, {.color = hue.ink});
     } else {
-      write_on_token(board, server, condition == Condition::blocked ? ink : hue.ink);
+      write_on_token(board, server, health == Health::blocked ? ink : hue.ink);
     }
   }
-  if (condition != Condition::up) {
-    draw_badge(board, badges[static_cast<std::size_t>(condition)],
+  if (health != Health::up) {
+    draw_badge(board, badges[static_cast<std::size_t>(health)],
                server.at + Point{0.8f, -0.8f} * radius, std::max(9.f, 0.27f * radius),
                is_alarming ? Color::bad : Color::down);
   }

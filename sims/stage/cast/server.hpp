@@ -12,7 +12,7 @@
 
 namespace microsims::cast {
 
-enum class Condition { up, behind, blocked, frozen, overloaded, down };
+enum class Health { up, behind, blocked, frozen, overloaded, down };
 
 /// It shows as much as fits: `number` stands in for `name`, and `detail` is left out first.
 struct Server {
@@ -21,7 +21,7 @@ struct Server {
   std::string number{};  // also identifies it across frames
   std::string name{}, value{}, detail{};
   Color color = Color::idle;
-  Condition condition = Condition::up;
+  Health health = Health::up;
   bool has_crown = false;
   bool glows = false;
   Chips chips{};
