@@ -51,6 +51,18 @@ Point chip_size(const Board& board, std::string_view text) {
   return {board.measure(text).x + 1.2f * board.em(), chip_height(board)};
 }
 
+Chip crash_chip(Command command, bool is_up, std::string_view node) {
+  return {
+      is_up ? stage_texts::crash_chip : stage_texts::restart_chip,
+      {std::move(command),
+       fill(is_up ? stage_texts::click_to_stop : stage_texts::click_to_start, {{"node", node}})}};
+}
+
+float stagger(const Board& board, float pitch, int index) {
+  const Point size = chip_size(board, stage_texts::restart_chip);
+  return size.x > pitch && index % 2 == 1 ? size.y + 4 : 0;
+}
+
 void hang_chips(Board& board, const Box& owner, const Chips& chips) {
   // Indexed by Side.
   constexpr Point ways[] = {{0, 1}, {0, -1}, {-1, 0}, {1, 0}};

@@ -31,6 +31,13 @@ struct Chips {
 /// The width and height of a chip with this text.
 Point chip_size(const Board& board, std::string_view text);
 
+/// The chip that crashes a node if it `is_up`, and otherwise restarts it.
+Chip crash_chip(Command command, bool is_up, std::string_view node);
+
+/// The `reach` for the chip of a row's member. If the row is too tight for a Restart chip on each,
+/// every other chip hangs lower.
+float stagger(const Board& board, float pitch, int index);
+
 /// Hangs chips on one side of a piece that has been drawn.
 void hang_chips(Board& board, const Box& owner, const Chips& chips);
 

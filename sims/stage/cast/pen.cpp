@@ -89,7 +89,9 @@ void Pen::oval(Point center, float radius_x, float radius_y, ImU32 color) const 
 
 void Pen::box(const Box& box, float radius, Paint paint) const {
   if (!paint.fill) return polygon(outline_of(box, radius), paint);
-  const float rim = paint.stroke ? paint.width / 2 : 0;
+  // A border of whole pixels is equally thick on every side.
+  const float pixel = canvas_.fonts().scale / scale();
+  const float rim = paint.stroke ? std::max(std::round(paint.width / pixel), 1.f) * pixel / 2 : 0;
   if (paint.stroke) fill_box(box.inset_by(-rim), radius + rim, paint.stroke);
   fill_box(box.inset_by(rim), radius - rim, paint.fill);
 }

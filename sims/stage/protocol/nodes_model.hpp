@@ -68,8 +68,7 @@
 // is down. A sim whose timers never stop should override next_event_time() to return `never` while
 // there is nothing to see.
 //
-// stage/diagrams/nodes_view.hpp draws the model. For a protocol that is implemented in core, use
-// protocol_model.hpp instead.
+// For a protocol that is implemented in core, use protocol_model.hpp instead.
 
 #include <initializer_list>
 #include <optional>

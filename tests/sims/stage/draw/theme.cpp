@@ -68,6 +68,23 @@ TEST_CASE("what has a meaning stands out from the drawing region by 3 to 1", "[t
   for (const Theme& theme : {light_theme(), dark_theme()}) check_lines(theme, 3);
 }
 
+TEST_CASE("The cast's text has a contrast of 4.5 to 1, and its pieces 3 to 1", "[theme]") {
+  for (const Theme& theme : {light_theme(), dark_theme()}) {
+    CHECK(contrast(IM_COL32_WHITE, theme.cloth) >= 4.5);
+    for (std::size_t i = 0; i < theme.pieces.size(); ++i) {
+      INFO("color " << i);
+      const Hue& hue = theme.pieces[i];
+      CHECK(contrast(hue.ink, hue.fill) >= 4.5);
+      CHECK(contrast(light_theme().pieces[i].text, theme.paper) >= 4.5);
+      for (const ImU32 ground : {theme.region, theme.board}) {
+        for (const ImU32 text : {hue.text, theme.text, theme.text_soft})
+          CHECK(contrast(text, ground) >= 4.5);
+        CHECK(std::max(contrast(hue.edge, ground), contrast(hue.fill, ground)) >= 3);
+      }
+    }
+  }
+}
+
 TEST_CASE("for people who ask for more contrast text has 7 to 1 and lines have 4.5", "[theme]") {
   for (const Theme& theme : {light_theme(), dark_theme()}) {
     check_text(with_more_contrast(theme), 7);
