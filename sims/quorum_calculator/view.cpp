@@ -35,7 +35,7 @@ struct CafePlan {
   float receipts_top, receipt_width;
   float one_receipt, two_receipts[2];
   float customer_gap, customer_height;
-  float drop;  // how much lower everything is without a checkout
+  Shelf without_checkout;
 };
 constexpr CafePlan wide_cafe{{{500, 96}, 166, 256, 57, 392},
                              {356, 98},
@@ -49,7 +49,7 @@ constexpr CafePlan wide_cafe{{{500, 96}, 166, 256, 57, 392},
                              {610, 850},
                              112,
                              156,
-                             84};
+                             {{500, 150}, 256, 364, 72, 0}};
 constexpr CafePlan narrow_cafe{{{195, 67}, 110, 163, 31, 252},
                                {122, 68},
                                64,
@@ -62,21 +62,22 @@ constexpr CafePlan narrow_cafe{{{195, 67}, 110, 163, 31, 252},
                                {222, 334},
                                78,
                                104,
-                               66};
+                               {{195, 132}, 198, 260, 34, 0}};
 
 // W is filled in from the left and R from the right, so the slots under both are the least overlap.
 void draw_quorums(Board& board, Shop shop, Box box, bool has_bars) {
   const auto& [n, w, r] = shop.quorum();
   const float em = board.em(), height = box.height / 3;
+  const bool has_steppers = board.shows(Part::steppers) && board.canvas().offers("r");
   const Box names = cut_left(box, 3.4f * em);
-  const Box steppers = cut_left(box, board.shows(Part::steppers) ? 5.2f * em : 0);
+  const Box steppers = cut_left(box, 5.2f * em * board.phase("steppers", has_steppers));
   const float slot = box.width / static_cast<float>(n);
   const auto draw_row = [&](int index, const char* id, const char* name, int value, Color color) {
     const float y = column(3, box.center(), height)[index].y;
     const Pen::Scope noun = board.as_noun(color);
     board.text({names.x, y}, phrase({name, " = ", value}),
                {.color = board.hue(color).text, .align = Align::left});
-    if (board.shows(Part::steppers)) draw_stepper(board, {steppers.center().x, y}, id, color);
+    if (has_steppers) draw_stepper(board, {steppers.x + 2.6f * em, y}, id, color);
     if (!has_bars || color == Color::idle) return;
     const float width = board.canvas().tween(id, slot * static_cast<float>(value));
     const float left = color == Color::write ? box.x : box.right() - width;
@@ -121,7 +122,8 @@ void draw_figures(Board& board, Shop shop, const CalculatorPlan& plan) {
 }
 
 // A client, with the outcome of its request beside it.
-Box draw_caller(Board& board, Point at, std::string_view name, Text outcome, Color color) {
+Box draw_caller(Board& board, Point at, std::string_view name, std::string_view outcome,
+                Color color) {
   const Box client = draw_client(board, at, name);
   const Point beside{client.right() + 0.5f * board.em(), client.center().y};
   if (color == Color::bad) {
@@ -157,11 +159,12 @@ void draw_calculator(Board& board, Shop shop) {
   const Sale* sale = shop.current_sale();
   const Text outcome = shop.has_failed(false)   ? texts::failed
                        : sale && sale->is_stale ? texts::stale_stamp
-                       : read                   ? texts::consulted
+                       : sale                   ? texts::consulted
                                                 : Text{};
-  const Box checkout = draw_caller(
-      board, {middle, plan.reader}, named(texts::checkout, sale ? sale->version : 0), outcome,
-      shop.has_failed(false) || (sale && sale->is_stale) ? Color::bad : Color::read);
+  const Box checkout =
+      draw_caller(board, {middle, plan.reader}, named(texts::checkout, sale ? sale->version : 0),
+                  fill(outcome, {{"count", read ? read->needed : 0}}),
+                  shop.has_failed(false) || (sale && sale->is_stale) ? Color::bad : Color::read);
 
   board.line({{0.5f * em, plan.rule}, {board.bounds().width - 0.5f * em, plan.rule}},
              board.theme().board_edge, 2);
@@ -190,7 +193,9 @@ void draw_office(Board& board, Shop shop, const CafePlan& plan, float drop) {
   const Point headline{left, ticket.y + 1.1f * em};
   const int needed = write ? write->needed : shop.quorum().w;
   const std::string count = fill(
-      is_saved ? texts::by_replicas : texts::count_acknowledged,
+      !is_saved                   ? texts::count_acknowledged
+      : needed == shop.quorum().w ? texts::by_replicas
+                                  : texts::with_earlier_w,
       {{"count", write ? write->answered.size() : 0}, {"needed", needed}, {"n", shop.quorum().n}});
   if (has_failed) {
     draw_stamp(board, headline + Point{board.measure(texts::failed).x / 2 + 0.6f * em, 0},
@@ -309,10 +314,8 @@ void draw_cafe(Board& board, Shop shop) {
 
 void draw_office_alone(Board& board, Shop shop) {
   const CafePlan& plan = board.pick(wide_cafe, narrow_cafe);
-  Shelf shelf = plan.shelf;
-  for (float* y : {&shelf.writer.y, &shelf.envelopes, &shelf.replicas, &shelf.read_lane})
-    *y += plan.drop;
-  draw_office(board, shop, plan, plan.drop);
+  const Shelf& shelf = plan.without_checkout;
+  draw_office(board, shop, plan, shelf.writer.y - plan.shelf.writer.y);
   draw_replicas(board, shop, shelf, {shelf.writer.x, board.bounds().height});
 }
 

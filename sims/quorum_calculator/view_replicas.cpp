@@ -26,8 +26,8 @@ struct Replicas {
   Route write_route(int node) const {
     const float gap = 1.5f * wire_width(board);
     const auto from_end = static_cast<float>(std::min(node, count - 1 - node));
-    return lane(row(count, shelf.writer, gap)[node], seats[node] - Point{0, radius + 2},
-                shelf.writer.y + gap * (1.1f + from_end));
+    return lane(row(count, shelf.writer + Point{0, gap / 3}, gap)[node],
+                seats[node] - Point{0, radius + 2}, shelf.writer.y + gap * (1.3f + from_end));
   }
 
   Route read_route(int node) const {
@@ -36,14 +36,30 @@ struct Replicas {
 
   Color color_of(int node) const {
     const bool wrote = model.has_acknowledged(node), was_read = model.is_asked(node);
-    return wrote && was_read ? Color::good
-           : wrote           ? Color::write
-           : was_read        ? Color::read
-                             : Color::idle;
+    // A write has a quorum to overlap with only once it has succeeded.
+    if (wrote && was_read && store.last_write()->succeeded) return Color::good;
+    return was_read ? Color::read : wrote ? Color::write : Color::idle;
   }
 
   bool has_write(int node) const {
     return store.last_write() && store.version(node) == store.latest();
+  }
+
+  // Labels one replica with the reason for what the last read returned.
+  void draw_reason() const {
+    const Sale* sale = model.current_sale();
+    for (int node = 0; sale && node < count; ++node) {
+      const bool is_shared = color_of(node) == Color::good;
+      const Text reason = is_shared ? texts::in_both
+                          : model.has_failed(true) && model.is_asked(node) && has_write(node)
+                              ? texts::not_rolled_back
+                          : sale->went_back && has_write(node) ? texts::not_read
+                                                               : Text{};
+      if (reason.empty()) continue;
+      draw_label(board, {seats[node].x, shelf.envelopes - 0.3f * board.em()}, reason,
+                 is_shared ? Color::good : Color::bad, 1.05f * pitch);
+      return;
+    }
   }
 
   void draw_wires() const {
@@ -62,20 +78,13 @@ struct Replicas {
   // A replica can be crashed where that is offered, and otherwise read.
   Chips chips_of(int node) const {
     const bool is_up = store.up(node);
-    const NamedValues name = {{"node", node_name(node)}};
-    Chip chip{is_up ? texts::crash_chip : texts::restart_chip,
-              {{phrase({node_id(node), "-down"}), is_up},
-               fill(is_up ? texts::take_down : texts::bring_up, name)}};
-    if (board.access(chip.action.command) == touch::Access::hidden) {
-      chip = {texts::read,
-              {{phrase({"ask-", node + 1}), {}},
-               fill(texts::ask_which_has,
-                    {{"number", node + 1}, {"price", price_of(store.version(node))}})},
-              Color::read};
-    }
-    // In a tight row, every other chip hangs lower.
-    const Point widest = chip_size(board, model.down() > 0 ? texts::restart_chip : chip.text);
-    return {{chip}, Side::below, widest.x + 3 > pitch && node % 2 == 1 ? widest.y + 4 : 0};
+    const Chip crash =
+        crash_chip({phrase({node_id(node), "-down"}), is_up}, is_up, node_name(node));
+    if (board.access(crash.action.command) != touch::Access::hidden)
+      return {{crash}, Side::below, stagger(board, pitch, node)};
+    const std::string label = fill(
+        texts::ask_which_has, {{"number", node + 1}, {"price", price_of(store.version(node))}});
+    return {{{texts::read, {{phrase({"ask-", node + 1}), {}}, label}, Color::read}}};
   }
 
   void draw_replica(int node) const {
@@ -108,8 +117,10 @@ struct Replicas {
          .drop = {std::move(drop), fill(texts::drop_write, {{"number", node + 1}})},
          .drop_side =
              has_room ? std::optional{node == 0 ? Side::right : Side::left} : std::nullopt});
-    if (has_room && !board.allows(deliver) && !store.last_write()->is_held && node > 0)
-      draw_note(board, at - Point{beside, 0}, texts::delayed, Align::right);
+    if (has_room && !board.allows(deliver) && store.last_write() && store.last_write()->succeeded) {
+      draw_note(board, at + Point{node == 0 ? beside : -beside, 0}, texts::delayed,
+                node == 0 ? Align::left : Align::right);
+    }
   }
 
   // A delayed write travels to its replica, waits in front of it, and goes in once it is delivered.
@@ -164,12 +175,7 @@ struct Replicas {
         height / 2);
     draw_wires();
     for (int node = 0; node < count; ++node) draw_replica(node);
-    for (int node = 0; node < count; ++node) {
-      if (color_of(node) != Color::good) continue;
-      draw_label(board, {seats[node].x, shelf.envelopes - 0.3f * board.em()}, texts::in_both,
-                 Color::good);
-      break;  // the others are green too, and their labels wouldn't fit side by side
-    }
+    draw_reason();
     draw_delayed_writes();
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }

@@ -55,7 +55,7 @@ TEST_CASE("The learner's write quorum carries over to the next two steps",
   CHECK(play::moves(session, "ask-1 ask-4 ask-5 ...") == texts::shrink_overlaps);
   CHECK(play::moves(session, "r=2 ask-1 ask-2 ...") == texts::asked_fresh);
   CHECK(play::moves(session, "ask-1 ask-4 ...") == texts::shrink_result);
-  CHECK(play::scene_shows(session, texts::receipt_stale));
+  CHECK(play::scene_shows(session, texts::stale_stamp));
 }
 
 TEST_CASE("The specified buttons are a route through the steps too", "[quorum-calculator][tasks]") {
@@ -70,6 +70,43 @@ TEST_CASE("The specified buttons are a route through the steps too", "[quorum-ca
   }
 }
 
+TEST_CASE("No task shows an answer before the learner has found it", "[quorum-calculator][tasks]") {
+  for (const char* id : {"write", "read", "crash", "survive"}) {
+    INFO(id);
+    Session session{quorum_sim(), 1};
+    play::open_task(session, id);
+    for (const std::string& answer :
+         {std::string{"W + R"}, std::string{texts::consistent.view()},
+          std::string{texts::no_overlap.view()}, fill(texts::least_overlap, {{"count", 1}})})
+      CHECK_FALSE(play::scene_shows(session, answer));
+  }
+}
+
+TEST_CASE("The second receipt leaves the overlap on screen", "[quorum-calculator][puzzles]") {
+  play::check_outcomes(
+      "quorum-calculator",
+      {{"rewind",
+        "deliver-1 ... ask-1 ask-2 ... ask-2 ask-3 ...",
+        texts::rewind_result,
+        {fill(texts::least_overlap, {{"count", 1}}), texts::older_stamp,
+         fill(texts::paid, {{"name", texts::ann}}), fill(texts::paid, {{"name", texts::ben}})}}});
+}
+
+TEST_CASE("By default a write is sent even if too few replicas are up", "[quorum-calculator]") {
+  const auto session = play::open(quorum_sim(), "?story=0");
+  play::moves(*session, "node-1-down=true node-2-down=true node-3-down=true simulate-write ...");
+  const QuorumCalculator& shop = shop_in(session->model());
+  CHECK((shop.has_failed(true) && !shop.refused()));
+  CHECK(shop.store().version(4) == 2);
+}
+
+TEST_CASE("A link from before that default still opens its task", "[quorum-calculator][tasks]") {
+  const auto session =
+      play::open(quorum_sim(), "?n=5&w=3&r=3&write-anyway=false&task=shrink&link-version=2&seed=1");
+  CHECK(session->current_task() == "shrink");
+  CHECK_FALSE(session->tasks().has_moves());
+}
+
 TEST_CASE("It takes exactly two crashes to fail a write", "[quorum-calculator][tasks]") {
   Session session{quorum_sim(), 1};
   play::open_task(session, "crash");
@@ -81,6 +118,8 @@ TEST_CASE("It takes exactly two crashes to fail a write", "[quorum-calculator][t
         texts::crash_too_many);
   CHECK(play::moves(session, "node-1-down=false simulate-write ...") == texts::crash_result);
   CHECK(shop_in(session.model()).down() == 2);
+  // The replicas keep the failed write, but that is for the next step to reveal.
+  CHECK_FALSE(play::scene_shows(session, fill(texts::version, {{"version", 4}})));
 }
 
 TEST_CASE("A failed write stays on the live replicas, where every read finds it",
@@ -89,9 +128,11 @@ TEST_CASE("A failed write stays on the live replicas, where every read finds it"
     Session session{quorum_sim(), 1};
     play::open_task(session, "failed");
     CHECK(play::moves(session, "simulate-write ...") == texts::failed_now_read);
-    CHECK(play::scene_shows(session, texts::office_failed));
+    CHECK(play::scene_shows(session, texts::failed));
     CHECK(play::moves(session, phrase({read, " ..."})) == texts::failed_result);
     CHECK(shop_in(session.model()).sales().back().version == 2);
+    CHECK(play::scene_shows(session, texts::not_rolled_back));
+    CHECK_FALSE(play::scene_shows(session, texts::in_both));
   }
 }
 
