@@ -18,7 +18,8 @@ struct Replicas {
 
   const Store& store = model.store();
   int count = store.size();
-  float pitch = board.bounds().width * 0.95f / static_cast<float>(std::max(count, 5));
+  float pitch =
+      board.bounds().width * board.pick(0.9f, 0.95f) / static_cast<float>(std::max(count, 5));
   float radius = std::min(shelf.radius, 0.46f * pitch);
   Seats seats = row(count, {shelf.writer.x, shelf.replicas}, pitch);
 
@@ -106,7 +107,8 @@ struct Replicas {
     const std::string price = price_of(version);
     const Point at{seats[node].x, shelf.envelopes};
     const float beside = envelope_size(board, price).x / 2 + 0.5f * board.em();
-    const bool has_room = 2 * beside + chip_size(board, texts::delayed).x < pitch && count <= 5;
+    // The widest neighbor is the label for a read that found the write.
+    const bool has_room = beside + chip_size(board, texts::delayed).x + 2 * board.em() < pitch;
     const Command deliver{phrase({"deliver-", node + 1}), {}};
     draw_waiting_envelope(
         board,
@@ -115,12 +117,9 @@ struct Replicas {
          .destination = seats[node],
          .deliver = {deliver, fill(texts::deliver_price, {{"price", price}, {"number", node + 1}})},
          .drop = {std::move(drop), fill(texts::drop_write, {{"number", node + 1}})},
-         .drop_side =
-             has_room ? std::optional{node == 0 ? Side::right : Side::left} : std::nullopt});
-    if (has_room && !board.allows(deliver) && store.last_write() && store.last_write()->succeeded) {
-      draw_note(board, at + Point{node == 0 ? beside : -beside, 0}, texts::delayed,
-                node == 0 ? Align::left : Align::right);
-    }
+         .drop_side = has_room ? std::optional{Side::right} : std::nullopt});
+    if (has_room && !board.allows(deliver) && store.last_write() && store.last_write()->succeeded)
+      draw_note(board, at + Point{beside, 0}, texts::delayed, Align::left);
   }
 
   // A delayed write travels to its replica, waits in front of it, and goes in once it is delivered.

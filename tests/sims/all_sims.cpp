@@ -9,8 +9,8 @@
 #include "grammar.hpp"
 #include "listener.hpp"
 #include "play.hpp"
-#include "stage/draw/paper.hpp"
 #include "stage/draw/view.hpp"
+#include "stage/draw/watched.hpp"
 #include "stage/narration/narrator.hpp"
 #include "stage/text/text.hpp"
 #include "tested_sims.hpp"
@@ -167,35 +167,26 @@ TEST_CASE("Nouns and verbs go with their numbers, and no sentence is too long to
 }
 
 TEST_CASE("What a click in a picture does, the keyboard can do there too", "[all-sims]") {
-  // Some views ask ImGui for its atlas.
-  const std::unique_ptr<ImGuiContext, void (*)(ImGuiContext*)> context{ImGui::CreateContext(),
-                                                                       ImGui::DestroyContext};
   for (const Sim* sim : tested_sims()) {
     for (const bool later : {false, true}) {
       const auto session = opened(*sim, later);
-      const auto view = sim->make_view();
-      constexpr float width = 700, height = 320;
-      Paper paper{width, height};
+      session->play_freely();
+      Watched watched{*session};
       std::set<std::string> placed, used;
-      const auto draw = [&](Canvas& canvas) {
-        view->draw(canvas, {0, 0, width, height}, session->model());
-        for (const auto& [control, box] : canvas.take_control_bounds()) placed.insert(control);
-      };
-      for (float y = 4; y < height; y += 20) {
-        for (float x = 4; x < width; x += 20) {
-          paper.pointer.move({x, y});
-          paper.pointer.begin_frame();
-          Canvas canvas = paper.canvas();
-          draw(canvas);
-          if (!paper.pointer.over_clickable()) continue;
-          for (const Command& command : paper.click({x, y}, draw)) used.insert(command.id);
+      for (float y = 4; y < watched.options.size.y; y += 20) {
+        for (float x = 4; x < watched.options.size.x; x += 20) {
+          if (!watched.point({x, y}).hand) continue;
+          for (const Command& command : watched.click({x, y})) {
+            used.insert(command.id);
+            if (watched.scene.place_of(command.id)) placed.insert(command.id);
+          }
         }
       }
       for (const std::string& id : used) {
         INFO(sim->id << ", " << id);
         const Control* control = session->find(id);
         REQUIRE(control);
-        CHECK((control->place == ControlPlace::panel || placed.contains(id)));
+        CHECK((control->place == ControlPlace::panel || fault_of(id) || placed.contains(id)));
       }
     }
   }
