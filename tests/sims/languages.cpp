@@ -142,7 +142,10 @@ class Prose {
     texts.insert(announcer_->speak());
 
     const auto view = session.sim().make_view();
-    hit_test([&](Canvas& canvas) { view->draw(canvas, canvas.region(), model); });
+    hit_test([&](Canvas& canvas) {
+      canvas.staging = session.sim().shows;
+      view->draw(canvas, canvas.region(), model);
+    });
     if (++looks_ % 8 != 1) return;
     hit_test([&](Canvas& canvas) { draw_space_time(canvas, session, canvas.region()); });
     for (const Question& question : session.page().questions()) {
