@@ -133,6 +133,7 @@ struct Replicas {
       const bool has_stopped =
           *progress >= 0.5f || board.canvas().reduced_motion() || !model.moving();
       if (store.is_late(packet) && has_stopped) {
+        if (store.waiting_for(node)->id != packet.id) continue;  // a duplicate waits behind it
         draw_waiting_write(node, store.latest(), {"drop", phrase({"m", packet.id})});
         continue;
       }

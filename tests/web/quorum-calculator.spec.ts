@@ -2,10 +2,11 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import {
-  advance, button, controls, described, inside, LIGHT, middleOf, paint, pressAndAdvance, pressBy, simPage, slideBy,
+  advance, button, controls, described, middleOf, paint, pressAndAdvance, pressBy, simPage, slideBy,
   type Part, type QuorumState,
 } from './sim';
 import { sentence } from '../sentence.mjs';
+import colors from '../../sims/colors.json';
 import texts from '../../sims/quorum_calculator/texts.json';
 
 const { open, state } = simPage<QuorumState>('quorum-calculator');
@@ -15,10 +16,13 @@ const many = (nodes: { wrote: boolean; read: boolean; overlap: boolean }[]) => (
   overlap: nodes.filter(({ overlap }) => overlap).length,
 });
 
-/** Where the nodes are in the scene. */
+const color = (hex: string) => Number.parseInt(hex.slice(1), 16);
+const [, , ORANGE, BLUE, GREEN, RED] = colors.light.pieces.map(({ fill, text }) => ({ fill: color(fill), text: color(text) }));
+
+/** A patch of each node's face, which is above the chip that crashes it. */
 const placesOfNodes = async (page: Page): Promise<Part[]> =>
   (await controls(page)).flatMap(({ id, rect }) =>
-    /^node-\d-down$/.test(id) && rect ? [[Math.round(rect[0]), Math.round(rect[1]), Math.round(rect[2]), Math.round(rect[3])] as const] : [],
+    /^node-\d-down$/.test(id) && rect ? [[Math.round(rect[0]), Math.round(rect[1] - 2 * rect[3]), Math.round(rect[2]), Math.round(rect[3])] as const] : [],
   );
 
 test('three sliders: N from 3 to 7, W and R from 1 to N, and lowering N lowers them', async ({ page }) => {
@@ -52,7 +56,7 @@ test('nodes with the write glow orange, nodes that were read blue, and nodes in 
   const discs = async () => {
     const [count, nodes] = [await paint(page), await placesOfNodes(page)];
     const seen = (color: number) => nodes.filter((node) => count(color, node) > (node[2] * node[3]) / 4).length;
-    return { orange: seen(inside(LIGHT.orange, 0.85)), blue: seen(inside(LIGHT.blue, 0.36)), green: seen(inside(LIGHT.green, 0.36)) };
+    return { orange: seen(ORANGE!.fill), blue: seen(BLUE!.fill), green: seen(GREEN!.fill) };
   };
   await open(page, '?paused=1&w=2&r=2');
   expect(await discs()).toEqual({ orange: 0, blue: 0, green: 0 });
@@ -71,8 +75,8 @@ test('below the nodes W + R is red up to N and green above', async ({ page }) =>
   await open(page, '?paused=1');
   const { width, height } = (await page.locator('#canvas').boundingBox())!;
   const [, top, , size] = (await placesOfNodes(page))[0]!;
-  const below: Part = [0, top + size, Math.floor(width), Math.floor(height) - top - size];
-  for (const [w, right, wrong, guaranteed] of [[2, LIGHT.red, LIGHT.greenText, 'NO'], [3, LIGHT.greenText, LIGHT.red, 'YES']] as const) {
+  const below: Part = [0, top + 3 * size, Math.floor(width), Math.floor(height) - top - 3 * size];
+  for (const [w, right, wrong, guaranteed] of [[2, RED!.text, GREEN!.text, 'NO'], [3, GREEN!.text, RED!.text, 'YES']] as const) {
     await page.getByRole('slider', { name: texts.w, exact: true }).fill(`${w}`);
     const count = await paint(page);
     expect(count(right, below)).toBeGreaterThan(100);
