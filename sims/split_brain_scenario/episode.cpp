@@ -89,8 +89,7 @@ void SplitBrainScenario::start_timeout() {
 void SplitBrainScenario::send_write(int client) {
   act([this, client] {
     const NodeId node = client == 0 ? 0 : target_b();
-    const std::int64_t change = (client == 0 ? balance_a : balance_b) - initial_balance;
-    protocol_.write(node, protocol_.value(node) + change);
+    protocol_.write(node, protocol_.value(node) + change_by(client));
     if (!is_fresh())
       episode_.ends = std::max(episode_.ends, protocol_.now() + 2 * longest_client_link);
   });
@@ -170,7 +169,7 @@ void SplitBrainScenario::record_messages() {
   const Time now = protocol_.now();
   if (in_conflict() && episode_.conflict_at == never) episode_.conflict_at = now;
   if (protocol_.split()) {
-    if (!setup_.by_hand) {
+    if (!setup_.writes_by_hand()) {
       const std::size_t written = protocol_.writes().size();
       if (written == 0 && now >= episode_.writes_at) protocol_.write(0, balance_a);
       if (written == 1 && now >= second_write_at()) protocol_.write(target_b(), balance_b);
@@ -179,7 +178,7 @@ void SplitBrainScenario::record_messages() {
     const Time deadline = episode_.began + final_timeout;
     if (!decided() && (protocol_.elected() || now >= deadline)) {
       episode_.writes_at = std::min(protocol_.elected_at(), deadline) + pause_before_writes;
-      episode_.ends = setup_.by_hand
+      episode_.ends = setup_.writes_by_hand()
                           ? episode_.writes_at
                           : second_write_at() + 2 * longest_client_link + 2 * longest_link + margin;
       // A replica that can't hear the new leader either still has its own timeout to come.
@@ -197,7 +196,7 @@ Time SplitBrainScenario::second_write_at() const {
 }
 
 Time SplitBrainScenario::answered_at() const {
-  if (setup_.by_hand) return episode_.writes_at;
+  if (setup_.writes_by_hand()) return episode_.writes_at;
   const bool counts = setup_.promotion == Promotion::majority;
   return second_write_at() + longest_client_link + (counts ? 2 * longest_link : 0);
 }
@@ -239,7 +238,10 @@ Fate SplitBrainScenario::fate_seen_by(int client) const {
   const auto write = write_of(client);
   if (!write) return Fate::unsent;
   for (const Message& message : record_.messages()) {
-    if (message.to == client && message.is_in_flight()) return Fate::under_way;
+    if (!message.is_in_flight()) continue;
+    // A write to a node that is down is doomed from the start, but its client can't know that yet.
+    if (message.to == client || (message.from == client && write->fate == Fate::unanswered))
+      return Fate::under_way;
   }
   return write->fate;
 }
@@ -265,13 +267,21 @@ std::optional<ClientWrite> SplitBrainScenario::write_of(int client) const {
   return std::nullopt;
 }
 
+std::int64_t SplitBrainScenario::correct_balance() const {
+  std::int64_t balance = initial_balance;
+  for (const ClientWrite& write : writes()) {
+    if (write.fate == Fate::confirmed) balance += change_by(write.client());
+  }
+  return balance;
+}
+
 std::vector<ClientWrite> SplitBrainScenario::writes() const {
   const bool both_count = protocol_.value(0) == balance_of_both;
   std::vector<ClientWrite> all;
   for (const LogCluster::Write& write : protocol_.writes()) {
     const auto& [id, name] = split_brain_scenario_texts::writes[write.at == 0 ? 0 : 1];
     const bool over =
-        (setup_.by_hand || protocol_.now() >= answered_at()) && !protocol_.pending(write);
+        (setup_.writes_by_hand() || protocol_.now() >= answered_at()) && !protocol_.pending(write);
     const Fate fate = write.confirmed ? Fate::confirmed
                       : write.refused ? Fate::refused
                       : over          ? Fate::unanswered

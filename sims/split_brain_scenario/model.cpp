@@ -31,6 +31,25 @@ Text SplitBrainScenario::why_not_begin() const {
                            : texts::still_syncing;
 }
 
+Text SplitBrainScenario::why_not_heal() const {
+  if (!cluster().split()) return texts::is_whole;
+  return setup_.writes_by_hand() && cluster().writes().empty() ? texts::wait_for_election
+                                                               : texts::wait_for_answers;
+}
+
+bool SplitBrainScenario::can_send(int client) const {
+  if (write_of(client)) return false;
+  if (setup_.by_hand) return cluster().split() || (client == 0 && is_fresh());
+  return setup_.holds_writes && cluster().split() && decided();
+}
+
+Text SplitBrainScenario::why_not_send(int client) const {
+  return !setup_.writes_by_hand() ? texts::clients_write_alone
+         : write_of(client)       ? texts::already_sent
+         : cluster().split()      ? texts::wait_for_election
+                                  : texts::partition_first;
+}
+
 void SplitBrainScenario::declare() {
   const auto cut = [this] {
     if (!is_fresh()) start_over();
@@ -41,8 +60,7 @@ void SplitBrainScenario::declare() {
       .when([this] { return setup_.splits() && can_begin(); },
             [this] { return setup_.splits() ? why_not_begin() : texts::all_together; });
   controls_.button("heal", texts::heal, MarkKind::heal, [this] { heal(); })
-      .when([this] { return can_heal(); },
-            [this] { return cluster().split() ? texts::wait_for_answers : texts::is_whole; });
+      .when([this] { return can_heal(); }, [this] { return why_not_heal(); });
   declare_decision();
   declare_cluster();
   declare_moves();
@@ -123,18 +141,13 @@ void SplitBrainScenario::declare_moves() {
         .button(texts::send_ids[client],
                 fill(texts::send_write, {{"write", texts::writes[client].label}}), MarkKind::write,
                 [this, client] { send_write(client); })
-        .when(
-            [this, client] {
-              return setup_.by_hand && !write_of(client) &&
-                     (cluster().split() || (client == 0 && is_fresh()));
-            },
-            [this, client] {
-              return !setup_.by_hand    ? texts::clients_write_alone
-                     : write_of(client) ? texts::already_sent
-                                        : texts::partition_first;
-            });
+        .when([this, client] { return can_send(client); },
+              [this, client] { return why_not_send(client); });
   }
   controls_.place(ControlPlace::picture, first);
+  Control& hold = controls_.toggle("hold-writes", texts::hold_writes, setup_.holds_writes);
+  hold.place = ControlPlace::parameter;
+  hold.changed = [this] { start_over(); };
 }
 
 bool SplitBrainScenario::can_change_sides(NodeId node) const {
@@ -213,7 +226,7 @@ void SplitBrainScenario::record_new_events(Milliseconds at) {
             {{"nodes", names_of(all_nodes(cluster()))}, {"balance", money(cluster().value(0))}}),
        nobody, phrase({cluster().value(0)}));
   // Only the standard episode can be compared across policies.
-  if (!episode_.is_custom && !setup_.by_hand)
+  if (!episode_.is_custom && !setup_.writes_by_hand())
     outcomes_[static_cast<std::size_t>(setup_.promotion)] = outcome();
 }
 
@@ -243,7 +256,7 @@ Outcome SplitBrainScenario::simulate_policy(Promotion policy, distributed::Gener
   SplitBrainScenario other{0};
   other.setup_ = setup_;
   other.setup_.promotion = policy;
-  other.setup_.by_hand = false;
+  other.setup_.by_hand = other.setup_.holds_writes = false;
   other.begin_episode(rng);
   other.cut();
   other.run(1min);

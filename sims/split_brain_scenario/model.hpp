@@ -34,6 +34,9 @@ constexpr std::int64_t initial_balance = 600, balance_a = 500, balance_b = 750;
 /// The correct balance after both the withdrawal and the deposit.
 constexpr std::int64_t balance_of_both = balance_a + balance_b - initial_balance;
 constexpr std::int64_t default_manual_balance = (balance_a + balance_b) / 2;
+/// What one press of the stepper adds to the manual balance.
+constexpr std::int64_t balance_step = 25;
+static_assert((balance_of_both - default_manual_balance) % balance_step == 0);
 constexpr double heartbeat_timeout = 10;  // seconds
 /// How long a new leader flashes. The clients write only after that.
 constexpr double flash_seconds = 1.4;
@@ -47,7 +50,10 @@ struct Setup {
   std::array<bool, max_nodes> beside{true, false, false, false, true};
   /// Whether the user sends the writes, and starts the timeout after cutting links.
   bool by_hand = false;
+  /// Whether the user sends the writes once the election is over. The timeout still starts by itself.
+  bool holds_writes = false;
 
+  bool writes_by_hand() const { return by_hand || holds_writes; }
   NodeId nodes() const { return size == Size::three ? 3 : 5; }
   /// The nodes on Node 1's side, or on the other side.
   std::vector<NodeId> side(bool with_node_1) const;
@@ -60,6 +66,11 @@ struct Setup {
 enum class Phase : std::uint8_t { healthy, partitioned, elected, conflict, resolved };
 enum class Resolution : std::uint8_t { none, last_write_wins, manual };
 enum class Fate : std::uint8_t { unsent, under_way, confirmed, refused, unanswered };
+
+/// What Client A (0) or Client B (1) adds to the balance.
+constexpr std::int64_t change_by(int client) {
+  return (client == 0 ? balance_a : balance_b) - initial_balance;
+}
 
 /// A client's write and its outcome.
 struct ClientWrite {
@@ -102,14 +113,18 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   int cut_links() const;
   /// The nodes that have a working link to this one, and the node itself.
   std::vector<NodeId> reached_by(NodeId node) const;
+  bool reaches_majority(NodeId node) const { return 2 * reached_by(node).size() > setup_.nodes(); }
   /// Whether no chain of links joins some nodes to Node 1.
   bool is_disconnected() const;
   bool can_start_timeout() const { return is_cutting() && sides().splits(); }
   std::vector<NodeId> nodes_in(LogCluster::Role role) const;
 
+  /// Whether this episode's timeout has yet to start.
+  bool is_fresh() const { return episode_.ends == 0; }
   Phase phase() const;
   bool in_conflict() const { return !protocol_.contradiction().empty(); }
   Resolution resolution() const { return episode_.resolution; }
+  std::int64_t manual_balance() const { return manual_balance_; }
   /// Seconds without a heartbeat. Stops once the election is decided.
   double timer() const;
   /// A node's heartbeat timeout. Timeouts are staggered so that only one node runs at a time.
@@ -134,6 +149,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   /// The writes sent so far, in order.
   std::vector<ClientWrite> writes() const;
   std::optional<ClientWrite> write_of(int client) const;
+  /// The balance that the acknowledged writes add up to.
+  std::int64_t correct_balance() const;
   Outcome outcome() const;
 
   /// "Write A: user balance = $500" or "Write A: $500".
@@ -204,13 +221,15 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void heal();
   /// Resolves the conflict with the given balance, or else with last-write-wins.
   void resolve(std::optional<std::int64_t> balance = {});
-  bool is_fresh() const { return episode_.ends == 0; }
   bool can_cut() const { return is_fresh() && setup_.splits(); }
   /// Whether a cut can begin this episode or, once it has ended, the next.
   bool can_begin() const {
     return is_fresh() || (!protocol_.split() && !moving() && !in_conflict());
   }
   Text why_not_begin() const;
+  bool can_send(int client) const;
+  Text why_not_send(int client) const;
+  Text why_not_heal() const;
   bool is_idle() const;
   /// True before the timeout, and again once both writes have finished.
   bool can_heal() const;

@@ -1,5 +1,6 @@
 // Declares the Split-Brain Scenario: its view, its experiments and its timeline moments.
 
+#include "split_brain_scenario/staging.hpp"
 #include "split_brain_scenario/story.hpp"
 #include "split_brain_scenario/view.hpp"
 #include "stage/draw/view.hpp"
@@ -66,16 +67,14 @@ constexpr Named moments[] = {{"elected", texts::moment_elected},
                              {"conflict", texts::moment_conflict},
                              {"write-lost", texts::moment_lost}};
 
-class SplitBrainView : public ViewOf<SplitBrainScenario> {
-  void draw(Canvas& canvas, const Box& area, const SplitBrainScenario& model) override {
-    draw_split_scene(canvas, area, model);
-  }
-};
+std::array<Text, 3> things_to_try() {
+  return {texts::try_healing_early, texts::try_losing, texts::try_merging};
+}
 
 }  // namespace
 
 extern const Sim split_brain_scenario;
-const Sim split_brain_scenario = sim_of<SplitBrainScenario, SplitBrainView>(
+const Sim split_brain_scenario = sim_of<SplitBrainScenario, split_brain::SceneView>(
     {.id = "split-brain-scenario",
      .title = texts::title,
      .texts = texts::all_texts,
@@ -85,6 +84,11 @@ const Sim split_brain_scenario = sim_of<SplitBrainScenario, SplitBrainView>(
      .extra_scene_height = 40,
      .questions = questions,
      .tasks = split_brain_scenario_story,
-     .moments = moments});
+     .moments = moments,
+     .has_board = true,
+     .shows = show(split_brain::Layout::specified, split_brain::Part::client_a,
+                   split_brain::Part::client_b),
+     .opens_in_simulation = true,
+     .things_to_try = things_to_try});
 
 }  // namespace microsims

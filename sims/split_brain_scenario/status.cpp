@@ -6,11 +6,16 @@ namespace microsims {
 
 namespace texts = split_brain_scenario_texts;
 
-// Speeds through the heartbeat timeout, and slows down for the writes and the sync.
+// The specified episode takes its ten seconds in real time. A user who sends the writes never waits
+// more than three seconds for the next move.
 double SplitBrainScenario::time_scale() const {
   if (!cluster().split()) return cluster().leaders().size() > 1 ? 0.4 : 1;
-  if (decided()) return !cluster().writes().empty() ? 0.75 : setup_.by_hand ? 2 : 1;
-  return timer() < 0.8 ? 1 : timer() < heartbeat_timeout ? 4 : 1.5;
+  if (!setup_.writes_by_hand()) return cluster().writes().empty() ? 1 : 0.75;
+  if (fate_seen_by(0) == Fate::under_way || fate_seen_by(1) == Fate::under_way)
+    return setup_.promotion == Promotion::majority ? 1.5 : 0.8;
+  if (decided()) return 2;
+  if (timer() < heartbeat_timeout) return setup_.promotion == Promotion::timeout_only ? 4 : 6;
+  return cluster().quiet() && !cluster().fencing() ? 6 : 2;
 }
 
 Hint SplitBrainScenario::hint() const {
@@ -33,8 +38,11 @@ std::string SplitBrainScenario::status() const {
     if (is_cutting()) return texts::all_hear_leader;
     if (!cluster().writes().empty()) return status_of_writes();
     if (!setup_.splits()) return texts::all_beside_node_1;
-    return compared_ ? safe_rules()
-                     : fill(texts::one_account, {{"balance", money(initial_balance)}});
+    if (compared_) return safe_rules();
+    if (setup_.beside == Setup{}.beside && setup_.nodes() == 3)
+      return fill(texts::one_account, {{"balance", money(initial_balance)}});
+    return fill(texts::next_partition,
+                {{"here", names_of(setup_.side(true))}, {"there", names_of(setup_.side(false))}});
   }
   if (cluster().leaders().empty()) return texts::soon_a_vote;
   if (moving()) {
@@ -73,10 +81,9 @@ std::string SplitBrainScenario::status_of_writes() const {
   std::string failures;
   for (const ClientWrite& write : sent) {
     if (write.fate == Fate::confirmed) continue;
-    const bool has_majority = 2 * reached_by(write.at).size() > setup_.nodes();
     const Text why = write.fate != Fate::refused
                          ? (cluster().up(write.at) ? texts::not_answered : texts::was_off)
-                     : setup_.promotion == Promotion::majority && !has_majority
+                     : setup_.promotion == Promotion::majority && !reaches_majority(write.at)
                          ? texts::without_majority
                          : texts::has_refused;
     append(failures, {failures.empty() ? "" : " ", fill(why, {{"node", node_name(write.at)},
@@ -108,7 +115,7 @@ std::string SplitBrainScenario::finding() const {
   const int confirmed = (outcome.a == Fate::confirmed) + (outcome.b == Fate::confirmed);
   if (confirmed == 2 && resolution() == Resolution::manual) return texts::added_by_hand;
   if (confirmed != 1) return texts::no_data_lost;
-  const bool by_quorum = setup_.promotion == Promotion::majority && !setup_.by_hand;
+  const bool by_quorum = setup_.promotion == Promotion::majority && !setup_.writes_by_hand();
   return by_quorum ? texts::told_to_the_end : texts::only_one_told;
 }
 

@@ -3,6 +3,7 @@
 #include "split_brain_scenario/story.hpp"
 
 #include "split_brain_scenario/model.hpp"
+#include "split_brain_scenario/staging.hpp"
 
 namespace microsims {
 namespace {
@@ -11,21 +12,27 @@ namespace texts = split_brain_scenario_texts;
 using namespace tasks;
 using Bank = const SplitBrainScenario&;
 
-constexpr int cuts_among_five = 3;
+constexpr int cuts_among_five = 3, majority_of_five = 3;
 
-// Whatever else the learner has done, the model's status line describes it.
+// The latest reply that Ann or Ben got, or else the model's status line, which calls them clients.
 Status progress(const Attempt& attempt, Bank bank) {
   if (attempt.marks.empty()) return {};
   if (bank.is_cutting() && !bank.setup().by_hand) return note(texts::keep_cutting);
+  // A timer that is running, or has yet to be started, is more recent news.
+  const bool is_about_writes =
+      bank.cluster().split() ? bank.decided() : !bank.decided() && !bank.is_cutting();
+  if (const std::vector<ClientWrite> writes = bank.writes(); is_about_writes && !writes.empty()) {
+    const ClientWrite& last = writes.back();
+    const Fate fate = bank.fate_seen_by(last.client());
+    if (fate != Fate::confirmed && fate != Fate::refused) return {};
+    return note(fate == Fate::confirmed ? texts::write_taken : texts::has_refused,
+                {{"node", node_name(last.at)}, {"write", texts::transactions[last.client()]}});
+  }
   return {Status::Kind::note, {}, bank.status()};
 }
 
 std::string new_leader(Bank bank) {
   return node_name(bank.cluster().elected().value_or(0));
-}
-
-bool has_settled(Bank bank) {
-  return bank.cluster().split() && bank.decided() && !bank.moving();
 }
 
 Status wrong_policy(Promotion wanted) {
@@ -38,20 +45,30 @@ Status split_goal(const Attempt& attempt, Bank bank) {
   return progress(attempt, bank);
 }
 
+// Repeats the learner's partition, if it cut off a node other than Node 1. The wait is in place of
+// the start's "...", and a little longer.
+std::string same_partition(Bank bank, std::string_view wait) {
+  const std::vector<NodeId> side = bank.sides().side(true);
+  if (bank.setup().nodes() != 3 || side.size() != 2) return {};
+  return phrase({"beside-", side[1] + 1, "=true partition ", wait});
+}
+
 Status diverge_goal(const Attempt& attempt, Bank bank) {
   if (bank.cluster().value(0) == balance_a && bank.cluster().value(bank.target_b()) == balance_b &&
       bank.fate_seen_by(0) == Fate::confirmed && bank.fate_seen_by(1) == Fate::confirmed)
     return won(texts::diverge_result);
   if (bank.cluster().leaders().size() < 2) return lost(texts::diverge_no_rival);
-  const std::vector<ClientWrite> writes = bank.writes();
-  for (const ClientWrite& write : writes) {
+  for (const ClientWrite& write : bank.writes()) {
+    const Text name = texts::transactions[write.client()];
     if (write.fate == Fate::refused || write.fate == Fate::unanswered)
-      return miss(texts::diverge_failed, {{"write", write.name}});
+      return miss(texts::diverge_failed, {{"write", name}});
+    if (bank.fate_seen_by(write.client()) == Fate::confirmed && bank.cluster().split()) {
+      return note(
+          texts::diverge_one,
+          {{"node", node_name(write.at)}, {"balance", money(write.balance)}, {"write", name}});
+    }
   }
-  if (writes.size() != 1 || !bank.replies_arrived() || !bank.cluster().split())
-    return progress(attempt, bank);
-  return note(texts::diverge_one,
-              {{"node", node_name(writes[0].at)}, {"balance", money(writes[0].balance)}});
+  return progress(attempt, bank);
 }
 
 Status resolve_goal(const Attempt& attempt, Bank bank) {
@@ -62,7 +79,7 @@ Status resolve_goal(const Attempt& attempt, Bank bank) {
   if (bank.resolution() == Resolution::manual)
     return lost(texts::resolve_wrong, {{"balance", money(balance)}});
   return won(texts::resolve_result, {{"balance", money(balance)},
-                                     {"write", texts::writes[balance == balance_a ? 1 : 0].label}});
+                                     {"write", texts::transactions[balance == balance_a ? 1 : 0]}});
 }
 
 Status majority_goal(const Attempt& attempt, Bank bank) {
@@ -71,7 +88,7 @@ Status majority_goal(const Attempt& attempt, Bank bank) {
     if (bank.fate_seen_by(served) == Fate::confirmed &&
         bank.fate_seen_by(1 - served) == Fate::refused) {
       return won(texts::majority_result,
-                 {{"served", texts::clients[served]}, {"refused", texts::clients[1 - served]}});
+                 {{"served", texts::people[served]}, {"refused", texts::people[1 - served]}});
     }
   }
   return progress(attempt, bank);
@@ -85,23 +102,29 @@ Status fence_goal(const Attempt& attempt, Bank bank) {
                                    {"nodes", names_of(bank.nodes_in(LogCluster::Role::down))}});
 }
 
-// In a puzzle, the timer can't start unless a replica has lost the leader.
-Status before_the_outcome(const Attempt& attempt, Bank bank, int cuts) {
-  const bool is_stuck = bank.is_cutting() && bank.cut_links() == cuts && !bank.can_start_timeout();
-  return is_stuck ? lost(texts::cuts_wasted) : progress(attempt, bank);
+// The cuts that the learner can still make. The timer ends the cutting.
+int cuts_left(Bank bank) {
+  return bank.cluster().split() ? 0 : cuts_among_five - bank.cut_links();
 }
 
 Status depose_goal(const Attempt& attempt, Bank bank) {
-  if (!has_settled(bank)) return before_the_outcome(attempt, bank, cuts_among_five);
   if (bank.cluster().elected()) return won(texts::depose_result, {{"leader", new_leader(bank)}});
-  return lost(texts::depose_survived, {{"reached", bank.reached_by(0).size()}});
+  const auto reached = static_cast<int>(bank.reached_by(0).size());
+  if (reached - cuts_left(bank) < majority_of_five) return progress(attempt, bank);
+  return bank.cluster().split() ? lost(texts::depose_survived, {{"reached", reached}})
+                                : lost(texts::depose_wasted);
 }
 
 Status triple_goal(const Attempt& attempt, Bank bank) {
-  if (!has_settled(bank)) return before_the_outcome(attempt, bank, cuts_among_five);
   const std::vector<NodeId> leaders = bank.cluster().leaders();
-  if (leaders.size() < 3) return lost(texts::triple_too_few);
-  return won(texts::triple_result, {{"leaders", names_of(leaders)}});
+  if (leaders.size() > 2) return won(texts::triple_result, {{"leaders", names_of(leaders)}});
+  // The cuts must form a triangle between Node 1 and two replicas.
+  int replicas = 0;
+  for (NodeId node = 1; node < max_nodes; ++node)
+    replicas += bank.reached_by(node).size() < max_nodes;
+  if (replicas > 2 || bank.cut_links() + cuts_left(bank) < cuts_among_five)
+    return lost(texts::triple_too_few);
+  return progress(attempt, bank);
 }
 
 Status lose_goal(const Attempt& attempt, Bank bank) {
@@ -109,9 +132,9 @@ Status lose_goal(const Attempt& attempt, Bank bank) {
   if (attempt.count("write-lost") > 0)
     return won(texts::lose_result, {{"leader", new_leader(bank)}});
   if (!cluster.log(1).empty() && !cluster.log(2).empty()) return lost(texts::lose_replicated);
+  if (bank.is_cutting() && !bank.can_start_timeout()) return lost(texts::lose_wasted);
   if (attempt.count("powered-off") == 0)
-    return attempt.count("heal") > 0 ? lost(texts::lose_healed)
-                                     : before_the_outcome(attempt, bank, 1);
+    return attempt.count("heal") > 0 ? lost(texts::lose_healed) : progress(attempt, bank);
   if (attempt.count("write-confirmed") == 0) return lost(texts::lose_too_late);
   return cluster.split() ? note(texts::lose_now_heal, {{"leader", new_leader(bank)}})
                          : progress(attempt, bank);
@@ -120,38 +143,48 @@ Status lose_goal(const Attempt& attempt, Bank bank) {
 }  // namespace
 
 const tasks::Story& split_brain_scenario_story() {
+  using split_brain::Layout, split_brain::Part;
   static const tasks::Story story{
       .steps = {{.texts = texts::tasks::split(),
-                 .controls = "cut-*",
+                 .settings = "hold-writes=true",
+                 .controls = "cut-*,heal",
+                 .shows = show(Layout::nodes),
                  .goal = goal<split_goal>,
                  .solution = "cut-1-2 +500 cut-1-3 @elected +1400"},
                 {.texts = texts::tasks::diverge(),
                  .settings = "by-hand=true",
                  .start = "partition ...",
+                 .carry = [](Bank bank) { return same_partition(bank, "+12000"); },
                  .controls = "write-*",
+                 .shows = show(Layout::bank, Part::client_a, Part::client_b),
+                 .shows_once_won = parts(Part::damage),
                  .goal = goal<diverge_goal>,
                  .solution = "write-a ... +600 write-b ..."},
                 {.texts = texts::tasks::resolve(),
                  .start = "partition ...",
+                 .carry = [](Bank bank) { return same_partition(bank, "+17000"); },
                  .controls = "heal,resolve-*,manual-balance",
+                 .shows = show(Layout::bank, Part::client_a, Part::client_b, Part::heal_chip),
                  .goal = goal<resolve_goal>,
-                 .solution = "heal ... +2500 resolve-lww ..."},
+                 .solution = "heal ... +600 resolve-lww ..."},
                 {.texts = texts::tasks::majority(),
-                 .settings = "promotion=majority",
-                 .controls = "cut-*",
+                 .settings = "promotion=majority&hold-writes=true",
+                 .controls = "cut-*,heal,write-*",
+                 .shows = show(Layout::bank, Part::client_a, Part::client_b),
                  .correct = 2,
                  .goal = goal<majority_goal>,
-                 .solution = "cut-1-2 +500 cut-1-3 ..."},
+                 .solution = "cut-1-2 +500 cut-1-3 ... write-a ... write-b ..."},
                 {.texts = texts::tasks::fence(),
-                 .settings = "promotion=fencing",
-                 .controls = "cut-*",
+                 .settings = "promotion=fencing&hold-writes=true",
+                 .controls = "cut-*,heal,write-a",
+                 .shows = show(Layout::bank, Part::client_a),
                  .correct = 2,
                  .goal = goal<fence_goal>,
-                 .solution = "cut-1-2 +500 cut-1-3 ..."}},
+                 .solution = "cut-1-2 +500 cut-1-3 ... write-a ..."}},
       .puzzles = {{.texts = texts::tasks::depose(),
                    .settings = "promotion=majority&nodes=5&by-hand=true",
                    .controls = "cut-*,start-timeout",
-                   .cue = "no-clients",
+                   .shows = show(Layout::nodes),
                    .goal = goal<depose_goal>,
                    .solution = "cut-1-2 +600 cut-1-3 +600 cut-1-4 +900 start-timeout ...",
                    .budget = {"cut-*", cuts_among_five},
@@ -159,7 +192,7 @@ const tasks::Story& split_brain_scenario_story() {
                   {.texts = texts::tasks::triple(),
                    .settings = "nodes=5&by-hand=true",
                    .controls = "cut-*,start-timeout",
-                   .cue = "no-clients",
+                   .shows = show(Layout::nodes),
                    .goal = goal<triple_goal>,
                    .solution = "cut-1-2 +600 cut-1-4 +600 cut-2-4 +900 start-timeout ...",
                    .budget = {"cut-*", cuts_among_five},
@@ -167,13 +200,15 @@ const tasks::Story& split_brain_scenario_story() {
                   {.texts = texts::tasks::lose(),
                    .settings = "promotion=fencing&by-hand=true",
                    .controls = "cut-*,write-a,start-timeout,heal",
-                   .cue = "one-client",
+                   .shows = show(Layout::bank, Part::client_a, Part::heal_chip, Part::damage),
                    .goal = goal<lose_goal>,
                    .solution = "cut-1-2 +700 write-a ... +700 start-timeout ... +2000 heal ...",
                    .budget = {"cut-*", 1},
                    .depth = 5}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
-                texts::recap_real_systems, texts::recap_question, texts::recap_answer}};
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer,
+                texts::recap_next_problem},
+      .drawn_controls = "heal,resolve-*,manual-balance"};
   return story;
 }
 

@@ -12,6 +12,12 @@ constexpr Named promotions[] = {{"timeout", promotion_timeout},
                                 {"fencing", promotion_fencing}};
 constexpr Named sizes[] = {{"3", size_3}, {"5", size_5}};
 constexpr Text clients[] = {client_a, client_b};
+/// The story's names for the clients, and for their writes.
+constexpr Text people[] = {ann, ben};
+constexpr Text transactions[] = {withdrawal, deposit};
+constexpr Text sends[] = {ann_sends, ben_sends}, amounts[] = {ann_amount, ben_amount};
+constexpr Text claims[] = {ann_claims, ben_claims}, complaints[] = {ann_complains, ben_complains};
+constexpr Text missed[] = {missed_ann, missed_ben};
 constexpr MessageKind messages[] = {{"write", message_write, MarkKind::write},
                                     {"done", message_done, MarkKind::settled},
                                     {"refused", message_refused, MarkKind::lost},

@@ -253,3 +253,23 @@ TEST_CASE("Any cuts come to rest under every policy, and healing them leaves one
     if (sim.setup().promotion == Promotion::majority) CHECK(sim.outcome().lost == 0);
   }
 }
+
+TEST_CASE("The specified timeout takes ten real seconds", "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  press(sim, "partition");
+  for (; !sim.decided(); sim.run(500ms)) CHECK(sim.time_scale() == 1);
+}
+
+TEST_CASE("Held writes wait for the election, and then for the user", "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  set(sim, "hold-writes", "true");
+  press(sim, "cut-1-2");
+  press_and_wait(sim, "cut-1-3", 9);
+  CHECK(sim.controls().find("write-a")->reason() ==
+        split_brain_scenario_texts::wait_for_election.view());
+  sim.run(1min);
+  CHECK((sim.cluster().leaders().size() == 2 && sim.writes().empty()));
+  press_and_wait(sim, "write-b", 30);
+  CHECK(sim.cluster().value(1) == balance_b);
+  CHECK(sim.correct_balance() == balance_b);
+}

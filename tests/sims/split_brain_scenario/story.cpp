@@ -1,5 +1,7 @@
 // Checks each task of the Split-Brain Scenario's story against the model and the scene.
 
+#include <bit>
+
 #include "../puzzle_search.hpp"
 #include "../task_walk.hpp"
 #include "played.hpp"
@@ -8,6 +10,10 @@
 using namespace microsims;
 
 namespace {
+
+// Each cuts off one of the three nodes.
+constexpr const char* two_cuts[] = {"cut-1-2 cut-1-3 ...", "cut-1-2 cut-2-3 ...",
+                                    "cut-1-3 cut-2-3 ..."};
 
 const Sim& bank_sim() {
   return *find_sim("split-brain-scenario");
@@ -33,6 +39,7 @@ TEST_CASE("Cutting off any node makes two leaders, and the result names the new 
                                        {"cut-1-2 cut-2-3 ...", "Node 2"},
                                        {"cut-1-3 cut-2-3 ...", "Node 3"}}) {
     Session session{bank_sim(), 1};
+    play::open_task(session, "split");
     play::moves(session, script);
     CHECK(task_words(session).sentence == fill(texts::split_result, {{"leader", leader}}));
     CHECK(bank_in(session.model()).cluster().leaders().size() == 2);
@@ -41,34 +48,79 @@ TEST_CASE("Cutting off any node makes two leaders, and the result names the new 
 
 TEST_CASE("The first step reports a heal only after one", "[split-brain-scenario][tasks]") {
   Session session{bank_sim(), 1};
+  play::open_task(session, "split");
   play::moves(session, "partition +5000");
   CHECK_THAT(task_words(session).note, play::HasSentence(texts::no_longer_hears));
   play::moves(session, "heal ...");
   CHECK_THAT(task_words(session).note, play::HasSentence(texts::healed_in_time));
 }
 
-TEST_CASE("The scene shows what the specification names, at every size",
+TEST_CASE("The first step sends no writes", "[split-brain-scenario][tasks]") {
+  Session session{bank_sim(), 1};
+  play::open_task(session, "split");
+  CHECK(play::moves(session, "cut-1-2 cut-1-3 ...") == texts::split_result);
+  CHECK(bank_in(session.model()).writes().empty());
+}
+
+TEST_CASE("The next two steps keep the learner's partition, and so do their links",
           "[split-brain-scenario][tasks]") {
-  for (const ImVec2 size :
-       {ImVec2{946, 545}, ImVec2{666, 290}, ImVec2{366, 290}, ImVec2{300, 220}}) {
-    INFO(size.x);
+  for (const char* cuts : two_cuts) {
+    INFO(cuts);
     Session session{bank_sim(), 1};
-    const auto shows = [&](std::string_view words) {
-      return play::scene_shows(session, words, size);
-    };
-    for (const char* words : {"Node 1", "Node 2", "Node 3", "Leader", "Replica"})
-      CHECK(shows(words));
-    CHECK_FALSE(shows("log"));
-    play::moves(session, "partition +10500");
-    CHECK(shows(texts::elected_new_leader));
-    play::moves(session, "...");
-    for (const char* words :
-         {"user balance = $500", "user balance = $750", "Node 1 log", "Node 2 log"})
-      CHECK(shows(words));
-    play::moves(session, "heal ...");
-    CHECK((shows(texts::conflict_detected) && shows("$500 vs. $750")));
-    play::moves(session, "resolve-lww ...");
-    CHECK(shows("should be $650"));
+    play::open_task(session, "split");
+    play::moves(session, cuts);
+    const std::vector<NodeId> side = bank_in(session.model()).reached_by(0);
+    for (const char* step : {"diverge", "resolve"}) {
+      session.advance_story();
+      REQUIRE(session.current_task() == step);
+      CHECK(bank_in(session.model()).reached_by(0) == side);
+      CHECK(play::open(bank_sim(), play::link_to(session))->current_task() == step);
+      play::do_it_for_me(session);
+    }
+  }
+}
+
+TEST_CASE("A link from before the learner sent these writes still opens its step",
+          "[split-brain-scenario][tasks]") {
+  for (const auto& [link, result] :
+       {std::pair{"?task=split&link-version=2&do=partition@0&at=20", texts::split_result},
+        {"?task=majority&promotion=majority&link-version=2&do=partition@0&at=20",
+         texts::majority_result},
+        {"?task=fence&promotion=fencing&link-version=2&do=partition@0&at=20",
+         texts::fence_result}}) {
+    INFO(link);
+    const auto session = play::open(bank_sim(), link);
+    CHECK(session->tasks().status().key == result);
+    CHECK(bank_in(session->model()).writes().size() == 2);
+  }
+}
+
+TEST_CASE("No step or puzzle makes the learner wait more than three seconds",
+          "[split-brain-scenario][tasks]") {
+  // Each move follows as soon as it is allowed, and the last one ends the task.
+  const std::vector<std::vector<const char*>> plays{
+      {"split", "cut-1-2", "cut-1-3"},
+      {"diverge", "write-a", "write-b"},
+      {"resolve", "heal", "resolve-lww"},
+      {"majority", "cut-1-2", "cut-1-3", "write-a", "write-b"},
+      {"majority", "cut-1-3", "cut-2-3", "write-b", "write-a"},
+      {"fence", "cut-1-2", "cut-1-3", "write-a"},
+      {"depose", "cut-1-2", "cut-1-3", "cut-1-4", "start-timeout"},
+      {"triple", "cut-1-2", "cut-1-4", "cut-2-4", "start-timeout"},
+      {"lose", "cut-1-2", "start-timeout"}};
+  for (const auto& moves : plays) {
+    Session session{bank_sim(), 1};
+    play::open_task(session, moves[0]);
+    for (std::size_t next = 1; next <= moves.size(); ++next) {
+      INFO(moves[0] << ", before move " << next);
+      const auto is_ready = [&] {
+        return next < moves.size() ? session.find(moves[next])->is_enabled()
+                                   : session.tasks().status().is_final();
+      };
+      for (int frame = 0; frame < 150 && !is_ready(); ++frame) session.tick(0.02);
+      REQUIRE(is_ready());
+      if (next < moves.size()) play::moves(session, moves[next]);
+    }
   }
 }
 
@@ -92,15 +144,19 @@ TEST_CASE("Each way to resolve the conflict gets its own sentence",
 
 TEST_CASE("Both predictions hold however the network is cut in two",
           "[split-brain-scenario][tasks]") {
-  for (const char* cuts : {"cut-1-2 cut-1-3 ...", "cut-1-2 cut-2-3 ...", "cut-1-3 cut-2-3 ..."}) {
+  for (const char* cuts : two_cuts) {
     INFO(cuts);
     Session session{bank_sim(), 1};
     play::open_task(session, "majority");
-    CHECK(play::moves(session, cuts) == texts::majority_result);
+    play::moves(session, cuts);
+    CHECK(bank_in(session.model()).writes().empty());
+    CHECK(play::moves(session, "write-a write-b ...") == texts::majority_result);
     const bool keeps_node_1 = bank_in(session.model()).reached_by(0).size() == 2;
-    CHECK(
-        task_words(session).sentence.starts_with(keeps_node_1 ? "Only Client A" : "Only Client B"));
-    CHECK(outcome_of("fence", cuts) == texts::fence_result);
+    CHECK(task_words(session).sentence ==
+          fill(texts::majority_result, {{"served", texts::people[keeps_node_1 ? 0 : 1]},
+                                        {"refused", texts::people[keeps_node_1 ? 1 : 0]}}));
+    CHECK(outcome_of("fence", phrase({cuts, " write-a +500"})).empty());
+    CHECK(outcome_of("fence", phrase({cuts, " write-a ..."})) == texts::fence_result);
   }
   CHECK(outcome_of("majority", "promotion=timeout partition ...") == texts::needs_policy);
 }
@@ -113,7 +169,7 @@ TEST_CASE("A leader is deposed exactly when it loses its majority",
         if (ending.is_won()) {
           CHECK(bank.reached_by(0).size() == 2);
           CHECK(bank.cluster().leaders() == std::vector{*bank.cluster().elected()});
-        } else if (ending.status.key == texts::depose_survived) {
+        } else {
           CHECK(bank.reached_by(0).size() >= 3);
           CHECK(bank.cluster().leaders() == std::vector<NodeId>{0});
         }
@@ -127,7 +183,7 @@ TEST_CASE("Three leaders need a triangle of cuts", "[split-brain-scenario][puzzl
       play::search_puzzle(bank_sim(), "triple", [](const play::Ending& ending) {
         const SplitBrainScenario& bank = bank_in(ending.model);
         const std::vector<NodeId> leaders = bank.cluster().leaders();
-        if (ending.status.key == texts::triple_too_few) CHECK(leaders.size() == 2);
+        if (ending.status.key == texts::triple_too_few) CHECK(leaders.size() <= 2);
         if (!ending.is_won()) return;
         REQUIRE(leaders.size() == 3);
         CHECK_FALSE(bank.is_disconnected());
@@ -136,6 +192,38 @@ TEST_CASE("Three leaders need a triangle of cuts", "[split-brain-scenario][puzzl
       });
   // Node 1 and any two of the other four, in any order.
   if (proof.is_exhaustive) CHECK(proof.solutions == 6 * 6);
+}
+
+TEST_CASE("A puzzle is lost at the very move after which no cuts can solve it",
+          "[split-brain-scenario][puzzles]") {
+  CHECK(outcome_of("depose", "cut-2-3") == texts::depose_wasted);
+  CHECK(outcome_of("depose", "cut-1-2 cut-1-3 start-timeout") == texts::depose_survived);
+  CHECK(outcome_of("triple", "cut-1-2 cut-3-4") == texts::triple_too_few);
+  CHECK(outcome_of("triple", "cut-1-2 cut-1-3 start-timeout") == texts::triple_too_few);
+
+  // The searches above stop at a loss, so play every set of three cuts to its end without a goal.
+  std::vector<std::string> links;
+  for (NodeId b = 1; b < max_nodes; ++b) {
+    for (NodeId a = 0; a < b; ++a) links.push_back(cut_id(a, b));
+  }
+  int deposed = 0, tripled = 0;
+  for (unsigned cuts = 1; cuts < 1U << links.size(); ++cuts) {
+    if (std::popcount(cuts) > 3) continue;
+    for (const char* policy : {"majority", "timeout"}) {
+      SplitBrainScenario bank{1};
+      play::set(bank, "promotion", policy);
+      play::set(bank, "nodes", "5");
+      play::set(bank, "by-hand", "true");
+      for (std::size_t link = 0; link < links.size(); ++link) {
+        if (cuts >> link & 1) play::press(bank, links[link]);
+      }
+      if (bank.can_start_timeout()) play::press_and_wait(bank, "start-timeout", 60);
+      deposed += bank.setup().promotion == Promotion::majority && bank.cluster().elected();
+      tripled += bank.outcome().leaders > 2;
+    }
+  }
+  CHECK(deposed == 4);
+  CHECK(tripled == 6);
 }
 
 TEST_CASE("Fencing keeps one leader and still loses an acknowledged write",
@@ -152,5 +240,5 @@ TEST_CASE("Fencing keeps one leader and still loses an acknowledged write",
   CHECK(outcome_of("lose", "write-a ...") == texts::lose_replicated);
   CHECK(outcome_of("lose", "cut-1-2 start-timeout ...") == texts::lose_too_late);
   CHECK(outcome_of("lose", "cut-1-2 write-a ... heal") == texts::lose_healed);
-  CHECK(outcome_of("lose", "cut-2-3") == texts::cuts_wasted);
+  CHECK(outcome_of("lose", "cut-2-3") == texts::lose_wasted);
 }
