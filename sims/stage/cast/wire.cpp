@@ -63,7 +63,9 @@ void draw_link(Board& board, const Link& link) {
   const Pen::Scope shaken = board.place(Point{feedback.offset} * (1 / board.scale()));
   if (feedback.is_hovered && board.allows(link.toggle.command))
     board.line(link.route.rounded(corner_radius * width), board.theme().board_edge, 2 * width);
-  open > 0 ? draw_cut(board, link.route, link.cut_at, open) : draw_idle_wire(board, link.route);
+  if (open > 0) return draw_cut(board, link.route, link.cut_at, open);
+  link.flow == Color::idle ? draw_idle_wire(board, link.route)
+                           : draw_wire(board, link.route, link.flow);
 }
 
 }  // namespace microsims::cast

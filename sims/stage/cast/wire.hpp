@@ -20,6 +20,8 @@ struct Link {
   /// Cuts the link or, if it is cut, heals it.
   touch::Action toggle{};
   float cut_at = 0.5f;  // the share of the route at which the cut and the named target are
+  /// What flows along it while it is whole, such as heartbeats. A color gives it an arrowhead.
+  Color flow = Color::idle;
 };
 
 void draw_link(Board& board, const Link& link);
