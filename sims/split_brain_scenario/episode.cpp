@@ -75,12 +75,10 @@ void SplitBrainScenario::cut_link(NodeId a, NodeId b) {
 void SplitBrainScenario::start_timeout() {
   act([this] {
     // partition() starts the right timers, but it also rewires the links, so put those back.
-    const simulation::Network links = protocol_.network();
+    const simulation::Network before = protocol_.network();
     protocol_.partition({sides().side(true), sides().side(false)});
-    for (NodeId b = 1; b < setup_.nodes(); ++b) {
-      for (NodeId a = 0; a < b; ++a)
-        links.connected(a, b) ? protocol_.network().restore(a, b) : protocol_.network().cut(a, b);
-    }
+    for (const auto& [a, b] : links())
+      before.connected(a, b) ? protocol_.network().restore(a, b) : protocol_.network().cut(a, b);
     episode_.began = protocol_.now();
     episode_.ends = episode_.began + final_timeout + seconds(1);
   });
@@ -88,18 +86,24 @@ void SplitBrainScenario::start_timeout() {
 
 void SplitBrainScenario::send_write(int client) {
   act([this, client] {
-    const NodeId node = client == 0 ? 0 : target_b();
+    const NodeId node = target_of(client);
     protocol_.write(node, protocol_.value(node) + change_by(client));
     if (!is_fresh())
       episode_.ends = std::max(episode_.ends, protocol_.now() + 2 * longest_client_link);
   });
 }
 
+std::vector<std::pair<NodeId, NodeId>> SplitBrainScenario::links() const {
+  std::vector<std::pair<NodeId, NodeId>> pairs;
+  for (NodeId b = 1; b < protocol_.size(); ++b) {
+    for (NodeId a = 0; a < b; ++a) pairs.emplace_back(a, b);
+  }
+  return pairs;
+}
+
 int SplitBrainScenario::cut_links() const {
   int count = 0;
-  for (NodeId b = 1; b < protocol_.size(); ++b) {
-    for (NodeId a = 0; a < b; ++a) count += !protocol_.connected(a, b);
-  }
+  for (const auto& [a, b] : links()) count += !protocol_.connected(a, b);
   return count;
 }
 
@@ -258,6 +262,22 @@ NodeId SplitBrainScenario::target_b() const {
   const auto elected = protocol_.elected();
   if (elected && !sides().beside[*elected]) return *elected;
   return sides().splits() ? sides().first_across() : 1;
+}
+
+bool SplitBrainScenario::has_missed(int client) const {
+  const NodeId node = target_of(client), other = target_of(1 - client);
+  const LogCluster::Log& log = protocol_.log(node);
+  return protocol_.split() && protocol_.role(node) == LogCluster::Role::leader &&
+         fate_seen_by(1 - client) == Fate::confirmed &&
+         std::none_of(log.begin(), log.end(),
+                      [other](const LogClusterEntry& entry) { return entry.node == other; });
+}
+
+std::optional<NodeId> SplitBrainScenario::fencer_of(NodeId node) const {
+  if (!protocol_.up(node)) return protocol_.elected();
+  const auto& fencing = protocol_.fencing();
+  if (!fencing || fencing->by == node || protocol_.connected(fencing->by, node)) return {};
+  return fencing->by;
 }
 
 std::optional<ClientWrite> SplitBrainScenario::write_of(int client) const {

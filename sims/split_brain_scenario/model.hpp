@@ -96,6 +96,12 @@ struct Outcome {
 /// One outcome for each failover policy, in the order of Promotion.
 using Comparison = std::array<Outcome, std::size(split_brain_scenario_texts::rules)>;
 
+/// A few words that explain something, and whether it is good news.
+struct Reason {
+  std::string words{};
+  Tone tone = Tone::plain;
+};
+
 /// How much room there is for a log entry's text.
 enum class Length : std::uint8_t { full, brief };
 
@@ -110,6 +116,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
 
   /// Whether links are cut, but the heartbeat timeout hasn't started yet.
   bool is_cutting() const { return !protocol_.split() && cut_links() > 0; }
+  /// Every pair of nodes, the lower one first.
+  std::vector<std::pair<NodeId, NodeId>> links() const;
   int cut_links() const;
   /// The nodes that have a working link to this one, and the node itself.
   std::vector<NodeId> reached_by(NodeId node) const;
@@ -146,6 +154,11 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
 
   /// The node that Client B writes to. Client A always writes to Node 1.
   NodeId target_b() const;
+  NodeId target_of(int client) const { return client == 0 ? 0 : target_b(); }
+  /// Whether a client's node leads during a partition without the other client's acknowledged write.
+  bool has_missed(int client) const;
+  /// The node that is powering this one off, or has done so.
+  std::optional<NodeId> fencer_of(NodeId node) const;
   /// The writes sent so far, in order.
   std::vector<ClientWrite> writes() const;
   std::optional<ClientWrite> write_of(int client) const;
@@ -173,6 +186,9 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   Hint hint() const override;
   /// One line that says what is happening.
   std::string status() const;
+  /// Why a node is in its present state, if that needs saying. `as_specified` keeps to the
+  /// specification's words for a new leader.
+  Reason reason_for(NodeId node, bool as_specified) const;
   double time_scale() const override;
 
   /// Summarizes the episode once it is over().
@@ -272,6 +288,11 @@ constexpr Text text_of(Fate fate) {
 inline std::string money(std::int64_t balance) {
   return fill(split_brain_scenario_texts::money, {{"amount", balance}});
 }
+/// "Write A: $500"
+inline std::string brief_entry(Text name, std::int64_t balance) {
+  return fill(split_brain_scenario_texts::write_brief,
+              {{"write", name}, {"balance", money(balance)}});
+}
 /// Appends to a comma-separated list.
 std::string listed(const std::string& before, const std::string& next);
 /// "Nodes 1 and 2"
@@ -287,6 +308,9 @@ inline std::string cut_id(NodeId a, NodeId b) {
 /// The lanes are Client A, Client B, Node 1, Node 2, ...
 constexpr int lane_of_node(NodeId node) {
   return static_cast<int>(node) + 2;
+}
+constexpr NodeId node_of_lane(int lane) {
+  return static_cast<NodeId>(lane - 2);
 }
 
 }  // namespace microsims

@@ -1,4 +1,4 @@
-// The status line, and the pace at which a run is shown.
+// The status line, the reasons that label the nodes, and the pace at which a run is shown.
 
 #include "split_brain_scenario/model.hpp"
 
@@ -95,6 +95,31 @@ std::string SplitBrainScenario::status_of_writes() const {
   if (sent.size() == 2 && cluster().leaders().size() > 1) return texts::both_confirmed;
   return fill(texts::write_taken,
               {{"node", node_name(sent.back().at)}, {"write", sent.back().name}});
+}
+
+Reason SplitBrainScenario::reason_for(NodeId node, bool as_specified) const {
+  if (!cluster().split()) {
+    const auto write = write_of(node == 0 ? 0 : 1);
+    if (!write || !write->lost || write->at != node || resolution() == Resolution::manual)
+      return {};
+    return {resolution() == Resolution::none ? texts::why_overwritten : texts::why_discarded,
+            Tone::bad};
+  }
+  if (!cluster().up(node)) return {texts::why_fenced, Tone::bad};
+  const bool leads = cluster().role(node) == LogCluster::Role::leader;
+  if (leads && node > 0 && as_specified) return {texts::elected_new_leader};
+  if (setup_.promotion != Promotion::majority) {
+    if (leads && node > 0)
+      return {setup_.promotion == Promotion::bully ? texts::elected_new_leader
+                                                   : texts::why_took_over};
+    return {leads && cluster().leaders().size() > 1 ? texts::why_still_leads : Text{}};
+  }
+  const bool has_majority = reaches_majority(node);
+  const bool is_stranded = !has_majority && node == target_b();
+  if (node > 0 && !leads && !is_stranded) return {};
+  return {fill(has_majority ? texts::why_majority : texts::why_minority,
+               {{"count", reached_by(node).size()}, {"nodes", setup_.nodes()}}),
+          has_majority ? Tone::good : Tone::bad};
 }
 
 std::string SplitBrainScenario::safe_rules() const {

@@ -13,426 +13,326 @@ using namespace cast;
 using Kind = LogClusterMessage::Kind;
 using Role = LogCluster::Role;
 
-class Picture {
- public:
-  Picture(Board& board, const SplitBrainScenario& model) : board_(board), model_(model) {
+struct Picture {
+  Board& board;
+  const SplitBrainScenario& model;
+  const LogCluster& cluster = model.cluster();
+  const float em = board.em();
+  const bool is_bare = board.has_layout(Layout::nodes), five = cluster.size() > 3;
+  const bool has_people = board.has_layout(Layout::bank) && !five;
+  const bool is_syncing = !cluster.split() && cluster.leaders().size() > 1;
+  const bool is_planning = model.is_fresh() && !model.is_cutting() && !model.setup().by_hand &&
+                           board.allows({"beside-2", true});
+  const bool has_diverged = board.shows(Part::damage) && model.has_missed(0) && model.has_missed(1);
+  Plan plan = board.pick(&wide_plan, &narrow_plan)(
+      {five, has_people, !is_bare && !has_people, board.shows(Part::client_b), is_syncing});
+
+  void draw() {
     // The nodes glide when the prompt needs their room.
-    for (NodeId node = 0; node < cluster_.size(); ++node) {
-      auto& [x, y] = plan_.seats[node].at;
-      x = board.canvas().tween(phrase({"x", node}), x, motion_time);
-      y = board.canvas().tween(phrase({"y", node}), y, motion_time);
+    for (const NodeId node : all_nodes(cluster)) {
+      plan.nodes[node] = {board.canvas().tween(phrase({"x", node}), plan.nodes[node].x),
+                          board.canvas().tween(phrase({"y", node}), plan.nodes[node].y)};
     }
-  }
-
-  void draw() const {
-    draw_network();
+    draw_partition();
+    for (const auto& [a, b] : model.links()) draw_link_between(a, b);
     for (const int client : {0, 1}) {
-      if (!board_.has_layout(Layout::nodes)) draw_log_of(client);
-      if (plan_.has_clients && board_.shows(client == 0 ? Part::client_a : Part::client_b))
-        draw_writer(client);
+      if (!is_bare && plan.log.x > 0) draw_log_of(client);
+      if (shows(client)) draw_writer(client);
     }
-    for (const NodeId node : all_nodes(cluster_)) draw_node(node);
+    for (const NodeId node : all_nodes(cluster)) draw_node(node);
     draw_countdown();
-    draw_verdict();
-    if (model_.in_conflict()) draw_prompt();
-    draw_traffic(board_, [this](const Message& message) { return flight_of(message); });
+    is_bare ? draw_verdict() : draw_receipt();
+    if (model.in_conflict()) draw_prompt();
+    draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }
 
- private:
-  Point at(NodeId node) const { return plan_.seats[node].at; }
-  Point mirrored(int client, Point point) const {
-    return {client == 0 ? point.x : board_.bounds().width - point.x, point.y};
+  bool shows(int client) const {
+    return plan.client.x > 0 && board.shows(client == 0 ? Part::client_a : Part::client_b);
   }
-  NodeId node_of(int client) const { return client == 0 ? 0 : model_.target_b(); }
+  Point mirrored(int client, Point at) const {
+    return {client == 0 ? at.x : board.bounds().width - at.x, at.y};
+  }
   Text name_of(int client) const {
-    return needs_.people ? texts::people[client] : texts::writes[client].label;
+    return has_people ? texts::people[client] : texts::writes[client].label;
   }
   Route link_route(NodeId from, NodeId to) const {
-    return Route{at(from), at(to)}.trimmed(plan_.radius, plan_.radius);
+    return Route{plan.nodes[from], plan.nodes[to]}.trimmed(plan.radius, plan.radius);
   }
+  // It runs level into a node that isn't in the top row.
   Route client_route(int client) const {
-    Route route;
-    const Point node = at(node_of(client));
-    for (const Point corner : plan_.wire.points()) {
-      // A node on the way is reached by turning off early.
-      const Point next = mirrored(client, corner), last = route.at(1);
-      const bool passes = route.points().size() > 0 && (node.y - last.y) * (next.y - node.y) > 0;
-      route.add({next.x, passes ? node.y : next.y});
-    }
-    route.add(node);
-    return route.trimmed(0, plan_.radius + 3);
-  }
-
-  void draw_network() const {
-    std::vector<Point> cuts;
-    const auto each_link = [&](auto visit) {
-      for (NodeId b = 1; b < cluster_.size(); ++b) {
-        for (NodeId a = 0; a < b; ++a) visit(a, b);
-      }
-    };
-    each_link([&](NodeId a, NodeId b) {
-      const auto& beside = model_.setup().beside;
-      if (is_choosing_sides_ ? beside[a] != beside[b] : !cluster_.connected(a, b))
-        cuts.push_back(link_route(a, b).at(cut_share(a, b)));
-    });
-    draw_partition(cuts);
-    if (board_.shows(Part::heal_chip) && !cuts.empty() && board_.allows({"heal"})) {
-      hang_chips(board_, Box::around(cuts[0], board_.em(), 1.7f * board_.em()),
-                 {{{texts::heal_here, {{"heal"}, texts::heal}, Color::good}}});
-    }
-    each_link([&](NodeId a, NodeId b) { draw_link_between(a, b); });
-    if (!is_choosing_sides_ || !needs_.five) return;
-    for (const Point cut : cuts)
-      draw_badge(board_, Icon::cross, cut, 0.55f * board_.em(), Color::idle);
-  }
-
-  // Node 1's links are cut in the middle of the board, so that the tear runs through both cuts.
-  float cut_share(NodeId a, NodeId b) const {
-    const Route route = link_route(a, b);
-    const float from = route.at(0).x, to = route.at(1).x;
-    return a > 0 || needs_.five ? 0.5f : (board_.bounds().center().x - from) / (to - from);
+    const auto& [start, bend, end] = plan.wire;
+    const Point node = plan.nodes[model.target_of(client)];
+    const Point turn = mirrored(client, {end.x, std::max(node.y, end.y)});
+    return Route{mirrored(client, start), mirrored(client, bend), turn, node}.trimmed(
+        0, plan.radius + 3);
   }
 
   // The ground tears if Node 1 is cut off. Any other partition of three nodes gets only the line.
-  void draw_partition(const std::vector<Point>& cuts) const {
-    const float em = board_.em();
-    const bool is_torn = !needs_.five && model_.reached_by(0).size() == 1;
-    const float tear = board_.phase("tear", is_torn);
-    Box ground = board_.bounds().inset_by(0.15f * em);
+  void draw_partition() const {
+    std::vector<Point> cuts;
+    for (const auto& [a, b] : model.links()) {
+      const auto& beside = model.setup().beside;
+      if (is_planning ? beside[a] != beside[b] : !cluster.connected(a, b))
+        cuts.push_back(link_route(a, b).at(0.5f));
+    }
+    const bool is_torn = !five && model.reached_by(0).size() == 1;
+    Box ground = board.bounds().inset_by(0.15f * em);
     cut_bottom(ground, 0.5f * em);
-    const float middle = ground.center().x,
-                half = ground.width / 2 + (1 - tear) * 2 * em - tear * 0.7f * em;
-    const Route rift{{middle, ground.y + 3}, {middle, ground.bottom()}};
-    if (tear > 0)
-      draw_ground(board_, {ground.right() - half, ground.y, half, ground.height}, 1.3f * em);
-    draw_ground(board_, tear > 0 ? cut_left(ground, half) : ground, 1.3f * em);
-    if (needs_.five || cuts.size() != 2) return;
-    const Point beyond = (cuts[1] - cuts[0]).unit() * (2.5f * em);
-    const Route line = is_torn ? rift : Route{cuts[0] - beyond, cuts[1] + beyond};
-    const float drawn = is_choosing_sides_ ? 1 : board_.entrance("partition");
-    const Pen::Scope noun = board_.as_noun(Color::bad);
-    board_.dashes(line.trimmed(0, (1 - drawn) * line.length()),
-                  is_choosing_sides_ ? board_.theme().rail : board_.hue(Color::bad).text,
-                  is_choosing_sides_ ? 2 : 0.55f * wire_width(board_), 0.55f * em, 0.6f * em);
+    Route line{{ground.center().x, ground.y + 3}, {ground.center().x, ground.bottom()}};
+    if (const float tear = board.phase("tear", is_torn); tear > 0) {
+      const float half = ground.width / 2 + (2 - 2.7f * tear) * em;
+      draw_ground(board, {ground.right() - half, ground.y, half, ground.height}, 1.3f * em);
+      ground.width = half;
+    }
+    draw_ground(board, ground, 1.3f * em);
+    if (!five && cuts.size() == 2) {
+      const Point beyond = (cuts[1] - cuts[0]).unit() * (2.5f * em);
+      if (!is_torn) line = {cuts[0] - beyond, cuts[1] + beyond};
+      if (!is_planning) line = line.trimmed(0, (1 - board.entrance("partition")) * line.length());
+      const Pen::Scope noun = board.as_noun(Color::bad);
+      board.dashes(line, is_planning ? board.theme().rail : board.hue(Color::bad).text,
+                   (is_planning ? 0.1f : 0.24f) * em, 0.55f * em, 0.6f * em);
+    }
+    if (board.shows(Part::heal_chip) && board.allows({"heal"}))
+      hang_chips(board, Box::around(cuts[0], em, 1.7f * em),
+                 {{{texts::heal_here, {{"heal"}, texts::heal}}}});
   }
 
-  // The protocol sends no heartbeat messages, so an arrow stands for them.
+  // The protocol sends no heartbeat messages, so an arrow from the leader stands for them.
   void draw_link_between(NodeId a, NodeId b) const {
-    const bool is_cut = !cluster_.connected(a, b);
-    const touch::Action toggle =
-        is_cut ? touch::Action{{"heal"}, texts::heal}
-               : touch::Action{{cut_id(a, b)}, fill(texts::cut_link, {{"a", a + 1}, {"b", b + 1}})};
-    const float share = cut_share(a, b);
-    const bool is_reversed =
-        !is_cut && cluster_.role(b) == Role::leader && cluster_.role(a) == Role::replica;
+    const bool is_cut = !cluster.connected(a, b);
+    touch::Action toggle{{cut_id(a, b)}, fill(texts::cut_link, {{"a", a + 1}, {"b", b + 1}})};
+    if (is_cut) toggle = {{"heal"}, texts::heal};
+    if (!is_cut && cluster.role(b) == Role::leader) std::swap(a, b);
     const bool beats =
-        !needs_.prompt &&
-        (is_reversed || (cluster_.role(a) == Role::leader && cluster_.role(b) == Role::replica));
-    const Route route = is_reversed ? link_route(b, a) : link_route(a, b);
-    draw_link(board_, {route, is_cut, toggle, is_reversed ? 1 - share : share,
-                       beats ? Color::good : Color::idle});
+        !is_syncing && cluster.role(a) == Role::leader && cluster.role(b) == Role::replica;
+    const Route route = link_route(a, b);
     const Point middle = route.at(0.5f);
-    if (beats && b == 1 && !needs_.five && model_.cut_links() == 0 && !model_.decided() &&
-        !is_choosing_sides_)
-      board_.text(middle - Point{0, 1.2f * board_.em()}, texts::heartbeat,
-                  {.color = board_.hue(Color::good).text, .is_bold = false});
-    if (model_.in_conflict() && cluster_.role(a) == Role::leader &&
-        cluster_.role(b) == Role::leader) {
-      for (const Point end : {route.at(0), route.at(1)})
-        draw_wire(board_, {middle, end}, Color::read);
-      draw_flying_envelope(board_, middle, needs_.five ? Text{} : texts::message_sync, Color::read);
+    draw_link(board, {route, is_cut, toggle, 0.5f, beats ? Color::good : Color::idle});
+    if (is_bare && !five && b == 1 && model.is_fresh() && !is_cut)
+      board.text(middle - Point{0, 1.2f * em}, texts::heartbeat,
+                 {.color = board.hue(Color::good).text});
+    if (model.in_conflict() && cluster.role(a) == Role::leader && cluster.role(b) == Role::leader) {
+      for (const float end : {0.f, 1.f}) draw_wire(board, {middle, route.at(end)}, Color::read);
+      draw_flying_envelope(board, middle, texts::message_sync, Color::read);
     }
   }
 
   void draw_node(NodeId node) const {
-    const Role role = cluster_.role(node);
-    const Text role_name = texts::roles[static_cast<std::size_t>(role)].label;
-    const bool is_bare = board_.has_layout(Layout::nodes), is_leader = role == Role::leader;
-    Server server{.at = at(node),
-                  .radius = plan_.radius,
+    const Role role = cluster.role(node);
+    const std::string name = node_name(node), job = texts::roles[static_cast<int>(role)].label;
+    const double flash = model.since(cluster.elected_at()) / flash_seconds;
+    const bool is_between_flashes =
+        static_cast<int>(3 * std::min(flash, 1.0)) == 1 && !board.canvas().reduced_motion();
+    Server server{.at = plan.nodes[node],
+                  .radius = plan.radius,
                   .number = number_text(node + 1),
-                  .name = node_name(node),
-                  .value = !is_bare      ? money(cluster_.value(node))
-                           : needs_.five ? ""
-                                         : std::string{role_name},
-                  .detail = is_bare ? Text{} : role_name,
-                  .color = is_leader ? Color::lead : Color::idle,
+                  .name = name,
+                  .value = !is_bare ? money(cluster.value(node))
+                           : five   ? ""
+                                    : job,
+                  .detail = is_bare ? "" : job,
+                  .color = role == Role::leader ? Color::lead : Color::idle,
                   .condition = role == Role::down ? Condition::down : Condition::up,
-                  .has_crown = is_leader};
-    const double since = model_.since(cluster_.elected_at());
-    server.glows =
-        cluster_.elected() == node && since < flash_seconds &&
-        (board_.canvas().reduced_motion() || static_cast<int>(3 * since / flash_seconds) != 1);
-    if (is_choosing_sides_ && node > 0) {
-      const bool is_beside = model_.setup().beside[node];
-      const std::string name =
-          fill(is_beside ? texts::move_across : texts::move_beside, {{"node", server.name}});
-      server.chips = {{{texts::switch_sides, {{phrase({"beside-", node + 1}), !is_beside}, name}}},
-                      plan_.seats[node].chip};
+                  .has_crown = role == Role::leader,
+                  .glows = cluster.elected() == node && flash < 1 && !is_between_flashes};
+    if (const bool is_beside = model.setup().beside[node]; is_planning && node > 0) {
+      const touch::Action move{
+          {phrase({"beside-", node + 1}), !is_beside},
+          fill(is_beside ? texts::move_across : texts::move_beside, {{"node", name}})};
+      server.chips = {{{texts::switch_sides, move}},
+                      node == 1           ? Side::above
+                      : five && node != 3 ? Side::below
+                                          : Side::left};
     }
-    draw_server(board_, server);
-    if (role == Role::down ||
-        (cluster_.fencing() && !cluster_.connected(cluster_.fencing()->by, node)))
-      draw_power_cut(node);
-    const auto [why, color] = reason_for(node);
-    const float width = plan_.label_width * (needs_.five && node > 1 ? 0.55f : 1);
-    if (!why.empty() && !needs_.prompt)
-      draw_label(board_, plan_.seats[node].label, why, color, width);
-  }
-
-  // It takes a separate network, so its wire goes around the cut link.
-  void draw_power_cut(NodeId victim) const {
-    const auto& fencing = cluster_.fencing();
-    const Point from = at(fencing ? fencing->by : cluster_.elected().value_or(0)), to = at(victim);
-    const Point bend = between(from, to, 0.5f) + (to - from).unit().normal() * (3.6f * board_.em());
-    const Route route = Route{from, bend, to}.trimmed(plan_.radius, plan_.radius + 4);
-    draw_wire(board_, route, Color::conflict);
-    if (!fencing) return;
-    const double share = model_.since(fencing->begun_at) /
-                         simulation::to_seconds(fencing->done_at - fencing->begun_at);
-    draw_flying_envelope(
-        board_, route.at(board_.canvas().reduced_motion() ? 0.5f : static_cast<float>(share)),
-        texts::power_off, Color::conflict);
-  }
-
-  // Why a node is in its present state.
-  std::pair<std::string, Color> reason_for(NodeId node) const {
-    const Role role = cluster_.role(node);
-    if (!cluster_.split()) {
-      const auto write = model_.write_of(node == 0 ? 0 : 1);
-      if (!write || !write->lost || write->at != node || model_.resolution() == Resolution::manual)
-        return {};
-      return {
-          model_.resolution() == Resolution::none ? texts::why_overwritten : texts::why_discarded,
-          Color::bad};
+    draw_server(board, server);
+    // A power cut takes a separate network, so its wire goes around the cut link.
+    if (const auto by = model.fencer_of(node)) {
+      const Point from = plan.nodes[*by], to = server.at;
+      const Point bend = between(from, to, 0.5f) + (to - from).unit().normal() * (3.6f * em);
+      draw_wire(board, Route{from, bend, to}.trimmed(plan.radius, plan.radius + 4),
+                Color::conflict);
+      if (role != Role::down) draw_flying_envelope(board, bend, texts::power_off, Color::conflict);
     }
-    if (role == Role::down) return {texts::why_fenced, Color::conflict};
-    const bool is_new = node > 0 && role == Role::leader;
-    if (is_new && board_.has_layout(Layout::specified))
-      return {texts::elected_new_leader, Color::lead};
-    if (model_.setup().promotion != Promotion::majority) {
-      if (is_new) return {texts::why_took_over, Color::lead};
-      return {
-          role == Role::leader && cluster_.leaders().size() > 1 ? texts::why_still_leads : Text{},
-          Color::lead};
-    }
-    const bool has_majority = model_.reaches_majority(node);
-    if (node > 0 && !is_new && (has_majority || node != node_of(1))) return {};
-    return {fill(has_majority ? texts::why_majority : texts::why_minority,
-                 {{"count", model_.reached_by(node).size()}, {"nodes", cluster_.size()}}),
-            has_majority ? Color::good : Color::bad};
+    const Reason why = model.reason_for(node, board.has_layout(Layout::specified));
+    const Color color = why.tone == Tone::plain  ? Color::lead
+                        : why.tone == Tone::good ? Color::good
+                                                 : Color::bad;
+    if (!why.words.empty())
+      draw_label(board, plan.labels[node], why.words, color,
+                 plan.label_width * (five && node > 1 ? 0.55f : 1));
   }
 
   void draw_countdown() const {
-    const bool is_running = cluster_.split() && !(needs_.people && model_.decided());
-    const bool is_waiting = model_.can_start_timeout() ||
-                            (model_.setup().by_hand && !cluster_.split() && !model_.decided());
-    if (!is_running && !(is_waiting && board_.access({"start-timeout"}) != touch::Access::hidden))
+    const bool is_running = cluster.split() && !(has_people && model.decided());
+    const bool is_waiting =
+        model.can_start_timeout() || (model.setup().by_hand && model.is_fresh());
+    if (!is_running && (!is_waiting || board.access({"start-timeout"}) == touch::Access::hidden))
       return;
-    const float em = board_.em();
-    const double seconds = is_running ? std::min(model_.timer(), heartbeat_timeout) : 0;
-    const Box dial = draw_timer(board_, plan_.timer, 1.05f * em,
+    const double seconds = std::min(model.timer(), heartbeat_timeout);
+    const Box dial = draw_timer(board, plan.timer, em,
                                 static_cast<float>(seconds / heartbeat_timeout), Color::bad);
     if (!is_running)
-      return hang_chips(board_, dial,
-                        {{{texts::start_timeout, {{"start-timeout"}}}}, plan_.timer_chip});
-    board_.text(plan_.timer + Point{1.4f * em, 0}, tenths_text(seconds),
-                {Size::subhead, board_.hue(Color::bad).text, Align::left});
-    draw_note(board_, plan_.timer + Point{1.4f * em, 1.9f * em}, texts::no_heartbeat);
+      return hang_chips(board, dial,
+                        {{{texts::start_timeout, {{"start-timeout"}}}},
+                         plan.timer.y < 3 * em ? Side::left : Side::below});
+    const Point reading = plan.timer + Point{1.35f * em, 0};
+    board.text(reading, tenths_text(seconds),
+               {Size::subhead, board.hue(Color::bad).text, Align::left});
+    draw_note(board, reading + Point{0, 2 * em}, texts::no_heartbeat, Align::center, 6.6f * em);
   }
 
   void draw_log_of(int client) const {
-    const NodeId node = node_of(client);
-    const auto entry_for = [&](Text name, std::int64_t balance) {
-      return fill(texts::write_brief, {{"write", name}, {"balance", money(balance)}});
-    };
-    std::vector<Log::Entry> entries{{entry_for(texts::start, initial_balance)}};
-    for (const LogClusterEntry& entry : cluster_.log(node)) {
-      if (entry.write == 0) {
-        entries.push_back(
-            {model_.description_of(entry, Length::brief),
-             cluster_.value(node) == model_.correct_balance() ? Color::good : Color::write});
-        continue;
-      }
-      const ClientWrite write = model_.writes()[entry.write - 1];
-      entries.push_back({entry_for(name_of(write.client()), entry.value),
-                         write.lost || model_.in_conflict() ? Color::bad : Color::write,
-                         write.lost ? Icon::cross : Icon::none});
+    const NodeId node = model.target_of(client);
+    Log log{mirrored(client, plan.log),
+            plan.log_width,
+            fill(texts::log_of, {{"node", node_name(node)}}),
+            {{brief_entry(texts::start, initial_balance)}}};
+    for (const LogClusterEntry& entry : cluster.log(node)) {
+      const int writer = entry.node == 0 ? 0 : 1;
+      const bool is_lost = entry.write > 0 && model.write_of(writer)->lost;
+      log.entries.push_back({entry.write > 0 ? brief_entry(name_of(writer), entry.value)
+                                             : model.description_of(entry, Length::brief),
+                             is_lost || model.in_conflict() ? Color::bad : Color::write,
+                             is_lost ? Icon::cross : Icon::none});
+      if (log.entries.size() > plan.log_entries) log.entries.erase(log.entries.begin());
     }
-    while (entries.size() > plan_.log_entries) entries.erase(entries.begin());
-    if (!entries.empty())
-      draw_log(board_, {mirrored(client, plan_.log), plan_.log_width,
-                        fill(texts::log_of, {{"node", node_name(node)}}), entries});
-    const bool has_missed = model_.fate_seen_by(1 - client) == Fate::confirmed &&
-                            cluster_.split() && cluster_.role(node) == Role::leader &&
-                            entries_of(node, 1 - client) == 0;
-    if (has_missed && needs_.people && board_.shows(Part::damage))
-      draw_stamp(board_, mirrored(client, plan_.missed), texts::missed[1 - client], Color::bad,
-                 Size::label, 9.5f * board_.em());
-  }
-  std::ptrdiff_t entries_of(NodeId node, int client) const {
-    const LogCluster::Log& log = cluster_.log(node);
-    return std::count_if(log.begin(), log.end(),
-                         [&](const auto& entry) { return entry.node == node_of(client); });
+    draw_log(board, log);
   }
 
   // A client, its wire, and the reply that it got.
   void draw_writer(int client) const {
-    const Fate fate = model_.fate_seen_by(client);
-    const auto write = model_.write_of(client);
+    const Fate fate = model.fate_seen_by(client);
+    const auto write = model.write_of(client);
     const bool is_lost = write && write->lost,
                has_failed = fate == Fate::refused || fate == Fate::unanswered;
-    const Point at = mirrored(client, plan_.client), reply = mirrored(client, plan_.reply);
-    const Chip send{texts::sends[client], {{texts::send_ids[client]}}, Color::write};
-    const bool can_send = !write && model_.setup().writes_by_hand();
+    const Point at = mirrored(client, plan.client), reply = mirrored(client, plan.reply);
+    const touch::Action send{{texts::send_ids[client]}};
+    const bool can_send = !write && model.setup().writes_by_hand();
     const Route wire = client_route(client);
-    if (!needs_.prompt)
-      write ? draw_wire(board_, wire, Color::write) : draw_idle_wire(board_, wire);
-    if (needs_.people) {
-      const bool is_wronged = is_lost || has_failed || model_.in_conflict() || has_diverged_;
-      Person person{.who = client == 0 ? Who::ann : Who::ben,
-                    .feet = at,
-                    .height = plan_.person_height,
-                    .mood = is_wronged                ? Mood::wronged
-                            : fate == Fate::confirmed ? Mood::pleased
-                            : write                   ? Mood::waiting
-                                                      : Mood::calm,
-                    .faces_left = client == 1,
-                    .is_bust = board_.pick(false, true)};
+    if (!is_syncing) write ? draw_wire(board, wire, Color::write) : draw_idle_wire(board, wire);
+    if (has_people) {
+      const bool is_wronged = is_lost || has_failed || has_diverged || model.in_conflict();
+      const Mood mood = is_wronged                ? Mood::wronged
+                        : fate == Fate::confirmed ? Mood::pleased
+                        : write                   ? Mood::waiting
+                                                  : Mood::calm;
+      Person person{client == 0 ? Who::ann : Who::ben,
+                    at,
+                    plan.person_height,
+                    mood,
+                    client == 1,
+                    board.pick(false, true)};
       if (can_send)
-        person.chips = {{send}, board_.pick(Side::above, client == 0 ? Side::right : Side::left)};
-      const Figure figure = draw_person(board_, person);
-      const Point speaker = board_.pick(Point{at.x, figure.bounds.y}, figure.mouth);
-      if (fate == Fate::confirmed || has_failed)
-        draw_bubble(board_, mirrored(client, plan_.bubble),
-                    has_failed ? texts::complaints[client] : texts::claims[client], speaker,
-                    plan_.text_width);
+        person.chips = {{{texts::sends[client], send, Color::write}},
+                        board.pick(Side::above, client == 0 ? Side::right : Side::left)};
+      const Figure figure = draw_person(board, person);
+      if (write && fate != Fate::under_way) {
+        draw_bubble(board, mirrored(client, plan.bubble),
+                    (has_failed ? texts::complaints : texts::claims)[client],
+                    board.pick(Point{at.x, figure.bounds.y}, figure.mouth), plan.text_width);
+      }
     } else {
       const std::string balance =
           money(write ? write->balance : initial_balance + change_by(client));
-      draw_client(board_, at, fill(texts::write_heading, {{"write", texts::writes[client].label}}),
-                  fill(texts::user_balance, {{"balance", balance}}), plan_.text_width);
+      draw_client(board, at, fill(texts::write_heading, {{"write", name_of(client)}}),
+                  fill(texts::user_balance, {{"balance", balance}}), plan.text_width);
       if (can_send)
-        draw_chip(board_, reply,
-                  {fill(texts::send_write, {{"write", texts::writes[client].label}}), send.action,
-                   send.color});
+        draw_chip(board, reply,
+                  {fill(texts::send_write, {{"write", name_of(client)}}), send, Color::write});
     }
-    if (needs_.prompt) return;
-    if (has_failed || (is_lost && !plan_.receipt)) {
-      draw_stamp(board_, reply,
+    if (has_failed || (is_lost && plan.receipt.x == 0)) {
+      draw_stamp(board, reply,
                  is_lost                 ? texts::screen_lost
                  : fate == Fate::refused ? texts::screen_refused
                                          : texts::screen_unanswered);
-    } else if (fate == Fate::confirmed && board_.pick(true, false)) {
-      draw_label(board_, reply, texts::screen_confirmed, Color::good);
-    } else if (fate == Fate::confirmed) {
-      draw_badge(board_, Icon::check, reply, 10, Color::good);
+    } else if (fate == Fate::confirmed && !is_syncing) {
+      board.pick(true, false) ? void(draw_label(board, reply, texts::screen_confirmed, Color::good))
+                              : draw_badge(board, Icon::check, reply, 10, Color::good);
     }
   }
 
-  // A stamp on a cluster that has no clients, or else the account's statement.
   void draw_verdict() const {
-    const std::vector<NodeId> leaders = cluster_.leaders();
-    if (board_.has_layout(Layout::nodes)) {
-      if (!cluster_.split() || !cluster_.elected() || !cluster_.up(0)) return;
-      draw_stamp(board_, plan_.verdict,
-                 leaders.size() > 1 ? fill(texts::stamp_leaders, {{"count", leaders.size()}})
-                                    : std::string{texts::stamp_deposed});
-      return;
+    const std::size_t leaders = cluster.leaders().size();
+    if (!cluster.split() || !cluster.elected() || !cluster.up(0)) return;
+    draw_stamp(
+        board, plan.verdict,
+        fill(leaders > 1 ? texts::stamp_leaders : texts::stamp_deposed, {{"count", leaders}}));
+  }
+
+  // While the logs differ, the total is left for the learner to work out.
+  void draw_receipt() const {
+    for (const int client : {0, 1}) {
+      if (has_people && board.shows(Part::damage) && model.has_missed(client))
+        draw_stamp(board, mirrored(client, plan.missed), texts::missed[1 - client], Color::bad,
+                   Size::label, 9.5f * em);
     }
-    const bool is_settled = model_.over() && !cluster_.writes().empty() &&
-                            (model_.outcome().lost > 0 || model_.resolution() != Resolution::none);
-    if (!plan_.receipt || (!is_settled && !has_diverged_)) return;
-    const std::int64_t stored = cluster_.value(leaders.front()), correct = model_.correct_balance();
-    // While the logs differ, the learner has yet to work out the balance.
-    Paper paper{.top = *plan_.receipt,
-                .width = 8.4f * board_.em(),
-                .title = is_settled ? texts::statement : texts::right_balance,
-                .items = {{texts::start, money(initial_balance)}},
-                .value = is_settled ? money(stored) : std::string{texts::unknown_balance},
-                .color = !is_settled         ? Color::idle
-                         : stored == correct ? Color::good
-                                             : Color::bad};
-    for (const ClientWrite& write : model_.writes()) {
+    const bool is_final =
+        model.over() && (model.outcome().lost > 0 || model.resolution() != Resolution::none);
+    if (plan.receipt.x == 0 || (!is_final && !has_diverged)) return;
+    const std::int64_t stored = cluster.value(cluster.leaders().front()),
+                       correct = model.correct_balance();
+    Paper paper{Paper::Kind::receipt,
+                plan.receipt,
+                8.4f * em,
+                texts::right_balance,
+                {{texts::start, money(initial_balance)}},
+                texts::unknown_balance};
+    for (const ClientWrite& write : model.writes()) {
       if (write.fate == Fate::confirmed)
         paper.items.push_back(
             {name_of(write.client()), texts::amounts[write.client()], write.lost});
     }
-    const Box box = draw_paper(board_, paper);
-    if (!is_settled) return;
-    draw_stamp(board_, {box.center().x, box.bottom() + 0.55f * board_.em()},
+    if (!is_final) return void(draw_paper(board, paper));
+    paper.title = texts::statement, paper.value = money(stored);
+    paper.color = stored == correct ? Color::good : Color::bad;
+    const Point edge{plan.receipt.x, draw_paper(board, paper).bottom() + 0.55f * em};
+    draw_stamp(board, edge,
                fill(stored == correct ? texts::is_correct : texts::should_be,
                     {{"balance", money(correct)}}),
                paper.color);
   }
 
   void draw_prompt() const {
-    const Seats& rows = plan_.prompt;
-    draw_stamp(board_, plan_.banner, texts::conflict_detected, Color::bad,
-               board_.pick(Size::heading, Size::subhead));
-    board_.text(rows[0], texts::which_wins,
-                {Size::subhead, 0, Align::center, board_.pick(290.f, 190.f)});
-    // With three leaders, one of them has taken no write.
-    board_.text(rows[1] - Point{0, 0.5f * board_.em()},
-                fill(texts::either, {{"first", money(cluster_.value(0))},
-                                     {"second", money(cluster_.value(node_of(1)))}}),
-                {Size::heading, board_.hue(Color::bad).text});
-    draw_chip(board_, rows[2] - Point{0, 0.4f * board_.em()},
-              {texts::last_write_wins, {{"resolve-lww"}}});
-    draw_chip(board_, rows[3], {texts::manual_resolution, {{"resolve-manual"}}});
-    if (draw_stepper(board_, rows[4], "manual-balance", Color::idle, 3.6f * board_.em(),
-                     balance_step))
-      board_.text(rows[4], money(model_.manual_balance()), {Size::subhead});
+    const Seats& rows = plan.prompt;
+    const std::string first = money(cluster.value(0)),
+                      second = money(cluster.value(model.target_b()));
+    draw_stamp(board, plan.banner, texts::conflict_detected, Color::bad,
+               board.pick(Size::heading, Size::subhead));
+    board.text(rows[0], texts::which_wins, {Size::subhead});
+    board.text(rows[1] - Point{0, 0.55f * em},
+               fill(texts::either, {{"first", first}, {"second", second}}),
+               {Size::heading, board.hue(Color::bad).text});
+    draw_chip(board, rows[2] - Point{0, 0.3f * em}, {texts::last_write_wins, {{"resolve-lww"}}});
+    draw_chip(board, rows[3], {texts::manual_resolution, {{"resolve-manual"}}});
+    if (draw_stepper(board, rows[4], "manual-balance", Color::idle, 3.6f * em, balance_step))
+      board.text(rows[4], money(model.manual_balance()), {Size::subhead});
   }
 
   std::optional<Flight> flight_of(const Message& message) const {
     const auto kind = static_cast<Kind>(message.kind);
     const Text label = texts::messages[message.kind].label;
     if (const int client = std::min(message.from, message.to); client < lane_of_node(0)) {
-      const auto write = model_.write_of(client);
-      if (!write || !plan_.has_clients || board_.has_layout(Layout::nodes)) return {};
-      if (kind == Kind::write) return Flight{client_route(client), money(write->balance)};
+      if (!shows(client) || !model.write_of(client)) return {};
+      if (kind == Kind::write)
+        return Flight{client_route(client), money(model.write_of(client)->balance)};
       return Flight{client_route(client).reversed(), label,
                     kind == Kind::done ? Color::good : Color::bad};
     }
-    const auto from = static_cast<NodeId>(message.from - lane_of_node(0)),
-               to = static_cast<NodeId>(message.to - lane_of_node(0));
-    Flight flight{link_route(from, to), label, Color::lead};
-    if (kind == Kind::sync) {
-      // The two cross, so each keeps to its own side of the link.
-      const Point aside = (at(to) - at(from)).unit().normal() * (1.25f * board_.em());
-      return Flight{{flight.route.at(0) + aside, flight.route.at(1) + aside}, label, Color::read};
-    }
-    if (kind == Kind::append || kind == Kind::append_ack) {
-      // An empty log is only a heartbeat, and only a majority quorum waits for acknowledgments.
-      const bool is_awaited =
-          kind == Kind::append || model_.setup().promotion == Promotion::majority;
-      if (cluster_.log(from).empty() || !is_awaited) return {};
-      flight.label =
-          kind == Kind::append ? money(cluster_.value(from)) : std::string{texts::message_done};
-      flight.color = kind == Kind::append ? Color::write : Color::good;
-    }
-    if (needs_.five) flight.label.clear();
-    return flight;
+    const NodeId from = node_of_lane(message.from);
+    const Route route = link_route(from, node_of_lane(message.to));
+    // Two syncs cross, so each keeps to its own side of the link.
+    const Point aside = (route.at(1) - route.at(0)).unit().normal() * (1.25f * em);
+    if (kind == Kind::sync)
+      return Flight{{route.at(0) + aside, route.at(1) + aside}, label, Color::read};
+    if (kind != Kind::append && kind != Kind::append_ack)
+      return Flight{route, five ? Text{} : label, Color::lead};
+    // An empty log is only a heartbeat, and only a majority quorum waits for acknowledgments.
+    if (cluster.log(from).empty()) return {};
+    if (kind == Kind::append) return Flight{route, five ? "" : money(cluster.value(from))};
+    if (model.setup().promotion != Promotion::majority) return {};
+    return Flight{route, five ? Text{} : texts::message_done, Color::good};
   }
-
-  Needs needs_of() const {
-    const bool five = cluster_.size() > 3, has_clients = !board_.has_layout(Layout::nodes);
-    const bool people = board_.has_layout(Layout::bank) && !five;
-    const bool is_syncing = !cluster_.split() && cluster_.leaders().size() > 1;
-    return {five, people, has_clients && !people, board_.shows(Part::client_b), is_syncing};
-  }
-
-  Board& board_;
-  const SplitBrainScenario& model_;
-  const LogCluster& cluster_ = model_.cluster();
-  const Needs needs_ = needs_of();
-  Plan plan_ = board_.pick(&wide_plan, &narrow_plan)(needs_);
-  const bool is_choosing_sides_ = model_.is_fresh() && model_.cut_links() == 0 &&
-                                  !model_.setup().by_hand &&
-                                  board_.access({"beside-2", true}) != touch::Access::hidden;
-  const bool has_diverged_ =
-      board_.shows(Part::damage) && cluster_.split() && model_.correct_balance() == balance_of_both;
 };
 
 }  // namespace

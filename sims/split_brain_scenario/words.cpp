@@ -161,10 +161,9 @@ std::string SplitBrainScenario::describe() const {
     say(fill(texts::network_split,
              {{"here", names_of(setup_.side(true))}, {"there", names_of(setup_.side(false))}}));
   }
-  for (NodeId b = 1; episode_.is_custom && b < cluster.size(); ++b) {
-    for (NodeId a = 0; a < b; ++a) {
-      if (!cluster.connected(a, b)) say(fill(texts::link_in_words, {{"a", a + 1}, {"b", b + 1}}));
-    }
+  for (const auto& [a, b] : links()) {
+    if (episode_.is_custom && !cluster.connected(a, b))
+      say(fill(texts::link_in_words, {{"a", a + 1}, {"b", b + 1}}));
   }
   if (cluster.split() && !decided()) {
     say(fill(texts::seconds_without, {{"seconds", seconds_text(timer())}}));
