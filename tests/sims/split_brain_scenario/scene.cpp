@@ -1,0 +1,119 @@
+// What the scene says, on both boards.
+
+#include "../task_walk.hpp"
+#include "played.hpp"
+
+using namespace microsims;
+
+namespace {
+
+// Plays some moves in a task or, without one, in the Simulation view.
+class SceneAfter {
+ public:
+  SceneAfter(std::string_view task, std::string_view script) {
+    task.empty() ? session_.play_freely() : play::open_task(session_, task);
+    play::moves(session_, script);
+  }
+
+  /// On how many of the two boards the words appear, even if they are wrapped.
+  int boards_with(std::string_view words) const {
+    int count = 0;
+    for (const ImVec2 size : {ImVec2{1000, 560}, ImVec2{390, 410}}) {
+      std::string text = play::scene_text(session_, size);
+      std::replace(text.begin(), text.end(), '\n', ' ');
+      count += text.find(words) != text.npos;
+    }
+    return count;
+  }
+  void shows(std::initializer_list<std::string> all) const {
+    for (const std::string& words : all) {
+      INFO("'" << words << "' in:\n" << play::scene_text(session_, {390, 410}));
+      CHECK(boards_with(words) == 2);
+    }
+  }
+
+  /// Activates a target as the keyboard does.
+  void activate(const std::string& id) {
+    Watched watched{session_};
+    watched.scene.pointer(scene_pane).activate(id);
+    const std::vector<Command> commands = watched.frame();
+    REQUIRE(commands.size() == 1);
+    const auto& [control, value] = commands[0];
+    REQUIRE_FALSE((value ? session_.set(control, *value) : session_.press(control)));
+  }
+
+  Text status() const { return session_.tasks().status().key; }
+  const SplitBrainScenario& bank() const { return play::model_of<SplitBrainScenario>(session_); }
+
+ private:
+  Session session_{*find_sim("split-brain-scenario"), 1};
+};
+
+}  // namespace
+
+TEST_CASE("The Simulation view shows what the specification names", "[split-brain-scenario]") {
+  SceneAfter{"", ""}.shows({"Node 1", "Node 2", "Node 3", texts::role_leader, texts::role_replica});
+  SceneAfter{"", "partition +4200"}.shows({tenths_text(4.2)});
+  CHECK(SceneAfter{"", "partition +9900"}.boards_with(texts::elected_new_leader) == 0);
+  SceneAfter{"", "partition +10000"}.shows({texts::elected_new_leader, tenths_text(10)});
+  SceneAfter{"", "partition ..."}.shows(
+      {fill(texts::user_balance, {{"balance", money(500)}}),
+       fill(texts::user_balance, {{"balance", money(750)}}),
+       fill(texts::log_of, {{"node", "Node 1"}}), brief_entry(texts::write_a, 500),
+       fill(texts::log_of, {{"node", "Node 2"}}), brief_entry(texts::write_b, 750)});
+  SceneAfter{"", "partition ... heal ..."}.shows(
+      {texts::conflict_detected, texts::which_wins, texts::last_write_wins,
+       texts::manual_resolution,
+       fill(texts::either, {{"first", money(500)}, {"second", money(750)}})});
+  SceneAfter{"", "partition ... heal ... manual-balance=640 resolve-manual ..."}.shows(
+      {brief_entry(texts::manual_brief, 640)});
+}
+
+TEST_CASE("The timer counts the silence, so it appears only once there is some",
+          "[split-brain-scenario]") {
+  CHECK(SceneAfter{"", ""}.boards_with(tenths_text(0)) == 0);
+  CHECK(SceneAfter{"depose", "cut-1-2"}.boards_with(texts::no_heartbeat) == 0);
+  SceneAfter{"split", "cut-1-2 cut-1-3 +3000"}.shows({tenths_text(3), texts::no_heartbeat});
+}
+
+TEST_CASE("Nothing gives away the right balance before the conflict is resolved",
+          "[split-brain-scenario]") {
+  const std::string answer = money(balance_of_both);
+  const SceneAfter diverged{"diverge", "write-a write-b ..."};
+  diverged.shows({texts::missed_ann, texts::missed_ben, texts::right_balance});
+  CHECK(diverged.boards_with(answer) == 0);
+  CHECK(SceneAfter{"resolve", "heal ..."}.boards_with(answer) == 0);
+  for (const Text text : {texts::diverge_result, texts::resolve_choose, texts::resolve_wrong})
+    CHECK(text.view().find(answer) == std::string_view::npos);
+  SceneAfter{"resolve", "heal ... resolve-lww ..."}.shows(
+      {fill(texts::should_be, {{"balance", answer}}), texts::why_discarded});
+}
+
+TEST_CASE("The stepper reaches the right balance and both writes", "[split-brain-scenario]") {
+  SceneAfter scene{"resolve", "heal ..."};
+  for (int press = 0; press < 5; ++press) scene.activate("manual-balance-");
+  CHECK(scene.bank().manual_balance() == balance_a);
+  for (int press = 0; press < 10; ++press) scene.activate("manual-balance+");
+  CHECK(scene.bank().manual_balance() == balance_b);
+  for (int press = 0; press < 4; ++press) scene.activate("manual-balance-");
+  scene.activate("resolve-manual");
+  CHECK(scene.status() == texts::resolve_result_merged);
+}
+
+TEST_CASE("Each result is labeled with its cause", "[split-brain-scenario]") {
+  const auto share = [](Text text, int count, int nodes) {
+    return fill(text, {{"count", count}, {"nodes", nodes}});
+  };
+  SceneAfter{"split", "cut-1-2 cut-1-3 ..."}.shows({texts::why_still_leads, texts::why_took_over});
+  SceneAfter{"majority", "cut-1-2 cut-1-3 ... write-a write-b ..."}.shows(
+      {share(texts::why_minority, 1, 3), share(texts::why_majority, 2, 3), texts::screen_refused});
+  SceneAfter{"majority", "cut-1-3 cut-2-3 ... write-a write-b ..."}.shows(
+      {share(texts::why_minority, 1, 3), share(texts::why_majority, 2, 3), texts::screen_refused});
+  SceneAfter{"fence", "cut-1-2 cut-1-3 ... write-a ..."}.shows(
+      {texts::why_fenced, texts::screen_unanswered});
+  SceneAfter{"depose", "cut-1-2 cut-1-3 cut-1-4 start-timeout ..."}.shows(
+      {share(texts::why_minority, 2, 5)});
+  SceneAfter{"lose", "cut-1-2 write-a ... start-timeout ..."}.shows({texts::missed_ann});
+  SceneAfter{"lose", "cut-1-2 write-a ... start-timeout ... heal ..."}.shows(
+      {texts::why_overwritten, fill(texts::should_be, {{"balance", money(balance_a)}})});
+}
