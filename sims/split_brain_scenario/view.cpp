@@ -93,16 +93,16 @@ struct Picture {
       board.dashes(line, is_planning ? board.theme().rail : board.hue(Color::bad).text,
                    (is_planning ? 0.1f : 0.24f) * em, 0.55f * em, 0.6f * em);
     }
-    if (board.shows(Part::heal_chip) && board.allows({"heal"}))
+    if (board.shows(Part::heal_chip) && board.allows({"heal", {}}))
       hang_chips(board, Box::around(cuts[0], em, 1.7f * em),
-                 {{{texts::heal_here, {{"heal"}, texts::heal}}}});
+                 {{{texts::heal_here, {{"heal", {}}, texts::heal}}}});
   }
 
   // The protocol sends no heartbeat messages, so an arrow from the leader stands for them.
   void draw_link_between(NodeId a, NodeId b) const {
     const bool is_cut = !cluster.connected(a, b);
-    touch::Action toggle{{cut_id(a, b)}, fill(texts::cut_link, {{"a", a + 1}, {"b", b + 1}})};
-    if (is_cut) toggle = {{"heal"}, texts::heal};
+    touch::Action toggle{{cut_id(a, b), {}}, fill(texts::cut_link, {{"a", a + 1}, {"b", b + 1}})};
+    if (is_cut) toggle = {{"heal", {}}, texts::heal};
     if (!is_cut && cluster.role(b) == Role::leader) std::swap(a, b);
     const bool beats =
         !is_syncing && cluster.role(a) == Role::leader && cluster.role(b) == Role::replica;
@@ -133,7 +133,7 @@ struct Picture {
                                     : job,
                   .detail = is_bare ? "" : job,
                   .color = role == Role::leader ? Color::lead : Color::idle,
-                  .condition = role == Role::down ? Condition::down : Condition::up,
+                  .health = role == Role::down ? Health::down : Health::up,
                   .has_crown = role == Role::leader,
                   .glows = cluster.elected() == node && flash < 1 && !is_between_flashes};
     if (const bool is_beside = model.setup().beside[node]; is_planning && node > 0) {
@@ -167,14 +167,15 @@ struct Picture {
     const bool is_running = cluster.split() && !(has_people && model.decided());
     const bool is_waiting =
         model.can_start_timeout() || (model.setup().by_hand && model.is_fresh());
-    if (!is_running && (!is_waiting || board.access({"start-timeout"}) == touch::Access::hidden))
+    if (!is_running &&
+        (!is_waiting || board.access({"start-timeout", {}}) == touch::Access::hidden))
       return;
     const double seconds = std::min(model.timer(), heartbeat_timeout);
     const Box dial = draw_timer(board, plan.timer, em,
                                 static_cast<float>(seconds / heartbeat_timeout), Color::bad);
     if (!is_running)
       return hang_chips(board, dial,
-                        {{{texts::start_timeout, {{"start-timeout"}}}},
+                        {{{texts::start_timeout, {{"start-timeout", {}}}}},
                          plan.timer.y < 3 * em ? Side::left : Side::below});
     const Point reading = plan.timer + Point{1.35f * em, 0};
     board.text(reading, tenths_text(seconds),
@@ -207,7 +208,7 @@ struct Picture {
     const bool is_lost = write && write->lost,
                has_failed = fate == Fate::refused || fate == Fate::unanswered;
     const Point at = mirrored(client, plan.client), reply = mirrored(client, plan.reply);
-    const touch::Action send{{texts::send_ids[client]}};
+    const touch::Action send{{texts::send_ids[client], {}}};
     const bool can_send = !write && model.setup().writes_by_hand();
     const Route wire = client_route(client);
     if (!is_syncing) write ? draw_wire(board, wire, Color::write) : draw_idle_wire(board, wire);
@@ -303,8 +304,9 @@ struct Picture {
     board.text(rows[1] - Point{0, 0.55f * em},
                fill(texts::either, {{"first", first}, {"second", second}}),
                {Size::heading, board.hue(Color::bad).text});
-    draw_chip(board, rows[2] - Point{0, 0.3f * em}, {texts::last_write_wins, {{"resolve-lww"}}});
-    draw_chip(board, rows[3], {texts::manual_resolution, {{"resolve-manual"}}});
+    draw_chip(board, rows[2] - Point{0, 0.3f * em},
+              {texts::last_write_wins, {{"resolve-lww", {}}}});
+    draw_chip(board, rows[3], {texts::manual_resolution, {{"resolve-manual", {}}}});
     if (draw_stepper(board, rows[4], "manual-balance", Color::idle, 3.6f * em, balance_step))
       board.text(rows[4], money(model.manual_balance()), {Size::subhead});
   }

@@ -1,7 +1,8 @@
 // Plays through the Split-Brain Scenario's specification on its page.
 
 import { expect, test } from '@playwright/test';
-import { advance, button, LIGHT, paint, partOf, pressAndAdvance, pressBy, simPage } from './sim';
+import { advance, button, commands, paint, pressAndAdvance, settle, simPage, target } from './sim';
+import colors from '../../sims/colors.json';
 import { fill } from '../sentence.mjs';
 import texts from '../../sims/split_brain_scenario/texts.json';
 
@@ -13,12 +14,15 @@ interface SplitBrainState {
 
 const { open, state } = simPage<SplitBrainState>('split-brain-scenario');
 
+const fillOf = (piece: number): number => Number.parseInt(colors.light.pieces[piece]!.fill.slice(1), 16);
+const [GOLD, RED] = [fillOf(1), fillOf(5)];
+
 const logEntry = (write: string, amount: number): string => fill(texts.write_of, { write, balance: fill(texts.money, { amount }) });
 
 test.beforeEach(({ page }) => open(page, '?paused=1'));
 
-test('clicking a node moves it to the other side of the next partition', async ({ page }) => {
-  await pressBy(page, 'mouse', 'beside-3');
+test('a node’s chip moves it to the other side of the next partition', async ({ page }) => {
+  await target(page, 'beside-3').click();
   await expect.poll(async () => (await state(page)).nodes[2]!.besideNode1).toBe(true);
 });
 
@@ -39,29 +43,61 @@ test('one stroke across both of the links of Node 1 partitions the network', asy
   expect(await page.evaluate(() => microsim.story().steps[0])).toMatchObject({ id: 'split', done: true });
 });
 
-test('a red line cuts off Node 1, and Node 2 gets a gold crown after 10 seconds', async ({ page }) => {
-  const [left, top, width] = await partOf(page, 'beside-2');
-  const aboveNode = [left, top - 24, width, 24] as const;
+test('a red line cuts off Node 1, and Node 2 turns gold after 10 seconds', async ({ page }) => {
   const healthy = await paint(page);
-  expect(healthy(LIGHT.red)).toBe(0);
+  expect(healthy(RED)).toBe(0);
   await pressAndAdvance(page, 'partition', 9.9);
   const waiting = await paint(page);
-  expect(waiting(LIGHT.red)).toBeGreaterThan(100);
-  expect(waiting(LIGHT.gold, aboveNode)).toBe(0);
+  expect(waiting(RED)).toBeGreaterThan(100);
   await advance(page, 10);
-  expect((await paint(page))(LIGHT.gold, aboveNode)).toBeGreaterThan(50);
+  expect((await paint(page))(GOLD)).toBeGreaterThan(1.8 * waiting(GOLD));
 });
 
-test('"Which write wins?" appears with the conflict, and both logs show the chosen balance', async ({ page }) => {
+test('the board asks "Which write wins?", and both logs show the chosen balance', async ({ page }) => {
   await pressAndAdvance(page, 'partition', 15);
   expect((await state(page)).nodes.slice(0, 2).map(({ log }) => log)).toEqual([[logEntry(texts.write_a, 500)], [logEntry(texts.write_b, 750)]]);
-  await expect(button(page, texts.manual_resolution)).toBeHidden();
+  await expect(target(page, 'resolve-manual')).toHaveCount(0);
   await pressAndAdvance(page, 'heal', 5);
-  await expect(button(page, texts.last_write_wins)).toBeVisible();
-  await page.getByRole('slider', { name: texts.manual_balance, exact: true }).press('Home');
-  await button(page, texts.manual_resolution).press('Enter');
-  const { resolution, nodes } = await state(page);
-  expect(resolution).toBe('manual');
-  for (const { log } of nodes.slice(0, 2)) expect(log.at(-1)).toBe(logEntry(texts.manual_resolution, 500));
-  await expect(button(page, texts.manual_resolution)).toBeHidden();
+  await expect(target(page, 'resolve-lww')).toHaveAccessibleName(texts.last_write_wins);
+  await expect(page.locator('.prompt')).toBeHidden();
+  await target(page, 'manual-balance+').click();
+  await expect.poll(() => commands(page)).toBe(3);
+  await target(page, 'resolve-manual').press('Enter');
+  await expect.poll(async () => (await state(page)).resolution).toBe('manual');
+  for (const { log } of (await state(page)).nodes.slice(0, 2)) expect(log.at(-1)).toBe(logEntry(texts.manual_resolution, 650));
+  await expect(target(page, 'resolve-manual')).toHaveCount(0);
 });
+
+// The targets that finish each step and puzzle.
+const SOLUTIONS = {
+  split: ['cut-1-2', 'cut-1-3'],
+  diverge: ['write-a', 'write-b'],
+  resolve: ['heal', 'manual-balance+', 'resolve-manual'],
+  majority: ['cut-1-2', 'cut-1-3', 'write-a', 'write-b'],
+  fence: ['cut-1-2', 'cut-1-3', 'write-a'],
+  depose: ['cut-1-2', 'cut-1-3', 'cut-1-4', 'start-timeout'],
+  triple: ['cut-1-2', 'cut-1-4', 'cut-2-4', 'start-timeout'],
+  lose: ['cut-1-2', 'write-a', 'start-timeout', 'heal'],
+};
+
+for (const way of ['mouse', 'touch', 'keyboard'] as const) {
+  test.describe(way, () => {
+    test.use(way === 'touch' ? { hasTouch: true, viewport: { width: 390, height: 664 } } : {});
+    test('every step and puzzle can be finished on the board', async ({ page }) => {
+      test.slow();
+      for (const [task, moves] of Object.entries(SOLUTIONS)) {
+        await open(page, `?task=${task}`);
+        if (task === 'majority' || task === 'fence') await button(page, texts[`${task}_answer_2`]).press('Enter');
+        for (const id of moves) {
+          const before = await commands(page);
+          await (way === 'keyboard' ? target(page, id).press('Enter') : way === 'touch' ? target(page, id).tap() : target(page, id).click());
+          await expect.poll(() => commands(page), `${task}: ${id}`).toBe(before + 1);
+          await advance(page, 30);
+          await settle(page);
+        }
+        const { steps, puzzles } = await page.evaluate(() => microsim.story());
+        expect([...steps.filter(({ done }) => done), ...puzzles.filter(({ solved }) => solved)].map(({ id }) => id)).toContain(task);
+      }
+    });
+  });
+}
