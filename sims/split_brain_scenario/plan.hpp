@@ -1,5 +1,5 @@
 #pragma once
-// Where everything stands, on each board.
+// Where everything stands, on each board. Client B's node takes the second seat.
 //
 //   Node 1 log   (1)──╳──(2)   Node 2 log
 //               ↗   ╲ ¦   │  ↖
@@ -11,98 +11,89 @@ namespace microsims::split_brain {
 
 /// What has to fit on the board. The prompt is "Which write wins?"
 struct Needs {
-  bool five_nodes, people, programs, client_b, prompt;
+  bool five_nodes, people, programs, prompt, start_chip;
 };
 
+/// A place at (0, 0) means that there is no room for that thing.
 struct Plan {
   using Point = cast::Point;
-  std::array<Point, 5> nodes, labels;
-  float radius, label_width;
-  Point timer, verdict, banner, receipt;  // a place at (0, 0) means that there is no room
+  std::array<Point, 5> seats, labels;
+  float radius, label_width, crown_room;
+  Point timer, verdict, banner, receipt;
   cast::Seats prompt;
   // Client A's side. Client B's is its mirror image.
   Point client, bubble, reply, missed, wire[3], log;
   float person_height, text_width, log_width;
   std::size_t log_entries;
 
-  // Nodes 1 and 2 stay on top, and the labels go around the outside.
+  // The first two seats stay on top, and the labels go around the outside.
   void seat_five(Point center, float reach, float node_radius) {
-    constexpr Point sides[] = {{-.9f, -2.1f}, {.9f, -2.1f}, {.6f, 2}, {-2.9f, .5f}, {-.6f, 2}};
-    radius = node_radius, receipt = {};
-    for (std::size_t i = 0; i < nodes.size(); ++i) {
-      nodes[i] = cast::polar(center, reach, cast::full_turn * (static_cast<float>(i) / 5 - 0.35f));
-      labels[i] = nodes[i] + sides[i] * radius;
+    constexpr Point sides[] = {{-1, -2.2f}, {1, -2.2f}, {.3f, 2.1f}, {-2.9f, .5f}, {-.3f, 2.1f}};
+    radius = node_radius, crown_room = 0.6f * radius, receipt = {};
+    for (std::size_t i = 0; i < seats.size(); ++i) {
+      seats[i] = cast::polar(center, reach, cast::full_turn * (static_cast<float>(i) / 5 - 0.35f));
+      labels[i] = seats[i] + sides[i] * radius;
     }
   }
 };
 
+// clang-format off
 inline Plan wide_plan(const Needs& needs) {
-  Plan plan{.nodes = {{{360, 178}, {640, 178}, {640, 420}}},
-            .labels = {{{352, 46}, {648, 46}, {640, 520}}},
-            .radius = 64,
-            .label_width = 250,
-            .timer = {812, 280},
-            .verdict = {500, 106},
-            .banner = {500, 44},
-            .receipt = {392, 318},
-            .prompt = {{340, 312}, {0, 50}},
-            .client = {76, 530},
-            .bubble = {92, 318},
-            .reply = {215, 388},
-            .missed = {150, 246},
-            .wire = {{138, 440}, {215, 440}, {215, 323}},
-            .log = {150, 104},
-            .person_height = 166,
-            .text_width = 120,
-            .log_width = 220,
-            .log_entries = 3};
-  if (needs.client_b) plan.timer = {850, 40};
-  if (needs.programs) plan.client = {156, 498}, plan.wire[0] = {215, 470}, plan.text_width = 220;
-  if (needs.programs && needs.prompt) plan.client = {};
-  if (needs.five_nodes) {
-    plan.seat_five({500, 292}, 180, 50);
-    plan.verdict = {268, 176}, plan.prompt.first.x = 146;
+  Plan plan{.seats = {{{360, 180}, {640, 180}, {640, 424}}},
+            .labels = {{{352, 50}, {648, 50}, {640, 522}}},
+            .radius = 64, .label_width = 250, .crown_room = 36,
+            .timer = {850, 40}, .verdict = {500, 110}, .banner = {500, 40}, .receipt = {396, 316},
+            .prompt = {{350, 312}, {0, 50}},
+            .client = {90, 530}, .bubble = {96, 316}, .reply = {210, 374}, .missed = {},
+            .wire = {{152, 440}, {210, 440}, {210, 330}}, .log = {150, 104},
+            .person_height = 166, .text_width = 120, .log_width = 220, .log_entries = 3};
+  if (needs.start_chip) plan.timer = {860, 290};
+  if (needs.programs) {
+    plan.client = needs.prompt ? cast::Point{} : cast::Point{156, 498};
+    plan.wire[0] = {210, 470}, plan.reply = {190, 426}, plan.text_width = 220;
+  } else if (!needs.people && !needs.prompt) {
+    plan.seats = {{{330, 186}, {670, 186}, {670, 416}}}, plan.radius = 70;
+    plan.labels = {{{330, 46}, {670, 46}, {670, 522}}}, plan.timer = {820, 280};
   }
+  if (!needs.five_nodes) return plan;
+  plan.verdict = {272, 172}, plan.prompt.first.x = 146;
+  needs.prompt     ? plan.seat_five({520, 304}, 180, 48)
+  : needs.programs ? plan.seat_five({500, 274}, 162, 48)
+                   : plan.seat_five({500, 298}, 180, 48);
   return plan;
 }
 
 inline Plan narrow_plan(const Needs& needs) {
-  Plan plan{.nodes = {{{116, 100}, {274, 100}, {274, 258}}},
-            .labels = {{{100, 24}, {290, 24}, {284, 320}}},
-            .radius = 38,
-            .label_width = 160,
-            .timer = {312, 166},
-            .verdict = {195, 56},
-            .banner = {195, 24},
-            .receipt = {112, 190},
-            .prompt = {{98, 236}, {0, 35}},
-            .client = {33, 392},
-            .bubble = {128, 366},
-            .reply = {17, 250},
-            .missed = {104, 166},
-            .wire = {{17, 320}, {17, 320}, {17, 100}},
-            .log = {},
-            .person_height = 64,
-            .text_width = 90,
-            .log_width = 112,
-            .log_entries = 2};
-  if (needs.five_nodes || (needs.people && !needs.client_b)) plan.timer = {316, 346};
+  Plan plan{.seats = {{{116, 102}, {274, 102}, {274, 258}}},
+            .labels = {{{100, 24}, {290, 24}, {272, 320}}},
+            .radius = 38, .label_width = 160, .crown_room = 20,
+            .timer = {314, 24}, .verdict = {195, 62}, .banner = {195, 26}, .receipt = {112, 186},
+            .prompt = {{102, 236}, {0, 35}},
+            .client = {33, 392}, .bubble = {128, 368}, .reply = {22, 250}, .missed = {98, 160},
+            .wire = {{22, 320}, {22, 320}, {22, 102}}, .log = {},
+            .person_height = 64, .text_width = 80, .log_width = 112, .log_entries = 2};
+  if (needs.start_chip) plan.timer = {304, 340};
   if (needs.prompt) {
-    plan.client = {};
+    plan.seats = {{{90, 122}, {300, 122}, {300, 320}}}, plan.client = {};
   } else if (needs.programs) {
-    plan.nodes = {{{132, 160}, {258, 160}, {258, 350}}};
-    plan.labels = {{{116, 82}, {274, 82}, {130, 376}}};
-    plan.radius = 36, plan.label_width = 140, plan.timer = {318, 346}, plan.receipt = {};
-    plan.client = {95, 32}, plan.reply = {26, 122}, plan.text_width = 156;
-    plan.wire[0] = plan.wire[1] = {26, 50}, plan.wire[2] = {26, 160};
-    if (!needs.five_nodes) plan.log = {64, 210};
+    plan.seats = {{{132, 164}, {258, 164}, {258, 350}}};
+    plan.labels = {{{118, 86}, {272, 86}, {130, 376}}};
+    plan.radius = 35, plan.label_width = 140, plan.crown_room = 0, plan.receipt = {};
+    plan.timer = needs.start_chip ? cast::Point{78, 344} : cast::Point{315, 348};
+    plan.client = {95, 32}, plan.reply = {26, 126}, plan.text_width = 156;
+    plan.wire[0] = plan.wire[1] = {26, 50}, plan.wire[2] = {26, 164};
+    if (!needs.five_nodes) plan.log = {66, 212};
+  } else if (!needs.people) {
+    plan.seats = {{{108, 118}, {282, 118}, {282, 304}}}, plan.radius = 44, plan.labels[2].y = 378;
+    plan.timer = needs.five_nodes || needs.start_chip ? cast::Point{308, 344} : cast::Point{314, 190};
   }
   if (!needs.five_nodes) return plan;
-  plan.verdict = {50, 136};
-  needs.prompt     ? plan.seat_five({262, 168}, 92, 23)
-  : needs.programs ? plan.seat_five({195, 238}, 108, 26)
+  plan.verdict = {50, 128};
+  needs.prompt     ? plan.seat_five({268, 166}, 92, 23)
+  : needs.programs ? plan.seat_five({195, 246}, 101, 25)
                    : plan.seat_five({195, 200}, 140, 28);
   return plan;
 }
+// clang-format on
 
 }  // namespace microsims::split_brain

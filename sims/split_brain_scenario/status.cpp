@@ -105,17 +105,19 @@ Reason SplitBrainScenario::reason_for(NodeId node, bool as_specified) const {
     return {resolution() == Resolution::none ? texts::why_overwritten : texts::why_discarded,
             Tone::bad};
   }
-  if (!cluster().up(node)) return {texts::why_fenced, Tone::bad};
+  if (!cluster().up(node))
+    return {fill(texts::why_fenced, {{"node", node_name(fencer_of(node).value_or(0))}}), Tone::bad};
   const bool leads = cluster().role(node) == LogCluster::Role::leader;
   if (leads && node > 0 && as_specified) return {texts::elected_new_leader};
   if (setup_.promotion != Promotion::majority) {
-    if (leads && node > 0)
-      return {setup_.promotion == Promotion::bully ? texts::elected_new_leader
-                                                   : texts::why_took_over};
+    const Text how = setup_.promotion == Promotion::bully     ? texts::elected_new_leader
+                     : setup_.promotion == Promotion::fencing ? texts::why_fenced_first
+                                                              : texts::why_took_over;
+    if (leads && node > 0) return {how};
     return {leads && cluster().leaders().size() > 1 ? texts::why_still_leads : Text{}};
   }
   const bool has_majority = reaches_majority(node);
-  const bool is_stranded = !has_majority && node == target_b();
+  const bool is_stranded = decided() && !has_majority && node == target_b();
   if (node > 0 && !leads && !is_stranded) return {};
   return {fill(has_majority ? texts::why_majority : texts::why_minority,
                {{"count", reached_by(node).size()}, {"nodes", setup_.nodes()}}),

@@ -24,47 +24,47 @@ struct Picture {
   const bool is_planning = model.is_fresh() && !model.is_cutting() && !model.setup().by_hand &&
                            board.allows({"beside-2", true});
   const bool has_diverged = board.shows(Part::damage) && model.has_missed(0) && model.has_missed(1);
-  Plan plan = board.pick(&wide_plan, &narrow_plan)(
-      {five, has_people, !is_bare && !has_people, board.shows(Part::client_b), is_syncing});
+  const bool can_start = model.can_start_timeout() || (model.setup().by_hand && model.is_fresh());
+  const Plan plan = board.pick(
+      &wide_plan, &narrow_plan)({five, has_people, !is_bare && !has_people, is_syncing, can_start});
+  const NodeId node_b = !is_bare && (cluster.split() || model.decided()) ? model.target_b() : 1;
 
-  void draw() {
-    // The nodes glide when the prompt needs their room.
-    for (const NodeId node : all_nodes(cluster)) {
-      plan.nodes[node] = {board.canvas().tween(phrase({"x", node}), plan.nodes[node].x),
-                          board.canvas().tween(phrase({"y", node}), plan.nodes[node].y)};
-    }
+  void draw() const {
     draw_partition();
     for (const auto& [a, b] : model.links()) draw_link_between(a, b);
-    for (const int client : {0, 1}) {
-      if (!is_bare && plan.log.x > 0) draw_log_of(client);
-      if (shows(client)) draw_writer(client);
-    }
+    for (const int client : {0, 1}) draw_writer(client);
     for (const NodeId node : all_nodes(cluster)) draw_node(node);
+    for (const int client : {0, 1}) draw_log_of(client);
     draw_countdown();
     is_bare ? draw_verdict() : draw_receipt();
     if (model.in_conflict()) draw_prompt();
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }
 
+  NodeId seat_of(NodeId node) const { return node == node_b ? 1 : node == 1 ? node_b : node; }
+  // A node glides to a new seat.
+  Point at(NodeId node) const {
+    const Point seat = plan.seats[seat_of(node)];
+    return {board.canvas().tween(phrase({"x", node}), seat.x),
+            board.canvas().tween(phrase({"y", node}), seat.y)};
+  }
   bool shows(int client) const {
     return plan.client.x > 0 && board.shows(client == 0 ? Part::client_a : Part::client_b);
   }
-  Point mirrored(int client, Point at) const {
-    return {client == 0 ? at.x : board.bounds().width - at.x, at.y};
+  Point mirrored(int client, Point point) const {
+    return {client == 0 ? point.x : board.bounds().width - point.x, point.y};
   }
   Text name_of(int client) const {
     return has_people ? texts::people[client] : texts::writes[client].label;
   }
   Route link_route(NodeId from, NodeId to) const {
-    return Route{plan.nodes[from], plan.nodes[to]}.trimmed(plan.radius, plan.radius);
+    return Route{at(from), at(to)}.trimmed(plan.radius, plan.radius);
   }
-  // It runs level into a node that isn't in the top row.
   Route client_route(int client) const {
-    const auto& [start, bend, end] = plan.wire;
-    const Point node = plan.nodes[model.target_of(client)];
-    const Point turn = mirrored(client, {end.x, std::max(node.y, end.y)});
-    return Route{mirrored(client, start), mirrored(client, bend), turn, node}.trimmed(
-        0, plan.radius + 3);
+    Route route;
+    for (const Point corner : plan.wire) route.add(mirrored(client, corner));
+    route.add(plan.seats[client]);
+    return route.trimmed(0, plan.radius + 3);
   }
 
   // The ground tears if Node 1 is cut off. Any other partition of three nodes gets only the line.
@@ -86,7 +86,7 @@ struct Picture {
     }
     draw_ground(board, ground, 1.3f * em);
     if (!five && cuts.size() == 2) {
-      const Point beyond = (cuts[1] - cuts[0]).unit() * (2.5f * em);
+      const Point beyond = (cuts[1] - cuts[0]).unit() * ((is_planning ? 0.7f : 2.5f) * em);
       if (!is_torn) line = {cuts[0] - beyond, cuts[1] + beyond};
       if (!is_planning) line = line.trimmed(0, (1 - board.entrance("partition")) * line.length());
       const Pen::Scope noun = board.as_noun(Color::bad);
@@ -109,8 +109,9 @@ struct Picture {
     const Route route = link_route(a, b);
     const Point middle = route.at(0.5f);
     draw_link(board, {route, is_cut, toggle, 0.5f, beats ? Color::good : Color::idle});
-    if (is_bare && !five && b == 1 && model.is_fresh() && !is_cut)
-      board.text(middle - Point{0, 1.2f * em}, texts::heartbeat,
+    if (b == 1 && model.is_fresh() && !is_cut && !five &&
+        board.measure(texts::heartbeat).x < route.length())
+      board.text(middle - Point{0, 1.4f * em}, texts::heartbeat,
                  {.color = board.hue(Color::good).text});
     if (model.in_conflict() && cluster.role(a) == Role::leader && cluster.role(b) == Role::leader) {
       for (const float end : {0.f, 1.f}) draw_wire(board, {middle, route.at(end)}, Color::read);
@@ -124,7 +125,7 @@ struct Picture {
     const double flash = model.since(cluster.elected_at()) / flash_seconds;
     const bool is_between_flashes =
         static_cast<int>(3 * std::min(flash, 1.0)) == 1 && !board.canvas().reduced_motion();
-    Server server{.at = plan.nodes[node],
+    Server server{.at = at(node),
                   .radius = plan.radius,
                   .number = number_text(node + 1),
                   .name = name,
@@ -141,14 +142,14 @@ struct Picture {
           {phrase({"beside-", node + 1}), !is_beside},
           fill(is_beside ? texts::move_across : texts::move_beside, {{"node", name}})};
       server.chips = {{{texts::switch_sides, move}},
-                      node == 1           ? Side::above
-                      : five && node != 3 ? Side::below
-                                          : Side::left};
+                      node == 1 ? Side::above
+                      : five    ? Side::below
+                                : Side::left};
     }
     draw_server(board, server);
     // A power cut takes a separate network, so its wire goes around the cut link.
     if (const auto by = model.fencer_of(node)) {
-      const Point from = plan.nodes[*by], to = server.at;
+      const Point from = at(*by), to = server.at;
       const Point bend = between(from, to, 0.5f) + (to - from).unit().normal() * (3.6f * em);
       draw_wire(board, Route{from, bend, to}.trimmed(plan.radius, plan.radius + 4),
                 Color::conflict);
@@ -158,33 +159,30 @@ struct Picture {
     const Color color = why.tone == Tone::plain  ? Color::lead
                         : why.tone == Tone::good ? Color::good
                                                  : Color::bad;
-    if (!why.words.empty())
-      draw_label(board, plan.labels[node], why.words, color,
-                 plan.label_width * (five && node > 1 ? 0.55f : 1));
+    const NodeId seat = seat_of(node);
+    if (why.words.empty() || (five && seat > 1 && !is_bare)) return;
+    const Point spot =
+        plan.labels[seat] + Point{0, seat > 1 || server.has_crown ? 0 : plan.crown_room};
+    draw_label(board, spot, why.words, color, plan.label_width * (five && seat > 1 ? 0.55f : 1));
   }
 
   void draw_countdown() const {
     const bool is_running = cluster.split() && !(has_people && model.decided());
-    const bool is_waiting =
-        model.can_start_timeout() || (model.setup().by_hand && model.is_fresh());
-    if (!is_running &&
-        (!is_waiting || board.access({"start-timeout", {}}) == touch::Access::hidden))
+    if (!is_running && (!can_start || board.access({"start-timeout", {}}) == touch::Access::hidden))
       return;
     const double seconds = std::min(model.timer(), heartbeat_timeout);
     const Box dial = draw_timer(board, plan.timer, em,
                                 static_cast<float>(seconds / heartbeat_timeout), Color::bad);
     if (!is_running)
-      return hang_chips(board, dial,
-                        {{{texts::start_timeout, {{"start-timeout", {}}}}},
-                         plan.timer.y < 3 * em ? Side::left : Side::below});
-    const Point reading = plan.timer + Point{1.35f * em, 0};
-    board.text(reading, tenths_text(seconds),
+      return hang_chips(board, dial, {{{texts::start_timeout, {{"start-timeout", {}}}}}});
+    board.text(plan.timer + Point{1.3f * em, 0}, tenths_text(seconds),
                {Size::subhead, board.hue(Color::bad).text, Align::left});
-    draw_note(board, reading + Point{0, 2 * em}, texts::no_heartbeat, Align::center, 6.6f * em);
+    draw_note(board, plan.timer + Point{1.6f * em, 2 * em}, texts::no_heartbeat, Align::center,
+              6.6f * em);
   }
 
   void draw_log_of(int client) const {
-    const NodeId node = model.target_of(client);
+    const NodeId node = client == 0 ? 0 : node_b;
     Log log{mirrored(client, plan.log),
             plan.log_width,
             fill(texts::log_of, {{"node", node_name(node)}}),
@@ -198,16 +196,21 @@ struct Picture {
                              is_lost ? Icon::cross : Icon::none});
       if (log.entries.size() > plan.log_entries) log.entries.erase(log.entries.begin());
     }
-    draw_log(board, log);
+    Point edge = plan.missed;
+    if (!is_bare && plan.log.x > 0) edge = {plan.log.x, draw_log(board, log).bottom() + 0.7f * em};
+    if (has_people && board.shows(Part::damage) && model.has_missed(client))
+      draw_stamp(board, mirrored(client, edge), texts::missed[1 - client], Color::bad, Size::label,
+                 9.5f * em);
   }
 
   // A client, its wire, and the reply that it got.
   void draw_writer(int client) const {
+    if (!shows(client)) return;
     const Fate fate = model.fate_seen_by(client);
     const auto write = model.write_of(client);
     const bool is_lost = write && write->lost,
                has_failed = fate == Fate::refused || fate == Fate::unanswered;
-    const Point at = mirrored(client, plan.client), reply = mirrored(client, plan.reply);
+    const Point place = mirrored(client, plan.client), reply = mirrored(client, plan.reply);
     const touch::Action send{{texts::send_ids[client], {}}};
     const bool can_send = !write && model.setup().writes_by_hand();
     const Route wire = client_route(client);
@@ -219,7 +222,7 @@ struct Picture {
                         : write                   ? Mood::waiting
                                                   : Mood::calm;
       Person person{client == 0 ? Who::ann : Who::ben,
-                    at,
+                    place,
                     plan.person_height,
                     mood,
                     client == 1,
@@ -231,12 +234,12 @@ struct Picture {
       if (write && fate != Fate::under_way) {
         draw_bubble(board, mirrored(client, plan.bubble),
                     (has_failed ? texts::complaints : texts::claims)[client],
-                    board.pick(Point{at.x, figure.bounds.y}, figure.mouth), plan.text_width);
+                    board.pick(Point{place.x, figure.bounds.y}, figure.mouth), plan.text_width);
       }
     } else {
       const std::string balance =
           money(write ? write->balance : initial_balance + change_by(client));
-      draw_client(board, at, fill(texts::write_heading, {{"write", name_of(client)}}),
+      draw_client(board, place, fill(texts::write_heading, {{"write", name_of(client)}}),
                   fill(texts::user_balance, {{"balance", balance}}), plan.text_width);
       if (can_send)
         draw_chip(board, reply,
@@ -263,11 +266,6 @@ struct Picture {
 
   // While the logs differ, the total is left for the learner to work out.
   void draw_receipt() const {
-    for (const int client : {0, 1}) {
-      if (has_people && board.shows(Part::damage) && model.has_missed(client))
-        draw_stamp(board, mirrored(client, plan.missed), texts::missed[1 - client], Color::bad,
-                   Size::label, 9.5f * em);
-    }
     const bool is_final =
         model.over() && (model.outcome().lost > 0 || model.resolution() != Resolution::none);
     if (plan.receipt.x == 0 || (!is_final && !has_diverged)) return;
@@ -285,9 +283,9 @@ struct Picture {
             {name_of(write.client()), texts::amounts[write.client()], write.lost});
     }
     if (!is_final) return void(draw_paper(board, paper));
-    paper.title = texts::statement, paper.value = money(stored);
+    paper.title = texts::statement, paper.value = money(stored), paper.footer = 0.7f * em;
     paper.color = stored == correct ? Color::good : Color::bad;
-    const Point edge{plan.receipt.x, draw_paper(board, paper).bottom() + 0.55f * em};
+    const Point edge{plan.receipt.x, draw_paper(board, paper).bottom()};
     draw_stamp(board, edge,
                fill(stored == correct ? texts::is_correct : texts::should_be,
                     {{"balance", money(correct)}}),
@@ -327,6 +325,8 @@ struct Picture {
     const Point aside = (route.at(1) - route.at(0)).unit().normal() * (1.25f * em);
     if (kind == Kind::sync)
       return Flight{{route.at(0) + aside, route.at(1) + aside}, label, Color::read};
+    if (kind == Kind::request_vote && !five)
+      return Flight{route, texts::asks_for_vote, Color::lead};
     if (kind != Kind::append && kind != Kind::append_ack)
       return Flight{route, five ? Text{} : label, Color::lead};
     // An empty log is only a heartbeat, and only a majority quorum waits for acknowledgments.

@@ -110,7 +110,7 @@ TEST_CASE("Each result is labeled with its cause", "[split-brain-scenario]") {
   SceneAfter{"majority", "cut-1-3 cut-2-3 ... write-a write-b ..."}.shows(
       {share(texts::why_minority, 1, 3), share(texts::why_majority, 2, 3), texts::screen_refused});
   SceneAfter{"fence", "cut-1-2 cut-1-3 ... write-a ..."}.shows(
-      {texts::why_fenced, texts::screen_unanswered});
+      {fill(texts::why_fenced, {{"node", "Node 2"}}), texts::screen_unanswered});
   SceneAfter{"depose", "cut-1-2 cut-1-3 cut-1-4 start-timeout ..."}.shows(
       {share(texts::why_minority, 2, 5)});
   SceneAfter{"lose", "cut-1-2 write-a ... start-timeout ..."}.shows({texts::missed_ann});
