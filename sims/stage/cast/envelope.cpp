@@ -76,7 +76,7 @@ Box draw_waiting_envelope(Board& board, const Envelope& envelope) {
 }
 
 Box draw_flying_envelope(Board& board, Point at, std::string_view label, Color color) {
-  const Box box = envelope_at(board, at, label);
+  const Box box = board.kept_inside(envelope_at(board, at, label));
   const Pen::Scope noun = board.as_noun(color);
   // It passes over other pieces on its way, so it doesn't count as occupying any space.
   auto& occupied = board.canvas().occupied_areas();
