@@ -38,6 +38,13 @@ function nearestVertically(targets: Target[], from: Target, direction: number): 
   return least < Infinity ? costs.indexOf(least) : -1;
 }
 
+/** The target that takes the focus when this one is gone: the nearest of its kind, or else the nearest. */
+function successorOf(gone: Target, targets: Target[]): Target | undefined {
+  const distance = (to: Target) => Math.hypot(centerOf(to).x - centerOf(gone).x, centerOf(to).y - centerOf(gone).y);
+  const byDistance = [...targets].sort((a, b) => distance(a) - distance(b));
+  return byDistance.find(({ kind }) => kind === gone.kind) ?? byDistance[0];
+}
+
 export class Targets {
   readonly element = element('div', { className: 'targets', role: 'toolbar', ariaLabel: say('in_picture') });
   private readonly buttons = new Map<string, HTMLButtonElement>();
@@ -58,8 +65,7 @@ export class Targets {
   }
 
   show({ targets, invitesTouch, hasBoard }: Page): void {
-    const focusedIndex = this.targets.findIndex(({ id }) => this.buttons.get(id) === document.activeElement);
-    const focused = this.targets[focusedIndex];
+    const focused = this.targets.find(({ id }) => this.buttons.get(id) === document.activeElement);
     this.targets = inReadingOrder(targets);
     this.element.hidden = !targets.length;
     for (const [id, button] of this.buttons) {
@@ -88,7 +94,7 @@ export class Targets {
     this.position();
     if (!this.element.querySelector('[tabindex="0"]'))
       this.makeTabStop(this.buttons.get(targets.find(({ hasHand }) => hasHand)?.id ?? '') ?? this.buttonAt(0));
-    if (focused) this.keepFocus(focused, focusedIndex);
+    if (focused) this.keepFocus(focused);
   }
 
   position(): void {
@@ -106,7 +112,7 @@ export class Targets {
     }
   }
 
-  private keepFocus(focused: Target, index: number): void {
+  private keepFocus(focused: Target): void {
     const firstSpot = this.targets.findIndex(({ kind, isRefused }) => kind === 'spot' && !isRefused);
     if (focused.kind === 'drag' && firstSpot >= 0 && this.picked !== focused.id) {
       this.picked = focused.id;
@@ -116,7 +122,7 @@ export class Targets {
     const next =
       this.buttons.get(focused.id) ??
       this.buttons.get(this.picked) ??
-      this.buttonAt(Math.min(index, this.targets.length - 1)) ??
+      this.buttons.get(successorOf(focused, this.targets)?.id ?? '') ??
       document.querySelector<HTMLElement>('.card .actions button');
     if (firstSpot < 0) this.picked = '';
     next?.focus({ preventScroll: true });

@@ -122,7 +122,8 @@ void Pointer::begin_frame() {
   if (has_moved_) stroke_.erase(stroke_.begin(), stroke_.end() - 1);
   pressed_ = released_ = is_over_backdrop_ = false;
   gestures.had_link = std::exchange(gestures.has_link, false);
-  gestures.shows_trail = gestures.has_acted = false;
+  gestures.shows_trail = false;
+  gestures.acted_on.reset();
   for (std::string* text : {&activated_key_, &canceled_key_, &nearest_key_, &hovered_key_, &tip})
     text->clear();
   if (pending()) process_events();
@@ -212,6 +213,11 @@ Interaction Pointer::reach(Area area) {
   if (touch.hovered) is_over_backdrop_ = area.layer == Area::Layer::backdrop;
   areas_.push_back(std::move(area));
   return touch;
+}
+
+bool Pointer::has_area(std::string_view key) const {
+  return std::any_of(areas_.begin(), areas_.end(),
+                     [&](const Area& area) { return area.key == key; });
 }
 
 std::string Pointer::unnamed_key(std::string_view stem) const {

@@ -12,6 +12,7 @@
 
 #include <imgui.h>
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -83,6 +84,8 @@ class Pointer {
   /// Like reach(), for a chart or a view that does its own hit testing. The box isn't grown, and
   /// where boxes overlap, the first one wins.
   Interaction touch(std::string_view key, const Box& box);
+  /// Whether an area with this key has been registered in this frame.
+  bool has_area(std::string_view key) const;
   /// A key for the next area that has no name of its own: the stem, and how many areas before it in
   /// this frame have that stem.
   std::string unnamed_key(std::string_view stem) const;
@@ -109,8 +112,8 @@ class Pointer {
     bool has_link = false, had_link = false;
     /// Whether a stroke in this frame could slice something, so that the scene draws its trail.
     bool shows_trail = false;
-    /// Whether a gesture has given a command in this frame.
-    bool has_acted = false;
+    /// The last thing on which a gesture has given a command in this frame.
+    std::optional<Box> acted_on;
 
     /// Why the last gesture did nothing. The next gesture clears it.
     struct Refusal {

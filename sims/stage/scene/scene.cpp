@@ -140,6 +140,13 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
   return canvas.take_commands();
 }
 
+void Scene::refuse_gesture(std::string_view why) {
+  Pointer& pointer = panes_[scene_pane].pointer;
+  const Box box = pointer.gestures.acted_on.value_or(Box::around(pointer.at(), 0, 0));
+  pointer.gestures.refusal = {std::string{why}, box, pointer.at()};
+  ++pointer.gestures.rebound_count;
+}
+
 HitResult Scene::hit_test(Pane pane, const RenderOptions& options, DrawContext& context,
                           std::string_view control, std::size_t hotspot_index) {
   HitResult hit;

@@ -72,6 +72,9 @@ class Scene {
   std::vector<Command> draw(Pane pane, const Box& box, const RenderOptions& options,
                             DrawContext& context);
 
+  /// Says why the commands that draw() has just returned weren't all carried out.
+  void refuse_gesture(std::string_view why);
+
   /// Simulates hovering, for keyboard users. Points at the hotspot with index `hotspot_index` or,
   /// if there is none, at the control whose id is `control`. If neither exists, nothing is hovered.
   /// The effect lasts until the mouse moves. Does nothing while a button is held or events are

@@ -59,10 +59,9 @@ Feedback envelope(Canvas& canvas, const Model& model, const Box& box, ImVec2 des
   const bool is_deliverable = allowed != Access::hidden;
   if (!is_deliverable && access(canvas, model, drop) == Access::hidden) return {};
   Pointer& pointer = canvas.input();
-  const Thing thing{
-      is_deliverable ? target_id_of(deliver.command) : phrase({"envelope ", target_id_of(drop)}),
-      box};
-  if (is_deliverable) add_element(canvas, thing, deliver, Canvas::Target::Kind::envelope, allowed);
+  const Thing thing = is_deliverable ? add_element(canvas, {target_id_of(deliver.command), box},
+                                                   deliver, Canvas::Target::Kind::envelope, allowed)
+                                     : Thing{pointer.unnamed_key("envelope"), box};
 
   const Interaction touch =
       pointer.reach({.key = thing.key,

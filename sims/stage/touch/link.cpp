@@ -10,8 +10,10 @@ Feedback link(Canvas& canvas, const Model& model, std::span<const ImVec2> path, 
   const bool is_inert = allowed == Access::hidden;
   if (is_inert && (toggle.command.id.empty() || canvas.why_inert.empty())) return {};
   Pointer& pointer = canvas.input();
-  const Thing thing{target_id_of(toggle.command), Box::around(handle, 0, 0)};
-  if (!is_inert) add_element(canvas, thing, toggle, Canvas::Target::Kind::link, allowed);
+  const Box box = Box::around(handle, 0, 0);
+  const Thing thing = is_inert ? Thing{pointer.unnamed_key("link"), box}
+                               : add_element(canvas, {target_id_of(toggle.command), box}, toggle,
+                                             Canvas::Target::Kind::link, allowed);
   if (allowed == Access::open) pointer.gestures.has_link = true;
 
   const Interaction touch =

@@ -57,10 +57,10 @@ namespace {
     const Action& action = object.spots[i].action;
     const Access allowed = access(canvas, model, action.command);
     if (allowed == Access::hidden) continue;
-    const Thing spot{target_id_of(action.command), object.spots[i].box};
     const std::string label =
         fill(stage_texts::move_here, {{"thing", object.label}, {"place", action.label}});
-    add_element(canvas, spot, {action.command, label}, Canvas::Target::Kind::spot, allowed);
+    const Thing spot = add_element(canvas, {target_id_of(action.command), object.spots[i].box},
+                                   {action.command, label}, Canvas::Target::Kind::spot, allowed);
     const bool is_open = allowed == Access::open;
     const Interaction touch = canvas.input().reach(
         {spot.key, spot.box, is_open ? Area::Layer::lifted : Area::Layer::backdrop});

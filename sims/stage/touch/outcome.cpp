@@ -49,8 +49,9 @@ std::string target_id_of(const Command& command) {
   return phrase({command.id, "=", text_of(*command.value)});
 }
 
-void add_element(Canvas& canvas, const Thing& thing, const Action& action,
-                 Canvas::Target::Kind kind, Access allowed) {
+Thing add_element(Canvas& canvas, Thing thing, const Action& action, Canvas::Target::Kind kind,
+                  Access allowed) {
+  if (canvas.input().has_area(thing.key)) return {canvas.input().unnamed_key(thing.key), thing.box};
   const Box box = finger_sized(thing.box);
   if (kind != Canvas::Target::Kind::spot) canvas.set_control_bounds(action.command.id, box);
   canvas.add_target({.id = thing.key,
@@ -60,6 +61,7 @@ void add_element(Canvas& canvas, const Thing& thing, const Action& action,
                      .kind = kind,
                      .is_refused = allowed == Access::refused,
                      .has_hand = canvas.hand == action.command});
+  return thing;
 }
 
 [[gnu::noinline]] std::string why_refused(const Model& model, const Command& command) {
@@ -79,7 +81,7 @@ void add_element(Canvas& canvas, const Thing& thing, const Action& action,
     return refuse(canvas, thing, why_refused(model, command), offset);
   command.value ? canvas.set(command.id, *command.value) : canvas.press(command.id);
   Pointer::Gestures& gestures = canvas.input().gestures;
-  gestures.has_acted = true;
+  gestures.acted_on = thing.box;
   gestures.picked.clear();
   if (!gestures.refusal.is_fallback) return;
   gestures.refusal = {};
@@ -95,7 +97,7 @@ void add_element(Canvas& canvas, const Thing& thing, const Action& action,
 [[gnu::noinline]] void refuse_idle_stroke(Canvas& canvas, const Thing& thing,
                                           std::string_view why) {
   Pointer::Gestures& gestures = canvas.input().gestures;
-  if (gestures.has_acted || !gestures.refusal.words.empty()) return;
+  if (gestures.acted_on || !gestures.refusal.words.empty()) return;
   refuse(canvas, thing, why);
   gestures.refusal.is_fallback = true;
 }

@@ -13,9 +13,10 @@ struct Thing {
 
 /// The id of a command's element. A toggle keeps its id when it flips, and so keeps the focus.
 std::string target_id_of(const Command& command);
-/// Gives the page a named element for the action.
-void add_element(Canvas& canvas, const Thing& thing, const Action& action,
-                 Canvas::Target::Kind kind, Access allowed);
+/// Gives the page a named element for the action, and returns the thing. If another thing in this
+/// frame has the id already, this one gets a key of its own and no element.
+Thing add_element(Canvas& canvas, Thing thing, const Action& action, Canvas::Target::Kind kind,
+                  Access allowed);
 
 /// The sentence that explains a refused command.
 std::string why_refused(const Model& model, const Command& command);

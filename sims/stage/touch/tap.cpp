@@ -26,8 +26,8 @@ bool leads_to_hand(const Canvas& canvas, const Command& step, bool is_up) {
 Feedback tap(Canvas& canvas, const Model& model, const Box& box, const Action& action) {
   const Access allowed = access(canvas, model, action.command);
   if (allowed == Access::hidden) return {};
-  const Thing thing{target_id_of(action.command), box};
-  add_element(canvas, thing, action, Canvas::Target::Kind::tap, allowed);
+  const Thing thing = add_element(canvas, {target_id_of(action.command), box}, action,
+                                  Canvas::Target::Kind::tap, allowed);
   return respond_to_tap(canvas, model, thing, action.command);
 }
 
@@ -35,11 +35,12 @@ Feedback step(Canvas& canvas, const Model& model, const Box& box, const Action& 
               std::string_view why_not) {
   const Access allowed = access(canvas, model, action.command);
   if (allowed == Access::hidden) return {};
-  const Thing thing{phrase({action.command.id, is_up ? "+" : "-"}), box};
+  const std::string id = phrase({action.command.id, is_up ? "+" : "-"});
   const Command& stands_for =
       leads_to_hand(canvas, action.command, is_up) ? *canvas.hand : action.command;
-  add_element(canvas, thing, {stands_for, action.label}, Canvas::Target::Kind::tap,
-              why_not.empty() ? allowed : Access::refused);
+  const Thing thing =
+      add_element(canvas, {id, box}, {stands_for, action.label}, Canvas::Target::Kind::tap,
+                  why_not.empty() ? allowed : Access::refused);
   const Interaction touch = canvas.input().reach({thing.key, box});
   if (touch.clicked)
     why_not.empty() ? attempt(canvas, model, thing, action.command)

@@ -8,7 +8,8 @@
 // Each works by mouse, finger, pen and keyboard, and gives the page a named element. A thing answers
 // within 20 px of its center however small it is, and the nearest one wins, in any order of calls.
 // A gesture takes effect when it is released, so it can be canceled and is one Undo. One that isn't
-// allowed bounces back and says why.
+// allowed bounces back and says why. If several things give the same command, only the first has
+// an element.
 
 #include <functional>
 #include <optional>

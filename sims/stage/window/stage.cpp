@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "stage/texts.hpp"
+
 namespace microsims {
 namespace {
 
@@ -147,8 +149,11 @@ void Stage::draw(Pane pane) {
       scene_.draw(pane, {0, 0, size.x, size.y}, options_, context);
   screen_->show(pane, context, options_);
   if (commands.empty()) return;
-  // This fails only if a control has changed since the gesture, in which case its command is ignored.
-  (void)session_.perform_gesture(commands);
+  // The scene has checked each command. Any other error means that an earlier command of the same
+  // stroke has made this one pointless.
+  const auto error = session_.perform_gesture(commands);
+  if (error && error->reason == stage_texts::task_budget_spent.view())
+    scene_.refuse_gesture(error->reason);
   frames_to_draw_ = std::max(frames_to_draw_, 2);
 }
 

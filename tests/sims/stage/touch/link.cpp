@@ -102,3 +102,14 @@ TEST_CASE("A link that can't be cut says why", "[touch]") {
   }
   CHECK(links.table.gestures == Gestures{{{"a", {}}}});
 }
+
+TEST_CASE("Links that share a command share one element, and each answers once", "[touch]") {
+  TwoLinks links;
+  links.second = "a";
+  links.is_cut = true;
+  links.table.frame();
+  CHECK(links.table.targets.size() == 1);
+  links.table.tap({60, 130});
+  links.table.activate("a");
+  CHECK(links.table.gestures == Gestures{{{"a", {}}}, {{"a", {}}}});
+}
