@@ -1,7 +1,10 @@
-// One task of each sim, solved in the picture by mouse, touch and keyboard. hands-on.spec.ts covers the story around it.
+// One task of each sim without a board, solved in the picture by mouse, touch and keyboard. one-touch.spec.ts covers
+// the sims on a board, and hands-on.spec.ts the story around a task.
 
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import { centerOf, moved, Pointer } from './pointers';
 import { advance, commands, openStory, settle, tabTo, target } from './sim';
+import stage from '../../sims/stage/texts.json';
 
 /** A sim, a task and its moves. `a>b` drags the target `a` to the spot `b`, or selects one and then the other. */
 const TASKS = [
@@ -16,8 +19,8 @@ const TASKS = [
 ] as const;
 
 async function middle(element: Locator): Promise<[number, number]> {
-  const { x, y, width, height } = (await element.boundingBox())!;
-  return [x + width / 2, y + height / 2];
+  const { x, y } = await centerOf(element);
+  return [x, y];
 }
 
 async function pressEnterOn(page: Page, element: Locator): Promise<void> {
@@ -66,5 +69,27 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
         expect(finished.map(({ id }) => id)).toEqual([task]);
       });
     }
+  });
+}
+
+/** A sim with waiting messages, and a direction in which its first one is headed. */
+const ENVELOPES = [
+  ['paxos', 0, 1],
+  ['two-phase-commit', 0, 1],
+  ['retries-and-idempotency', 1, 0],
+] as const;
+
+for (const [sim, dx, dy] of ENVELOPES) {
+  test(`${sim}: dragging an envelope toward its destination delivers it, and dragging it away says why not`, async ({ page }) => {
+    await openStory(page, '', `/sims/${sim}/main.html`);
+    await settle(page);
+    const [mouse, before] = [await Pointer.on(page, 'mouse'), await commands(page)];
+    const start = await centerOf(page.locator('[data-kind=envelope]').first());
+    await mouse.swipe(start, moved(start, -40 * dx, -40 * dy));
+    await expect(page.getByRole('tooltip')).toHaveText(stage.touch_wrong_way);
+    expect(await commands(page)).toBe(before);
+    await mouse.swipe(start, moved(start, 40 * dx, 40 * dy));
+    await expect.poll(() => commands(page)).toBe(before + 1);
+    await expect(page.getByRole('tooltip')).toBeHidden();
   });
 }

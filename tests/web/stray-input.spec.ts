@@ -1,8 +1,10 @@
-// Input that a person didn't mean changes nothing. Scrolling with a finger is in touch.spec.ts.
+// Input that a person didn't mean changes nothing. Scrolling with a finger is in touch.spec.ts, and canceling a
+// gesture on a board is in one-touch.spec.ts.
 
 import { expect, test, type Page } from '@playwright/test';
 import controlTexts from '../../web/controls/texts.json';
-import { advance, button, middleOf, openSim, openStory, settle, state, storyAction } from './sim';
+import { centerOf, INTERRUPTIONS, Pointer } from './pointers';
+import { advance, button, commands, middleOf, openSim, openStory, settle, state, storyAction, target } from './sim';
 
 /** A double click whose two halves may land on different things, as they do when the first one changes the page. */
 async function secondClickAt(page: Page, { x, y }: { x: number; y: number }): Promise<void> {
@@ -32,6 +34,28 @@ test('the second half of a double click, or a held Enter, does not reach another
   await secondClickAt(page, { ...slider, x: slider.x + 60 });
   await settle(page);
   expect(await state(page)).toEqual(before);
+});
+
+test('Escape, a right click or a lost pointer cancels a drag, and Escape puts down what was picked up', async ({ page }) => {
+  await openStory(page, '?task=own', '/sims/consistency-levels/main.html');
+  await target(page, 'post').click();
+  await advance(page, 70);
+  await settle(page);
+  const [mouse, before] = [await Pointer.on(page, 'mouse'), await commands(page)];
+  const from = await centerOf(target(page, 'reload-0'));
+  await mouse.swipe(from);
+  const to = await centerOf(target(page, 'read-a-3'));
+  await page.keyboard.press('Escape');
+  await expect(target(page, 'read-a-3')).toHaveCount(0);
+  for (const how of INTERRUPTIONS.mouse) {
+    await mouse.hold(from, to);
+    await mouse.interrupt(how);
+    await mouse.release();
+    await settle(page);
+    expect(await commands(page), how).toBe(before);
+  }
+  await mouse.swipe(from, to);
+  await expect.poll(() => commands(page)).toBe(before + 1);
 });
 
 test('arrow keys browse the list of languages, and Enter or the button switches', async ({ page }) => {

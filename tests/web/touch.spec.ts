@@ -1,19 +1,14 @@
 import { expect, test, type Page } from '@playwright/test';
-import { advance, boxOf, button, middleOf, openSim, openStory, settle, state, takeTurn, target } from './sim';
+import { centerOf, moved, Pointer, type Point } from './pointers';
+import { advance, boxOf, button, middleOf, openHost, openSim, openStory, settle, SITE, state, takeTurn, target } from './sim';
 import glossary from '../../sims/glossary.json';
 import texts from '../../sims/quorum_calculator/texts.json';
 
 test.use({ hasTouch: true, viewport: { width: 400, height: 640 } });
 
-/** A finger that moves along a line, as the browser itself reports it. */
-async function swipe(page: Page, from: { x: number; y: number }, dx: number, dy: number) {
-  const client = await page.context().newCDPSession(page);
-  const at = (part: number) => [{ x: from.x + dx * part, y: from.y + dy * part }];
-  await client.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: at(0) });
-  for (let step = 1; step <= 10; ++step) {
-    await client.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: at(step / 10) });
-  }
-  await client.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+/** A finger that moves along a line. */
+async function swipe(page: Page, from: Point, dx: number, dy: number) {
+  await (await Pointer.on(page, 'finger')).swipe(from, moved(from, dx, dy));
   await settle(page);
 }
 
@@ -53,6 +48,17 @@ test('where nothing can scroll, a vertical swipe slices a link', async ({ page }
   const box = (await target(page, 'cut-1-2').boundingBox())!;
   await swipe(page, { x: box.x + box.width / 2, y: box.y + box.height / 2 - 40 }, 0, 80);
   expect(await page.evaluate(() => microsim.link('moment'))).toContain('cut-1-2@');
+});
+
+test('in a book, a vertical swipe across a link scrolls, and one that starts on an envelope drags it', async ({ page }) => {
+  for (const [path, kind, scrolls] of [['split-brain-scenario/main.html?task=split', 'link', true], ['quorum-calculator/main.html?story=1', 'envelope', false]] as const) {
+    const frame = await openHost(page, `<iframe src="${SITE}/sims/${path}" width="380" height="600"></iframe><div style="height: 2000px"></div>`);
+    await settle(frame);
+    await swipe(page, await centerOf(frame.locator(`[data-kind=${kind}]`).first()), 0, -80);
+    await settle(frame);
+    expect(await page.evaluate(() => scrollY > 0), kind).toBe(scrolls);
+    if (scrolls) expect(await frame.evaluate(() => microsim.link('moment'))).not.toContain('cut-');
+  }
 });
 
 test('a swipe up over the scene scrolls the page and changes nothing', async ({ page }) => {

@@ -1,0 +1,94 @@
+// Learns a story's solutions by watching "Do it for me", and plays them again in whatever way a test chooses.
+
+import { expect, type Browser, type Locator, type Page } from '@playwright/test';
+import type { Entry } from '../../web/microsim';
+import texts from '../../web/page/story/story.texts.json';
+import { advance, button, openStory, settle, SITE, storyAction } from './sim';
+
+/** Longer than any solution or attack, in simulated seconds. */
+const LONG_ENOUGH = 200;
+
+/** A command, and the simulated seconds between the one before it and itself. */
+export type Move = Pick<Entry, 'id' | 'value'> & { wait: number };
+
+export interface Solution {
+  task: string;
+  asks: boolean;
+  /** They include those of the puzzle's attack, if it has one. */
+  moves: Move[];
+}
+
+export interface Player {
+  /** Presses one of the page's buttons. */
+  press(element: Locator): Promise<void>;
+  /** Makes the move. Returns false if the page offers no way to. */
+  make(move: Move): Promise<boolean>;
+}
+
+export const commandsOf = (page: Page): Promise<Entry[]> =>
+  page.evaluate(() => microsim.history().filter(({ kind }) => kind === 'command'));
+
+/** Stops the clock, so that the sim comes to rest however long a test takes, and waits for the page to catch up. */
+export async function pauseAndSettle(page: Page): Promise<void> {
+  await page.evaluate(() => microsim.pause());
+  await settle(page);
+}
+
+const nextButton = (page: Page) => page.locator('.primary[data-story-action]');
+const answers = (page: Page) => page.locator('.answer[data-story-action]');
+const open = (page: Page, sim: string) => openStory(page, '?story=1&seed=1', `${SITE}/sims/${sim}/main.html`);
+
+async function watchSolution(page: Page, task: string): Promise<Solution> {
+  await pauseAndSettle(page);
+  const asks = (await answers(page).count()) > 0;
+  const [before, start] = [(await commandsOf(page)).length, await page.evaluate(() => microsim.now)];
+  if (asks) await answers(page).first().click();
+  await settleAfter(page, 0);
+  // A prediction without controls plays by itself.
+  const hint = page.getByRole('button', { name: texts.story_hint, exact: true, disabled: false });
+  while (!(await storyAction(page).isVisible()) && (await hint.isVisible())) await hint.click();
+  const needsMoves = (await storyAction(page).isVisible()) && !(await nextButton(page).isVisible());
+  if (needsMoves) await storyAction(page).click();
+  await settleAfter(page, LONG_ENOUGH);
+  const given = needsMoves ? (await commandsOf(page)).slice(before) : [];
+  await nextButton(page).click();
+  return { task, asks, moves: given.map(({ id, value, at }, i) => ({ id, value, wait: at - (given[i - 1]?.at ?? start) })) };
+}
+
+async function settleAfter(page: Page, seconds: number): Promise<void> {
+  if (seconds > 0) await advance(page, seconds);
+  await pauseAndSettle(page);
+}
+
+const known = new Map<string, Solution[]>();
+
+/** The solution of each step and puzzle. It watches them in a context of its own, which keeps its progress apart. */
+export async function solutionsOf(browser: Browser, sim: string): Promise<Solution[]> {
+  if (known.has(sim)) return known.get(sim)!;
+  const page = await browser.newPage({ viewport: { width: 1366, height: 700 }, hasTouch: false, reducedMotion: 'reduce' });
+  await open(page, sim);
+  const { steps, puzzles } = await page.evaluate(() => microsim.story());
+  const solutions: Solution[] = [];
+  for (const { id } of [...steps, ...puzzles]) solutions.push(await watchSolution(page, id));
+  await page.close();
+  known.set(sim, solutions);
+  return solutions;
+}
+
+/** Plays the whole story. Only the waiting is skipped by script. */
+export async function playStory(page: Page, sim: string, solutions: Solution[], player: Player): Promise<void> {
+  await open(page, sim);
+  for (const { task, asks, moves } of solutions) {
+    await pauseAndSettle(page);
+    if (asks) await player.press(answers(page).first());
+    for (const move of moves) {
+      await settleAfter(page, move.wait);
+      if ((await nextButton(page).isVisible()) || !(await player.make(move))) break;
+    }
+    await pauseAndSettle(page);
+    if (await button(page, texts.story_attack).isVisible()) await player.press(button(page, texts.story_attack));
+    await settleAfter(page, LONG_ENOUGH);
+    await expect(nextButton(page), `${task} is solved`).toBeVisible();
+    await player.press(nextButton(page));
+  }
+}
