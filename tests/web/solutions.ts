@@ -1,9 +1,10 @@
 // Learns a story's solutions by watching "Do it for me", and plays them again in whatever way a test chooses.
 
 import { expect, type Browser, type Locator, type Page } from '@playwright/test';
+import stage from '../../sims/stage/texts.json';
 import type { Entry } from '../../web/microsim';
 import texts from '../../web/page/story/story.texts.json';
-import { advance, button, openStory, settle, SITE, storyAction } from './sim';
+import { advance, button, openStory, settle, SITE } from './sim';
 
 /** Longer than any solution or attack, in simulated seconds. */
 const LONG_ENOUGH = 200;
@@ -44,11 +45,14 @@ async function watchSolution(page: Page, task: string): Promise<Solution> {
   const [before, start] = [(await commandsOf(page)).length, await page.evaluate(() => microsim.now)];
   if (asks) await answers(page).first().click();
   await settleAfter(page, 0);
-  // A prediction without controls plays by itself.
-  const hint = page.getByRole('button', { name: texts.story_hint, exact: true, disabled: false });
-  while (!(await storyAction(page).isVisible()) && (await hint.isVisible())) await hint.click();
-  const needsMoves = (await storyAction(page).isVisible()) && !(await nextButton(page).isVisible());
-  if (needsMoves) await storyAction(page).click();
+  // A prediction without controls plays by itself, and a puzzle offers its solution after its hints.
+  const hint = page.getByRole('button', { name: stage.task_hint, exact: true, disabled: false });
+  const help = page.locator('[data-story-action]:not(.primary)').or(hint).filter({ visible: true }).first();
+  const needsMoves = await help.isVisible();
+  while (await help.isVisible()) {
+    await help.click();
+    await pauseAndSettle(page);
+  }
   await settleAfter(page, LONG_ENOUGH);
   const given = needsMoves ? (await commandsOf(page)).slice(before) : [];
   await nextButton(page).click();
