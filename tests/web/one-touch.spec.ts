@@ -24,6 +24,17 @@ const commandOf = async (element: Locator) => (await idOf(element)).replace(/(=.
 const strokesThrough = (at: Point, reach: number): [Point, Point][] =>
   [0.6, -0.6].map((slope) => [moved(at, -reach, -reach * slope), moved(at, reach, reach * slope)]);
 
+/** In the page: collects what the tooltip and the live region say from now on, since neither keeps its text for long. */
+function recordNotices() {
+  const record = (selector: string) => {
+    const said: string[] = [];
+    const note = (changes: MutationRecord[]) => said.push(...changes.flatMap(({ addedNodes }) => [...addedNodes].map((text) => text.textContent!)));
+    new MutationObserver(note).observe(document.querySelector(selector)!, { childList: true });
+    return said;
+  };
+  return { shown: record('[role=tooltip]'), announced: record('#news') };
+}
+
 /** Tries gestures on the scene as it stands, and takes each one back. */
 class Examiner {
   constructor(
@@ -44,12 +55,13 @@ class Examiner {
   private async outcomeOf(gesture: () => Promise<void>): Promise<{ given: string[]; why: string }> {
     const { page } = this;
     const before = await commands(page);
-    await page.evaluate(() => document.querySelector('#news')!.replaceChildren());
+    const heard = await page.evaluateHandle(recordNotices);
     await gesture();
     await pauseAndSettle(page);
     const given = (await commandsOf(page)).slice(before).map(({ id }) => id);
-    // The tooltip hides itself after a while, so a refusal is read from the live region.
-    const why = given.length ? '' : (await page.locator('#news').textContent())!;
+    const { shown, announced } = await heard.jsonValue();
+    const why = shown.at(-1) ?? '';
+    if (why) expect(announced, 'a refusal is announced').toContain(why);
     if (given.length) {
       await button(page, texts.story_undo).dispatchEvent('click');
       await pauseAndSettle(page);
