@@ -30,7 +30,7 @@ jobs:
           git config --global --add safe.directory "$PWD"
           grep -F "\"version\": \"${GITHUB_REF_NAME#v}\"" package.json
       - name: Build and test
-        run: .ci/run
+        run: tools/test --all
       - name: Make the packages
         env:
           MICROSIMS_SITE: ${{ vars.MICROSIMS_SITE }} # the public address, for previews of links

@@ -1,29 +1,62 @@
-# Runs the default test tier on every pull request. Releases run everything (release.yml).
+# Runs the default tier on every pull request, and all of tools/test --all on every push to main.
 name: Test
 on:
   pull_request:
+  push:
+    branches: [main]
 
 permissions:
   contents: read
 
-concurrency:
-  group: test-${{ github.ref }}
+concurrency: # a new push replaces a pull request's run, but every push to main keeps its own
+  group: test-${{ github.event.pull_request.number || github.sha }}
   cancel-in-progress: true
 
 jobs:
   test:
+    name: ${{ matrix.tier }} tier, ${{ matrix.side }}
+    strategy:
+      fail-fast: false
+      matrix:
+        tier: ${{ fromJSON(github.event_name == 'push' && '["default", "ci", "release"]' || '["default"]') }}
+        side: [native, web]
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     container:
       image: debian:12
       options: --shm-size=1g # Chromium keeps its frames in shared memory
+    env:
+      HOME: /root # Firefox refuses a home that is not its user's
+      CCACHE_DIR: /ccache
+      CCACHE_MAXSIZE: 1G
     steps:
-      - name: Install git
-        run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git
+      - name: Install git, and zstd for the cache
+        run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git zstd
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # tools/tidy compares with its baseline commit
+          fetch-depth: 0 # tools/tidy and the tests of earlier releases read old commits
+      - name: Restore the compiler cache
+        id: cache
+        uses: actions/cache/restore@v5
+        with:
+          path: /ccache
+          key: ccache-${{ matrix.tier }}-${{ matrix.side }}-${{ github.sha }}
+          restore-keys: ccache-${{ matrix.tier }}-${{ matrix.side }}-
       - name: Build and test
+        env:
+          JOB: ${{ matrix.tier }} ${{ matrix.side }}
         run: |
           git config --global --add safe.directory "$PWD"
-          tools/test
+          case $JOB in
+            # Comparing the transaction engine with PostgreSQL takes the parts core and web in one run.
+            'release web') tools/test --tier=release core web ;;
+            'release native') tools/test --tier=release sims ;;
+            *web) tools/test "--tier=${JOB% *}" web ;;
+            *native) tools/test "--tier=${JOB% *}" core sims ;;
+          esac
+      - name: Save the compiler cache, even if a test failed
+        if: ${{ !cancelled() && github.event_name == 'push' && steps.cache.outputs.cache-hit != 'true' }}
+        uses: actions/cache/save@v5
+        with:
+          path: /ccache
+          key: ${{ steps.cache.outputs.cache-primary-key }}
