@@ -3,7 +3,7 @@
 //   node tools/serve.mjs [--port 8000] [--bind 127.0.0.1] [--check | --illustrate | --watch SIM]
 //
 //   --check        only checks that the server could start, before a build that may take minutes
-//   --illustrate   finishes the build while it serves: draws the missing pictures and splits the module
+//   --illustrate   finishes the build while it serves: optimizes and splits the module, and draws the missing pictures
 //   --watch SIM    serves the development build instead, and rebuilds it on every save
 //
 // Any site may embed the pages, even a cross-origin isolated one. Sim pages get their strict content security policy
@@ -11,8 +11,9 @@
 // forever, and revalidate all others. A change under languages/ shows after a reload.
 
 import { spawn } from 'node:child_process';
-import { createReadStream, readdirSync, readFileSync } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
+import { once } from 'node:events';
+import { readdirSync, readFileSync } from 'node:fs';
+import { open, stat } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, join, normalize, sep } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -36,11 +37,17 @@ const POLICY =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; " +
   "style-src 'self'; img-src 'self' data:; frame-ancestors *";
 
+/** English pictures come first, so that the default pages are complete sooner. The quick module would draw them slowly. */
+const FINISHING_STEPS = ['tools/build --unsplit --pictures=english', 'tools/build'];
+
 const { port, bind, check, illustrate, watch } = options();
 const folder = watch ? WATCHED_DIST : join(root, 'dist');
 if (watch) await buildAndWatch();
-/** The files that finishing the build may delete, by path. Pages that are open by then still ask for them. */
-const firstBuild = new Map();
+/**
+ * The files that finishing the build deletes, by path. Pages that are open by then still ask for the hashed ones, and
+ * the language tables are missing while they are rewritten.
+ */
+const earlierFiles = new Map();
 const server = createServer((request, response) => {
   answer(request, response).catch((error) => {
     console.error(`${request.method} ${request.url}: ${error.message}`);
@@ -64,19 +71,32 @@ server.listen(port, bind, () => {
   if (illustrate) finishBuild();
 });
 
-/** English pictures come first, so that the default pages are complete sooner. */
-function finishBuild() {
-  const shared = join(folder, 'sims/shared');
-  for (const name of readdirSync(shared).filter(isHashedName)) firstBuild.set(join(shared, name), readFileSync(join(shared, name)));
-  console.log('The sims work now. Drawing the pictures and splitting the module in the background');
-  const steps = 'node web/generator/illustrate.mjs --english-first && tools/build';
-  const child = spawn(steps, { shell: true, cwd: root, stdio: ['ignore', 'inherit', 'inherit'], detached: true });
-  child.on('exit', (code) => console.log(code === 0 ? 'The build is complete; reload to see the pictures' : 'Finishing the build failed'));
+/**
+ * Replaces the quick build step by step. A step writes the shared files before the pages that name them, so every page
+ * gets the files of its own build.
+ */
+async function finishBuild() {
+  console.log('The sims work now. Optimizing the module and drawing the pictures in the background');
+  let child;
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     process.once(signal, () => {
       if (child.exitCode === null && child.signalCode === null) process.kill(-child.pid); // with all its child processes
       process.kill(process.pid, signal);
     });
+  }
+  for (const step of FINISHING_STEPS) {
+    keepSharedFiles();
+    child = spawn(step, { shell: true, cwd: root, stdio: ['ignore', 'inherit', 'inherit'], detached: true });
+    const [code] = await once(child, 'exit');
+    if (code !== 0) return console.log(`Finishing the build failed at: ${step}`);
+  }
+  console.log('The build is complete; reload to see the pictures');
+}
+
+function keepSharedFiles() {
+  const shared = join(folder, 'sims/shared');
+  for (const name of readdirSync(shared, { recursive: true })) {
+    if (isHashedName(name) || name.endsWith('.json')) earlierFiles.set(join(shared, name), readFileSync(join(shared, name)));
   }
 }
 
@@ -96,16 +116,16 @@ async function answer(request, response) {
   }
   const asked = filePath(request.url);
   const path = asked && (watch ? asked : await resolveFreshFile(asked));
-  const found = path && (await stat(path).catch(() => undefined));
-  if (found?.isDirectory()) {
+  const file = path && (await readIfFile(path));
+  if (path && !file && (await stat(path).catch(() => undefined))?.isDirectory()) {
     await answerFolder(path, request, response);
-  } else if (watch && found && path.endsWith(`${sep}main.html`)) {
+  } else if (watch && file && path.endsWith(`${sep}main.html`)) {
     response.writeHead(200, { 'Content-Type': TYPES['.html'], 'Cache-Control': 'no-store', 'Content-Security-Policy': POLICY });
-    response.end(withReloader(await readFile(path, 'utf8')));
-  } else if (found?.isFile()) {
-    sendFile(path, found, request, response);
-  } else if (firstBuild.has(path)) {
-    response.writeHead(200, { 'Content-Type': TYPES[extname(path)] }).end(firstBuild.get(path));
+    response.end(withReloader(file.content.toString()));
+  } else if (file) {
+    sendFile(path, file, request, response);
+  } else if (earlierFiles.has(path)) {
+    response.writeHead(200, { 'Content-Type': TYPES[extname(path)] }).end(earlierFiles.get(path));
   } else {
     response.writeHead(404, { 'Content-Type': 'text/plain' }).end('There is no such page.\n');
   }
@@ -126,18 +146,29 @@ function filePath(url) {
 async function answerFolder(path, request, response) {
   const url = new URL(request.url, 'http://here');
   const page = join(path, 'index.html');
-  const found = await stat(page).catch(() => undefined);
+  const file = await readIfFile(page);
   if (!url.pathname.endsWith('/')) {
     response.writeHead(302, { Location: `${url.pathname}/${url.search}` }).end();
-  } else if (found) {
-    sendFile(page, found, request, response);
+  } else if (file) {
+    sendFile(page, file, request, response);
   } else {
     response.writeHead(302, { Location: new URL('..', url).pathname }).end();
   }
 }
 
-function sendFile(path, { mtimeMs, size, mtime }, request, response) {
-  const tag = `"${size.toString(36)}-${Math.round(mtimeMs).toString(36)}"`;
+/** Opens the file only once, so that its time and content belong together even if a build replaces it meanwhile. */
+async function readIfFile(path) {
+  const handle = await open(path).catch(() => undefined);
+  try {
+    const stats = await handle?.stat();
+    return stats?.isFile() ? { mtime: stats.mtime, content: await handle.readFile() } : undefined;
+  } finally {
+    await handle?.close();
+  }
+}
+
+function sendFile(path, { mtime, content }, request, response) {
+  const tag = `"${content.length.toString(36)}-${mtime.getTime().toString(36)}"`;
   response.setHeader('ETag', tag);
   response.setHeader('Last-Modified', mtime.toUTCString());
   response.setHeader('Cache-Control', isHashedName(path) ? 'public, max-age=31536000, immutable' : 'no-cache');
@@ -148,10 +179,9 @@ function sendFile(path, { mtimeMs, size, mtime }, request, response) {
   }
   response.writeHead(200, {
     'Content-Type': TYPES[extname(path)] ?? 'application/octet-stream',
-    'Content-Length': size,
+    'Content-Length': content.length,
   });
-  if (request.method === 'HEAD') response.end();
-  else createReadStream(path).on('error', () => response.destroy()).pipe(response);
+  response.end(request.method === 'HEAD' ? undefined : content);
 }
 
 function options() {

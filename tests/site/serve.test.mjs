@@ -1,4 +1,4 @@
-// The server finishes the build in the background. Here, substitutes stand in for its two slow steps.
+// The server finishes the build in the background. Here, a substitute stands in for tools/build.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -13,17 +13,25 @@ const copy = emptyFolder();
 for (const path of ['languages', 'package.json', 'sims', 'tools', 'web']) cpSync(path, join(copy, path), { recursive: true, filter: (file) => !file.endsWith('pp') });
 symlinkSync(resolve('node_modules'), join(copy, 'node_modules'));
 
-const OLD = 'sims/shared/help.0123abcd.js';
+const QUICK = 'sims/shared/help.0123abcd.js';
+const UNSPLIT = 'sims/shared/help.89abcdef.js';
+const TABLE = 'sims/shared/languages/de/first/paxos.json';
 for (const [path, content] of Object.entries({
-  [`dist/${OLD}`]: 'from the first build',
-  'web/generator/illustrate.mjs': '',
-  'tools/build': `#!/bin/sh\nrm dist/${OLD}\nsleep 600 &\necho Replaced\nwait\n`,
+  [`dist/${QUICK}`]: 'quick',
+  [`dist/${TABLE}`]: 'quick',
+  // Its second run stops halfway, when the old files are gone and the new ones aren't there yet.
+  'tools/build': `#!/bin/sh
+    if [ "$1" = --unsplit ]; then rm dist/${QUICK}; printf unsplit | tee dist/${UNSPLIT} >dist/${TABLE}; exit; fi
+    rm -r dist/${UNSPLIT} dist/sims/shared/languages
+    sleep 600 &
+    echo Replaced
+    wait`,
 })) {
   mkdirSync(dirname(join(copy, path)), { recursive: true });
   writeFileSync(join(copy, path), content, { mode: 0o755 });
 }
 
-test('an open page still gets the files of the first build, and stopping the server stops the build', { timeout: 60_000 }, async (t) => {
+test('an open page still gets the files of its own build, and stopping the server stops the build', { timeout: 60_000 }, async (t) => {
   const server = spawn(process.execPath, ['tools/serve.mjs', '--illustrate', '--port', '0'], { cwd: copy, stdio: ['ignore', 'pipe', 'inherit'] });
   t.after(() => server.kill());
   let site;
@@ -31,9 +39,11 @@ test('an open page still gets the files of the first build, and stopping the ser
     site ??= /http\S+/.exec(line)?.[0];
     if (line === 'Replaced') break;
   }
-  assert.ok(!existsSync(join(copy, 'dist', OLD)));
-  assert.equal(await (await fetch(site + OLD)).text(), 'from the first build');
-  assert.equal((await fetch(site + OLD.replace('0123', '4567'))).status, 404);
+  for (const [path, content] of [[QUICK, 'quick'], [UNSPLIT, 'unsplit'], [TABLE, 'unsplit']]) {
+    assert.ok(!existsSync(join(copy, 'dist', path)), path);
+    assert.equal(await (await fetch(site + path)).text(), content, path);
+  }
+  assert.equal((await fetch(site + QUICK.replace('0123', '4567'))).status, 404);
 
   // Every process of the build holds the output open, so it closes only when all of them have ended.
   server.stdout.resume();

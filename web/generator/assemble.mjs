@@ -1,9 +1,10 @@
 // Assembles dist/ from the module that CMake has built: the sims, their lessons, the gallery and the chapter.
 //
-//   node web/generator/assemble.mjs build/web [--pictures=all|english|none]
+//   node web/generator/assemble.mjs build/web [--pictures=all|english|none] [--quick]
 //
 // Rendering the site's images takes most of the time. --pictures says which languages get them now, and illustrate.mjs
-// adds the rest later.
+// adds the rest later. Next comes playing every story in every language, for the lessons' storyboards. --quick skips both,
+// and whatever else only makes the pages smaller or checks their sources.
 
 import { parseArgs } from 'node:util';
 import { publicUrl } from './common/public-url.mjs';
@@ -16,23 +17,24 @@ import { prepareSite, writeSite } from './site/pages.mjs';
 import { findNeighbors, simsInOrder } from './site/path.mjs';
 
 const { values, positionals } = parseArgs({
-  options: { pictures: { type: 'string', default: 'all' } },
+  options: { pictures: { type: 'string', default: 'all' }, quick: { type: 'boolean', default: false } },
   allowPositionals: true,
 });
+const { quick, pictures } = values;
 const [buildFolder = 'build/web'] = positionals;
 const target = { buildFolder, dist: 'dist', minify: !buildFolder.endsWith('-debug') };
 const siteUrl = runOrExit(publicUrl);
 
 const module = readModule(buildFolder);
 const engine = await openEngine(module.script, module.wasm);
-const sims = runOrExit(() => describeSims(engine));
+const sims = runOrExit(() => describeSims(engine, { quick }));
 const shared = await writeSharedFiles(target, module, Object.fromEntries(sims.map(({ id, height }) => [id, height])));
-await writeLanguages(engine, module, target.dist);
+await writeLanguages(engine, module, target.dist, { quick });
 for (const sim of sims) writeMainPage(target, shared, sim, findNeighbors(sims, sim.id).next ?? simsInOrder(sims)[0]);
 await writeOfflinePages(target, shared, module, sims);
 
-const site = await prepareSite(sims, { names: shared.names, minify: target.minify, buildFolder, siteUrl });
-await writeSite(site, { all: Object.keys(LANGUAGES), english: ['en'], none: [] }[values.pictures]);
+const site = await prepareSite(sims, { names: shared.names, minify: target.minify, buildFolder, siteUrl, quick });
+await writeSite(site, { all: Object.keys(LANGUAGES), english: ['en'], none: [] }[quick ? 'none' : pictures]);
 
 /** Returns the result of `work`. If it throws, prints the message without a stack trace and exits. */
 function runOrExit(work) {

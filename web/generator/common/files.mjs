@@ -1,8 +1,9 @@
 // File access for the generator. Paths are relative to the repository's root.
 
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { threadId } from 'node:worker_threads';
 import { decode } from '../../common/decode.mjs';
 import { withPolicy } from './policy.mjs';
 
@@ -32,12 +33,14 @@ export const json = (path) => JSON.parse(text(path));
 
 /**
  * Writes a file, adding a content security policy if it is HTML. An unchanged file isn't rewritten, so it keeps its
- * modification time.
+ * modification time. A changed one is replaced in one step, so that a server never sends half of it.
  */
 export function put(path, content) {
   const bytes = Buffer.from(path.endsWith('.html') ? withPolicy(content) : content);
   const file = join(root, path);
   if (existsSync(file) && readFileSync(file).equals(bytes)) return;
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, bytes);
+  const unfinished = `${file}.unfinished-${process.pid}-${threadId}`;
+  writeFileSync(unfinished, bytes);
+  renameSync(unfinished, file);
 }

@@ -46,9 +46,10 @@ export function openLink(engine, id, query) {
  * @param {import('../../module/engine').Engine} engine
  * @param {string} id
  * @param {string} link  such as "?w=2&do=simulate-write@0&at=4"
+ * @param {{ play?: boolean }} options  whether to check the link's commands by playing them, which can be slow
  */
-export function expandLink(engine, id, link) {
-  openLink(engine, id, link);
+export function expandLink(engine, id, link, { play = true } = {}) {
+  openLink(engine, id, play ? link : link.replace(/(?<=[?&](?:do|at)=)[^&]*/g, ''));
   const nameOf = (parameter) => parameter.split('=')[0];
   const settings = JSON.parse(engine.link('moment'))
     .query.split(/&(?:do|at)=/)[0]

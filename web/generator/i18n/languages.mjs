@@ -84,8 +84,9 @@ async function keysInFirstFrame(script, module, id) {
  * @param {import('../../module/engine').Engine} engine
  * @param {import('../sim-page/shared-files.mjs').Module} module
  * @param {string} dist  the output folder
+ * @param {{ quick?: boolean }} options  `quick` gives the first frame all sentences, instead of finding those that it needs
  */
-export async function writeLanguages(engine, { build, script, wasm, parts }, dist) {
+export async function writeLanguages(engine, { build, script, wasm, parts }, dist, { quick = false } = {}) {
   const folder = `${dist}/sims/shared/languages`;
   const ids = JSON.parse(engine.simIds());
   const module = await WebAssembly.compile(wasm);
@@ -97,10 +98,12 @@ export async function writeLanguages(engine, { build, script, wasm, parts }, dis
       put(`${folder}/${tag}/${table}.json`, `${JSON.stringify(tableToShip(table, tag), null, 1)}\n`);
   }
   for (const id of ids) {
-    const drawnKeys = await keysInFirstFrame(script, module, id);
+    const drawnKeys = quick ? undefined : await keysInFirstFrame(script, module, id);
     const firstParts = [parts['microsims.wasm'], parts[`${id}.wasm`]];
     const isEarly = (english, key) =>
-      drawnKeys.has(key) || (english.length <= MAX_LABEL_LENGTH && firstParts.some((part) => part.includes(english)));
+      quick ||
+      drawnKeys.has(key) ||
+      (english.length <= MAX_LABEL_LENGTH && firstParts.some((part) => part.includes(english)));
     for (const tag of TRANSLATED_AND_PSEUDO_TAGS)
       put(
         `${folder}/${tag}/first/${id}.json`,

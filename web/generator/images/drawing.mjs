@@ -31,11 +31,15 @@ function inputHash(site, sim, { tag, shared }, extra) {
   return hashOf([site.sourceHashes[sim.id], JSON.stringify([completeTable(sim.id, tag), stageStrings, extra])]);
 }
 
-/** @type {(engine: Engine, site: Site, sim: Sim, locale: Locale) => import('../engine/story.mjs').Story | undefined} */
+/**
+ * A quick build plays no story, so it gets only those that are up to date.
+ * @type {(engine: Engine, site: Site, sim: Sim, locale: Locale) => import('../engine/story.mjs').Story | undefined}
+ */
 export function cachedStory(engine, site, sim, locale) {
   const file = cacheFile(sim.id, locale.tag, 'story');
   const hash = inputHash(site, sim, locale);
   if (readCache(file)?.hash !== hash) {
+    if (site.quick) return undefined;
     useLanguage(engine, sim.id, locale.tag);
     put(file, JSON.stringify({ hash, story: readStory(engine, sim.id) }));
   }

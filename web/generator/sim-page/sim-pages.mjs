@@ -24,8 +24,9 @@ import { WRITE_A_NODE } from './workbench.mjs';
 /**
  * Every sim in the module, with its controls, its lesson and its first screen.
  * @param {import('../../module/engine').Engine} engine
+ * @param {{ quick?: boolean }} options  `quick` doesn't play the scenarios, so it misses mistakes in their commands
  */
-export function describeSims(engine) {
+export function describeSims(engine, { quick = false } = {}) {
   const { version } = json('package.json');
   return JSON.parse(engine.simIds()).map((id) => {
     const about = loadAbout(id);
@@ -37,7 +38,7 @@ export function describeSims(engine) {
     // recognize it. `formerAt` is the at= that the link had in an earlier release.
     for (const run of about.runs ?? []) {
       const short = run.formerAt ? `${run.link}&at=${run.formerAt}` : run.link;
-      Object.assign(run, { short, link: expandLink(engine, id, run.link) });
+      Object.assign(run, { short, link: expandLink(engine, id, run.link, { play: !quick }) });
     }
     openLink(engine, id, '');
     const controls = JSON.parse(engine.controls()).map(({ rect: _, ...control }) => control);

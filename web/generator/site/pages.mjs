@@ -26,7 +26,7 @@ import { sheetHtml, studentsHtml } from './students.mjs';
 /**
  * @typedef {import('./path.mjs').Sim} Sim
  * @typedef {import('../../module/engine').Engine} Engine
- * @typedef {{ names: Record<string, string>, minify: boolean, buildFolder: string, siteUrl?: string }} Settings
+ * @typedef {{ names: Record<string, string>, minify: boolean, buildFolder: string, siteUrl?: string, quick?: boolean }} Settings
  *   `names` maps each shared file to its hashed name.
  * @typedef {Settings & { sims: Sim[], sourceHashes: Record<string, string> }} Site
  */
@@ -95,7 +95,7 @@ export async function renderPages(engine, site, tag) {
   const sims = site.sims.map((sim) => ({
     ...locale.translate(sim),
     ...translatedLabels(engine, sim, tag),
-    story: sim.story && translatedStory(sim.story, cachedStory(engine, site, sim, locale)),
+    story: sim.story && translatedStory(sim.story, cachedStory(engine, site, sim, locale) ?? sim.story),
     hasPictures: isDrawn(site, sim, imageTag),
   }));
   const lessons = sims.map((sim) => ({ ...sim, ...findNeighbors(sims, sim.id, locale) }));

@@ -27,6 +27,14 @@ const termForms = ({ term, also }) => [term, ...also];
 /** An everyday word, such as "round", counts as a term only where a story marks it as [[round]]. */
 const usagePattern = (entry) => (entry.onlyMarked ? `\\[\\[${anyOf(termForms(entry))}\\]\\]` : anyOf(termForms(entry)));
 
+/** Compiles each glossary entry's pattern only once, since every page tests all of them. */
+function compiledOnce(patternOf) {
+  const cache = new WeakMap();
+  return (entry) => cache.get(entry) ?? cache.set(entry, new RegExp(patternOf(entry), 'u')).get(entry);
+}
+const wholeTerm = compiledOnce((entry) => `^(?:${termForms(entry).map(termPattern).join('|')})$`);
+const usedTerm = compiledOnce(usagePattern);
+
 // Skip code, links, headings, table rows and tags. Also skip <summary> text, where a click toggles the section.
 const SKIPPED =
   '```[^]*?```|`[^`]*`|<(?<tag>summary|code|pre|a|h\\d|strong(?= translate))\\b[^]*?</\\k<tag>>|<[^>]*>|\\[[^\\]]*\\]\\([^)]*\\)|^[#|].*$';
@@ -45,8 +53,7 @@ export function annotator(controls, locale = ENGLISH) {
     `(?<skipped>${SKIPPED})|\\*\\*(?<bold>[^*]+)\\*\\*|(?<name>${labelPattern})|(?<term>${anyOf(glossary.flatMap(termForms))})`,
     'gmu',
   );
-  const findEntry = (found) =>
-    glossary.find((entry) => new RegExp(`^(?:${termForms(entry).map(termPattern).join('|')})$`, 'u').test(found));
+  const findEntry = (found) => glossary.find((entry) => wholeTerm(entry).test(found));
   const definitionOf = ({ term, english, means }) =>
     joinSentences([
       means,
@@ -73,7 +80,7 @@ export function glossaryHtml(id, about) {
     JSON.stringify({ ...about, references: [] }) +
     (existsSync(`${root}/${textsFile}`) ? Object.values(json(textsFile)).join(' ') : '');
   return ENGLISH.glossary
-    .filter((entry) => new RegExp(usagePattern(entry), 'u').test(source))
+    .filter((entry) => usedTerm(entry).test(source))
     .map(({ term, means }) => `<dt>${escapeHtml(term)}</dt><dd>${escapeHtml(means)}</dd>`)
     .join('');
 }
