@@ -9,6 +9,7 @@
 #include "random/distributions.hpp"
 #include "stage/narration/narrator.hpp"
 #include "stage/narration/task_words.hpp"
+#include "stage/raster/task_still.hpp"
 #include "stage/text/glossary.hpp"
 #include "stage/text/script.hpp"
 #include "task_walk.hpp"
@@ -127,6 +128,8 @@ TEST_CASE("No task is done at its start, and its solution does it with any seed"
           CHECK(alone.tasks().status().kind == tasks::Status::Kind::lost);
         }
         play::do_it_for_me(alone);
+        CHECK(task_goal(alone).find_first_of("{}") == std::string::npos);
+        CHECK_FALSE(task_goal(alone).empty());
         CHECK(alone.record().has(id, StoryRecord::Flag::done));
         CHECK_FALSE(alone.record().has(id, StoryRecord::Flag::solved));
       }
@@ -271,5 +274,57 @@ TEST_CASE("The first step and two more are done in the picture", "[all-sims][tas
       CHECK(touchable > 0);
     }
     CHECK(touchable >= std::min<std::size_t>(3, sim->tasks().steps.size()));
+  }
+}
+
+TEST_CASE("A visit to the Simulation view changes nothing in a task", "[all-sims][tasks]") {
+  for (const Sim* sim : hands_on_sims()) {
+    Session session{*sim, 1};
+    const auto plain = play::open(*sim, "?story=0");
+    distributed::Generator rng{1};
+    for (const std::string_view id : session.task_ids()) {
+      INFO(sim->id << ", " << id);
+      play::open_task(session, id);
+      play::use_any(session, rng);
+      const std::string link = play::link_to(session), progress = session.progress();
+      const TaskScreen screen = session.tasks().screen();
+      session.show_simulation();
+      CHECK(play::state(session.model()) == play::state(plain->model()));
+      play::use_any(session, rng);
+      session.reset();
+      session.show_story();
+      CHECK(play::link_to(session) == link);
+      CHECK(session.progress() == progress);
+      CHECK(session.tasks().screen() == screen);
+    }
+  }
+}
+
+TEST_CASE("The hand points only at a move that a step offers", "[all-sims][tasks]") {
+  for (const Sim* sim : hands_on_sims()) {
+    Session session{*sim, 1};
+    for (const std::string_view id : session.task_ids()) {
+      INFO(sim->id << ", " << id);
+      play::open_task(session, id);
+      const TaskPlayer& player = session.tasks();
+      const auto hand = player.hand();
+      if (!hand) continue;
+      CHECK_FALSE((player.is_puzzle() || player.task().asks()));
+      CHECK(player.offers_in_scene(hand->id));
+    }
+  }
+}
+
+TEST_CASE("The recap can picture each task, and only a task", "[all-sims][tasks]") {
+  const Still still{.width = 640, .pixel_ratio = 0.5f, .scene_height = 360};
+  for (const Sim* sim : hands_on_sims()) {
+    CHECK_FALSE(render_solved_task(*sim, 1, "end", still));
+    for (const std::string_view id : Session{*sim, 1}.task_ids()) {
+      INFO(sim->id << ", " << id);
+      const auto picture = render_solved_task(*sim, 1, id, still);
+      REQUIRE(picture);
+      CHECK((picture->width == 320 && picture->height == 180));
+      CHECK(std::set(picture->pixels.begin(), picture->pixels.end()).size() > 20);
+    }
   }
 }

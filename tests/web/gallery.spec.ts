@@ -83,7 +83,7 @@ for (const viewport of [PHONE, LAPTOP]) {
     const start = page.getByRole('link', { name: site['gallery.start'] });
     await expect(start).toBeInViewport({ ratio: 1 });
     await start.click();
-    await expect(page).toHaveURL('/sims/replication-lag/main.html');
+    await expect(page).toHaveURL('/sims/replication-lag/main.html?story=1');
   });
 
   test(`at ${viewport.width} px, every sim has a card, and every picture is sharp on a dense screen`, async ({ page }) => {
@@ -141,13 +141,13 @@ test('a card leads to its sim and to its lesson', async ({ page }) => {
   const card = page.locator('#quorum-calculator');
   await expect(card.getByRole('heading')).toHaveText(quorum.title);
   await card.click();
-  await expect(page).toHaveURL('/sims/quorum-calculator/main.html');
+  await expect(page).toHaveURL('/sims/quorum-calculator/main.html?story=1');
   await page.goBack();
   // Only the link that plays the sim has the color of a link.
   const [play, lesson] = [card.getByText(site['gallery.play']).last(), card.locator('.more a')];
   await expect(lesson).toHaveCSS('color', await card.locator('.question').evaluate((text) => getComputedStyle(text).color));
   await play.click({ force: true }); // the title's link lies on top of it
-  await expect(page).toHaveURL('/sims/quorum-calculator/main.html');
+  await expect(page).toHaveURL('/sims/quorum-calculator/main.html?story=1');
   await page.goBack();
   await lesson.click();
   await expect(page).toHaveURL('/sims/quorum-calculator/index.html');

@@ -45,7 +45,7 @@ test('with guide=1, only= still limits the controls', async ({ page }) => {
 test('an unscored story reports nothing, and loads no guide', async ({ page }) => {
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
-  await followStory(await openScored(page, ''));
+  await followStory(await openScored(page, '#story=1'));
   expect(await page.evaluate('heard')).toEqual([]);
   expect(requested.filter((url) => url.includes('guide'))).toEqual([]);
 });

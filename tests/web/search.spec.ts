@@ -50,15 +50,15 @@ for (const [tag, queries] of Object.entries(QUERIES)) {
   test(`${tag}: extra words, questions, slips and unspaced text are understood`, async ({ page }) => {
     if (tag !== 'en') await page.goto(`/index.${tag}.html`);
     for (const [query, expected] of Object.entries(queries)) {
-      const pages = (await search(page, query)).map((url) => url!.replace(/(\/main)?(\.\w\w)?\.html(\?lang=\w+)?$/, ''));
+      const pages = (await search(page, query)).map((url) => url!.replace(/(\/main)?(\.\w\w)?\.html(\?(story=1&?)?(lang=\w+)?)?$/, ''));
       expect.soft(pages.slice(0, 3), query).toContain(expected);
     }
   });
 }
 
 test('sims, incidents and experiments are found too', async ({ page }) => {
-  expect((await search(page, 'quorum calculator'))[0]).toBe('sims/quorum-calculator/main.html');
-  expect(await search(page, 'fencing token')).toContain('sims/coordination-service/main.html');
+  expect((await search(page, 'quorum calculator'))[0]).toBe('sims/quorum-calculator/main.html?story=1');
+  expect(await search(page, 'fencing token')).toContain('sims/coordination-service/main.html?story=1');
   expect((await search(page, 'github'))[0]).toMatch(/^sims\/replication-lag\/main\.html\?.*play=1$/);
   const experiment = page.locator('#search-index [data-kind=experiment] a').first();
   const [url] = await search(page, (await experiment.locator('b').textContent())!);

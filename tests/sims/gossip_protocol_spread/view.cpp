@@ -21,7 +21,7 @@ const Sim& sim() {
 
 TEST_CASE("Selecting a node crashes it, except during a run", "[gossip-protocol-spread]") {
   Session session{sim(), 1};
-  session.act_in_task(&TaskPlayer::finish);
+  session.show_simulation();
   Watched watched{session};
   // Nodes 1 to 3 are the first three question marks.
   std::vector<ImVec2> centers;

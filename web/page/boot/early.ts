@@ -2,7 +2,7 @@
 // input to them is queued until the sim starts. begin.ts and page.ts each bundle this file and either may run first, so
 // the queue is on `window`.
 
-import { pageQuery, parseBoolean } from '../../common/url';
+import { pageQuery } from '../../common/url';
 import { requireElement } from '../../common/element';
 import { embedded, isTeaser } from '../api/host-page';
 import { guardSliders } from '../input/sliders';
@@ -42,7 +42,6 @@ export function initFirstScreen(): void {
   const root = document.documentElement;
   root.classList.toggle('embedded', embedded);
   root.classList.toggle('teaser', isTeaser);
-  root.classList.toggle('figure', !!parseBoolean(params.get('figure') ?? '0'));
   root.dataset.theme = params.get('theme') ?? 'auto';
   document.querySelector('.unstyled')?.remove();
   moveIntoMain();

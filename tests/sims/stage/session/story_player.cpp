@@ -254,3 +254,13 @@ TEST_CASE("A later step can be opened, but the steps that were skipped earn noth
                   ->record()
                   .has("warm", StoryRecord::Flag::done));
 }
+
+TEST_CASE("A scripted story shares its run with the Simulation view", "[story-player]") {
+  Session session{kettle_sim, 1};
+  play_step(session, 1);
+  const std::string state = play::state(session.model());
+  session.show_simulation();
+  CHECK((session.is_in_simulation() && play::state(session.model()) == state));
+  session.show_story();
+  CHECK((!session.is_in_simulation() && play::state(session.model()) == state));
+}

@@ -1,104 +1,39 @@
-// The hands-on story engine, on a safe whose door opens a second after the right number is dialed.
+// The hands-on story engine.
 
 #include "stage/session/task_player.hpp"
 
 #include <catch2/catch_test_macros.hpp>
+#include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "safe.hpp"
+#include "stage/narration/story_json.hpp"
 #include "stage/narration/task_words.hpp"
-#include "task_walk.hpp"
 
 using namespace microsims;
 
 namespace {
 
-class Safe : public ModelOf<Safe> {
- public:
-  explicit Safe(std::uint64_t /*seed*/) { declare(); }
-
-  int dial = 0, locks = 1;
-
-  Milliseconds busy_for() const override { return left_; }
-  void state(Json& json) const override {
-    json.member("dial", dial);
-    json.member("locks", locks);
-  }
-  std::string describe() const override { return {}; }
-  Hint hint() const override { return {.news = "The safe."}; }
-
- protected:
-  void declare() override {
-    controls_.slider("dial", "Dial", dial, {0, 19, 1});
-    controls_.slider("locks", "Locks", locks, {1, 3, 1});
-    controls_.button("pull", "Pull", [this] { left_ = 1000ms; });
-    controls_.button("knock", "Knock", [] {});
-  }
-  void simulate(Milliseconds time) override {
-    left_ -= time;
-    const bool opens = dial == 7 && locks < 3;
-    if (left_ == 0ms) record_.mark(now() + time, MarkKind::act, opens ? "opened" : "stuck", "Door");
-  }
-
- private:
-  Milliseconds left_ = 0ms;
-};
-
-constexpr Text safe_open = "Open.", safe_stuck = "Stuck.";
-
-tasks::Status open_the_safe(const tasks::Attempt& attempt, const Safe&) {
-  if (attempt.count("opened") > 0) return tasks::won(safe_open);
-  return attempt.count("stuck") > 0 ? tasks::miss(safe_stuck) : tasks::Status{};
-}
-
-tasks::Status keep_it_shut(const tasks::Attempt& attempt, const Safe&) {
-  return attempt.count("opened") > 0 ? tasks::lost(safe_open) : tasks::won(safe_stuck);
-}
-
-const tasks::Story& safe_story() {
-  static const tasks::Story story{
-      .steps =
-          {{.texts = {.id = "open"},
-            .controls = "dial,pull",
-            .goal = tasks::goal<open_the_safe>,
-            .solution = "dial=7 +100 pull @opened"},
-           {.texts =
-                {"guess",
-                 [] {
-                   return tasks::Sentences{.answers = {"No", "Yes"}, .explanations = {"It was 7."}};
-                 }},
-            .start = "dial=7 pull +500",
-            .correct = 2,
-            .answer_controls = "knock,pull",
-            .goal = tasks::goal<open_the_safe>,
-            .solution = "..."}},
-      .puzzles = {{.texts = {"crack",
-                             [] {
-                               return tasks::Sentences{.hints = {"Odd.", "Prime."}};
-                             }},
-                   .controls = "dial,pull",
-                   .goal = tasks::goal<open_the_safe>,
-                   .solution = "dial=7 pull ...",
-                   .budget = {"pull", 1}},
-                  {.texts = {"defend",
-                             [] {
-                               return tasks::Sentences{.hints = {"More.", "Three."}};
-                             }},
-                   .settings = "locks=2",
-                   .controls = "locks",
-                   .goal = tasks::goal<keep_it_shut>,
-                   .solution = "locks=3",
-                   .attack = [](const Safe&) { return std::string{"dial=7 pull ..."}; }}},
-      .recap = {}};
-  return story;
-}
-
-const Sim safe_sim = [] {
-  Sim sim = play::sim_of_model<Safe>("safe");
-  sim.tasks = safe_story;
-  return sim;
-}();
-
-using SafeScreen = TaskPlayer::Screen;
 using Flag = StoryRecord::Flag;
+
+std::string safe_story_json(const Session& session) {
+  Json json;
+  write_story(json, session);
+  return json.text();
+}
+
+void gesture(Session& session, std::initializer_list<Command> commands) {
+  REQUIRE_FALSE(session.perform_gesture({commands.begin(), commands.size()}));
+}
+
+/// How many commands are left after each Undo.
+std::vector<std::size_t> undo_all(Session& session) {
+  std::vector<std::size_t> left;
+  while (session.tasks().can_undo()) {
+    session.act_in_task(&TaskPlayer::undo);
+    left.push_back(session.timeline().commands().size());
+  }
+  return left;
+}
 
 }  // namespace
 
@@ -122,6 +57,95 @@ TEST_CASE("Undo takes back a whole drag of a slider, but one press at a time", "
     session.act_in_task(&TaskPlayer::undo);
     CHECK(session.timeline().commands().size() == left);
   }
+}
+
+TEST_CASE("One gesture is one Undo", "[task-player]") {
+  using Counts = std::vector<std::size_t>;
+  Session session{safe_sim, 1};
+  gesture(session, {{"knock", {}}, {"locks", 2.0}, {"dial", 1.0}});
+  gesture(session, {{"dial", 2.0}});
+  play::moves(session, "dial=3 dial=4 knock");
+  CHECK(undo_all(session) == Counts{6, 4, 3, 0});
+
+  // Commands that take the place of a gesture, after Undo or a seek, aren't part of it.
+  play::moves(session, "knock knock");
+  CHECK(undo_all(session) == Counts{1, 0});
+  gesture(session, {{"knock", {}}, {"knock", {}}});
+  session.timeline().go_to({0ms, 1});
+  play::moves(session, "knock");
+  CHECK(undo_all(session) == Counts{1, 0});
+
+  const Command partly_invalid[] = {{"knock", {}}, {"dial", 99.0}, {"knock", {}}};
+  CHECK(session.perform_gesture(partly_invalid));
+  CHECK(session.timeline().commands().size() == 2);
+  CHECK(undo_all(session) == Counts{0});
+}
+
+TEST_CASE("A gesture that changes an attacked design is one Undo too", "[task-player]") {
+  Session session{safe_sim, 1};
+  play::open_task(session, "defend");
+  play::attack(session);
+  gesture(session, {{"locks", 1.0}, {"locks", 3.0}});
+  CHECK(undo_all(session) == std::vector<std::size_t>{0});
+}
+
+TEST_CASE("A budget counts each command of a gesture, and a board refuses the excess",
+          "[task-player]") {
+  const Command pulls[] = {{"pull", {}}, {"pull", {}}};
+  for (const bool has_board : {false, true}) {
+    Sim sim = safe_sim;
+    sim.has_board = has_board;
+    Session session{sim, 1};
+    play::open_task(session, "crack");
+    CHECK(session.perform_gesture(pulls).has_value() == has_board);
+    CHECK((session.tasks().status().kind == tasks::Status::Kind::lost) != has_board);
+    CHECK_THAT(safe_story_json(session),
+               Catch::Matchers::ContainsSubstring(
+                   phrase({R"("budgetUsed":)", has_board ? "1" : "2", R"(,"budgetMost":1)"})));
+  }
+}
+
+TEST_CASE("Undo takes a step that is only watched back to its question", "[task-player]") {
+  Session session{safe_sim, 1};
+  REQUIRE_FALSE(session.open_task("guess"));
+  const std::string start = play::state(session.model());
+  CHECK_FALSE(session.tasks().can_undo());
+  play::do_it_for_me(session);
+  REQUIRE(session.tasks().can_undo());
+  session.act_in_task(&TaskPlayer::undo);
+  CHECK(session.tasks().screen() == SafeScreen::question);
+  CHECK(play::state(session.model()) == start);
+}
+
+TEST_CASE("The hand points at the first move of an untouched step, and nowhere else",
+          "[task-player]") {
+  Session session{safe_sim, 1};
+  CHECK(session.tasks().hand() == Command{"dial", 7.0});
+  play::moves(session, "knock");
+  CHECK_FALSE(session.tasks().hand());
+  for (const char* id : {"guess", "crack"}) {
+    REQUIRE_FALSE(session.open_task(id));
+    CHECK_FALSE(session.tasks().hand());
+  }
+  session.show_simulation();
+  CHECK_FALSE(session.tasks().hand());
+}
+
+TEST_CASE("Hints stay open, and opening one keeps a loss on screen", "[task-player]") {
+  using Catch::Matchers::ContainsSubstring;
+  Session session{safe_sim, 1};
+  play::open_task(session, "crack");
+  session.act_in_task(&TaskPlayer::open_hint);
+  play::moves(session, "pull ... pull ...");
+  for (int press = 0; press < 3; ++press) session.act_in_task(&TaskPlayer::open_hint);
+  CHECK_THAT(safe_story_json(session), ContainsSubstring(R"("tone":"lost")"));
+  CHECK_FALSE(session.record().has("crack", Flag::shown));
+  session.act_in_task(&TaskPlayer::restart);
+  REQUIRE_FALSE(session.open_task("defend"));
+  CHECK(session.tasks().hints().empty());
+  REQUIRE_FALSE(session.open_task("crack"));
+  CHECK_THAT(safe_story_json(session),
+             ContainsSubstring(R"("hints":["Odd.","Prime."],"hasMoreHints":false)"));
 }
 
 TEST_CASE("The clock waits at a question, and only the first answer counts", "[task-player]") {
@@ -197,7 +221,8 @@ TEST_CASE("A design counts once it has been attacked, and a change takes the att
   CHECK(session.tasks().screen() == SafeScreen::finished);
 }
 
-TEST_CASE("Free play keeps the run, and nothing done in it counts", "[task-player]") {
+TEST_CASE("A script can take the run to the Simulation view, where nothing counts",
+          "[task-player]") {
   Session session{safe_sim, 1};
   play::open_task(session, "crack");
   play::moves(session, "dial=7");
@@ -212,7 +237,7 @@ TEST_CASE("Free play keeps the run, and nothing done in it counts", "[task-playe
   CHECK_FALSE(session.record().has("crack", Flag::done));
 }
 
-TEST_CASE("A URL opens in free play unless it names a task that its run belongs to",
+TEST_CASE("A URL opens in the Simulation view unless it names a task that its run belongs to",
           "[task-player]") {
   for (const char* query :
        {"?dial=3", "?do=knock@0", "?explore=true", "?task=guess&do=knock@0&at=1"})
