@@ -148,7 +148,8 @@ export interface Engine {
   picture(width: number, pixelRatio: number, dark: boolean, onPaper: boolean): Picture;
   /**
    * Renders only the scene of a step or puzzle once it is solved, without touching the learner's runs. The size is in
-   * CSS pixels. A scene needs at least 296 × 220, so for a thumbnail, ask for a larger one at a lower `pixelRatio`.
+   * CSS pixels. A scene needs at least 296 × 220, and a `pixelRatio` below 1 drops thin lines, so scale a thumbnail
+   * down afterward.
    * Returns null if there is no such hands-on task, or if a side would exceed 4,096 pixels.
    */
   taskPicture(id: string, width: number, height: number, pixelRatio: number, dark: boolean): Picture | null;

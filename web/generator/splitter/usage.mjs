@@ -199,7 +199,7 @@ function playStory(engine, runFrame) {
   }
   engine.openRecap();
   show();
-  for (const { id } of [...(story()?.recap.pictures ?? []), { id: 'x' }]) engine.taskPicture(id, 640, 360, 0.5, false);
+  for (const { id } of [...(story()?.recap.pictures ?? []), { id: 'x' }]) engine.taskPicture(id, 640, 360, 1, false);
   engine.openTask(steps[1]?.id ?? '');
   engine.playFreely();
   show();
