@@ -35,7 +35,9 @@ void Session::show_story() {
   page_.stow_panel();
   ++counters_.changes;
   if (story_.story()) {
-    return story_.screen() == StoryPlayer::Screen::away ? advance_story() : story_.set_free(false);
+    story_.set_free(false);
+    if (story_.screen() == StoryPlayer::Screen::away) advance_story();
+    return;
   }
   const std::size_t index = tasks_.index();
   if (index == tasks_.story()->size()) return show_recap();
