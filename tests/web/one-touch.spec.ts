@@ -241,7 +241,7 @@ function playerBy(page: Page, way: 'mouse' | 'touch' | 'keyboard'): Player {
 }
 
 test('some sims are drawn on a board', () => {
-  expect(BOARDS).toContain('quorum-calculator');
+  expect(BOARDS).toEqual(expect.arrayContaining(['quorum-calculator', 'split-brain-scenario']));
 });
 
 for (const sim of BOARDS) {

@@ -79,18 +79,51 @@ export async function solutionsOf(browser: Browser, sim: string): Promise<Soluti
   return solutions;
 }
 
+/**
+ * Searches for up to three presses in the scene that win the task, and rewinds. This is for a solution that takes a
+ * shortcut which the learner doesn't have, such as a button for the worst read.
+ */
+function findWinningPresses(page: Page, task: string): Promise<Move[]> {
+  return page.evaluate(
+    ([task, longEnough]) => {
+      const isOnScreen = (id: string) => document.querySelector(`[data-target="${id}"]`);
+      const buttons = () => microsim.controls().filter(({ id, kind, enabled }) => kind === 'button' && enabled && isOnScreen(id));
+      const search = (depth: number): string[] | undefined => {
+        const start = microsim.now;
+        for (const { id } of depth ? buttons() : []) {
+          microsim.advance(0.001); // so that seeking to `start` takes the press back
+          microsim.press(id);
+          microsim.advance(longEnough);
+          const rest = microsim.story().steps.some(({ id, done }) => id === task && done) ? [] : search(depth - 1);
+          microsim.seek(start);
+          if (rest) return [id, ...rest];
+        }
+      };
+      return (search(3) ?? []).map((id) => ({ id, wait: longEnough }));
+    },
+    [task, LONG_ENOUGH] as const,
+  );
+}
+
 /** Plays the whole story. Only the waiting is skipped by script. */
 export async function playStory(page: Page, sim: string, solutions: Solution[], player: Player): Promise<void> {
+  const attack = button(page, texts.story_attack);
+  const makeMoves = async (moves: Move[]) => {
+    for (const move of moves) {
+      await settleAfter(page, move.wait);
+      if (await nextButton(page).isVisible()) break;
+      if (!(await player.make(move))) return false;
+    }
+    return true;
+  };
   await open(page, sim);
   for (const { task, asks, moves } of solutions) {
     await pauseAndSettle(page);
     if (asks) await player.press(answers(page).first());
-    for (const move of moves) {
-      await settleAfter(page, move.wait);
-      if ((await nextButton(page).isVisible()) || !(await player.make(move))) break;
-    }
+    const isPlayed = await makeMoves(moves);
     await pauseAndSettle(page);
-    if (await button(page, texts.story_attack).isVisible()) await player.press(button(page, texts.story_attack));
+    if (await attack.isVisible()) await player.press(attack);
+    else if (!isPlayed) await makeMoves(await findWinningPresses(page, task));
     await settleAfter(page, LONG_ENOUGH);
     await expect(nextButton(page), `${task} is solved`).toBeVisible();
     await player.press(nextButton(page));
