@@ -7,7 +7,7 @@ import { Pane, type Engine, type Page } from '../module/engine';
 import { RESIZED, type Screen } from '../page/screen/screen';
 import type { Popups } from './popups';
 import { createTooltipNavigator, showTooltipOnFocus } from './details';
-import { Settings } from './settings';
+import { Extras } from './extras';
 import { Stage } from './stage';
 import { Targets } from './targets';
 import { Timeline } from './timeline';
@@ -20,9 +20,8 @@ const CLOCK_CONTROLS = ['pause', 'speed', 'step'];
 export class ControlLayout {
   readonly timeline: Timeline;
   private readonly stage: Stage;
-  private readonly settings: Settings;
   private readonly mainRow: Row;
-  private readonly resetRow: Row;
+  private readonly extras: Extras;
   private readonly promptRow: Row;
   private readonly promptText = element('p', { id: 'prompt' });
   private readonly prompt = element('div', { className: 'prompt', role: 'group', hidden: true }, this.promptText);
@@ -38,13 +37,7 @@ export class ControlLayout {
     popups: Popups,
   ) {
     const scene = requireElement('.scene');
-    // Reset is in the main row only during a task. Going back to the first step would cost the learner their place.
-    const press = (id: string) =>
-      id === 'reset' && JSON.parse(engine.story()).current > 0
-        ? actions.run(() => engine.actInTask('restart'))
-        : actions.press(id);
-    this.mainRow = new Row(requireElement('.controls'), { ...actions, press });
-    this.resetRow = new Row(element('div', { className: 'reset' }), actions);
+    this.mainRow = new Row(requireElement('.controls'), actions);
     this.promptRow = new Row(element('div', { className: 'row' }), actions);
     this.hotspots = new Row(
       element('div', { className: 'spots', role: 'group', ariaLabel: say('in_picture') }),
@@ -52,9 +45,8 @@ export class ControlLayout {
       true,
     );
     this.timeline = new Timeline(engine, actions, popups);
-    this.settings = new Settings(actions);
     this.stage = new Stage(engine, screen, actions);
-    requireElement('.foot').append(this.timeline.element, ...this.settings.elements, this.resetRow.element);
+    this.extras = new Extras(actions, this.stage.tabList, this.timeline.element);
     this.prompt.setAttribute('aria-labelledby', this.promptText.id);
     this.prompt.append(this.promptRow.element);
     this.targets = new Targets(engine, screen);
@@ -75,39 +67,41 @@ export class ControlLayout {
     });
   }
 
-  show(page: Page): void {
+  /** `needsTimeline` is for pages that tell their story along it, such as a guide's. */
+  show(page: Page, needsTimeline: boolean): void {
+    const whyDisabled = ({ id }: Control) =>
+      page.locked[id] ?? (id === 'reset' && !page.touched ? say('nothing_to_reset') : undefined);
     let unplaced = page.controls
       .filter((control) => control.offered !== false)
-      .map((control) =>
-        control.id in page.locked ? { ...control, enabled: false, why: page.locked[control.id]! } : control,
-      );
+      .map((control) => {
+        const why = whyDisabled(control);
+        return why === undefined ? control : { ...control, enabled: false, why };
+      });
     /** Removes the matching controls from `unplaced`, so that every control appears once. */
     const take = (matches: (control: Control) => unknown) => {
       const taken = unplaced.filter(matches);
       unplaced = unplaced.filter((control) => !taken.includes(control));
       return taken;
     };
-    const whyNoReset = { enabled: false, why: say('nothing_to_reset') };
-    const reset = take(({ id }) => id === 'reset').map((reset) => ({ ...reset, ...(!page.touched && whyNoReset) }));
-    // A task hides the footer, so a Reset that belongs on the first screen moves to the main row.
-    const isResetInMainRow = page.inTask && page.first.includes('reset');
-    this.resetRow.show(isResetInMainRow ? [] : reset);
+    // A task has Restart instead, and the editor's row has no room.
+    const reset = take(({ id }) => id === 'reset').filter(() => !page.inTask);
+    const isResetInMainRow = page.first.includes('reset') && !document.querySelector('.has-editor');
+    // A board draws its own prompts, with targets for the answers.
+    const drawsPrompts = page.hasBoard && !this.screen.unavailable;
     this.showPrompt(
       page,
-      take(({ id }) => id in page.prompts),
+      take(({ id }) => id in page.prompts && !drawsPrompts),
     );
     this.mainRow.show([...take(({ id }) => page.first.includes(id)), ...(isResetInMainRow ? reset : [])]);
     this.mainRow.element.classList.remove('pending');
-    for (const [id, { element }] of this.mainRow.widgets) {
-      element.classList.toggle('wanted', page.wanted.includes(id));
-      element.classList.toggle('locked', id in page.locked);
-    }
+    for (const [id, { element }] of this.mainRow.widgets) element.classList.toggle('wanted', page.wanted.includes(id));
     this.timeline.show(page);
     this.stage.show(page, (ids) => take(({ id, place }) => ids.includes(id) && place !== 'timeline'));
-    this.settings.show([
-      ...take(({ id, place }) => place === 'panel' && id !== 'explore'),
+    const settings = [
+      ...take(({ id, place }) => place === 'panel' && id !== 'explore' && !(id in page.prompts)),
       ...CLOCK_CONTROLS.flatMap((name) => take(({ id, place }) => id === name && place === 'explore')),
-    ]);
+    ];
+    this.extras.show(page, { settings, reset: isResetInMainRow ? [] : reset, needsTimeline });
     this.targets.show(page);
     take(({ id }) => page.targets.some(({ control }) => control === id));
     // Without a canvas, the controls in the scene become ordinary widgets.
@@ -127,7 +121,7 @@ export class ControlLayout {
   }
 
   private visibleInput(id: string): HTMLElement | undefined {
-    const rows = [this.mainRow, this.resetRow, this.promptRow, this.settings.row, this.stage.experiments.row];
+    const rows = [this.mainRow, this.promptRow, ...this.extras.rows, this.stage.experiments.row];
     const inputs = [
       ...rows.map((row) => row.widgets.get(id)?.input),
       this.timeline.findInput(id),

@@ -42,7 +42,12 @@ export function controlMarkup<Result>(
     options = [],
     optionLabels = options,
   } = control;
-  const wrapperAttributes = { class: `control ${kind}${label.length > LONG_LABEL ? ' long' : ''}`, 'data-id': id };
+  // A slider's knob carries its value if that is a small, plain number.
+  const isShort = kind === 'slider' && max < 100 && Number.isInteger(step) && (valueText ?? `${value}`) === `${value}`;
+  const wrapperAttributes = {
+    class: `control ${kind}${label.length > LONG_LABEL ? ' long' : ''}${isShort ? ' short' : ''}`,
+    'data-id': id,
+  };
   const stateAttributes = { 'aria-disabled': `${!control.enabled}` };
   const labelElement = h('span', { class: 'label' }, label);
   if (kind === 'button')

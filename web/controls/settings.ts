@@ -1,20 +1,20 @@
 // The Settings button and its popover, which holds the controls that aren't in the main row.
 
-import { element } from '../common/element';
+import { element, requireElement } from '../common/element';
 import type { Control } from '../microsim';
+import { openAbove } from './popovers';
 import { say } from './say';
 import { Row, type Actions } from './widgets';
 
 export class Settings {
   readonly row: Row;
-  private readonly button = element('button', { type: 'button', className: 'subtle' }, say('settings'));
-  private readonly popover = element('div', {
+  readonly button = element('button', { type: 'button', className: 'subtle' }, say('settings'));
+  readonly popover = element('div', {
     id: 'settings',
     popover: 'auto',
     role: 'group',
     ariaLabel: say('settings'),
   });
-  readonly elements = [this.button, this.popover];
   private controls: Control[] = [];
 
   constructor(actions: Actions) {
@@ -22,11 +22,9 @@ export class Settings {
     this.row = new Row(popover, actions);
     button.popoverTargetElement = popover;
     popover.addEventListener('beforetoggle', (event) => {
-      if ((event as ToggleEvent).newState !== 'open') return;
-      this.row.show(this.controls);
-      this.place();
+      if ((event as ToggleEvent).newState === 'open') this.row.show(this.controls);
     });
-    addEventListener('resize', () => this.place());
+    openAbove(popover, requireElement('.extras'));
   }
 
   show(controls: Control[]): void {
@@ -35,13 +33,5 @@ export class Settings {
     if (!this.popover.matches(':popover-open')) return;
     this.row.show(controls);
     if (!controls.length) this.popover.hidePopover();
-  }
-
-  /** Puts the popover just above the button's row, at its end. */
-  private place(): void {
-    const { left, right } = this.button.parentElement!.getBoundingClientRect();
-    const inset = document.dir === 'rtl' ? left : document.documentElement.clientWidth - right;
-    this.popover.style.setProperty('--bottom', `${innerHeight - this.button.getBoundingClientRect().top}px`);
-    this.popover.style.insetInlineEnd = `${inset}px`;
   }
 }

@@ -17,10 +17,16 @@ type Tab = (typeof TABS)[number];
 export class Stage {
   readonly experiments: Experiments;
   private readonly element = requireElement('.stage');
-  private readonly tabList = element('div', { className: 'tabs', role: 'tablist', ariaLabel: say('views') });
+  readonly tabList = element('div', { className: 'tabs', role: 'tablist', ariaLabel: say('views') });
   private readonly tabs = Object.fromEntries(TABS.map((tab) => [tab, this.createTab(tab)])) as Record<Tab, HTMLElement>;
   /** Says that the sim has paused itself. */
   private readonly pauseNote = element('p', { className: 'waits' });
+  /** The way back to the scene when the tabs are folded away. */
+  private readonly closeButton = element(
+    'button',
+    { type: 'button', className: 'round back', ariaLabel: say('back_to_scene') },
+    '×',
+  );
   private readonly messages = element('div', { id: 'messages', hidden: true });
   private readonly inFlight: InFlightList;
   private openTab: Tab = 'scene';
@@ -37,7 +43,12 @@ export class Stage {
       () => this.tabs.messages,
     );
     this.messages.append(this.inFlight.element);
-    requireElement('.strip').append(this.pauseNote, this.tabList);
+    requireElement('.foot').append(this.pauseNote);
+    requireElement('.strip').append(this.closeButton);
+    this.closeButton.addEventListener('click', () => {
+      this.open('scene');
+      [this.tabs.scene, requireElement('.more-opener')].find((each) => each.checkVisibility())?.focus();
+    });
     this.element.append(this.messages, this.experiments.element);
     for (const tab of TABS) {
       const panel = requireElement(`#${tab}`);

@@ -5,7 +5,7 @@ import { formatNumber } from '../common/fill.mjs';
 import { createElement } from './dom';
 import { controlMarkup } from './markup';
 import type { Control, Value } from '../microsim';
-import { inputValue } from '../page/boot/early';
+import { inputValue, placeKnob } from '../page/boot/early';
 import { say } from './say';
 import { locale } from '../common/words';
 
@@ -76,6 +76,7 @@ export class Widget {
     if (kind === 'slider') {
       Object.assign(input, { min, max, step, value, ariaValueText: valueText ?? null });
       setText(this.element.querySelector('b')!, valueText ?? formatNumber(Number(value), locale()));
+      placeKnob(input);
     }
     if (input.matches('select')) input.value = `${value}`;
     for (const radio of this.radios()) radio.checked = radio.value === value;

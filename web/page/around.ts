@@ -4,13 +4,14 @@
 import { ControlLayout } from '../controls/layout';
 import { requireElement } from '../common/element';
 import type { MicroSimApi } from './api/microsim-api';
-import { STORY_ACTION, STORY_TASK, takeEarlyCommands } from './boot/early';
+import { STORY_ACTION, STORY_TASK, takeEarlyCommands, VIEW } from './boot/early';
 import { embedded } from './api/host-page';
-import type { Engine, Page } from '../module/engine';
+import type { Engine, Page, View } from '../module/engine';
 import { Help } from './help/help';
 import { ignoreStrayRepeats } from './input/repeats';
 import { simSummary } from './lesson';
 import type { Parameters } from './api/parameters';
+import { closePopoversOnOutsideTap } from '../controls/popovers';
 import { Popups } from '../controls/popups';
 import { ScreenReaderView } from '../reader/reader';
 import { say } from '../controls/say';
@@ -21,6 +22,7 @@ import { narrateHint } from './story/hint';
 import { StoryMemory } from './story/memory';
 import type { Narration, Narrator } from './story/narration';
 import { StoryNarrator } from './story/story';
+import { ViewSwitch } from './story/view-switch';
 import { addStyles } from './styles';
 import type { Actions } from '../controls/widgets';
 
@@ -28,6 +30,7 @@ import type { Actions } from '../controls/widgets';
 declare const AROUND_CSS: string;
 addStyles(AROUND_CSS);
 ignoreStrayRepeats();
+closePopoversOnOutsideTap();
 
 export { answerPrintRequests, measurePrintedHeight, printAsPicture } from './screen/print';
 export { showWarnings } from './api/warnings';
@@ -40,6 +43,7 @@ export class PageUi {
   /** Keeps the column empty until a scenario's captions have loaded. */
   isNarratorLoading = false;
   private readonly story: StoryNarrator;
+  private readonly viewSwitch: ViewSwitch;
   private readonly actions: Actions;
   private readonly layout: ControlLayout;
   private readonly reader: ScreenReaderView;
@@ -90,11 +94,14 @@ export class PageUi {
     const summary = simSummary();
     const popups = new Popups(engine, screen, this.actions);
     this.column = new Column(popups, this.actions.refresh, (color) => engine.spotlight(color));
-    this.story = new StoryNarrator(engine, this.actions, this.column);
+    this.story = new StoryNarrator(engine, this.actions, parameters);
+    this.viewSwitch = new ViewSwitch((view) => {
+      this.narrator = undefined;
+      this.story.setView(view);
+    });
     this.layout = new ControlLayout(engine, screen, this.actions, popups);
     this.reader = new ScreenReaderView(summary, engine, (text) => this.layout.timeline.announces(text));
     const help = new Help({ title: document.title, about: summary, sim, engine, parameters });
-    requireElement('.layout > header nav').append(...help.buttons);
     requireElement('main').append(help.dialog);
     requireElement('#canvas').setAttribute('aria-describedby', 'words');
     sim.rectOf = (control) => this.layout.rectOf(control);
@@ -111,7 +118,7 @@ export class PageUi {
       memory.note(story);
       score?.(story);
     };
-    if (!embedded && !score) listenToClicker(engine, this.story, this.column);
+    if (!embedded && !score && !parameters.isFigure) listenToClicker(engine, this.story, this.column);
   }
 
   /** Renders the page, and runs the commands that the user gave while it was loading. */
@@ -121,6 +128,7 @@ export class PageUi {
     for (const [id, value] of takeEarlyCommands()) {
       if (id === STORY_ACTION) this.column.press(value as number);
       else if (id === STORY_TASK) this.story.open(value as string);
+      else if (id === VIEW) this.story.setView(value as View);
       else if (value === undefined) this.actions.press(id);
       else this.actions.set(id, value);
     }
@@ -148,7 +156,10 @@ export class PageUi {
     const { classList } = requireElement('.page');
     classList.toggle('in-task', page.inTask && !this.narrator);
     classList.toggle('paused', page.paused);
-    this.layout.show(page);
+    // A guide or a scenario has the Simulation view's controls, whichever run it plays in.
+    const isBorrowed = !!this.narrator || this.isNarratorLoading;
+    this.viewSwitch.show(isBorrowed ? 'simulation' : page.view, page.hasSwitch && !this.parameters.isFigure);
+    this.layout.show(page, isBorrowed || !!document.querySelector('.hint-only, .has-editor, .guided'));
     this.reader.changed(byCommand);
     this.column.finishShowing();
   }
@@ -158,7 +169,7 @@ export class PageUi {
     const borrowed = this.narrator?.narrate(page);
     if (!borrowed) this.narrator = undefined;
     // With `only`, the author's prose is the story, so the page shows just the hint.
-    const told = borrowed ?? this.story.narrate(page, displayQuery);
+    const told = borrowed ?? this.story.narrate(page);
     requireElement('.page').classList.toggle('hint-only', !!only && !told);
     return told ?? narrateHint(page, displayQuery, only ? undefined : this.actions);
   }

@@ -26,8 +26,8 @@ export function showNotice(sentences: (string | Node)[]): void {
   setTimeout(() => document.querySelector('.notices')!.prepend(notice), LIVE_REGION_DELAY_MS);
 }
 
-/** Removes an element and moves focus to the help button, so that keyboard users don't lose their place. */
+/** Removes an element and moves focus to the menu's button, so that keyboard users don't lose their place. */
 export function removeAndRefocus(element: HTMLElement): void {
   element.remove();
-  document.querySelector<HTMLElement>('.help')?.focus({ preventScroll: true });
+  document.querySelector<HTMLElement>('.dots')?.focus({ preventScroll: true });
 }

@@ -1,5 +1,5 @@
-// Prerenders the part of a sim's page that is readable before any script runs: the title, the story's first step and the
-// main controls.
+// Prerenders the part of a sim's page that is readable before any script runs: the title, the story's first step or
+// the status line, and the main controls.
 
 import { fill as fillPlaceholders } from '../../common/fill.mjs';
 import { bundle } from '../common/bundle.mjs';
@@ -38,47 +38,68 @@ const pageStrings = (language) =>
     ]),
   );
 
-/** What the page shows of a sim that has just been opened in `language`. Without a story, that is the sim's hint. */
-function openingOf(engine, id, language) {
+/** What the page shows of a sim that has just been opened in `language`: a step of its story, or its status line. */
+function openingOf(engine, id, language, query) {
   useLanguage(engine, id, language);
-  openLink(engine, id, '');
+  openLink(engine, id, query);
   /** @type {import('../../module/engine').Page} */
   const page = JSON.parse(engine.page());
   /** @type {import('../../module/engine').StoryState | null} */
   const story = JSON.parse(engine.story());
   const { early_step, ...strings } = pageStrings(language);
-  const hinted = page.controls.find(({ id, kind }) => id === page.control && kind === 'button');
-  return {
+  const stop = (kind) => (task) => ({ id: task.id, title: task.title, kind, isDone: false, isCurrent: false });
+  const stops = story
+    ? [...story.steps.map(stop('step')), ...story.puzzles.map(stop('puzzle')), stop('end')({ title: strings.early_recap })]
+    : [];
+  if (story) stops[0].isCurrent = true;
+  const shown = {
     page,
     strings,
-    controls: page.controls.filter(({ id }) => page.first.includes(id) && (id !== 'reset' || page.inTask)),
-    stops: [...(story?.steps ?? []), ...(story?.puzzles ?? [])].map(({ id, title }, i) => ({
-      id,
-      title,
-      isPuzzle: i >= story.steps.length,
-      isDone: false,
-      isCurrent: i === 0,
-    })),
-    eyebrow: story ? fillPlaceholders(early_step, { step: 1, steps: story.steps.length }, language) : '',
-    sentence: story?.sentence ?? page.news,
-    question: story ? (story.question ?? '') : page.words,
-    labels: story ? (story.answers ?? [story.action]) : hinted ? [hinted.label] : [],
+    stops,
+    controls: page.controls
+      .filter((control) => page.first.includes(control.id) && !(control.id === 'reset' && id === WRITE_A_NODE))
+      .map((control) => (control.id === 'reset' ? { ...control, enabled: false } : control)),
   };
+  if (page.view === 'story') {
+    return {
+      ...shown,
+      state: story.answers ? 'predict' : 'open',
+      eyebrow: fillPlaceholders(early_step, { step: 1, steps: story.steps.length }, language),
+      title: stops[0].title,
+      sentence: story.sentence,
+      question: story.question ?? '',
+      labels: story.answers ?? [story.action],
+    };
+  }
+  const hinted = !story && page.controls.find(({ id, kind }) => id === page.control && kind === 'button');
+  return {
+    ...shown,
+    eyebrow: strings.early_simulation,
+    title: completeTable(id, language).title,
+    sentence: story ? page.news || page.words : page.news,
+    question: story ? '' : page.words,
+    labels: hinted ? [hinted.label] : [],
+  };
+}
+
+/** What a plain URL opens and, if that is the Simulation view, the story's first step. */
+function openingsOf(engine, id, language) {
+  const plain = openingOf(engine, id, language, '');
+  const hasSecond = plain.page.view === 'simulation' && plain.stops.length > 0;
+  return hasSecond ? [plain, openingOf(engine, id, language, 'story=1')] : [plain];
 }
 
 /** The prerendered strings as one list per language. web/page/boot/language.ts swaps them in at startup. */
 function prerenderedStrings(engine, id) {
-  const stringsFor = (language) => {
-    const { strings, controls, stops, eyebrow, sentence, question, labels } = openingOf(engine, id, language);
-    return [
+  const stringsFor = (language) =>
+    openingsOf(engine, id, language).flatMap(({ strings, controls, stops, eyebrow, sentence, question, labels }) => [
       completeTable(id, language).title,
       ...[sentence, question].map(withoutMarkup),
       ...[eyebrow, ...stops.map(({ title }) => title), ...labels],
       ...controls.flatMap(({ label, valueText = '', optionLabels = [] }) => [label, valueText, ...optionLabels]),
       // `early_still` only appears in print, under an English image, so its translations aren't worth the bytes.
       ...Object.values({ ...strings, ...(language !== 'en' && { early_still: '' }) }),
-    ];
-  };
+    ]);
   const [english, ...others] = ['en', ...TRANSLATED_TAGS].map(stringsFor);
   const isUniqueAndTranslated = (_, i) =>
     english.indexOf(english[i]) === i && others.some((list) => list[i] && list[i] !== english[i]);
@@ -86,6 +107,37 @@ function prerenderedStrings(engine, id) {
     [english, ...others].map((list, i) => [['en', ...TRANSLATED_TAGS][i], list.filter(isUniqueAndTranslated)]),
   );
 }
+
+function storyHtml({ page, strings, state, eyebrow, title, sentence, question, labels }) {
+  const kind = labels.length > 1 ? 'answer' : page.inTask ? 'quiet' : 'primary';
+  const heading = [element('span', { class: 'eyebrow' }, eyebrow), ' ', element('span', { class: 'title' }, title)];
+  const words = element('p', { id: 'sentence' }, ...sentenceMarkup(element, { state, sentence, question }));
+  const actions = labels.map((label, i) => actionMarkup(element, { label, kind }, i));
+  return element(
+    'section',
+    {
+      class: 'story',
+      role: 'group',
+      'aria-label': state ? strings.early_story : strings.early_simulation,
+      'data-kind': state ? 'story' : 'hint',
+      'data-state': state ?? false,
+    },
+    element(
+      'div',
+      { class: 'card' },
+      element('h2', {}, ...heading),
+      element('div', { class: 'words' }, words),
+      element('div', { class: 'actions', hidden: true }, ...actions),
+    ),
+  ).html;
+}
+
+const controlsHtml = ({ strings, controls }) =>
+  element(
+    'div',
+    { class: 'controls', role: 'group', 'aria-label': strings.early_controls, hidden: true },
+    ...controls.map((control) => controlMarkup(element, control, `first-${control.id}`)),
+  ).html;
 
 /**
  * Returns the page's height, its prerendered strings, and its HTML with or without links to the rest of the site.
@@ -95,39 +147,47 @@ function prerenderedStrings(engine, id) {
  */
 export function firstScreen(engine, { id, title, about }) {
   const earlyWords = prerenderedStrings(engine, id);
-  const { page, strings, controls, stops, eyebrow, sentence, question, labels } = openingOf(engine, id, 'en');
-  const { extraHeight } = page;
-  const controlsHtml = element(
-    'div',
-    { class: 'controls', role: 'group', 'aria-label': strings.early_controls, hidden: true },
-    ...controls.map((control) => controlMarkup(element, control, `first-${control.id}`)),
-  ).html;
-  const kind = labels.length > 1 ? 'answer' : page.inTask ? 'quiet' : 'primary';
+  const [opening, firstStep] = openingsOf(engine, id, 'en');
+  const { page, strings, stops, sentence, question } = opening;
+  const { view, extraHeight } = page;
+  const viewButton = (name) =>
+    element(
+      'button',
+      {
+        type: 'button',
+        'data-view': name,
+        'aria-pressed': `${name === view}`,
+        'data-story-action': name === 'story' && view !== name && 0,
+      },
+      strings[`early_${name}`],
+    );
   const values = {
     ...strings,
     title,
     about: about.sentence,
     kind: [
       stops.length && ' has-story',
-      page.inTask && ' hands-on in-task',
+      (firstStep ?? opening).page.inTask && ' hands-on',
+      page.inTask && ' in-task',
+      page.hasBoard && ' has-board',
       page.controlsOnTop && ' controls-on-top',
-      id === WRITE_A_NODE && ' has-editor',
+      id === WRITE_A_NODE && ' has-editor with-timeline',
     ]
       .filter(Boolean)
       .join(''),
+    view,
     extraHeight,
-    stops: toHtml(stopsMarkup(element, stops, ({ title }) => title, strings.early_recap)),
-    eyebrow,
-    stepTitle: stops[0]?.title ?? '',
-    sentence: toHtml(sentenceMarkup(element, { sentence, question })),
-    actions: toHtml(labels.map((label, i) => actionMarkup(element, { label, kind }, i))),
+    views: page.hasSwitch ? toHtml(['story', 'simulation'].map(viewButton)) : '',
+    stops: toHtml(stopsMarkup(element, stops, () => false)),
+    story: storyHtml(opening),
     workbench: id === WRITE_A_NODE ? workbenchHtml(engine.program()) : '',
-    controlsAbove: page.controlsOnTop ? controlsHtml : '',
-    controlsBelow: page.controlsOnTop ? '' : controlsHtml,
+    controlsAbove: page.controlsOnTop ? controlsHtml(opening) : '',
+    controlsBelow: page.controlsOnTop ? '' : controlsHtml(opening),
+    firstStep: firstStep ? `<template id="first-step">${storyHtml(firstStep)}${controlsHtml(firstStep)}</template>` : '',
   };
   const links = {
     home: element('a', { class: 'home', href: '../../index.html' }, element('span', {}, strings.early_home)).html,
-    lesson: element('a', { class: 'subtle lesson', href: '.' }, strings.early_lesson).html,
+    lesson: element('a', { class: 'lesson', href: '.' }, strings.early_lesson).html,
   };
   return {
     height: FRAME_HEIGHT + extraHeight,

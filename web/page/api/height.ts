@@ -6,6 +6,9 @@ import { postToHost } from './host-page';
 import { currentScale } from '../screen/scale';
 import type { MicroSim, Room } from '../../microsim';
 
+/** How much of a phone's screen its browser leaves to the page: 664 of 844 px on an iPhone 14. */
+const PAGE_SHARE_OF_SCREEN = 0.78;
+
 const root = document.documentElement;
 let lastNeededSize: Room = { height: 0, paper: 0 };
 
@@ -20,8 +23,10 @@ function wantedHeight(layout: HTMLElement, stage: HTMLElement): number {
   const designed = numberIn(layout, '--tall') * numberIn(root, 'font-size');
   if (!designed || !height) return height;
   const extra = Number(layout.parentElement!.dataset.extraHeight) * currentScale();
+  // A frame that is taller than a phone's screen would never show the words and the scene together.
+  const limit = matchMedia('(pointer: coarse)').matches ? PAGE_SHARE_OF_SCREEN * screen.height : Infinity;
   const slack = stage.getBoundingClientRect().height - numberIn(stage, 'min-height');
-  return Math.max(designed + extra, height - slack);
+  return Math.max(Math.min(designed + extra, limit), height - slack);
 }
 
 /** Sends the host page the height on screen and in print, now and whenever it changes. */

@@ -2,18 +2,21 @@
 // input to them is queued until the sim starts. begin.ts and page.ts each bundle this file and either may run first, so
 // the queue is on `window`.
 
-import { pageQuery } from '../../common/url';
+import { pageQuery, parseBoolean } from '../../common/url';
 import { requireElement } from '../../common/element';
 import { embedded, isTeaser } from '../api/host-page';
 import { guardSliders } from '../input/sliders';
 import { translateEarly } from './language';
 import type { Value } from '../../microsim';
+import type { View } from '../../module/engine';
 import { applyScale, parseScale } from '../screen/scale';
 
 /** Takes the place of a control's id in a Command whose value is the index of one of the story's buttons. */
 export const STORY_ACTION = '';
 /** Likewise, where the value is the id of a step or puzzle to open. */
 export const STORY_TASK = '#';
+/** Likewise, where the value is the view to switch to. */
+export const VIEW = '@';
 
 /** A control's id and its new value, which is undefined for a button press. */
 type Command = [id: string, value: Value | undefined];
@@ -31,6 +34,29 @@ export function inputValue(target: HTMLElement): Value | undefined {
   return type === 'button' ? undefined : type === 'checkbox' ? checked : type === 'range' ? Number(value) : value;
 }
 
+/** Tells the styles how far along its track a slider's knob is. */
+export function placeKnob({ parentElement, value, min, max }: HTMLInputElement): void {
+  parentElement!.style.setProperty('--at', `${(+value - +min) / (+max - +min) || 0}`);
+}
+
+/** Lays the page out for a view, and sets the switch to it. */
+export function showView(view: View): void {
+  requireElement('.page').dataset.view = view;
+  for (const button of document.querySelectorAll<HTMLElement>('.views button')) {
+    button.ariaPressed = `${button.dataset.view === view}`;
+    if (button.dataset.view === 'story' && view !== 'story') button.dataset.storyAction = '0';
+    else delete button.dataset.storyAction;
+  }
+}
+
+/** A sim that opens in the Simulation view keeps its story's first step in a template. */
+function showFirstStep(page: HTMLElement): void {
+  const template = page.querySelector('template');
+  if (!template) return;
+  for (const part of [...template.content.children]) requireElement(`.${part.className}`).replaceWith(part);
+  showView('story');
+}
+
 /**
  * Applies the URL's display parameters to the static HTML and starts queuing input. Call this once the document is
  * parsed.
@@ -41,32 +67,33 @@ export function initFirstScreen(): void {
   const params = new URLSearchParams(pageQuery());
   const root = document.documentElement;
   root.classList.toggle('embedded', embedded);
-  root.classList.toggle('teaser', isTeaser);
+  const isFigure = isTeaser || !!parseBoolean(params.get('figure') ?? '0');
+  root.classList.toggle('bare', isFigure);
   root.dataset.theme = params.get('theme') ?? 'auto';
   document.querySelector('.unstyled')?.remove();
   moveIntoMain();
-  translateEarly();
   const page = requireElement('.page');
+  const has = (...names: string[]) => names.some((name) => params.has(name));
   const guided = params.get('guide') === 'own';
+  const isHintOnly = has('only') && !has('guide', 'score', 'task', 'figure');
+  const leavesStory = guided || isHintOnly || parseBoolean(params.get('story') ?? '') === false;
+  const isRun = has('at') || !!params.get('do');
   root.classList.toggle('guided', guided);
-  page.classList.toggle(
-    'hint-only',
-    params.has('only') && !['guide', 'score', 'task'].some((name) => params.has(name)),
-  );
-  // Free play has the timeline, so make room for it now if the URL is likely to open there.
-  const staysInStory = [...params.keys()].every((name) =>
-    /^(seed|theme|lang|scale|renderer|timeline|score)$/.test(name),
-  );
-  if (guided || !(staysInStory || params.has('task') || params.has('guide'))) page.classList.remove('in-task');
+  page.classList.toggle('hint-only', isHintOnly);
+  // Lay the page out for the view that the URL is likely to open, so that nothing moves when the sim has loaded.
+  if (leavesStory || (isRun && !has('task'))) showView('simulation');
+  else if (has('story', 'task', 'figure', 'score', 'guide', 'progress')) showFirstStep(page);
+  if (guided || isHintOnly || (isRun && !has('task'))) page.classList.add('with-timeline');
+  page.classList.toggle('in-task', page.matches('.hands-on[data-view=story]'));
+  if (page.dataset.view === 'story') requireElement('.where').textContent = requireElement('.title').textContent;
+  translateEarly();
   // With these parameters, the sentence and the controls in the HTML would be wrong.
-  const htmlIsOutdated =
-    guided ||
-    ['at', 'task', 'story', 'progress'].some((name) => params.has(name)) ||
-    !!params.get('do') ||
-    !!params.get('only');
-  for (const part of page.querySelectorAll('.story, .controls')) part.classList.toggle('pending', htmlIsOutdated);
+  const htmlIsOutdated = leavesStory || isRun || has('task', 'progress') || !!params.get('only');
+  for (const part of page.querySelectorAll('.story, .controls, .where'))
+    part.classList.toggle('pending', htmlIsOutdated);
+  page.querySelectorAll<HTMLInputElement>('[type=range]').forEach(placeKnob);
   const hideButtons = (hidden: boolean) => {
-    for (const row of page.querySelectorAll<HTMLElement>('.controls, .actions, .stops')) row.hidden = hidden;
+    for (const row of page.querySelectorAll<HTMLElement>('.controls, .actions, .stops, .views')) row.hidden = hidden;
   };
   hideButtons(false);
   applyScale(parseScale(params.get('scale') ?? '') ?? 0); // last, because it forces a layout
@@ -101,10 +128,20 @@ function queueCommand({ type, target }: Event): void {
   const input = (target as Element).closest<HTMLElement>(type === 'click' ? 'button' : 'input, select');
   const queue = window.microsimEarly;
   if (!queue || !input || input.closest('[aria-disabled=true]')) return;
-  const { storyAction, task } = input.dataset;
-  const id = storyAction ? STORY_ACTION : task ? STORY_TASK : input.closest<HTMLElement>('.control')?.dataset.id;
+  const { view, storyAction, task } = input.dataset;
+  const [id, value] = view
+    ? [VIEW, view]
+    : storyAction
+      ? [STORY_ACTION, Number(storyAction)]
+      : task
+        ? [STORY_TASK, task]
+        : [input.closest<HTMLElement>('.control')?.dataset.id, inputValue(input)];
   if (id === undefined) return;
-  const value = storyAction ? Number(storyAction) : (task ?? inputValue(input));
+  if (input.matches('[type=range]')) {
+    placeKnob(input as HTMLInputElement);
+    const number = input.parentElement!.querySelector('.short > b');
+    if (number) number.textContent = `${value}`;
+  }
   // Queue only the final value of a slider drag, and only the last press of the story's buttons.
   if (typeof value === 'number' && queue.at(-1)?.[0] === id) queue.pop();
   queue.push([id, value]);

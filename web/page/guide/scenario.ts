@@ -6,6 +6,7 @@ import type { Engine, Page } from '../../module/engine';
 import { scenarios, type Scenario } from '../lesson';
 import type { Column } from '../story/column';
 import type { Action, Narration, Narrator, Recap } from '../story/narration';
+import { say as sayStoryText } from '../story/say';
 import english from './scenario.texts.json';
 
 const say = createTranslator('page', english);
@@ -45,6 +46,7 @@ const commandsOf = (sim: MicroSim): string =>
 class ScenarioNarrator implements Narrator {
   private readonly captions: string[];
   private isClosed = false;
+  private isRecapOpen = false;
 
   /** `commands` identifies the run. The narration ends when the user changes it. */
   constructor(
@@ -67,17 +69,24 @@ class ScenarioNarrator implements Narrator {
     const isOver = current === captions.length;
     const fitsCard = scenario.sentence.length <= MAX_CARD_CHARACTERS;
     const resume = { label: say('scenario_continue'), kind: 'primary', run: () => this.sim.resume() } as const;
+    const seeRecap = { label: sayStoryText('recap_open'), kind: 'primary', run: () => this.openRecap() } as const;
+    // The recap covers the scene, so it waits until the user has seen how the run ended.
+    this.isRecapOpen &&= isOver;
     return {
       kind: 'scenario',
       eyebrow: say(scenario.source ? 'scenario_incident' : 'scenario'),
       title: scenario.name,
       sentence: captions[current] ?? (fitsCard ? scenario.sentence : captions.at(-1)!),
-      actions: [page.running || page.told ? { label: say('scenario_playing'), kind: 'plain' } : resume],
-      recap: isOver ? this.recap() : undefined,
-      isOver,
+      actions: [isOver ? seeRecap : page.running ? { label: say('scenario_playing'), kind: 'plain' } : resume],
+      recap: this.isRecapOpen ? this.recap() : undefined,
       dismiss: { label: say('scenario_close'), run: () => this.close() },
       isAnnounced: true,
     };
+  }
+
+  private openRecap(): void {
+    this.isRecapOpen = true;
+    this.column.refresh();
   }
 
   private close(): void {
@@ -92,16 +101,18 @@ class ScenarioNarrator implements Narrator {
     return {
       eyebrow: say(source ? 'scenario_incident' : 'scenario'),
       title: name,
-      sections: [
+      topics: [
         { heading: say('scenario_happened'), text: sentence },
         ...(afterward ? [{ heading: say('scenario_afterward'), text: afterward }] : []),
       ],
       links: source ? [{ label: say('scenario_source', source), href: source.url }] : [],
-      actions: followUp
-        ? [{ label: say('scenario_fix', { scenario: followUp.name }), kind: 'primary', href: followUp.href }, again]
-        : [again],
-      closeLabel: say('scenario_explore'),
-      onClose: () => this.close(),
+      actions: [
+        { label: say('scenario_explore'), kind: 'quiet', run: () => this.close() },
+        again,
+        ...(followUp
+          ? [{ label: say('scenario_fix', { scenario: followUp.name }), kind: 'primary', href: followUp.href } as const]
+          : []),
+      ],
     };
   }
 }

@@ -1,17 +1,30 @@
-// The Share and help (“?”) buttons, the “?” keyboard shortcut, and the dialog that they open. The dialog's
-// content (manual.ts) loads on demand.
+// The header's menu, the “?” keyboard shortcut, and the dialog that they open. The dialog's content (manual.ts) loads
+// on demand.
 
-import { element } from '../../common/element';
+import { element, requireElement } from '../../common/element';
+import { createTranslator } from '../../common/words';
 import type { HelpContent } from './content';
+import { language } from './manual.texts.json';
+import { closeOnChoice } from '../../controls/popovers';
 import { say } from '../../controls/say';
 
+const sayPageText = createTranslator('page', { language });
+
+type Kind = 'share' | 'help' | 'language';
+
 export class Help {
-  readonly buttons = [this.createButton('share', say('share')), this.createButton('help', '?', say('help'))];
   readonly dialog = element('dialog', { id: 'help' });
   /** The checkbox, shown in the help, that turns the “?” shortcut on or off. */
   private readonly shortcutToggle = element('input', { type: 'checkbox', checked: true });
 
   constructor(private readonly content: HelpContent) {
+    const menu = requireElement('#menu');
+    menu.before(
+      element('button', { type: 'button', className: 'dots', ariaLabel: say('menu'), popoverTargetElement: menu }),
+    );
+    menu.prepend(this.createButton('share', say('share')));
+    menu.append(this.createButton('help', say('help')), this.createButton('language', sayPageText('language')));
+    closeOnChoice(menu);
     this.dialog.setAttribute('aria-labelledby', 'help-title');
     // Close on a backdrop click, whose target is the dialog element itself.
     this.dialog.addEventListener('click', (event) => {
@@ -28,22 +41,19 @@ export class Help {
     });
   }
 
-  private createButton(kind: 'share' | 'help', label: string, ariaLabel: string | null = null): HTMLElement {
-    const button = element(
-      'button',
-      { type: 'button', className: `subtle ${kind}`, ariaLabel, ariaHasPopup: 'dialog' },
-      label,
-    );
-    button.addEventListener('click', () => this.open(kind));
-    return button;
+  private createButton(kind: Kind, label: string): HTMLElement {
+    const onclick = () => this.open(kind);
+    return element('button', { type: 'button', className: `opens-${kind}`, ariaHasPopup: 'dialog', onclick }, label);
   }
 
-  private async open(kind: 'share' | 'help'): Promise<void> {
-    const { helpDialog, shareDialog } = await import('./manual');
+  private async open(kind: Kind): Promise<void> {
+    const { helpDialog, languageDialog, shareDialog } = await import('./manual');
     const close = () => this.dialog.close();
     if (this.dialog.open) return;
     this.dialog.replaceChildren(
-      kind === 'help' ? await helpDialog(this.content, this.shortcutToggle, close) : shareDialog(this.content, close),
+      kind === 'help'
+        ? await helpDialog(this.content, this.shortcutToggle, close)
+        : (kind === 'share' ? shareDialog : languageDialog)(this.content, close),
     );
     this.dialog.showModal();
   }

@@ -1,4 +1,4 @@
-// The content of the help dialog and of the share dialog (language menu, links and a button to save an image).
+// The content of the dialogs that the header's menu opens: Help, Share and Language.
 
 import { clearGuideBookmarks } from '../../common/bookmark';
 import { element, withElement } from '../../common/element';
@@ -36,8 +36,6 @@ export function shareDialog(content: HelpContent, onClose: () => void): HTMLElem
   return dialogBody(
     say('sharing'),
     onClose,
-    languageMenu(content),
-    ...translationNote(),
     copyableLink(sim, 'settings'),
     copyableLink(sim, 'moment'),
     element('p', {}, textViewToggle(sim, parameters)),
@@ -46,7 +44,10 @@ export function shareDialog(content: HelpContent, onClose: () => void): HTMLElem
   );
 }
 
-/** The help dialog, opened by “?”. */
+export const languageDialog = (content: HelpContent, onClose: () => void): HTMLElement =>
+  dialogBody(say('language'), onClose, languageMenu(content), ...translationNote());
+
+/** The help dialog, opened by Help or the “?” key. */
 export async function helpDialog(
   content: HelpContent,
   shortcutToggle: HTMLElement,

@@ -19,16 +19,18 @@ export function listenToClicker(engine: Engine, narrator: StoryNarrator, column:
     const story = read();
     if (!story || scrolls || !column.showsStory() || (target as Element).closest?.(PAGED)) return;
     event.preventDefault();
-    if (repeat) return;
+    if (repeat || story.screen === (key === 'PageUp' ? 'away' : 'finished')) return;
     const { screen, current, steps, puzzles } = story;
     const tasks = [...steps, ...puzzles];
     if (key === 'PageUp') {
       const goesBack = screen === 'finished' || screen === 'setup' || (screen === 'challenge' && !story.hasMoves);
       narrator.open(tasks[Math.max(0, current - (goesBack ? 1 : 0))]!.id);
-    } else if (screen === 'finished' || (current === tasks.length - 1 && puzzles.length)) {
-      column.openRecap();
+      // A task opens as it was left.
+      if (read()!.hasMoves) narrator.act('restart');
     } else if (current >= steps.length && screen !== 'away') {
-      narrator.open(tasks[current + 1]!.id); // the audience solves the puzzles
+      // The audience solves the puzzles.
+      if (current === tasks.length - 1) narrator.openRecap();
+      else narrator.open(tasks[current + 1]!.id);
     } else {
       narrator.advance();
       // After its question, a hands-on step still has to be done.

@@ -5,35 +5,38 @@ import { createElement, syncChildren } from '../../controls/dom';
 import type { Popups } from '../../controls/popups';
 import { say as sayControlText } from '../../controls/say';
 import { glossaryTerms } from '../help/terms';
+import { HintList } from './hint-list';
 import { richText, sentenceMarkup, withoutMarkup } from './markup';
 import type { Action, Narration } from './narration';
 import { RecapView } from './recap';
 import { say } from './say';
 import { Stops } from './stops';
+import { SuggestionList } from './suggestions';
 
-/** How long help and answers ignore the pointer after they appear, so that a double tap on Next can't land on one. */
+/** How long a puzzle's buttons ignore the pointer after they appear, so that a double tap on Next can't land on one. */
 const SETTLE_MS = 450;
-const CONFETTI_PIECES = 28;
+
+const isResult = (narration?: Narration): boolean => narration?.state === 'won' || narration?.state === 'solved';
 
 export class Column {
   private readonly element = requireElement('.story');
-  private readonly stops = new Stops(() => (this.recap.visibleElement() ? this.closeRecap() : this.openRecap()));
   private readonly card = requireElement('.card');
   private readonly words = requireElement('.words');
   private readonly sentence = requireElement('#sentence');
   private readonly buttons = requireElement('.card .actions');
   private readonly checks = element('ul', { className: 'checks', hidden: true });
   private readonly why = element('details', { className: 'why', hidden: true });
-  private readonly budget = element('p', { className: 'budget' });
-  private readonly tools = element('div', { className: 'tools' });
-  private readonly confetti = element('div', { className: 'confetti', ariaHidden: 'true' });
+  private readonly history = element('div', { className: 'history' });
   private readonly dismiss = element('button', { type: 'button', className: 'round dismiss', hidden: true }, '×');
   private readonly liveRegion = element('p', { id: 'narration', className: 'unseen', role: 'status' });
-  private readonly recap = new RecapView(this.element, () => this.focusCard());
+  private readonly stops = new Stops();
+  private readonly hints = new HintList(this.element);
+  private readonly suggestions = new SuggestionList();
+  private readonly recap = new RecapView(this.element);
   private narration: Narration | undefined;
-  private actions: Action[] = [];
   private hasNewSentence = false;
   private needsFit = false;
+  private needsFocus = false;
   private nounColor = '';
 
   /**
@@ -45,18 +48,17 @@ export class Column {
     readonly refresh: () => void,
     private readonly spotlight: (color: string) => void,
   ) {
-    this.buttons.before(this.why, this.checks);
-    requireElement('.strip').prepend(this.budget, this.tools);
-    requireElement('.stage').append(this.confetti);
-    this.tools.addEventListener('click', ({ target }) =>
-      this.narration?.tools?.[[...this.tools.children].indexOf(target as Element)]?.run?.(),
+    this.words.append(this.checks, this.hints.element);
+    this.buttons.before(this.why, this.history, this.hints.opener);
+    this.card.append(this.suggestions.element, this.dismiss);
+    this.card.tabIndex = -1;
+    this.element.after(this.liveRegion);
+    this.history.addEventListener('click', ({ target }) =>
+      this.narration?.history?.[[...this.history.children].indexOf((target as Element).closest('button')!)]?.run?.(),
     );
     for (const type of ['pointerover', 'focusin'])
       addEventListener(type, ({ target }) => this.pointAt((target as Element).closest?.<HTMLElement>('[data-noun]')));
     document.documentElement.addEventListener('mouseleave', () => this.pointAt(null));
-    this.card.append(this.dismiss);
-    this.card.tabIndex = -1;
-    this.element.after(this.liveRegion);
     popups.attachDefinitions(this.element, (term) => this.define(term));
     // A button keeps its element from one screen to the next, so a double click or a held key would skip a screen.
     this.buttons.addEventListener(
@@ -65,7 +67,7 @@ export class Column {
     );
     this.buttons.addEventListener('click', ({ target, detail }) => {
       if (detail > 1) return;
-      const wasNext = this.narration?.isResult;
+      const wasNext = isResult(this.narration);
       this.press([...this.buttons.children].indexOf((target as Element).closest('button')!));
       if (!detail || !wasNext) return;
       this.buttons.classList.add('settling');
@@ -75,30 +77,21 @@ export class Column {
       this.narration?.dismiss?.run();
       this.focusCard();
     });
+    // The reason may lie over the scene, so it closes as a popover does.
+    addEventListener('pointerdown', ({ target }) => (target as Element).closest?.('.stage') && (this.why.open = false));
+    this.why.addEventListener('keydown', ({ key }) => key === 'Escape' && (this.why.open = false));
+    this.why.addEventListener('toggle', () => this.fit());
     addEventListener('resize', () => this.fit());
   }
 
   /** Presses the card's button with this index. */
   press(index: number): void {
-    const { run, href } = this.actions[index] ?? {};
+    const { run, href } = this.narration?.actions[index] ?? {};
     if (href) location.assign(href);
     run?.();
   }
 
-  /** Opens the recap as soon as there is one. */
-  requestRecap(): void {
-    this.recap.request();
-  }
-
-  openRecap(): void {
-    this.recap.open();
-  }
-
-  closeRecap(): void {
-    if (this.recap.visibleElement()) this.recap.close();
-  }
-
-  /** Whether the sim's own story is on screen, rather than a guide, a scenario or just a hint. */
+  /** Whether the sim's own story is on screen or one press away, rather than a guide, a scenario or just a hint. */
   showsStory(): boolean {
     return !!this.narration?.stops;
   }
@@ -113,72 +106,71 @@ export class Column {
         sample.detail ?? '',
       ),
     );
+    this.words.classList.remove('tight');
     this.words.append(...probes);
     this.element.style.setProperty('--room', `${Math.max(...probes.map(({ offsetHeight }) => offsetHeight)) + 1}px`);
     for (const probe of probes) probe.remove();
+    this.fit();
   }
 
   show(narration: Narration): void {
     const before = this.narration;
-    const isFirst = !before;
     this.narration = narration;
-    const { kind, recap, detail, dismiss, lang, isOver = false } = narration;
+    const { kind, state, title, eyebrow, recap, detail, dismiss, lang } = narration;
+    const focused = document.activeElement;
     this.stops.show(narration.stops ?? []);
-    this.actions = isOver
-      ? [{ label: say('recap_open'), kind: 'primary', run: () => this.recap.open() }]
-      : narration.actions;
-    this.element.classList.remove('pending');
-    const hasNewDetail = (detail ?? null) !== this.sentence.nextElementSibling;
+    this.hints.show(narration.hints);
+    this.suggestions.show(narration.suggestions);
     // Whether an action can run is part of the content.
     const content = JSON.stringify(narration, (_, value) => (typeof value === 'function' ? true : value));
-    if (!contentChanged(this.element, content) && !hasNewDetail) return;
+    if (!contentChanged(this.element, content) && detail === before?.detail) return;
 
     // Once the goal is met, someone who uses the keyboard in the scene needs the story's button next.
-    const hasJustWon = narration.isResult && !before?.isResult && document.querySelector('[data-target]:focus-visible');
-    const hadFocus = hasJustWon || [this.element, this.tools].some((part) => part.contains(document.activeElement));
+    const hasJustWon = isResult(narration) && !isResult(before) && focused?.matches('[data-target]:focus-visible');
+    const hasOpenedRecap = recap && before && !before.recap && document.hasFocus();
+    this.needsFocus = !!(hasJustWon || hasOpenedRecap) || this.element.contains(focused);
     this.element.dataset.kind = kind;
+    this.element.ariaLabel = say(kind === 'hint' ? 'early_simulation' : 'early_story');
+    if (state) this.element.dataset.state = state;
+    else delete this.element.dataset.state;
     if (lang) this.element.lang = lang;
     else this.element.removeAttribute('lang');
     this.card.dir = kind === 'guide' ? 'auto' : '';
-    setText(this.card.querySelector('.eyebrow')!, narration.eyebrow);
-    setText(this.card.querySelector('.title')!, narration.title);
-    this.card.querySelector('h2')!.hidden = !narration.eyebrow && !narration.title;
-    this.showSentence(narration, isFirst);
-    if (hasNewDetail) {
-      this.sentence.nextElementSibling?.remove();
+    const where = requireElement('.where');
+    for (const part of [this.element, where]) part.classList.remove('pending');
+    setText(where, kind === 'hint' ? '' : title);
+    setText(this.card.querySelector('.eyebrow')!, eyebrow);
+    setText(this.card.querySelector('.title')!, title);
+    this.showSentence(narration, before);
+    if (detail !== before?.detail) {
+      before?.detail?.remove();
       if (detail) this.sentence.after(detail);
     }
     this.showChecks(narration.checks ?? []);
     this.showWhy(narration.why);
-    this.showActions();
-    this.showTools(narration);
-    if (!!narration.isWon !== !!before?.isWon) this.celebrate(!!narration.isWon);
+    this.showActions(narration.actions);
+    this.showHistory(narration.history ?? []);
     Object.assign(this.dismiss, { hidden: !dismiss, ariaLabel: dismiss?.label ?? null });
-    this.recap.show(recap, isOver);
+    this.recap.show(recap);
     // While the page is loading, leave the layout that fitting needs to the next frame.
-    if (isFirst) requestAnimationFrame(() => this.fit());
-    else this.needsFit = true;
-    if (!hadFocus) return;
-    const focused = document.activeElement as HTMLElement;
-    const isInReach = [this.element, this.tools].some((part) => part.contains(focused));
-    if (!isInReach || !focused.checkVisibility({ visibilityProperty: true })) this.focusCard();
+    if (before) this.needsFit = true;
+    else requestAnimationFrame(() => this.fit());
   }
 
   /** Completes show(). It forces a layout, so call it after the rest of the page has been updated. */
   finishShowing(): void {
     if (this.needsFit) this.fit();
+    if (!this.needsFocus) return;
+    this.needsFocus = false;
+    const focused = document.activeElement!;
+    if (!this.element.contains(focused) || !focused.checkVisibility({ visibilityProperty: true })) this.focusCard();
   }
 
-  private showSentence(narration: Narration, isFirst: boolean): void {
-    const { verdict, sentence, question, note, isAnnounced, checks = [] } = narration;
-    const text = [verdict && `${verdict.text}.`, verdict?.explanation, sentence, question, note?.text]
-      .filter(Boolean)
-      .join(' ');
-    // A met requirement changes no sentence, but it is news.
-    const checklist = checks.map(({ label, met }) => (met ? say('story_name_done', { name: label }) : label));
-    const spoken = withoutMarkup([note?.text ?? text, ...checklist.map((label) => `${label}.`)].join(' '));
-    if (!isFirst) setText(this.liveRegion, isAnnounced ? spoken : '');
-    if (!contentChanged(this.sentence, text) && !isFirst) return;
+  private showSentence(narration: Narration, before: Narration | undefined): void {
+    const { state, verdict, stars, sentence, question, note, budget } = narration;
+    if (before) setText(this.liveRegion, narration.isAnnounced ? announcement(narration, before) : '');
+    const content = JSON.stringify([state, verdict, stars, sentence, question, note, budget]);
+    if (!contentChanged(this.sentence, content)) return;
     this.sentence.replaceChildren(...sentenceMarkup(createElement, narration));
     this.hasNewSentence = true;
     this.pointAt(null);
@@ -194,30 +186,29 @@ export class Column {
     this.why.hidden = !why;
     if (!contentChanged(this.why, why?.answer ?? '') || !why) return;
     this.why.open = false;
+    // A small layout has no room for the question beside the tools, so there it heads the answer.
     this.why.replaceChildren(
-      element('summary', {}, why.question),
-      element('p', {}, ...richText(createElement, why.answer)),
+      element(
+        'summary',
+        { className: 'textual' },
+        element('span', { className: 'long' }, why.question),
+        element('span', { className: 'short' }, say('story_why')),
+      ),
+      element('p', {}, element('b', {}, why.question), ...richText(createElement, why.answer)),
     );
   }
 
-  private showTools({ tools = [], budget = '', why }: Narration): void {
-    setText(this.budget, why ? '' : budget);
+  private showHistory(tools: Action[]): void {
     syncChildren(
-      this.tools,
+      this.history,
       tools,
-      () => element('button', { type: 'button' }),
+      () => element('button', { type: 'button', className: 'quiet' }, element('span')),
       (button, { label, run }) => {
-        setText(button, label);
+        setText(button.firstElementChild!, label);
+        button.title = button.ariaLabel = label;
         button.ariaDisabled = run ? null : 'true';
       },
     );
-  }
-
-  private celebrate(isWon: boolean): void {
-    requireElement('.stage').classList.toggle('won', isWon);
-    const pieces = Array.from({ length: isWon ? CONFETTI_PIECES : 0 }, () => element('i'));
-    pieces.forEach(({ style }, i) => style.setProperty('--i', `${i}`));
-    this.confetti.replaceChildren(...pieces);
   }
 
   private showChecks(checks: NonNullable<Narration['checks']>): void {
@@ -225,7 +216,7 @@ export class Column {
     syncChildren(
       this.checks,
       checks,
-      () => element('li', {}, element('i', { role: 'img' }), element('span')),
+      () => element('li', { className: 'question' }, element('i', { role: 'img' }), element('span')),
       (item, { label, met }) => {
         item.classList.toggle('met', met);
         item.firstElementChild!.ariaLabel = say(met ? 'story_met' : 'story_not_met');
@@ -235,10 +226,10 @@ export class Column {
   }
 
   /** Reuses the buttons, so that the focus stays on the story's button from one screen to the next. */
-  private showActions(): void {
+  private showActions(actions: Action[]): void {
     syncChildren(
       this.buttons,
-      this.actions,
+      actions,
       () => element('button', { type: 'button' }),
       (button, { label, kind, isMove, run, href }, i) => {
         button.className = kind;
@@ -252,16 +243,20 @@ export class Column {
 
   private fit(): void {
     const { words } = this;
+    const overflows = () => words.scrollHeight > words.clientHeight + 2;
+    words.classList.remove('tight');
+    words.classList.toggle('tight', overflows());
     if (this.hasNewSentence) words.scrollTop = 0;
+    else if (this.needsFit && this.narration?.hints?.shown.length) words.scrollTop = words.scrollHeight;
     this.hasNewSentence = this.needsFit = false;
-    // A sentence that overflows, as a translation may, can be scrolled by keyboard.
-    if (words.scrollHeight > words.clientHeight + 2) words.tabIndex = 0;
+    // Words that overflow even so, as a translation may, can be scrolled by keyboard.
+    if (overflows()) words.tabIndex = 0;
     else words.removeAttribute('tabindex');
   }
 
   private focusCard(): void {
-    const target = this.recap.visibleElement() ?? this.buttons.querySelector('button') ?? this.card;
-    target.focus({ preventScroll: true });
+    const target = this.narration?.recap ? this.recap.element : this.buttons.querySelector('button');
+    (target?.checkVisibility() ? target : this.card).focus({ preventScroll: true });
   }
 
   private define(term: string): string {
@@ -270,4 +265,14 @@ export class Column {
     const { english = '' } = glossaryTerms().find((each) => each.means === means) ?? {};
     return english ? sayControlText('term_english', { term, english, means }) : means;
   }
+}
+
+/** What a screen reader says when the narration changes: only the news. */
+function announcement(narration: Narration, before: Narration): string {
+  const { title, verdict, sentence, question, note, hints, checks = [] } = narration;
+  const newHint = title === before.title && before.hints && hints?.shown[before.hints.shown.length];
+  const text = [verdict && `${verdict.text}.`, verdict?.explanation, sentence, !isResult(narration) && question];
+  // A met requirement changes no sentence, but it is news.
+  const checklist = checks.map(({ label, met }) => `${met ? say('story_name_done', { name: label }) : label}.`);
+  return withoutMarkup([newHint || note?.text || text.filter(Boolean).join(' '), ...checklist].join(' '));
 }

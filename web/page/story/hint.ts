@@ -40,11 +40,12 @@ export function narrateHint(page: Page, displayQuery: string, actions?: Actions)
   const control = page.controls.find(({ id }) => id === (page.control || fallback));
   return {
     kind: 'hint',
-    eyebrow: '',
-    title: '',
+    eyebrow: say('early_simulation'),
+    title: document.title,
     sentence: markTerms(page.news, page),
     question: markTerms(page.words, page),
     actions: actions ? (control ? [performHint(control, page.value, actions)] : ending) : [],
+    suggestions: actions && { things: page.thingsToTry, invitation: undefined },
     definitions: page.terms,
     isAnnounced: false,
   };

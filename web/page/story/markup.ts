@@ -34,48 +34,60 @@ export function richText<Result>(h: ElementFactory<Result>, text: string, hasTer
   return splitAtBold(text).flatMap((part, i) => (i % 2 ? [h('strong', {}, ...withNouns(part))] : withNouns(part)));
 }
 
+/** A larger budget is easier to read as a number. */
+const MAX_PIPS = 6;
+
 export function sentenceMarkup<Result>(
   h: ElementFactory<Result>,
-  {
-    verdict,
-    sentence,
-    question,
-    note,
-    kind,
-  }: Pick<Narration, 'verdict' | 'sentence' | 'question'> & Partial<Narration>,
+  { kind, state, verdict, stars, sentence, question, note, budget }: Pick<Narration, 'sentence'> & Partial<Narration>,
 ): (Result | string)[] {
-  const hasTerms = kind !== 'guide'; // an author's text is shown as written
-  return [
-    ...(verdict ? [h('b', { class: verdict.correct ? 'verdict good' : 'verdict bad' }, verdict.text), ' '] : []),
-    ...(verdict?.explanation ? [h('span', { class: 'remark' }, ...richText(h, verdict.explanation)), ' '] : []),
-    h('span', { class: !!note && 'setup' }, ...richText(h, sentence, hasTerms)),
-    ...(question ? [' ', h('span', { class: 'question' }, ...richText(h, question, hasTerms))] : []),
-    ...(note ? [' ', h('span', { class: note.isBad ? 'remark bad' : 'remark' }, ...richText(h, note.text))] : []),
-  ];
+  // An author's text is shown as written.
+  const span = (name: string | false, text: string) => h('span', { class: name }, ...richText(h, text, kind !== 'guide'));
+  const judged = (text: string, isGood: boolean) => h('b', { class: `verdict ${isGood ? 'good' : 'bad'}` }, text);
+  const isResult = state === 'won' || state === 'solved';
+  const parts: Result[] = [];
+  if (budget && !isResult) {
+    const pips = Array.from({ length: budget.most > MAX_PIPS ? 0 : budget.most }, (_, i) =>
+      h('i', { class: i < budget.used && 'used' }),
+    );
+    parts.push(h('span', { class: 'budget' }, budget.text, ...pips));
+  }
+  if (verdict && stars) {
+    const star = h('span', { class: 'burst' }, h('i', {}));
+    parts.push(h('span', { class: 'prize' }, star, judged(verdict.text, true), ' ', span('stars', stars)));
+  } else if (verdict) parts.push(judged(verdict.text, verdict.correct));
+  if (verdict?.explanation) parts.push(span('remark', verdict.explanation));
+  if (note?.lead) parts.push(judged(note.lead, false));
+  parts.push(note ? span('reason', note.text) : span(!isResult && 'setup', sentence));
+  if (question) parts[state && state !== 'predict' ? 'unshift' : 'push'](span('question', question));
+  return parts.flatMap((part, i) => (i ? [' ', part] : [part]));
 }
 
 export const actionMarkup = <Result>(h: ElementFactory<Result>, { label, kind }: Action, index: number): Result =>
   h('button', { type: 'button', class: kind, 'data-story-action': index }, label);
 
-/** A numbered button for each step, a star for each puzzle, and the recap. `name` gets the number within its kind. */
-export function stopsMarkup<Result, Each extends Omit<Stop, 'open'>>(
+type Station = Omit<Stop, 'open'>;
+
+export const stationClass = ({ kind, isDone, isCurrent }: Station): string =>
+  `station ${kind}${isDone ? ' done' : ''}${isCurrent ? ' here' : ''}`;
+
+/** A step shows its number. The styles draw a star for a puzzle and a square for the recap. */
+export const stationSign = <Result>(h: ElementFactory<Result>, { kind }: Station, index: number): Result =>
+  h('i', {}, kind === 'step' ? `${index + 1}` : '');
+
+/** A button for each station. `name` gets the station's number within its kind. */
+export const stopsMarkup = <Result>(
   h: ElementFactory<Result>,
-  stops: Each[],
-  name: (stop: Each, number: number) => string,
-  recapLabel: string,
-): Result[] {
-  const steps = stops.filter(({ isPuzzle }) => !isPuzzle).length;
-  const buttons = stops.map((stop, i) => {
-    const { id, isPuzzle, isDone, isCurrent } = stop;
-    const label = name(stop, isPuzzle ? i - steps + 1 : i + 1);
+  stops: Station[],
+  name: (stop: Station, number: number) => string | false,
+): Result[] =>
+  stops.map((stop, i) => {
     const attributes = {
       type: 'button',
-      class: [isPuzzle ? 'puzzle' : 'step', isDone && 'done'].filter(Boolean).join(' '),
-      'data-task': id,
-      'aria-label': label,
-      'aria-current': isCurrent && 'step',
+      class: stationClass(stop),
+      'data-task': stop.id ?? false,
+      'aria-label': name(stop, i + 1 - stops.findIndex(({ kind }) => kind === stop.kind)),
+      'aria-current': stop.isCurrent && 'step',
     };
-    return h('button', attributes, isPuzzle ? '' : `${i + 1}`);
+    return h('button', attributes, stationSign(h, stop, i), h('span', {}, stop.title));
   });
-  return stops.length ? [...buttons, h('button', { type: 'button', class: 'subtle' }, recapLabel)] : [];
-}

@@ -1,71 +1,103 @@
-// What the story column shows. A sim's story, its hint, a guide and a scenario all describe themselves this way, and
-// column.ts renders the result. Sentences can contain `**bold**` text, `[[terms]]` and `<<write:nouns>>`.
+// What the story column shows. A sim's story, its status line, a guide and a scenario all describe themselves this way,
+// and column.ts renders the result. Sentences can contain `**bold**` text, `[[terms]]` and `<<write:nouns>>`.
 
-import type { Page } from '../../module/engine';
+import type { Page, Picture } from '../../module/engine';
 
 export interface Action {
   label: string;
-  /** 'primary' is the page's one filled button, 'answer' is one of a prediction's choices, and 'quiet' has no border. */
-  kind: 'primary' | 'answer' | 'plain' | 'quiet';
+  /**
+   * 'primary' is the page's one filled button, and 'answer' is one of a prediction's choices. Help sits among the tools:
+   * 'key' has a border, and 'quiet' has none.
+   */
+  kind: 'primary' | 'answer' | 'plain' | 'key' | 'quiet';
   /** A move in a puzzle, which doesn't advance the story by itself. */
   isMove?: boolean;
   /** What the button does, or where it leads. With neither, it only holds the place of the next button. */
-  run?: () => void;
+  run?: (() => void) | undefined;
   href?: string;
 }
 
-/** A step or a puzzle in the story's navigation. */
+/** A station in the story's navigation. */
 export interface Stop {
-  id: string;
+  /** The task's id. The recap has none. */
+  id?: string;
   title: string;
-  isPuzzle: boolean;
+  kind: 'step' | 'puzzle' | 'end';
   isDone: boolean;
   isCurrent: boolean;
   open: () => void;
 }
 
+export interface Topic {
+  heading: string;
+  /** One paragraph per line. */
+  text: string;
+}
+
+export interface Still {
+  caption: string;
+  draw: (width: number, height: number, pixelRatio: number, dark: boolean) => Picture | null;
+}
+
 export interface Recap {
   eyebrow: string;
   title: string;
-  /** Paragraphs, each with an optional heading. */
-  sections: { heading?: string; text: string }[];
+  stills?: Still[];
+  topics: Topic[];
   /** A question whose answer starts out hidden. */
   quiz?: { question: string; answer: string };
+  /** Further topics, which are one press away. */
+  more?: Topic[];
   links: { label: string; href: string }[];
+  /** The problem that the next sim solves. */
+  problem?: string;
   actions: Action[];
-  /** The label of the button that closes the recap. */
-  closeLabel: string;
-  onClose?: () => void;
+}
+
+export interface Hints {
+  shown: string[];
+  /** Opens the next hint, if there is one. */
+  another: (() => void) | undefined;
+  /** Offered once the hints have run out. `warning` says what it costs. */
+  solution: { label: string; warning: string; run: () => void } | undefined;
+}
+
+/** What the Simulation view suggests. */
+export interface Suggestions {
+  things: string[];
+  invitation: { title: string; detail: string; run: () => void } | undefined;
 }
 
 export interface Narration {
   /** Selects the styles. */
   kind: 'story' | 'hint' | 'guide' | 'scenario';
+  /** How a story's task stands, which selects the mark beside `question`. */
+  state?: 'open' | 'predict' | 'won' | 'solved' | 'lost';
   stops?: Stop[];
   eyebrow: string;
   title: string;
-  /** How the user's prediction turned out. */
+  /** How the user's prediction turned out, or that a puzzle is solved. */
   verdict?: { text: string; correct: boolean; explanation?: string | undefined } | undefined;
+  /** How many puzzles are solved, for the state 'solved'. */
+  stars?: string | undefined;
   sentence: string;
-  /** A question or an instruction, which follows the sentence in bold. */
+  /** A task's goal, which precedes the sentence, or a question or an instruction, which follows it. */
   question?: string | undefined;
-  /** A remark on the learner's last move, or a hint. In a small layout it replaces the sentence. */
-  note?: { text: string; isBad: boolean } | undefined;
+  /** A remark on the learner's last move, which replaces the sentence. `lead` introduces the reason for a failure. */
+  note?: { text: string; lead: string } | undefined;
   why?: { question: string; answer: string } | undefined;
   /** More content below the sentence. It stays in place for as long as it is the same element. */
   detail?: HTMLElement;
   checks?: { label: string; met: boolean }[] | undefined;
+  budget?: { text: string; used: number; most: number } | undefined;
+  hints?: Hints | undefined;
+  suggestions?: Suggestions | undefined;
   actions: Action[];
-  /** The buttons and the move count along the top of the stage. */
-  tools?: Action[];
-  budget?: string | undefined;
+  /** Undo and Restart. */
+  history?: Action[];
   definitions?: Record<string, string>;
+  /** Takes the place of the words and the scene. */
   recap?: Recap | undefined;
-  /** Shows the recap at once if the column has room. Otherwise the card gets a button that opens it. */
-  isOver?: boolean;
-  /** Whether a goal has been met, and whether to celebrate that. */
-  isResult?: boolean;
-  isWon?: boolean;
   /** Adds a button that ends the narration. */
   dismiss?: { label: string; run: () => void };
   /** The language of an author's guide. */

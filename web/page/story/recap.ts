@@ -1,125 +1,105 @@
-// The recap of a story or a scenario. It fills the story column, or covers the stage in a small layout.
+// The recap of a story or a scenario, which takes the whole stage.
 
-import { contentChanged, element } from '../../common/element';
+import { contentChanged, element, requireElement } from '../../common/element';
 import { createElement } from '../../controls/dom';
-import { richText } from './markup';
-import type { Action, Recap } from './narration';
+import { isDark } from '../screen/environment';
+import { richText, withoutMarkup } from './markup';
+import type { Action, Recap, Still, Topic } from './narration';
 import { say } from './say';
 
 const rich = (text: string) => richText(createElement, text);
 
-/** The terms and the trade-off are never folded away. */
-const SECTIONS_ALWAYS_OPEN = 2;
+/** A title with more characters than this gets smaller type. */
+const MAX_HEADLINE = 60;
+/** The sizes that a scene is composed at before it is shrunk to a still. */
+const [WIDE_SCENE, NARROW_SCENE] = [
+  { width: 640, height: 360 },
+  { width: 390, height: 410 },
+];
 
 export class RecapView {
-  private readonly element = element('div', { className: 'recap', role: 'group', tabIndex: -1 });
+  readonly element = element('div', { className: 'recap', role: 'group', tabIndex: -1 });
   private recap: Recap | undefined;
-  private isOver = false;
-  private isRequested = false;
-  /** The sections that may still be folded to make the recap fit, last one first. */
-  private foldable: HTMLDetailsElement[] = [];
 
-  /** `moveFocus` is called after the recap has opened or closed at the user's request. */
-  constructor(
-    private readonly column: HTMLElement,
-    private readonly moveFocus: () => void,
-  ) {
+  constructor(private readonly column: HTMLElement) {
     this.element.dataset.storyRecap = '';
     this.element.setAttribute('aria-labelledby', 'recap-title');
-    this.element.addEventListener('click', ({ target }) => {
-      const section = (target as Element).closest('summary')?.closest('details');
-      if (section && !section.open) requestAnimationFrame(() => this.reveal(section));
-    });
-    new ResizeObserver(() => requestAnimationFrame(() => this.fit())).observe(this.element);
+    this.element.addEventListener(
+      'toggle',
+      ({ target }) => (target as HTMLDetailsElement).open && (target as Element).scrollIntoView({ block: 'nearest' }),
+      true,
+    );
+    const redraw = () => this.drawStills();
+    addEventListener('resize', redraw);
+    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redraw);
+    new MutationObserver(redraw).observe(document.documentElement, { attributeFilter: ['data-theme'] });
   }
 
-  visibleElement(): HTMLElement | undefined {
-    return this.element.offsetParent ? this.element : undefined;
-  }
-
-  request(): void {
-    this.isRequested = true;
-  }
-
-  open(): void {
-    this.setState('open');
-    this.update();
-    this.moveFocus();
-  }
-
-  /** The recap appears by itself once the narration `isOver`. Before that, it takes open(). */
-  show(recap: Recap | undefined, isOver: boolean): void {
-    if (!recap || (this.isOver && !isOver)) this.setState(undefined);
-    else if (isOver && !this.isOver) this.setState(this.isRequested ? 'open' : 'if-room');
+  show(recap: Recap | undefined): void {
     this.recap = recap;
-    this.isOver = isOver;
-    this.isRequested = false;
-    this.update();
+    requireElement('.page').classList.toggle('in-recap', !!recap);
+    if (!recap) return this.element.remove();
+    if (!this.element.parentNode) this.column.append(this.element);
+    if (contentChanged(this.element, JSON.stringify(recap))) this.render(recap);
+    this.drawStills();
   }
 
-  close(): void {
-    this.setState(undefined);
-    this.recap?.onClose?.();
-    this.moveFocus();
-  }
-
-  private update(): void {
-    const { recap, element } = this;
-    if (recap && element.parentNode && contentChanged(element, JSON.stringify(recap))) this.render(recap);
-  }
-
-  /** The styles decide whether there is room, so that the choice follows the window's size. */
-  private setState(state: 'open' | 'if-room' | undefined): void {
-    this.column.dataset.recap = state ?? '';
-    if (state) this.column.append(this.element);
-    else this.element.remove();
-  }
-
-  /** Folds sections until nothing scrolls. This happens once, so that it never undoes the reader's choice. */
-  private fit(): void {
-    if (!this.visibleElement()) return;
-    for (const section of this.foldable.splice(0)) section.open = !this.scrolls();
-  }
-
-  /** Makes room for a section that has just been opened, so that it doesn't end up behind the buttons. */
-  private reveal(opened: HTMLDetailsElement): void {
-    for (const other of this.element.querySelectorAll('details')) {
-      if (other !== opened && this.scrolls()) other.open = false;
-    }
-    if (opened.closest('.quiz')) this.element.scrollTop = this.element.scrollHeight;
-  }
-
-  private scrolls(): boolean {
-    return [this.element, this.column].some((each) => each.scrollHeight > each.clientHeight + 1);
-  }
-
-  private render({ eyebrow, title, sections, quiz, links, actions, closeLabel }: Recap): void {
-    const body = element('div', { className: 'recap-body' });
-    this.foldable = [];
-    sections.forEach(({ heading, text }, i) => {
-      const label = heading ? element('h3', {}, heading) : '';
-      const paragraphs = text.split('\n').map((line) => element('p', {}, ...rich(line)));
-      if (!quiz || i < SECTIONS_ALWAYS_OPEN) return body.append(element('div', {}, label, ...paragraphs));
-      this.foldable.unshift(
-        body.appendChild(element('details', { open: true }, element('summary', {}, label), ...paragraphs)),
-      );
-    });
+  private render({ eyebrow, title, stills = [], topics, quiz, more = [], links, problem, actions }: Recap): void {
+    const heading = element('h2', { id: 'recap-title' }, element('span', { className: 'eyebrow' }, eyebrow), ' ');
+    heading.append(...rich(title));
+    heading.classList.toggle('long', withoutMarkup(title).length > MAX_HEADLINE);
+    const linkLines = links.map(({ label, href }) =>
+      element('p', {}, element('a', { href, target: '_blank', rel: 'noopener' }, label)),
+    );
+    const folded = (label: string, ...content: HTMLElement[]) =>
+      element('details', {}, element('summary', { className: 'textual' }, label), ...content);
+    const parts = [heading, ...topics.map(renderTopic)];
+    if (stills.length) parts.splice(1, 0, element('div', { className: 'stills' }, ...stills.map(renderStill)));
     if (quiz) {
-      const answer = element('p', {}, ...rich(quiz.answer));
-      const details = element('details', {}, element('summary', {}, say('recap_show_answer')), answer);
-      const question = element('p', {}, ...rich(quiz.question));
-      body.append(element('div', { className: 'quiz' }, element('h3', {}, say('recap_quiz')), question, details));
+      const topic = renderTopic({ heading: say('recap_quiz'), text: quiz.question });
+      topic.classList.add('quiz');
+      topic.lastElementChild!.append(folded(say('recap_show_answer'), element('p', {}, ...rich(quiz.answer))));
+      parts.push(topic);
     }
-    for (const { label, href } of links)
-      body.append(element('p', {}, element('a', { href, target: '_blank', rel: 'noopener' }, label)));
-    const close: Action = { label: closeLabel, kind: 'plain', run: () => this.close() };
-    this.element.replaceChildren(
-      element('h2', { id: 'recap-title' }, element('span', { className: 'eyebrow' }, eyebrow), ' ', ...rich(title)),
-      body,
-      element('div', { className: 'actions' }, ...[...actions, close].map(renderAction)),
+    parts.push(...(more.length ? [folded(say('recap_more'), ...more.map(renderTopic), ...linkLines)] : linkLines));
+    const nextUp = element('div', { className: 'next-up' }, problem ? element('p', {}, ...rich(problem)) : '');
+    nextUp.append(element('div', { className: 'actions' }, ...actions.map(renderAction)));
+    this.element.replaceChildren(...parts, nextUp);
+  }
+
+  /** Each still plays a task's solution, so they are drawn one at a time, and only when their look has changed. */
+  private drawStills(): void {
+    if (!this.recap) return;
+    this.element.querySelectorAll('canvas').forEach((canvas, i) =>
+      setTimeout(() => {
+        const { clientWidth, clientHeight } = canvas;
+        const { width, height } = clientWidth > 1.2 * clientHeight ? WIDE_SCENE : NARROW_SCENE;
+        const pixelRatio = Math.ceil((devicePixelRatio * clientWidth) / width);
+        if (!clientWidth || !contentChanged(canvas, `${width} ${pixelRatio} ${isDark()}`)) return;
+        const picture = this.recap?.stills?.[i]?.draw(width, height, pixelRatio, isDark());
+        if (!picture) return;
+        Object.assign(canvas, { width: picture.width, height: picture.height });
+        canvas.getContext('2d')!.putImageData(new ImageData(picture.data, picture.width, picture.height), 0, 0);
+      }),
     );
   }
 }
+
+const renderTopic = ({ heading, text }: Topic): HTMLElement =>
+  element(
+    'div',
+    { className: 'topic' },
+    element('h3', {}, heading),
+    element('div', {}, ...text.split('\n').map((line) => element('p', {}, ...rich(line)))),
+  );
+
+const renderStill = ({ caption }: Still): HTMLElement =>
+  element(
+    'figure',
+    {},
+    element('div', {}, element('canvas', { ariaHidden: 'true' })),
+    element('figcaption', {}, withoutMarkup(caption)),
+  );
 
 const renderAction = ({ label, kind, href, run }: Action): HTMLElement =>
   href

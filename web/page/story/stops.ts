@@ -1,34 +1,49 @@
-// The story's navigation in the header: a button for each step and puzzle, and one for the recap.
+// The story's navigation: a station for each step and puzzle, and one for the recap. A small layout shows a miniature of
+// the line, which opens the stations as a list.
 
-import { contentChanged, requireElement } from '../../common/element';
+import { contentChanged, element, requireElement } from '../../common/element';
 import { createElement } from '../../controls/dom';
-import { stopsMarkup } from './markup';
+import { closeOnChoice } from '../../controls/popovers';
+import { stationClass, stationSign, stopsMarkup } from './markup';
 import type { Stop } from './narration';
 import { say } from './say';
 
 export class Stops {
   private readonly element = requireElement('.stops');
+  private readonly route = element('button', {
+    type: 'button',
+    className: 'route',
+    popoverTargetElement: this.element,
+  });
   private stops: Stop[] = [];
 
-  constructor(toggleRecap: () => void) {
-    this.element.addEventListener('click', ({ target }) => {
-      const button = (target as Element).closest('button');
-      if (button?.dataset.task) this.stops.find(({ id }) => id === button.dataset.task)?.open();
-      else if (button) toggleRecap();
-    });
+  constructor() {
+    requireElement('.views').before(this.route);
+    closeOnChoice(this.element);
+    this.element.addEventListener('click', ({ target }) =>
+      this.stops[[...this.element.children].indexOf((target as Element).closest('button')!)]?.open(),
+    );
   }
 
   show(stops: Stop[]): void {
     this.stops = stops;
-    this.element.hidden = !stops.length;
-    this.element.ariaLabel = say('early_steps');
+    this.element.hidden = this.route.hidden = !stops.length;
     if (!contentChanged(this.element, JSON.stringify(stops))) return;
+    this.element.ariaLabel = say('early_steps');
+    this.route.ariaLabel = say('story_route');
     const focused = [...this.element.children].indexOf(document.activeElement!);
-    const name = ({ title, isPuzzle, isDone }: Stop, number: number) => {
-      const label = say(isPuzzle ? 'story_puzzle_name' : 'story_step_name', { number, title });
-      return isDone ? say(isPuzzle ? 'story_name_solved' : 'story_name_done', { name: label }) : label;
-    };
-    this.element.replaceChildren(...stopsMarkup(createElement, stops, name, say('early_recap')));
+    this.element.replaceChildren(...stopsMarkup(createElement, stops, nameOf));
     (this.element.children[focused] as HTMLElement | undefined)?.focus({ preventScroll: true });
+    this.route.replaceChildren(
+      ...stops
+        .filter(({ kind, isCurrent }) => kind !== 'end' || isCurrent)
+        .map((stop, i) => element('span', { className: stationClass(stop) }, stationSign(createElement, stop, i))),
+    );
   }
+}
+
+function nameOf({ title, kind, isDone }: Omit<Stop, 'open'>, number: number): string {
+  if (kind === 'end') return title;
+  const name = say(`story_${kind}_name`, { number, title });
+  return isDone ? say(kind === 'puzzle' ? 'story_name_solved' : 'story_name_done', { name }) : name;
 }

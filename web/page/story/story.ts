@@ -1,103 +1,141 @@
-// Narrates a sim's own story. The engine decides what is on screen (StoryState), and this adds the page's wording.
+// Narrates a sim's own story, and the Simulation view beside it. The engine decides what is on screen (StoryState), and
+// this adds the page's wording.
 
 import { language, localizedPage } from '../../common/language';
 import type { Actions } from '../../controls/widgets';
-import type { Engine, Page, StoryState } from '../../module/engine';
+import type { Engine, Page, StoryState, View } from '../../module/engine';
 import { embedded, isTeaser } from '../api/host-page';
+import type { Parameters as UrlParameters } from '../api/parameters';
 import { glossaryTerms } from '../help/terms';
-import type { Column } from './column';
 import { markTerms, nextSimActions } from './hint';
-import type { Action, Narration, Recap } from './narration';
+import type { Action, Hints, Narration, Recap, Stop } from './narration';
 import { say } from './say';
 
 export class StoryNarrator {
   /** Called with the story whenever it may have changed. */
   onChange: (story: StoryState) => void = () => {};
+  /** A scripted story can't skip to its end, so until then its recap only covers the current step. */
+  private isRecapEarly = false;
 
   constructor(
     private readonly engine: Engine,
     private readonly actions: Actions,
-    private readonly column: Column,
+    private readonly parameters: UrlParameters,
   ) {}
 
   /** Returns undefined if the sim shows no story. */
-  narrate(page: Page, displayQuery: string): Narration | undefined {
-    const story = JSON.parse(this.engine.story()) as StoryState | null;
+  narrate(page: Page): Narration | undefined {
+    const story = this.read();
     if (!story) return undefined;
     this.onChange(story);
-    const { screen, current, steps, puzzles } = story;
-    const isFree = screen === 'away' || screen === 'finished';
-    // A sim that has paused itself says what it is waiting for.
-    const status = {
-      sentence: markTerms(page.news || page.words, page),
-      question: page.waits && page.news && page.words,
+    const definitions = { ...page.terms, ...story.definitions };
+    if (story.screen === 'away') return { ...this.narrateSimulation(page, story), definitions };
+    const common = { kind: 'story', stops: this.stopsOf(story), definitions, isAnnounced: true } as const;
+    if (story.screen !== 'finished' && !this.isRecapEarly) return { ...common, ...this.narrateTask(page, story) };
+    return { ...common, eyebrow: '', title: say('recap'), sentence: '', actions: [], recap: this.recapOf(story) };
+  }
+
+  open(id: string): void {
+    this.perform(() => this.engine.openTask(id));
+  }
+
+  openRecap(): void {
+    if (this.read()?.isHandsOn) return this.perform(() => this.engine.openRecap());
+    this.isRecapEarly = true;
+    this.actions.refresh();
+  }
+
+  setView(view: View): void {
+    this.perform(() => this.engine.setView(view));
+  }
+
+  /** Presses the story's button. `answer` is the index of a prediction. */
+  advance(answer = -1): void {
+    this.perform(() => this.engine.advanceStory(answer));
+  }
+
+  act(action: Parameters<Engine['actInTask']>[0]): void {
+    this.perform(() => this.engine.actInTask(action));
+  }
+
+  private read(): StoryState | null {
+    return JSON.parse(this.engine.story()) as StoryState | null;
+  }
+
+  private perform(command: () => void): void {
+    this.isRecapEarly = false;
+    this.actions.run(command);
+  }
+
+  private get isFigure(): boolean {
+    return isTeaser || this.parameters.isFigure;
+  }
+
+  private narrateSimulation(page: Page, { action, current, steps, puzzles }: StoryState): Narration {
+    const run = () => this.advance();
+    const length = { steps: steps.length, puzzles: puzzles.length };
+    const invitation = {
+      title: current === 0 ? say('story_play') : action,
+      detail: say(puzzles.length ? 'story_length' : 'story_length_in_steps', length),
+      run,
     };
-    const narration: Narration = {
-      kind: 'story',
-      stops: [...steps, ...puzzles].map(({ id, title, done, solved }, i) => ({
-        id,
-        title,
-        isPuzzle: i >= steps.length,
-        isDone: i < steps.length ? done : solved,
-        isCurrent: i === current && !isFree,
-        open: () => this.open(id),
-      })),
+    return {
+      kind: 'hint',
+      stops: [],
+      eyebrow: say('early_simulation'),
+      title: document.title,
+      sentence: statusOf(page),
+      // A sim that has paused itself says what it is waiting for.
+      question: page.waits && page.news && page.words,
+      suggestions: this.isFigure ? undefined : { things: page.thingsToTry, invitation: page.hasSwitch ? invitation : undefined },
+      actions: page.hasSwitch || this.isFigure ? [] : [{ label: action, kind: 'primary', run }],
+      isAnnounced: false,
+    };
+  }
+
+  private narrateTask(page: Page, story: StoryState): Omit<Narration, 'kind' | 'isAnnounced'> {
+    const { screen, current, steps, puzzles, tone, budget, budgetUsed = 0, budgetMost = 0 } = story;
+    const state = stateOf(story);
+    const stars = { solved: puzzles.filter(({ solved }) => solved).length, count: puzzles.length };
+    const hasStar = state === 'solved' && current >= steps.length;
+    return {
+      state,
       eyebrow:
         current < steps.length
           ? say('early_step', { step: current + 1, steps: steps.length })
           : say('story_puzzle', { puzzle: current - steps.length + 1, puzzles: puzzles.length }),
       title: [...steps, ...puzzles][current]?.title ?? '',
       verdict: verdictOf(story),
-      sentence: story.sentence || status.sentence,
-      question: story.question,
-      note: story.note ? { text: story.note, isBad: !!story.tone } : undefined,
+      stars: hasStar ? say('story_stars', stars) : undefined,
+      sentence: story.sentence || statusOf(page),
+      question: story.question || story.goal,
+      note: story.note
+        ? { text: story.note, lead: tone ? say(tone === 'lost' ? 'story_lost' : 'story_not_yet') : '' }
+        : undefined,
       why: story.why,
       checks: story.checks,
+      budget: budget ? { text: budget, used: budgetUsed, most: budgetMost } : undefined,
+      hints: current >= steps.length && screen !== 'result' ? this.hintsOf(story) : undefined,
       actions: this.actionsOf(story),
-      tools: isFree ? [] : this.toolsOf(story),
-      budget: story.budget,
-      definitions: { ...page.terms, ...story.definitions },
-      recap: recapOf(story, displayQuery),
-      isOver: screen === 'finished',
-      isResult: screen === 'result',
-      isWon: !!story.isSolved,
-      isAnnounced: true,
-    };
-    if (!isFree) return narration;
-    return {
-      ...narration,
-      ...status,
-      kind: 'hint',
-      eyebrow: '',
-      title: say('story_free_play'),
-      isAnnounced: false,
+      history: story.isHandsOn && state !== 'predict' ? this.historyOf(story) : [],
     };
   }
 
-  open(id: string): void {
-    this.column.closeRecap();
-    this.perform(() => this.engine.openTask(id));
-  }
-
-  /** Presses the story's button. `answer` is the index of a prediction. */
-  advance(answer = -1): void {
-    this.perform(() => {
-      this.engine.advanceStory(answer);
-      if ((JSON.parse(this.engine.story()) as StoryState).screen === 'finished') this.column.requestRecap();
-    });
-  }
-
-  /** Runs a command of the story, which always plays in the Scene tab. */
-  private perform(command: () => void): void {
-    this.actions.run(() => {
-      // A sim may lack either tab, in which case the engine just returns an error.
-      for (const tab of ['diagram', 'explore']) this.engine.set(tab, false);
-      command();
-    });
-  }
-
-  private inTask(action: Parameters<Engine['actInTask']>[0]): () => void {
-    return () => this.perform(() => this.engine.actInTask(action));
+  private stopsOf({ screen, current, steps, puzzles }: StoryState): Stop[] {
+    if (this.isFigure) return [];
+    const isAtEnd = screen === 'finished' || this.isRecapEarly;
+    const tasks = [...steps, ...puzzles].map(
+      ({ id, title, done, solved }, i): Stop => ({
+        id,
+        title,
+        kind: i < steps.length ? 'step' : 'puzzle',
+        isDone: i < steps.length ? done : solved,
+        isCurrent: i === current && !isAtEnd,
+        open: () => this.open(id),
+      }),
+    );
+    const open = () => this.openRecap();
+    return [...tasks, { title: say('early_recap'), kind: 'end', isDone: false, isCurrent: isAtEnd, open }];
   }
 
   /** Leaves the front page for the sim's own page, which opens at `task` with the finished step checked off. */
@@ -106,35 +144,88 @@ export class StoryNarrator {
     open(`${location.pathname}#lang=${language()}&progress=${progress}`, '_top');
   }
 
-  private actionsOf({ screen, action, answers, predicted, canAttack, tone, steps }: StoryState): Action[] {
-    if (isTeaser && screen === 'result')
-      return [{ label: say('story_full_sim'), kind: 'primary', run: () => this.openFullSim(steps[1]!.id) }];
+  private actionsOf(story: StoryState): Action[] {
+    const { screen, current, action, answers, predicted, canAttack, tone, steps, hasMoreHints } = story;
+    if (screen === 'result' && this.isFigure) {
+      const run = () => this.openFullSim(steps[1]!.id);
+      return isTeaser ? [{ label: say('story_full_sim'), kind: 'primary', run }] : [];
+    }
     if (answers) return answers.map((label, i) => ({ label, kind: 'answer', run: () => this.advance(i) }));
     if (!action) {
       const label = predicted ? say('story_predicted', { answer: predicted }) : say('story_playing');
       return [{ label, kind: 'plain' }];
     }
-    const next: Action = { label: action, kind: 'primary', run: () => this.advance() };
-    if (screen !== 'challenge') return [next];
-    // The learner's own move is the next thing to do, so help looks quiet.
-    const help: Action = { ...next, kind: 'quiet' };
-    if (canAttack)
-      return [{ label: say('story_attack'), kind: 'primary', isMove: true, run: this.inTask('attack') }, help];
+    const run = () => this.advance();
+    if (screen !== 'challenge') return [{ label: action, kind: 'primary', run }];
+    // The learner's own move is the next thing to do, so help sits among the tools. A puzzle's solution isn't there:
+    // its button follows the last hint.
+    const help: Action =
+      current < steps.length
+        ? { label: action, kind: 'quiet', run }
+        : { label: say('story_hint'), kind: 'key', run: hasMoreHints ? () => this.act('hint') : undefined };
+    if (canAttack) return [{ label: say('story_attack'), kind: 'primary', isMove: true, run: () => this.act('attack') }, help];
     if (tone === 'lost')
-      return [{ label: say('story_try_again'), kind: 'primary', isMove: true, run: this.inTask('restart') }, help];
+      return [{ label: say('story_try_again'), kind: 'primary', isMove: true, run: () => this.act('restart') }, help];
     return [help];
   }
 
-  private toolsOf({ isHandsOn, hasMoves, predicted }: StoryState): Action[] {
-    const tool = (label: string, run: (() => void) | false): Action => ({ label, kind: 'quiet', ...(run && { run }) });
-    const freePlay = tool(say('story_free_play'), () => this.actions.run(() => this.engine.playFreely()));
-    if (!isHandsOn) return [freePlay];
+  private hintsOf({ screen, action, current, steps, puzzles, hints = [], hasMoreHints }: StoryState): Hints {
+    const { shown, scored } = puzzles[current - steps.length]!;
+    const warning = this.parameters.chargesForSolutions && !shown && !scored ? say('story_solution_cost') : '';
+    const canAsk = screen === 'challenge';
+    return {
+      shown: hints,
+      another: canAsk && hasMoreHints ? () => this.act('hint') : undefined,
+      solution: canAsk && !hasMoreHints ? { label: action, warning, run: () => this.act('solution') } : undefined,
+    };
+  }
+
+  private historyOf({ canUndo, hasMoves, predicted }: StoryState): Action[] {
     return [
-      tool(say('story_undo'), !!hasMoves && this.inTask('undo')),
-      tool(say('story_restart'), !!(hasMoves || predicted) && this.inTask('restart')),
-      ...(isTeaser ? [] : [freePlay]),
+      { label: say('story_undo'), kind: 'quiet', run: canUndo ? () => this.act('undo') : undefined },
+      { label: say('story_restart'), kind: 'quiet', run: hasMoves || predicted ? () => this.act('restart') : undefined },
     ];
   }
+
+  private recapOf({ steps, puzzles, recap, definitions }: StoryState): Recap {
+    // "Quorum" and "quorums" are the same term.
+    const terms = [...steps, ...puzzles]
+      .flatMap((step) => step.terms)
+      .filter((term, i, all) => all.findIndex((other) => definitions[other] === definitions[term]) === i)
+      .map(withGlossaryCase);
+    const count = steps.filter(({ answered }) => answered).length;
+    const right = steps.filter(({ correct }) => correct).length;
+    const lab = { label: say('recap_lab'), href: `${localizedPage('index.html')}#on-a-real-database` };
+    const close = () => (this.isRecapEarly ? this.perform(() => {}) : this.setView('simulation'));
+    const next = nextSimActions(this.parameters.displayQuery);
+    return {
+      eyebrow: count ? say('recap_score', { right, count }) : say('recap'),
+      title: recap.rule,
+      stills: recap.pictures
+        .filter(({ isSpoiler }) => !isSpoiler && !document.querySelector('.in-words'))
+        .map(({ id, caption }) => ({ caption, draw: (...size) => this.engine.taskPicture(id, ...size) })),
+      topics: terms.length ? [{ heading: say('recap_terms'), text: terms.map((term) => `[[${term}]]`).join(', ') }] : [],
+      quiz: { question: recap.question, answer: recap.answer },
+      more: [
+        { heading: say('recap_trade_off'), text: recap.tradeOff },
+        { heading: say('recap_fine_print'), text: recap.finePrint },
+        { heading: say('recap_real_systems'), text: recap.realSystems },
+        { heading: say('recap_found'), text: [...steps, ...puzzles].flatMap(({ result }) => result || []).join('\n') },
+      ].filter(({ text }) => text),
+      // The lab is part of the lesson plan, whose answers a student's page must not lead to.
+      links: !embedded && document.querySelector('#next-sim[data-lab]') ? [lab] : [],
+      problem: next.length ? recap.nextProblem : '',
+      actions: [{ label: say('recap_close'), kind: next.length ? 'quiet' : 'plain', run: close }, ...next],
+    };
+  }
+}
+
+const statusOf = (page: Page): string => markTerms(page.news || page.words, page);
+
+function stateOf({ screen, answers, isSolved, tone }: StoryState): NonNullable<Narration['state']> {
+  if (answers) return 'predict';
+  if (screen === 'result') return isSolved ? 'solved' : 'won';
+  return tone === 'lost' ? 'lost' : 'open';
 }
 
 function verdictOf({ correct, isSolved, isHandsOn, explanation }: StoryState): Narration['verdict'] {
@@ -148,30 +239,3 @@ function verdictOf({ correct, isSolved, isHandsOn, explanation }: StoryState): N
 /** Undoes the capital letter of a term that began a sentence. */
 const withGlossaryCase = (term: string): string =>
   glossaryTerms().find((each) => each.term.toLowerCase() === term.toLowerCase())?.term ?? term;
-
-function recapOf({ steps, puzzles, recap, definitions }: StoryState, displayQuery: string): Recap {
-  // "Quorum" and "quorums" are the same term.
-  const terms = [...steps, ...puzzles]
-    .flatMap((step) => step.terms)
-    .filter((term, i, all) => all.findIndex((other) => definitions[other] === definitions[term]) === i)
-    .map(withGlossaryCase);
-  const count = steps.filter(({ answered }) => answered).length;
-  const right = steps.filter(({ correct }) => correct).length;
-  const lab = { label: say('recap_lab'), href: `${localizedPage('index.html')}#on-a-real-database` };
-  return {
-    eyebrow: count ? say('recap_score', { right, count }) : say('recap'),
-    title: recap.rule,
-    sections: [
-      { heading: say('recap_terms'), text: terms.map((term) => `[[${term}]]`).join(' ') },
-      { heading: say('recap_trade_off'), text: recap.tradeOff },
-      { heading: say('recap_fine_print'), text: recap.finePrint },
-      { heading: say('recap_real_systems'), text: recap.realSystems },
-      { heading: say('recap_found'), text: [...steps, ...puzzles].flatMap(({ result }) => result || []).join('\n') },
-    ].filter(({ text }) => text),
-    quiz: { question: recap.question, answer: recap.answer },
-    // The lab is part of the lesson plan, whose answers a student's page must not lead to.
-    links: !embedded && document.querySelector('#next-sim[data-lab]') ? [lab] : [],
-    actions: nextSimActions(displayQuery),
-    closeLabel: say('recap_close'),
-  };
-}

@@ -1,0 +1,74 @@
+// What the Simulation view keeps one press away: the stage's tabs, the timeline, Settings and Reset. They are a row of
+// links, which folds into a More menu where the page has no room for it.
+
+import { element, requireElement } from '../common/element';
+import type { Control } from '../microsim';
+import type { Page } from '../module/engine';
+import { closeOnChoice, openAbove } from './popovers';
+import { say } from './say';
+import { Settings } from './settings';
+import { Row, type Actions } from './widgets';
+
+interface Content {
+  settings: Control[];
+  reset: Control[];
+  /** Whether the timeline stays open, and so needs no button. */
+  needsTimeline: boolean;
+}
+
+export class Extras {
+  readonly rows: Row[];
+  private readonly page = requireElement('.page');
+  private readonly element = requireElement('.extras');
+  private readonly links = element('div', { id: 'more', popover: 'auto' });
+  private readonly opener = element(
+    'button',
+    { type: 'button', className: 'textual more-opener', popoverTargetElement: this.links },
+    say('more_options'),
+  );
+  private readonly timelineToggle = element('button', { type: 'button', className: 'subtle' }, say('timeline'));
+  private readonly settings: Settings;
+  private readonly resetRow: Row;
+  private isTimelineOpen = false;
+  private hadReasonToOpen = false;
+
+  constructor(
+    actions: Actions,
+    private readonly tabs: HTMLElement,
+    private readonly timeline: HTMLElement,
+  ) {
+    this.settings = new Settings(actions);
+    this.resetRow = new Row(element('div', { className: 'reset' }), actions);
+    this.rows = [this.resetRow, this.settings.row];
+    // Beside an editor, which has tabs too, the stage's stay on top of it.
+    (this.page.matches('.has-editor') ? requireElement('.strip') : this.links).append(tabs);
+    this.links.append(this.timelineToggle, this.settings.button, this.resetRow.element);
+    this.element.append(this.opener, this.links, this.settings.popover);
+    requireElement('.foot').append(timeline);
+    openAbove(this.links, this.element);
+    closeOnChoice(this.links);
+    this.timelineToggle.addEventListener('click', () => {
+      this.isTimelineOpen = !this.isTimelineOpen;
+      actions.refresh();
+    });
+  }
+
+  /** Call this after the tabs and the timeline have been updated. */
+  show(page: Page, { settings, reset, needsTimeline }: Content): void {
+    const hasTimeline = !this.timeline.hidden;
+    const inTask = this.page.matches('.in-task');
+    // A paused sim needs Play, and the diagram of messages is read along the timeline. Once open, it stays open.
+    const hasReasonToOpen = !inTask && (page.paused || page.controls.some(({ id, value }) => id === 'diagram' && value));
+    if (hasReasonToOpen && !this.hadReasonToOpen) this.isTimelineOpen = true;
+    this.hadReasonToOpen = hasReasonToOpen;
+    const isOpen = hasTimeline && (inTask ? page.paused : needsTimeline || this.isTimelineOpen);
+    this.page.classList.toggle('with-timeline', isOpen || !!page.waits);
+    this.timelineToggle.hidden = !hasTimeline || needsTimeline || inTask;
+    this.timelineToggle.ariaExpanded = `${isOpen}`;
+    this.settings.show(settings);
+    this.resetRow.show(reset);
+    // Without a timeline, a paused task needs Settings, which then has Pause.
+    this.element.hidden = inTask && hasTimeline;
+    this.opener.hidden = !reset.length && [this.tabs, this.timelineToggle, this.settings.button].every(({ hidden }) => hidden);
+  }
+}

@@ -1,0 +1,32 @@
+// What the page's popovers share. Most of them are part of the page where there is room, and open from a button elsewhere.
+
+/** Makes a popover open just above `anchor`, at its end. popups.css reads --bottom. */
+export function openAbove(popover: HTMLElement, anchor: HTMLElement): void {
+  const place = () => {
+    const { left, top, right } = anchor.getBoundingClientRect();
+    const inset = document.dir === 'rtl' ? left : document.documentElement.clientWidth - right;
+    popover.style.setProperty('--bottom', `${Math.max(0, innerHeight - top) + 4}px`);
+    popover.style.setProperty('--end', `${inset}px`);
+  };
+  popover.classList.add('above');
+  popover.addEventListener('beforetoggle', place);
+  addEventListener('resize', () => popover.matches(':popover-open') && place());
+}
+
+export function close(popover: HTMLElement): void {
+  if (popover.matches(':popover-open')) popover.hidePopover();
+}
+
+/** Closes a menu before its item acts, so that whatever the item opens returns the focus to the menu's button. */
+export function closeOnChoice(menu: HTMLElement): void {
+  menu.addEventListener('click', ({ target }) => (target as Element).closest('button, a') && close(menu), true);
+}
+
+/** Safari on iOS doesn't do this by itself before 18.3. */
+export function closePopoversOnOutsideTap(): void {
+  document.body.addEventListener('pointerup', ({ target, pointerType }) => {
+    const opener = (target as Element).closest('button')?.popoverTargetElement;
+    for (const popover of document.querySelectorAll<HTMLElement>(':popover-open'))
+      if (pointerType === 'touch' && popover !== opener && !popover.contains(target as Node)) close(popover);
+  });
+}

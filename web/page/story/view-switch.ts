@@ -1,0 +1,23 @@
+// The header's switch between the Story and Simulation views.
+
+import { requireElement } from '../../common/element';
+import type { View } from '../../module/engine';
+import { showView } from '../boot/early';
+
+export class ViewSwitch {
+  private readonly element = requireElement('.views');
+  /** They leave the page while there is no switch, so that scripts don't take Story for the story's button. */
+  private readonly buttons = [...this.element.querySelectorAll('button')];
+  private shown = '';
+
+  constructor(choose: (view: View) => void) {
+    for (const button of this.buttons) button.addEventListener('click', () => choose(button.dataset.view as View));
+  }
+
+  show(view: View, hasSwitch: boolean): void {
+    if (this.shown === view + hasSwitch) return;
+    this.shown = view + hasSwitch;
+    if (hasSwitch !== this.element.hasChildNodes()) this.element.replaceChildren(...(hasSwitch ? this.buttons : []));
+    showView(view);
+  }
+}
