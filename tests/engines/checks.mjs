@@ -186,7 +186,7 @@ function faultsOfLayout() {
   const box = (element) => element.getBoundingClientRect();
   const page = document.querySelector('.page');
   const scene = box(document.querySelector('.scene'));
-  const parts = [...document.querySelectorAll('.layout > header, .card .words, .card .actions, .controls > *, .foot > *')].filter(
+  const parts = [...document.querySelectorAll('.layout > header, .card .words, .card .actions > :not(.answer), .controls > *, .foot > *, .extras')].filter(
     (part) => box(part).width && box(part).height,
   );
   const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;

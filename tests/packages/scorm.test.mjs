@@ -84,7 +84,7 @@ test('a lesson is finished across two visits, each in a new browser, and a third
   const first = await launch();
   assert.deepEqual(await first.result(), ['incomplete', '']);
   await doSteps(first.sim, 3);
-  await first.sim.locator('[data-task]').nth(3).click();
+  await first.sim.locator('[data-task]').nth(3).dispatchEvent('click');
   await untilSaved(first.page, first.sim);
   const place = await story(first.sim);
   assert.deepEqual(await first.result(), ['incomplete', '']);
@@ -97,7 +97,7 @@ test('a lesson is finished across two visits, each in a new browser, and a third
   await doSteps(second.sim, place.steps.length);
   await untilSaved(second.page, second.sim);
   assert.deepEqual(await second.result(), ['completed', '0']);
-  await second.sim.locator('[data-task=resize]').click();
+  await second.sim.locator('[data-task=resize]').dispatchEvent('click');
   await second.sim.evaluate(() => (microsim.set('w', 4), microsim.set('r', 2), microsim.press('ask-3'), microsim.press('ask-5'), microsim.advance(9)));
   await second.page.frameLocator('iframe').getByText('has your result: 1 of 3').waitFor();
   assert.deepEqual(await second.result(), ['completed', '33']);

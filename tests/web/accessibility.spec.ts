@@ -4,7 +4,7 @@
 
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { advance, button, controls, followStory, openHelp, openLinks, openSim, openStory, picture, settle, SIMS, state, storyAction, tab, tabTo, takeTurn, target, untilReady, widget } from './sim';
+import { advance, button, controls, followStory, openDialog, openHelp, openLinks, openPlain, openSettings, openSim, openStory, picture, settle, SIMS, state, storyAction, switchTo, tab, tabTo, takeTurn, target, untilReady, widget } from './sim';
 import { fill, sentence, plain } from '../sentence.mjs';
 import texts from '../../sims/quorum_calculator/texts.json';
 import split from '../../sims/split_brain_scenario/texts.json';
@@ -29,22 +29,39 @@ SIMS.forEach((id, i) => {
     await page.evaluate(() => microsim.pause());
     await settle(page);
     expect(await violations(page)).toEqual([]);
-    await page.locator('.tools button').last().click(); // free play
+    await switchTo(page, 'simulation');
     if (!(await tab(page, stage.explore).count())) return;
     await tab(page, stage.explore).click();
     expect(await violations(page)).toEqual([]);
   });
 });
 
-test('axe finds nothing in Settings, Messages and the two dialogs', async ({ page }) => {
+test('axe finds nothing in Settings, Messages, the menu and its dialogs', async ({ page }) => {
   await openSim(page, '?paused=1');
   await button(page, texts.simulate_write).click();
   await tab(page, stage.diagram).click();
   await page.locator('.in-flight summary').click();
-  for (const name of [controlTexts.settings, controlTexts.share, controlTexts.help]) {
-    await button(page, name).click();
+  const openers = {
+    Settings: () => openSettings(page),
+    menu: () => page.locator('.dots').click(),
+    Share: () => openLinks(page),
+    Help: () => openHelp(page),
+    Language: () => openDialog(page, 'language'),
+  };
+  for (const [name, open] of Object.entries(openers)) {
+    await open();
     await page.locator('dialog[open], :popover-open').waitFor();
     expect(await violations(page), name).toEqual([]);
+    await page.keyboard.press('Escape');
+  }
+});
+
+test('axe finds nothing in what a phone folds away', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openPlain(page);
+  for (const opener of ['.tries-opener', '.more-opener', 'button[data-view=story]', '.route']) {
+    await page.locator(opener).click();
+    expect(await violations(page), opener).toEqual([]);
     await page.keyboard.press('Escape');
   }
 });
@@ -172,6 +189,7 @@ test('a new user learns what the sim is, what it shows, what can be done and wha
   await expect(page.getByRole('img', { name: texts.title, exact: true })).toHaveAccessibleDescription(words);
   await expect(page.getByRole('main')).toHaveCount(1);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(texts.title);
+  await switchTo(page, 'simulation');
   await expect(page.getByRole('group', { name: 'Controls' }).getByRole('slider')).toHaveCount(3);
 });
 

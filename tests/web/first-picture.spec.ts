@@ -1,7 +1,7 @@
 // What a page shows before its module is there, and what happens to a person's actions meanwhile.
 
 import { expect, test, type Page } from '@playwright/test';
-import { button, pixels, QUORUM, SIMS, state, storyAction, untilReady, widget } from './sim';
+import { button, pixels, QUORUM, SIMS, state, storyAction, switchTo, untilReady, widget } from './sim';
 import { plain } from '../sentence.mjs';
 import texts from '../../sims/quorum_calculator/texts.json';
 
@@ -43,8 +43,8 @@ test('title and sentence need no script, and buttons come with the first one tha
   const come = await holdBack(page, /\.(js|wasm)$/);
   await page.goto(QUORUM, { waitUntil: 'commit' });
   await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length);
-  await expect(page.getByRole('heading', { name: texts.title, exact: true })).toBeVisible();
-  await expect(page.getByText(plain(texts.write_setup, { n: 5 })).filter({ visible: true })).toBeVisible();
+  await expect(page.getByRole('heading', { name: texts.title, exact: true, level: 1 })).toBeVisible();
+  await expect(page.locator('#sentence:visible')).toHaveText(/\w+ \w+/);
   await expect(page.locator('.loading')).toBeVisible();
   expect(await shownControls(page)).toEqual([]);
   come();
@@ -89,7 +89,8 @@ for (const [what, files] of [['the main script', /page\.\w+\.js$/], ['the module
 test('the story’s button works before the module has loaded, and nothing moves when it has', async ({ page }) => {
   const come = await holdBack(page, MODULE);
   await page.setViewportSize({ width: 1366, height: 700 });
-  await begin(page, QUORUM);
+  await begin(page, `${QUORUM}?story=1`);
+  await expect(page.locator('#sentence')).toContainText(plain(texts.write_setup, { n: 5 }));
   const places = () => page.locator('.stage, #canvas, .card, .controls').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
   await storyAction(page).dblclick();
   const before = await places();
@@ -100,6 +101,30 @@ test('the story’s button works before the module has loaded, and nothing moves
   await expect(storyAction(page)).toBeFocused();
   expect(await places()).toEqual(before);
 });
+
+test('the switch works before the module has loaded', async ({ page }) => {
+  const come = await holdBack(page, MODULE);
+  await begin(page, QUORUM);
+  await switchTo(page, 'story');
+  come();
+  await untilReady(page);
+  await expect(page.locator('.card .title')).toHaveText(texts.write_title);
+  expect(await page.evaluate(() => microsim.story().steps[0]!.done)).toBe(false);
+});
+
+for (const [width, height] of [[1366, 700], [690, 520], [390, 664]] as const) {
+  test(`at ${width} px, the Simulation view keeps its layout when the module has loaded`, async ({ page }) => {
+    const come = await holdBack(page, MODULE);
+    await page.setViewportSize({ width, height });
+    await begin(page, QUORUM);
+    await expect(widget(page, 'w')).toBeVisible();
+    const places = () => page.locator('#canvas, .views, .controls > *').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
+    const before = await places();
+    come();
+    await untilReady(page);
+    expect(await places()).toEqual(before);
+  });
+}
 
 test('a slider stays in the hand that drags it while the module comes', async ({ page }) => {
   const come = await holdBack(page, MODULE);

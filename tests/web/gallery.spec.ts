@@ -42,11 +42,11 @@ for (const viewport of [PHONE, LAPTOP]) {
     test(`at ${viewport.width} px, the cluster can be broken on the first screen, and then leads on to its sim`, async ({ page }) => {
       const errors = complaints(page);
       const cluster = await openCluster(page);
-      const boxes = () => Promise.all([page.locator('#sims'), cluster.locator('#canvas'), storyAction(cluster)].map((part) => part.boundingBox()));
+      const boxes = () => Promise.all([page.locator('#sims'), cluster.locator('#canvas'), cluster.locator('.card')].map((part) => part.boundingBox()));
       const before = await boxes();
       await expect(page.locator('.hero iframe')).toBeInViewport({ ratio: 1 });
       await expect(cluster.locator('#sentence')).toContainText(splitBrain.split_task);
-      await expect(cluster.getByRole('button', { name: story.story_free_play })).toHaveCount(0);
+      await expect(cluster.locator('.views')).toBeHidden();
       await expect(cluster.locator('.stops')).toBeHidden();
 
       await makeTwoLeaders(cluster, viewport === PHONE ? 'tap' : 'click');
@@ -59,7 +59,7 @@ for (const viewport of [PHONE, LAPTOP]) {
       await untilReady(page);
       const { current, steps } = await page.evaluate(() => microsim.story());
       expect([current, steps[0]!.done]).toEqual([1, true]);
-      await expect(page.locator('.stops')).toBeVisible();
+      await expect(page.locator('.stops:visible, .route:visible')).toHaveCount(1);
       expect(errors).toEqual([]);
     });
   });

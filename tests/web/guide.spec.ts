@@ -1,7 +1,7 @@
 // A scored story: its predictions with guide=1, and its puzzles with score=puzzles. own-guide.spec.ts covers authors' guides.
 
 import { expect, test, type Frame, type Page } from '@playwright/test';
-import { advance, followStory, FRAME, openHost, openLinks, openStory, storyAction, takeTurn, untilReady } from './sim';
+import { advance, followStory, FRAME, openDialog, openHost, openRecap, openStory, openTask, storyAction, switchTo, takeTurn, untilReady } from './sim';
 import { fill } from '../sentence.mjs';
 import storyTexts from '../../web/page/story/story.texts.json';
 
@@ -12,7 +12,6 @@ const LISTENING = `<script>
 const story = (page: Page | Frame) => page.evaluate(() => microsim.story());
 const openScored = (page: Page, query: string) => openHost(page, LISTENING + FRAME.replace('main.html', `main.html${query}`));
 const scores = (page: Page) => page.evaluate('heard.flatMap(({ score }) => score ?? [])');
-const openTask = (page: Page | Frame, id: string) => page.locator(`[data-task="${id}"]`).click();
 const solveResize = (frame: Frame) =>
   frame.evaluate(() => (microsim.set('w', 4), microsim.set('r', 2), microsim.press('ask-3'), microsim.press('ask-5'), microsim.advance(9)));
 
@@ -37,9 +36,13 @@ test('jumping ahead, or doing a step again, earns nothing', async ({ page }) => 
 });
 
 test('with guide=1, only= still limits the controls', async ({ page }) => {
-  await openStory(page, '?guide=1&only=simulate-read');
+  const shown = page.locator('.controls > .control');
+  await openStory(page, '?guide=1', '/sims/consistent-hash-ring/main.html');
+  await switchTo(page, 'simulation');
+  await expect(shown).toHaveCount(3);
+  await openStory(page, '?guide=1&only=remove-node', '/sims/consistent-hash-ring/main.html');
   await expect(storyAction(page).first()).toBeVisible();
-  await expect(page.locator('.controls > .control')).toHaveCount(1);
+  await expect(shown.and(page.locator(':not([data-id=remove-node])'))).toHaveCount(0);
 });
 
 test('an unscored story reports nothing, and loads no guide', async ({ page }) => {
@@ -61,7 +64,7 @@ test('only the first answer counts, after Reset and after a reload too', async (
   await storyAction(page).nth(1).click();
   await takeTurn(page);
   await expect(page.locator('.verdict')).toHaveText(storyTexts.story_correct);
-  await page.locator('.stops .subtle').click();
+  await openRecap(page);
   await expect(page.locator('[data-story-recap]')).toContainText(fill(storyTexts.recap_score, { right: 0, count: 1 }));
 
   await page.goto('about:blank');
@@ -88,16 +91,16 @@ test('score=puzzles reports once the steps are done, and again after each puzzle
 });
 
 for (const mode of ['guide=1', 'score=puzzles']) {
-  test(`${mode} goes on scoring after a change of language, free play and a reload`, async ({ page }) => {
+  test(`${mode} goes on scoring after a change of language, a visit to the Simulation view and a reload`, async ({ page }) => {
     const frame = await openScored(page, `#${mode}`);
     await followStory(frame, 6);
     await storyAction(frame).nth(1).click();
     await followStory(frame, 2);
-    await openLinks(frame);
+    await openDialog(frame, 'language');
     await frame.locator('.language select').selectOption('de');
     await frame.waitForURL(/lang=de/);
     await untilReady(frame);
-    await frame.locator('.tools button').last().click();
+    await switchTo(frame, 'simulation');
     await frame.evaluate(() => microsim.reset());
     await Promise.all([page.waitForEvent('framenavigated'), frame.evaluate(() => location.reload())]);
     await untilReady(frame);
@@ -105,6 +108,17 @@ for (const mode of ['guide=1', 'score=puzzles']) {
     await expect.poll(() => page.evaluate('heard.find(({ state }) => state)')).toMatchObject({ state: { step: 5, right: 1 } });
   });
 }
+
+test('a scored page says that a solution costs the point, until it has', async ({ page }) => {
+  const solution = page.locator('.solution');
+  await openStory(page, '?score=puzzles');
+  await openTask(page, 'resize');
+  await followStory(page, 2);
+  await expect(solution).toHaveAccessibleDescription(storyTexts.story_solution_cost);
+  await takeTurn(page);
+  await openTask(page, 'resize');
+  await expect(solution).toHaveAccessibleDescription('');
+});
 
 test('progress() carries the place and the achievements to another device', async ({ page, browser }) => {
   const frame = await openScored(page, '#score=puzzles');
@@ -131,7 +145,7 @@ for (const [release, place, right] of [
     await page.reload();
     await untilReady(page);
     expect(await page.evaluate(() => microsim.history().some(({ id }) => id === 'propose-a'))).toBe(true);
-    await page.locator('.stops .subtle').click();
+    await openRecap(page);
     await expect(page.locator('[data-story-recap]')).toContainText(fill(storyTexts.recap_score, { right, count: 1 }));
   });
 }

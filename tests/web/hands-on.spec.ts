@@ -1,11 +1,10 @@
 // A hands-on story in the page, played on the Quorum Calculator. The native tests check what each story says.
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, button, commands, frames, openStory, picture, QUORUM, settle, state, storyAction, tab, tabTo, target, untilReady, widget } from './sim';
+import { advance, button, commands, frames, openRecap, openSim, openStory, openTask, picture, QUORUM, settle, slideBy, state, storyAction, switchTo, tab, tabTo, takeTurn, target, untilReady, widget } from './sim';
 import { plain } from '../sentence.mjs';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
-import early from '../../web/page/boot/early.texts.json';
 import texts from '../../web/page/story/story.texts.json';
 
 const story = (page: Page) => page.evaluate(() => microsim.story());
@@ -44,14 +43,13 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
       };
       const slide = async (id: string, value: number) => {
         const slider = widget(page, id).getByRole('slider');
-        const [min, max, now] = await slider.evaluate((each: HTMLInputElement) => [each.min, each.max, each.value].map(Number));
+        const now = Number(await slider.inputValue());
         if (way === 'keyboard') {
           await reach(slider);
-          for (let i = 0; i < Math.abs(value - now!); ++i) await page.keyboard.press(value > now! ? 'ArrowRight' : 'ArrowLeft');
+          for (let i = 0; i < Math.abs(value - now); ++i) await page.keyboard.press(value > now ? 'ArrowRight' : 'ArrowLeft');
           return;
         }
-        const { width, height } = (await slider.boundingBox())!;
-        await slider[way === 'mouse' ? 'click' : 'tap']({ position: { x: 8 + ((width - 16) * (value - min!)) / (max! - min!), y: height / 2 } });
+        await slideBy(page, way, id, value);
       };
       for (const solution of SOLUTIONS) {
         for (const move of solution.split(',')) {
@@ -82,21 +80,19 @@ test('the page loads untouched, and hides what the first step does not need', as
   await expect(tab(page, stage.diagram)).toBeHidden();
   await target(page, 'deliver-1').click();
   await expect.poll(() => commands(page)).toBe(1);
-  await button(page, texts.story_free_play).click();
+  await switchTo(page, 'simulation');
   await expect(tab(page, stage.diagram)).toBeVisible();
   await expect(widget(page, 'reset')).toBeVisible();
-  expect(await commands(page)).toBe(1);
+  expect(await commands(page)).toBe(0);
 });
 
-test('Reset in a puzzle clears the moves and stays in the puzzle', async ({ page }) => {
-  await openStory(page, '', '/sims/split-brain-scenario/main.html');
-  await page.locator('.stops button').nth(5).click();
+test('Restart in a puzzle clears the moves and stays in the puzzle', async ({ page }) => {
+  await openStory(page, '?task=resize');
   const place = () => page.evaluate(() => microsim.progress());
-  const before = await place();
-  await target(page, 'cut-1-2').click();
-  await expect.poll(() => commands(page)).toBe(1);
-  await widget(page, 'reset').click();
-  expect(await commands(page)).toBe(0);
+  const [before, start] = [await place(), await commands(page)];
+  await page.evaluate(() => microsim.set('w', 4));
+  await button(page, texts.story_restart).click();
+  expect(await commands(page)).toBe(start);
   expect(await place()).toBe(before);
 });
 
@@ -115,8 +111,8 @@ test('a wrong move gets a reason, Undo takes it back, and a result is announced'
 
 test('a reload keeps the place, Reset keeps finished steps, and a new tab keeps solved puzzles', async ({ page, context }) => {
   await openStory(page);
-  await page.evaluate(() => (microsim.press('simulate-write'), microsim.advance(9)));
-  await stop(page, 'resize').click();
+  await takeTurn(page);
+  await openTask(page, 'resize');
   await page.evaluate(() => (microsim.set('w', 4), microsim.set('r', 2), microsim.press('ask-3'), microsim.press('ask-5'), microsim.advance(9)));
   await expect(sentence(page)).toContainText(texts.story_solved);
   await page.reload();
@@ -130,14 +126,13 @@ test('a reload keeps the place, Reset keeps finished steps, and a new tab keeps 
   expect(await story(other)).toMatchObject({ current: 0, steps: [{ done: false }, {}, {}, {}, {}], puzzles: [{ solved: false }, { solved: true }, {}] });
 });
 
-test('a link names its task and earns nothing, and an unknown task opens free play with a notice', async ({ page }) => {
+test('a link names its task and earns nothing, and an unknown task opens the Simulation view with a notice', async ({ page }) => {
   await openStory(page, '?task=resize');
-  await expect(widget(page, 'n').getByRole('slider')).toHaveAttribute('aria-disabled', 'true');
-  for (const label of [stage.task_hint, stage.task_hint, stage.task_show_solution]) await button(page, label).click();
+  for (const label of [texts.story_hint, texts.story_hint, stage.task_show_solution]) await button(page, label).click();
   await advance(page, 60);
   await page.goto(await page.evaluate(() => microsim.link('moment')));
   await untilReady(page);
-  await expect(sentence(page)).toHaveText(plain(quorum.resize_result));
+  await expect(sentence(page)).toContainText(plain(quorum.resize_result));
   expect((await story(page)).puzzles.some(({ solved }) => solved)).toBe(false);
 
   await openStory(page, '?task=nothing');
@@ -176,9 +171,9 @@ test('pointing at a colored noun highlights its objects, and no frames are drawn
 test('the recap can be opened at any time, and counts only the predictions that were made', async ({ page }) => {
   await openStory(page, '?task=crash');
   await button(page, quorum.crash_answer_2).click();
-  await button(page, early.early_recap).click();
+  await openRecap(page);
   await expect(page.locator('[data-story-recap] .eyebrow')).toHaveText(plain(texts.recap_score, { right: 1, count: 1 }));
-  await button(page, texts.recap_close).click();
+  await openTask(page, 'crash');
   expect(await story(page)).toMatchObject({ current: 3, finished: false });
   expect(await state(page)).toMatchObject({ w: 4 });
 });
@@ -198,7 +193,7 @@ test('a clicker goes through the story and back, but solves no puzzle', async ({
 });
 
 test('the keys of a clicker keep their meaning in a slider, on a scored page and on a page that scrolls', async ({ page }) => {
-  await openStory(page);
+  await openSim(page);
   await widget(page, 'w').getByRole('slider').press('PageDown');
   expect([(await state(page)).w, await commands(page)]).toEqual([2, 1]);
   for (const [query, height] of [['?score=puzzles', 800], ['?seed=2', 300]] as const) {

@@ -23,7 +23,7 @@ test('in a frame that is too short, the page scrolls, and then the host page doe
   await page.mouse.move(300, 200);
   await expect(async () => {
     await page.mouse.wheel(0, 100);
-    expect(await frame.evaluate(() => document.querySelector('.foot')!.getBoundingClientRect().bottom - innerHeight)).toBeLessThan(1);
+    expect(await frame.evaluate(() => document.querySelector('.controls')!.getBoundingClientRect().bottom - innerHeight)).toBeLessThan(1);
   }).toPass();
   await expect(async () => {
     await page.mouse.wheel(0, 100);
@@ -66,6 +66,17 @@ test('the first height is right, and a hidden frame asks for none', async ({ pag
     await settle(page.frames()[1]!);
     expect(await asked(page)).toHaveLength(count);
   }
+});
+
+test.describe(() => {
+  test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 664 }, contextOptions: { screen: { width: 390, height: 844 } } });
+  test('on a phone, a frame asks for no more than the screen shows', async ({ page }) => {
+    for (const path of ['consistent-hash-ring/main.html', 'gossip-protocol-spread/main.html?story=1', 'quorum-calculator/main.html?story=1']) {
+      const head = '<meta name="viewport" content="width=device-width">';
+      await settle(await openHost(page, `${head}${GIVING}<iframe src="${SITE}/sims/${path}" width="100%"></iframe>`));
+      expect(Math.max(...(await asked(page))), path).toBeLessThanOrEqual(664);
+    }
+  });
 });
 
 /** The heights of the lessons' frames. Those of 0.3.0 are those of 0.1.0, and these. */

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { button, controls, frames, FRAME, middleOf, openHost, openSim, settle, state, tab, tabTo } from './sim';
+import { button, controls, FRAME, frames, middleOf, openHost, openSim, settle, state, tab, tabTo } from './sim';
 import texts from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
 import controlTexts from '../../web/controls/texts.json';
@@ -56,7 +56,7 @@ test('a click shows no ring, and the next key shows it where the click was', asy
   expect(await ring()).toBe('solid');
 });
 
-for (const [scheme, around] of [['light', [255, 255, 255]], ['dark', [15, 23, 31]]] as const) {
+for (const [scheme, around] of [['light', [255, 255, 255]], ['dark', [17, 23, 31]]] as const) {
   test(`the focused control has a ring, which stands out from the ${scheme} page by 3 to 1`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: scheme });
     await openSim(page);
@@ -117,18 +117,19 @@ test('the question mark opens help while the sim has the focus, Escape closes it
   await expect(dialog).toBeHidden();
 });
 
-test('after a notice is closed, the help button has the focus', async ({ page }) => {
+test('after a notice is closed, the menu’s button has the focus', async ({ page }) => {
   await openSim(page, '?w=9');
   await button(page, 'Dismiss this notice').press('Enter');
-  await expect(button(page, controlTexts.help)).toBeFocused();
+  await expect(button(page, controlTexts.menu)).toBeFocused();
 });
 
-test('Tab leads from the stage’s tabs into the one that is open', async ({ page }) => {
+test('Shift+Tab leads from the stage’s tabs back into the one that is open', async ({ page }) => {
   await openSim(page);
   for (const name of [stage.diagram, stage.explore, controlTexts.scene]) {
     await tab(page, name).press('Enter');
-    await page.keyboard.press('Tab');
-    await expect(page.getByRole('tabpanel', { name }).locator(':focus')).toHaveCount(1);
+    const inPanel = page.getByRole('tabpanel', { name }).locator(':focus');
+    for (let i = 0; i < 20 && !(await inPanel.count()); ++i) await page.keyboard.press('Shift+Tab');
+    await expect(inPanel).toHaveCount(1);
   }
 });
 

@@ -3,7 +3,7 @@
 import { expect, test, type Frame, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { openHost, openSim, openStory, QUORUM, SIMS, SITE, takeTurn, untilReady } from './sim';
+import { openDialog, openHelp, openHost, openSim, openStory, QUORUM, SIMS, SITE, takeTurn, untilReady } from './sim';
 
 const read = (path: string) => JSON.parse(readFileSync(join(__dirname, '../..', path), 'utf8'));
 const table = (tag: string, name: string): Record<string, string> => read(`dist/sims/shared/languages/${tag}/${name}.json`);
@@ -36,7 +36,7 @@ test.describe('in a German browser', () => {
   test('the menu changes the language, keeps the moment, and is remembered', async ({ page }) => {
     await openSim(page, '?w=2&do=simulate-write@0&at=1');
     const link = await page.evaluate(() => microsim.link('moment'));
-    await page.getByRole('button', { name: shown('de', 'shared', 'controls.share') }).click();
+    await openDialog(page, 'language');
     await Promise.all([page.waitForURL(/lang=es/), page.locator('select:has([value=es])').selectOption('es')]);
     await untilReady(page);
     expect((await page.evaluate(() => microsim.link('moment'))).replace('&lang=es', '')).toBe(link);
@@ -103,8 +103,8 @@ test('the offline page has all languages', async ({ page }) => {
 
 test('rtl turns the page round', async ({ page }) => {
   await openSim(page, '?lang=rtl');
-  const [title, help] = await Promise.all(['h1', '.help'].map((each) => page.locator(each).boundingBox()));
-  expect(help!.x).toBeLessThan(title!.x);
+  const [title, menu] = await Promise.all(['h1', '.dots'].map((each) => page.locator(each).boundingBox()));
+  expect(menu!.x).toBeLessThan(title!.x);
   expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
 });
 
@@ -146,13 +146,18 @@ for (const id of SIMS) {
     };
     await openSim(page, `${read(`sims/${id.replaceAll('-', '_')}/about.json`).runs[0].link}&lang=long`, path);
     await look();
-    for (const tab of await page.locator('.tabs button:visible').all()) {
-      await tab.click();
+    for (const tab of await page.locator('.tabs button:not([hidden])').all()) {
+      await tab.dispatchEvent('click');
       await look();
     }
     await page.evaluate(() => microsim.controls().some(({ id }) => id === 'question') && (microsim.set('question', 'all'), microsim.set('explore', true)));
     await look();
-    await page.locator('.help').click();
+    for (const opener of await page.locator('.extras > .textual:visible').all()) {
+      await opener.click();
+      await look();
+      await page.keyboard.press('Escape');
+    }
+    await openHelp(page);
     await page.locator('dialog[open] dl').first().waitFor({ state: 'attached' });
     await look();
     await openSim(page, '?guide=1&lang=long', path);
@@ -197,7 +202,7 @@ for (const id of SIMS) {
 test('on a phone, sliders in one row line up even if a label wraps', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   for (const tag of TRANSLATED_TAGS) {
-    await openStory(page, `?lang=${tag}`);
+    await openSim(page, `?lang=${tag}`);
     const tracks = page.locator('.controls > .slider input');
     await expect(tracks).toHaveCount(3);
     const tops = await tracks.evaluateAll((inputs) => inputs.map((input) => input.getBoundingClientRect().top));

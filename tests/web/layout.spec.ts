@@ -1,7 +1,7 @@
 // The page fits narrow windows and large text, and the scene stays sharp. story.spec.ts checks that nothing moves.
 
 import { expect, test, type Page } from '@playwright/test';
-import { FRAME, frames, openHost, openSim, picture, settle, SIMS, widget } from './sim';
+import { FRAME, frames, openHost, openSim, picture, settle, showTimeline, SIMS, widget } from './sim';
 import { complaints } from './site';
 import texts from '../../sims/quorum_calculator/texts.json';
 
@@ -35,7 +35,7 @@ const misfits = (page: Page) =>
   });
 
 async function expectEveryViewToFit(page: Page, where: string): Promise<void> {
-  for (const tab of await page.getByRole('tab').all()) {
+  for (const tab of await page.locator('[role=tab]:not([hidden])').all()) {
     await tab.dispatchEvent('click');
     expect.soft(await misfits(page), `${await tab.textContent()} ${where}`).toEqual([]);
   }
@@ -44,9 +44,12 @@ async function expectEveryViewToFit(page: Page, where: string): Promise<void> {
     expect.soft(await misfits(page), `${value} ${where}`).toEqual([]);
   }
   await page.locator('#scene-tab').dispatchEvent('click');
-  await page.locator('#settings').evaluate((settings: HTMLElement) => settings.showPopover());
-  expect.soft(await misfits(page), `Settings ${where}`).toEqual([]);
-  await page.keyboard.press('Escape');
+  await showTimeline(page);
+  for (const popover of await page.locator('#settings, #more, #menu, .tries:not([hidden])').all()) {
+    await popover.evaluate((each: HTMLElement) => each.showPopover());
+    expect.soft(await misfits(page), `${await popover.evaluate(({ id, className }) => id || className)} ${where}`).toEqual([]);
+    await page.keyboard.press('Escape');
+  }
 }
 
 for (const id of SIMS) {
@@ -69,8 +72,8 @@ test('in a low frame the scene gives way, not the sentence or the buttons', asyn
   const frame = await openHost(page, `<style>iframe { border: 0 }</style>${FRAME}`);
   const heightOf = async (selector: string) => (await frame.locator(selector).boundingBox())!.height;
   const [scene, sentence] = [await heightOf('#canvas'), await heightOf('#sentence')];
-  await page.locator('iframe').evaluate((frame) => frame.setAttribute('height', '456'));
-  await expect.poll(() => heightOf('.layout')).toBe(456);
+  await page.locator('iframe').evaluate((frame) => frame.setAttribute('height', '520'));
+  await expect.poll(() => heightOf('.layout')).toBe(520);
   expect(await heightOf('#canvas')).toBeLessThan(scene);
   expect(await heightOf('#sentence')).toBe(sentence);
   for (const each of await frame.getByRole('button').all()) await expect(each).toBeInViewport({ ratio: 1 });
@@ -103,7 +106,7 @@ test('a browser’s translation reaches every word outside the scene, and stays 
 
 test('with forced colors, the chosen option and the timeline’s icons can be seen', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  await openSim(page, '?question=time');
+  await openSim(page, '?question=time&paused=1');
   const colors = async (selector: string, pseudo?: string) =>
     page.locator(selector).first().evaluate((each, pseudo) => getComputedStyle(each, pseudo).backgroundColor.match(/\d+/g)!.slice(0, 3), pseudo);
   const paper = await colors('body');
@@ -155,8 +158,9 @@ test('a window that moves to a screen with another pixel ratio stays sharp', asy
   await expect.poll(width).toBe(2 * before);
 });
 
-test('the header links home and to the lesson', async ({ page }) => {
+test('the header links home, and its menu to the lesson', async ({ page }) => {
   await openSim(page);
+  await page.locator('.dots').click();
   const paths = await page.locator('header a:visible').evaluateAll((all) => all.map((each) => (each as HTMLAnchorElement).pathname));
   expect(paths).toEqual(['/index.html', '/sims/quorum-calculator/index.html']);
 });

@@ -2,7 +2,7 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import { parseNumber } from '../../web/page/guide/guess';
-import { openLinks, openSim, pressAndAdvance, state, untilReady } from './sim';
+import { openDialog, openHelp, openSim, pressAndAdvance, state, untilReady } from './sim';
 
 /** Texts and names within a part that have no marks of `lang=long`, and so stand in no table. */
 const unmarked = (page: Page, selector: string) =>
@@ -36,14 +36,14 @@ test('the menu opens the same moment in another language, and links name a langu
   await pressAndAdvance(page, 'simulate-write', 4);
   const [before, { w, n }] = [await link(), await state(page)];
   expect(before).not.toContain('lang=');
-  await openLinks(page);
+  await openDialog(page, 'language');
   await page.getByRole('combobox', { name: 'Language' }).selectOption({ label: 'Deutsch' });
   await page.waitForURL(/lang=de/);
   await untilReady(page);
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   expect(await state(page)).toMatchObject({ w, n });
   expect(await link()).toBe(`${before}&lang=de`);
-  await page.locator('button.help').click();
+  await openHelp(page);
   await expect(page.getByRole('dialog')).toContainText('languages/de');
 });
 
@@ -57,8 +57,8 @@ test('help, links, story and warnings take their words from tables, and fit into
   await openSim(page, '?lang=long&theme=pink');
   await expect(page.locator('.notice p', { hasText: 'theme=pink' })).toContainText('⟦');
   expect(await unmarked(page, '.story')).toEqual([]);
-  for (const name of ['help', 'share']) {
-    await page.locator(`button.${name}`).click();
+  for (const name of ['help', 'share'] as const) {
+    await openDialog(page, name);
     await expect(page.locator('#help')).toBeVisible();
     expect(await unmarked(page, '#help')).toEqual([]);
     expect(await page.locator('#help').evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
@@ -75,6 +75,6 @@ test('the sim’s own reason for ignoring a setting is translated too', async ({
 test('from right to left the page turns round, but time does not', async ({ page }) => {
   await openSim(page, '?lang=rtl&paused=1');
   const leftOf = async (selector: string) => (await page.locator(selector).boundingBox())!.x;
-  expect(await leftOf('h1')).toBeGreaterThan(await leftOf('button.help'));
+  expect(await leftOf('h1')).toBeGreaterThan(await leftOf('.dots'));
   expect(await leftOf('.time-back')).toBeLessThan(await leftOf('.time-on'));
 });

@@ -129,13 +129,15 @@ test.describe('on a phone', () => {
   });
 });
 
-test("a result's Why link lies on the stage, not on the controls above it", async ({ page }) => {
+test("a result's reason opens over the foot of the scene, not on the controls above it", async ({ page }) => {
   await openStory(page, '?task=crash', '/sims/replication-topology-comparison/main.html');
   await page.locator('[data-story-action]').click();
   await advance(page, 60);
+  await page.locator('.why summary').click();
   for (const width of [690, 390]) {
     await page.setViewportSize({ width, height: 664 });
     const top = async (selector: string) => (await page.locator(selector).boundingBox())!.y;
-    await expect.poll(async () => (await top('.why summary')) - (await top('.stage'))).toBe(0);
+    await expect.poll(async () => (await top('.why p')) - (await top('.stage'))).toBeGreaterThan(0);
+    expect(await top('.why p')).toBeLessThan(await top('.story'));
   }
 });

@@ -5,7 +5,7 @@ import { FRAME, openHost, openSim, settle, state, target } from './sim';
 import controlTexts from '../../web/controls/texts.json';
 
 const heightOf = async (page: Page | Frame, selector: string) => (await page.locator(selector).first().boundingBox())!.height;
-const buttonHeight = (page: Page | Frame) => heightOf(page, '.card .actions button');
+const buttonHeight = (page: Page | Frame) => heightOf(page, '.controls .button');
 
 /** Expects the keyboard's control of a node where `rect` says, and the node itself there for the mouse. */
 async function expectAligned(page: Page): Promise<void> {
@@ -44,7 +44,7 @@ test('a sim alone in a large window fills it, including text and controls', asyn
   expect(await heightOf(page, 'main')).toBeLessThanOrEqual(1080);
   await expectAligned(page);
   // It follows the size of the window, but does not shrink below its normal size.
-  for (const [width, height, button] of [[2720, 1440, 104], [1280, 720, 52], [1024, 768, 55], [700, 1400, 44]] as const) {
+  for (const [width, height, button] of [[2720, 1440, 80], [1280, 720, 40], [1024, 768, 50], [700, 1400, 40]] as const) {
     await page.setViewportSize({ width, height });
     await expect.poll(() => buttonHeight(page)).toBe(button);
   }
@@ -54,9 +54,9 @@ test('in a frame a sim is as large as its address says', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   const high = FRAME.replace(/height="\d+"/, 'height="900"');
   const plain = await openHost(page, high);
-  expect(await buttonHeight(plain)).toBe(52);
+  expect(await buttonHeight(plain)).toBe(40);
   const large = await openHost(page, high.replace('main.html', 'main.html?scale=1.5'));
-  expect(await buttonHeight(large)).toBe(78);
+  expect(await buttonHeight(large)).toBe(60);
   expect(await large.evaluate(() => microsim.link('settings'))).toContain('&scale=1.5');
 });
 
@@ -67,7 +67,7 @@ test('a larger text size in the browser also applies to the picture', async ({ p
   await (await page.context().newCDPSession(page)).send('Page.setFontSizes', { fontSizes: { standard: 32 } });
   await page.setViewportSize({ width: 1000, height: 1200 });
   await expectAligned(page);
-  expect(await buttonHeight(page)).toBe(88);
+  expect(await buttonHeight(page)).toBe(80);
   expect((await heightOf(page, '[data-target]')) / node).toBeCloseTo(2, 1);
 });
 
@@ -127,7 +127,7 @@ test('an invalid scale is ignored, with one line of explanation', async ({ page 
   for (const scale of ['7', '0.5', '1e0']) {
     await openSim(page, `?scale=${scale}`);
     await expect(page.locator('.notice p')).toHaveText(`Ignored “scale=${scale}”: expected a number from 1 to 2.`);
-    expect(await buttonHeight(page)).toBe(44);
+    expect(await buttonHeight(page)).toBe(40);
   }
 });
 

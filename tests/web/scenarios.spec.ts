@@ -72,6 +72,8 @@ test('a scenario shows each caption before its events, and ends where its link l
     expect(await now()).toBeLessThan((STALE.captions![i + 1]?.at ?? endOf(STALE.link)) + 0.1);
     await page.clock.fastForward(10_000);
   }
+  await expect(page.locator('#canvas')).toBeVisible();
+  await button(page, storyTexts.recap_open).click();
   await expect(page.locator('[data-story-recap]')).toContainText(plain(STALE.sentence));
   expect(await now()).toBe(endOf(STALE.link));
   await button(page, texts.scenario_again).click();

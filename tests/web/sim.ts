@@ -5,7 +5,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PNG } from 'pngjs';
 import type { Control } from '../../web/microsim';
-import controlTexts from '../../web/controls/texts.json';
 
 /** The ids of all sims of the build. */
 export const SIMS = readdirSync(join(__dirname, '../../dist/sims')).filter((id) => id !== 'shared');
@@ -31,18 +30,26 @@ export interface QuorumState {
 }
 
 /** Opens a sim with exactly this query, and waits until it can be used. */
-export async function openStory(page: Page, query = '', path = QUORUM): Promise<void> {
+export async function openPlain(page: Page, query = '', path = QUORUM): Promise<void> {
   await page.goto(path + query);
   await page.evaluate(() => microsim.ready);
 }
 
-const isHandsOn = (path: string): boolean =>
-  SIMS.some((id) => path.includes(`/${id}/`) && readFileSync(join(__dirname, `../../dist/sims/${id}/main.html`), 'utf8').includes(' hands-on'));
+const htmlIncludes = (path: string, text: string): boolean =>
+  SIMS.some((id) => path.includes(`/${id}/`) && readFileSync(join(__dirname, `../../dist/sims/${id}/main.html`), 'utf8').includes(text));
 
-/** Like openStory(), but with every control on the page. A hands-on story hides most, so it opens in free play. */
+const namesView = (query: string): boolean => /\b(task|guide|score|story|figure)=/.test(query);
+
+/** Opens a sim's story, even if a plain URL opens its Simulation view. */
+export function openStory(page: Page, query = '', path = QUORUM): Promise<void> {
+  const opensStory = namesView(query) || !htmlIncludes(path, 'id="first-step"');
+  return openPlain(page, opensStory ? query : `?story=1${query.replace(/^\?/, '&')}`, path);
+}
+
+/** Opens a sim with every control on the page. A hands-on story hides most, so that means its Simulation view. */
 export function openSim(page: Page, query = '', path = QUORUM): Promise<void> {
-  const keepsStory = !isHandsOn(path) || /\b(task|guide|score|story)=/.test(query);
-  return openStory(page, keepsStory ? query : `?story=0${query.replace(/^\?/, '&')}`, path);
+  const keepsQuery = namesView(query) || !htmlIncludes(path, ' hands-on');
+  return openPlain(page, keepsQuery ? query : `?story=0${query.replace(/^\?/, '&')}`, path);
 }
 
 /** For the spec of one sim: opens its page, and reads its state with its own type. */
@@ -55,11 +62,48 @@ export function simPage<State>(id: string) {
   };
 }
 
-/** Opens the help with its button; the key “?” works only while the sim has the focus. */
-export const openHelp = (page: Page | Frame): Promise<void> =>
-  page.getByRole('button', { name: controlTexts.help, exact: true }).click();
+/** Presses something that may be folded away, after pressing the button that unfolds it. */
+async function pressFolded(item: Locator, opener: Locator): Promise<void> {
+  if (!(await item.isVisible())) await opener.click();
+  await item.click();
+}
 
-export const openLinks = (page: Page | Frame): Promise<void> => page.getByRole('button', { name: controlTexts.share, exact: true }).click();
+/** Chooses from the header's menu. */
+export const openDialog = (page: Page | Frame, kind: 'help' | 'share' | 'language'): Promise<void> =>
+  pressFolded(page.locator(`.opens-${kind}`), page.locator('.dots'));
+
+/** Opens the help from the menu; the key “?” works only while the sim has the focus. */
+export const openHelp = (page: Page | Frame): Promise<void> => openDialog(page, 'help');
+
+export const openLinks = (page: Page | Frame): Promise<void> => openDialog(page, 'share');
+
+export const switchTo = (page: Page | Frame, view: 'story' | 'simulation'): Promise<void> =>
+  page.locator(`button[data-view=${view}]`).click();
+
+/** Goes to a step or puzzle, on the line of stations or in their list. */
+export const openTask = (page: Page | Frame, id: string): Promise<void> =>
+  pressFolded(page.locator(`[data-task="${id}"]`), page.locator('.route'));
+
+export const openRecap = (page: Page | Frame): Promise<void> => pressFolded(page.locator('.stops .end'), page.locator('.route'));
+
+/** Opens a tab of the stage, which a small page keeps under More. */
+export const openTab = (page: Page | Frame, id: 'scene' | 'messages' | 'experiments'): Promise<void> =>
+  pressFolded(page.locator(`#${id}-tab`), page.locator('.more-opener'));
+
+export const openSettings = (page: Page | Frame): Promise<void> =>
+  pressFolded(page.locator('.settings-opener'), page.locator('.more-opener'));
+
+/** Opens the timeline unless it is open already, and waits for the scene to make room. */
+export async function showTimeline(page: Page | Frame): Promise<void> {
+  const toggle = page.locator('.timeline-toggle[aria-expanded=false]:not([hidden])');
+  if (!(await toggle.count())) return;
+  await toggle.dispatchEvent('click');
+  await page.waitForFunction(() => {
+    const canvas = document.querySelector<HTMLCanvasElement>('#canvas')!;
+    const isDrawn = canvas.checkVisibility({ visibilityProperty: true });
+    return !isDrawn || Math.abs(canvas.height / canvas.width - canvas.clientHeight / canvas.clientWidth) < 0.01;
+  });
+}
 
 /** Opens a page of another site with the content `html`, and waits for the sim in its first frame. */
 export async function openHost(page: Page, html: string): Promise<Frame> {
@@ -148,7 +192,7 @@ export async function settle(page: Page | Frame): Promise<void> {
 export const widget = (page: Page | Frame, id: string): Locator =>
   page.locator(`:not(.spots) > .control[data-id="${id}"]`).first();
 
-/** Opens Settings, an experiment or the scene, whichever has the control. */
+/** Opens Settings, the timeline, More, an experiment or the scene, whichever has the control. */
 export async function reveal(page: Page | Frame, id: string): Promise<void> {
   await page.evaluate(async (id) => {
     const find = (name: string) => microsim.controls().find((each) => each.id === name);
@@ -162,6 +206,11 @@ export async function reveal(page: Page | Frame, id: string): Promise<void> {
     settings.showPopover();
     if (find(id)!.rect) return;
     settings.hidePopover();
+    if (find(id)!.place === 'timeline' && id !== 'diagram')
+      document.querySelector<HTMLElement>('.timeline-toggle[aria-expanded=false]')?.click();
+    if (['reset', 'diagram', 'explore'].includes(id) && document.querySelector('.more-opener')!.checkVisibility())
+      document.getElementById('more')!.showPopover();
+    if (find(id)!.rect) return;
     if (find(id)!.place === 'explore') {
       for (const question of find('question')!.options!.slice(2)) {
         microsim.set('question', question);
@@ -219,7 +268,8 @@ export async function slideBy(page: Page, way: Way, id: string, value: number): 
   const box = await boxOf(page, id);
   const { min, max } = (await controls(page)).find((each) => each.id === id)!;
   // The thumb stays within the widget.
-  const x = box.x + 8 + ((box.width - 16) * (value - min!)) / (max! - min!);
+  const knob = (await page.locator(`.controls > .short[data-id="${id}"]`).count()) ? 28 : 20;
+  const x = box.x + knob / 2 + ((box.width - knob) * (value - min!)) / (max! - min!);
   const y = box.y + box.height / 2;
   await (way === 'mouse' ? page.mouse.click(x, y) : page.touchscreen.tap(x, y));
 }

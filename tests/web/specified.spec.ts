@@ -2,7 +2,7 @@
 // scene's labels at the same sizes.
 
 import { expect, test } from '@playwright/test';
-import { openStory } from './sim';
+import { openPlain, widget } from './sim';
 
 /** The controls that each specification shows on first load. */
 const SPECIFIED = {
@@ -30,12 +30,23 @@ function unreachable(ids: string[]): string[] {
 for (const [id, controls] of Object.entries(SPECIFIED)) {
   test(`${id} shows its specified controls from 320 to 1,400 px wide, and down to 520 px high`, async ({ page }) => {
     test.slow();
-    await openStory(page, '', `/sims/${id}/main.html`);
+    await openPlain(page, '', `/sims/${id}/main.html`);
     for (const height of [520, 700]) {
       for (let width = 320; width <= 1400; width += 40) {
         await page.setViewportSize({ width, height });
         await expect.poll(() => page.evaluate(unreachable, controls), `at ${width} × ${height}`).toEqual([]);
       }
+    }
+  });
+}
+
+for (const [id, controls] of Object.entries(SPECIFIED)) {
+  test(`${id} needs no scrolling on a laptop, in a book’s column or on a phone`, async ({ page }) => {
+    await openPlain(page, '', `/sims/${id}/main.html`);
+    for (const [width, height] of [[1366, 700], [690, 520], [390, 664]] as const) {
+      await page.setViewportSize({ width, height });
+      await expect.poll(() => page.locator('.page').evaluate(({ scrollHeight }) => scrollHeight), `at ${width} px`).toBe(height);
+      for (const control of controls) await expect(widget(page, control)).toBeInViewport({ ratio: 1 });
     }
   });
 }

@@ -1,17 +1,18 @@
 // The stage's tabs, Settings, prompts and confirmations.
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, button, controls, openSim, pressAndAdvance, reveal, tab, tabTo, widget } from './sim';
+import { advance, button, controls, openSim, openTab, pressAndAdvance, reveal, showTimeline, tab, tabTo, target, widget } from './sim';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
 import texts from '../../web/controls/texts.json';
 
 const places = (page: Page) =>
-  page.locator('.stage, .controls, .foot').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
+  page.locator('.stage, .controls, .extras').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
 const picker = (page: Page) => page.getByRole('combobox', { name: texts.experiment, exact: true });
 
 test('the tabs swap in place, by mouse and by arrow keys', async ({ page }) => {
   await openSim(page);
+  await showTimeline(page);
   const before = await places(page);
   await tab(page, stage.diagram).click();
   for (const name of [stage.diagram, stage.explore, texts.scene]) {
@@ -78,15 +79,38 @@ test('Reset is disabled until there is something to reset', async ({ page }) => 
   await expect(button(page, stage.reset)).toBeFocused();
 });
 
-test('a prompted control appears over the scene, and only with its question', async ({ page }) => {
-  await openSim(page, '', '/sims/split-brain-scenario/main.html');
+test('a prompted control appears only with its question, and never over a board', async ({ page }) => {
+  const path = '/sims/split-brain-scenario/main.html';
+  await openSim(page, '?renderer=none', path);
   await expect(widget(page, 'resolve-lww')).toHaveCount(0);
-  const before = await places(page);
   for (const id of ['partition', 'heal']) await pressAndAdvance(page, id, 60);
   await page.locator('.prompt [data-id=resolve-lww] button').click();
-  expect(await places(page)).toEqual(before);
   await advance(page, 60);
   await expect(page.locator('.prompt')).toBeHidden();
+
+  await openSim(page, '', path);
+  for (const id of ['partition', 'heal']) await pressAndAdvance(page, id, 60);
+  await expect(target(page, 'resolve-lww')).toBeVisible();
+  await expect(page.locator('.prompt')).toBeHidden();
+});
+
+test('a low frame keeps the tabs, the timeline, Settings and Reset under More', async ({ page }) => {
+  await page.setViewportSize({ width: 690, height: 520 });
+  await openSim(page);
+  const more = button(page, texts.more_options);
+  await expect(tab(page, stage.diagram)).toBeHidden();
+  await more.click();
+  await expect(page.locator('#more').getByRole('button')).toHaveText([texts.timeline, texts.settings, stage.reset]);
+  await button(page, texts.settings).click();
+  await expect(page.locator(':popover-open')).toHaveId('settings');
+  await expect(page.locator('#settings')).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await expect(more).toBeFocused();
+  await openTab(page, 'experiments');
+  await expect(picker(page)).toBeVisible();
+  await button(page, texts.back_to_scene).click();
+  await expect(page.locator('#canvas')).toBeVisible();
+  await expect(more).toBeFocused();
 });
 
 test('a sim can put its controls above the stage', async ({ page }) => {

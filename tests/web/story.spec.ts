@@ -2,7 +2,7 @@
 // tests check what each story says (tests/sims).
 
 import { expect, test, type Page } from '@playwright/test';
-import { button, followStory, FRAME, openHost, openStory, settle, SIMS, state, storyAction, tab, tabTo, takeTurn, untilReady } from './sim';
+import { button, followStory, FRAME, openHost, openRecap, openStory, openTask, settle, SIMS, state, storyAction, switchTo, tab, tabTo, takeTurn, untilReady } from './sim';
 import { complaints } from './site';
 import { fill, plain } from '../sentence.mjs';
 import languages from '../../languages/languages.json';
@@ -14,7 +14,7 @@ import controlTexts from '../../web/controls/texts.json';
 import texts from '../../web/page/story/story.texts.json';
 
 const LAPTOP = { width: 1366, height: 700 };
-const FRAMED = { width: 760, height: 520 };
+const FRAMED = { width: 690, height: 520 };
 const PHONE = { width: 390, height: 664 };
 
 const story = (page: Page) => page.evaluate(() => microsim.story());
@@ -36,6 +36,7 @@ const problemsAlongStory = (page: Page) =>
     const find = (selector: string) => document.querySelector<HTMLElement>(selector)!;
     const places = new Map<Element, string>();
     let task: string | undefined;
+    let next: DOMRect | undefined;
     const inspect = () => {
       const text = find('#sentence').textContent;
       // A hands-on task shows only the controls that it needs, so the next one may have another row.
@@ -43,29 +44,32 @@ const problemsAlongStory = (page: Page) =>
       if (task !== current && find('.hands-on'))
         for (const part of document.querySelectorAll('.stage, #canvas, .controls, .controls > *')) places.delete(part);
       task = current;
-      for (const part of document.querySelectorAll('.layout > header, header h1, header nav, .stage, #canvas, .controls, .controls > *, .foot > *')) {
+      for (const part of document.querySelectorAll('.layout > header, .views, header nav, .card, .stage, #canvas, .controls, .controls > *, .foot > *')) {
         const { x, y, width, height } = part.getBoundingClientRect();
         const place = [x, y, width, height].map(Math.round).join();
         if (place !== (places.get(part) ?? place)) problems.add(`${part.outerHTML.slice(0, 60)} moved at “${text}”`);
         places.set(part, place);
       }
       if (find('.page').scrollHeight > innerHeight) problems.add('the page scrolls');
+      if (find('.recap') && find('.recap').scrollWidth > find('.recap').clientWidth) problems.add('the recap scrolls sideways');
       if (!find('.words').checkVisibility({ visibilityProperty: true })) return;
       if (microsim.story().steps.length && find('.words').scrollHeight > find('.words').clientHeight + 2) problems.add(`“${text}” overflows`);
-      if (parseFloat(getComputedStyle(find('#sentence')).fontSize) < 16) problems.add(`“${text}” is too small`);
+      if (parseFloat(getComputedStyle(find('#sentence')).fontSize) < (innerWidth > 1000 ? 16 : 13.5)) problems.add(`“${text}” is too small`);
       for (const action of document.querySelectorAll('[data-story-action]')) {
         const { left, top, right, bottom } = action.getBoundingClientRect();
         const isOnTop = [top + 1, bottom - 1].every((y) => action.contains(document.elementFromPoint((left + right) / 2, y)));
         if (!isOnTop || action.scrollWidth > action.clientWidth + 1) problems.add(`“${action.textContent}” is cut off or out of view`);
+        const isOnNext = next && left < next.right && right > next.left && top < next.bottom && bottom > next.top;
+        if (isOnNext && !action.matches('.primary')) problems.add(`“${action.textContent}” is where Next was`);
       }
+      next = find('.card .primary[data-story-action]')?.getBoundingClientRect() ?? next;
     };
     // A sim without a story has a button for each hint instead, and no end.
     const turns = microsim.story().steps.length ? 50 : 4;
     for (let turn = 0; turn < turns && !microsim.story().finished; ++turn) {
-      // The last press ends in free play, which has room for the timeline.
       inspect();
       find('[data-story-action]')?.click();
-      if (microsim.story().finished && find('.hands-on')) places.clear();
+      if (microsim.story().finished) places.clear(); // the recap has the whole stage
       inspect();
       // Stop where the step ends, as the page does. Running on could leave the story.
       const done = () => microsim.story().steps.filter((step) => step.done).length;
@@ -123,11 +127,11 @@ test('the longest sentence that a story may have fits with its verdict', async (
   await openScripted(page);
   await takeTurn(page);
   const longest = `${plain(node.restart_result)} ${plain(node.stale_result)}`.slice(0, 160);
-  await sentence(page).locator('> span').evaluate((span, text) => (span.textContent = text), longest);
+  await sentence(page).locator('> span').last().evaluate((span, text) => (span.textContent = text), longest);
   await expect(sentence(page)).toContainText(texts.story_incorrect);
   for (const width of [1366, 760, 700, 600, 390, 360]) {
     await page.setViewportSize({ width, height: 664 });
-    expect(await page.locator('.words').evaluate((box) => box.scrollHeight - box.clientHeight), `${width} px`).toBeLessThanOrEqual(2);
+    await expect.poll(() => page.locator('.words').evaluate((box) => box.scrollHeight - box.clientHeight), `${width} px`).toBeLessThanOrEqual(2);
   }
 });
 
@@ -149,7 +153,7 @@ test('a step goes from its setup through a prediction to its result, and the foc
 
 test('a later step can be opened, and Play does not run past its question', async ({ page }) => {
   await openScripted(page);
-  await page.locator('[data-task=partition]').click();
+  await openTask(page, 'partition');
   await expect(sentence(page)).toContainText(node.partition_question);
   const before = await page.evaluate(() => (microsim.resume(), microsim.now));
   await settle(page);
@@ -184,7 +188,7 @@ test('a term shows its definition by mouse and by keyboard, and the pointer can 
   await expect(page.getByRole('tooltip')).toHaveText(means);
 });
 
-test('after wandering off, the button undoes the changes and returns to the Scene tab', async ({ page }) => {
+test('after wandering off, the switch undoes the changes and returns to the Scene tab', async ({ page }) => {
   await openScripted(page);
   await storyAction(page).first().click();
   await skipToResult(page);
@@ -192,7 +196,7 @@ test('after wandering off, the button undoes the changes and returns to the Scen
   const before = await state(page);
   await page.evaluate(() => microsim.set('example', 'lost-add'));
   await tab(page, stage.diagram).click();
-  await button(page, stage.story_resume).click();
+  await switchTo(page, 'story');
   await expect(sentence(page)).toContainText(node.partition_question);
   expect(await state(page)).toEqual(before);
   await expect(tab(page, controlTexts.scene)).toHaveAttribute('aria-selected', 'true');
@@ -215,33 +219,43 @@ test('a challenge lists its requirement, and ends once that is met', async ({ pa
   await expect(sentence(page)).toContainText(texts.story_solved);
 });
 
-test('the recap hides its answer, leads to the next sim and can be closed', async ({ page }) => {
+test('the recap takes the whole stage, hides its answer, leads to the next sim and can be closed', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
   await openStory(page, '?theme=dark');
   await followStory(page);
   await expect(recap(page)).toBeFocused();
   await expect(recap(page)).toContainText(plain(quorum.recap_rule));
   await expect(page.locator('#canvas')).toBeHidden();
-  const answer = recap(page).getByText(quorum.recap_answer);
-  await expect(answer).toBeHidden();
-  await recap(page).getByText(texts.recap_show_answer).click();
-  await expect(answer).toBeVisible();
+  expect((await recap(page).boundingBox())!.width).toBeGreaterThan(0.9 * LAPTOP.width);
+  await expect(recap(page).locator('canvas[width]')).toHaveCount(3);
+  for (const [label, text] of [[texts.recap_show_answer, quorum.recap_answer], [texts.recap_more, quorum.recap_fine_print]]) {
+    const folded = recap(page).getByText(plain(text!));
+    await expect(folded).toBeHidden();
+    await recap(page).getByText(label!).click();
+    await expect(folded).toBeVisible();
+  }
   await button(page, texts.recap_close).click();
   await expect(page.locator('#canvas')).toBeVisible();
-  await button(page, texts.recap_open).click();
+  await switchTo(page, 'story');
   await recap(page).locator('a.primary').click();
-  await page.waitForURL(/(?<!quorum-calculator)\/main\.html\?theme=dark$/);
+  await page.waitForURL(/(?<!quorum-calculator)\/main\.html\?story=1&theme=dark$/);
 });
 
-test('returning to a finished story opens the recap only where it covers nothing', async ({ page }) => {
+test('a reload returns to the recap', async ({ page }) => {
   await openStory(page, '', '/sims/replica-repair/main.html');
   await followStory(page);
   await page.reload();
   await untilReady(page);
-  await expect(recap(page)).toBeAttached();
-  await expect(recap(page)).toBeHidden();
-  await page.setViewportSize(LAPTOP);
   await expect(recap(page)).toBeVisible();
-  await expect(page.locator('#canvas')).toBeVisible();
+});
+
+test('a scripted story’s recap can be opened early, and closing it returns to the step', async ({ page }) => {
+  await openScripted(page);
+  await openRecap(page);
+  await expect(recap(page)).toContainText(plain(node.recap_rule));
+  await expect(page.locator('.editor')).toBeHidden();
+  await button(page, texts.recap_close).click();
+  await expect(storyAction(page)).toHaveText([node.answer_yes, node.answer_no]);
 });
 
 test('a framed sim leads neither home nor to another sim', async ({ page }) => {

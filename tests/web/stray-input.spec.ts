@@ -2,9 +2,8 @@
 // gesture on a board is in one-touch.spec.ts.
 
 import { expect, test, type Page } from '@playwright/test';
-import controlTexts from '../../web/controls/texts.json';
 import { centerOf, INTERRUPTIONS, Pointer } from './pointers';
-import { advance, button, commands, middleOf, openSim, openStory, settle, state, storyAction, target } from './sim';
+import { advance, commands, middleOf, openDialog, openSim, openStory, settle, state, storyAction, switchTo, target } from './sim';
 
 /** A double click whose two halves may land on different things, as they do when the first one changes the page. */
 async function secondClickAt(page: Page, { x, y }: { x: number; y: number }): Promise<void> {
@@ -24,9 +23,9 @@ test('the second half of a double click, or a held Enter, does not reach another
   await page.keyboard.up('Enter');
   expect(await current()).toBe(2);
 
-  await storyAction(page).dblclick(); // the second click lands on an answer
+  await storyAction(page).dblclick(); // the second click lands where Next was
   await expect(storyAction(page)).toHaveCount(3);
-  await page.locator('.tools button').last().click(); // free play
+  await switchTo(page, 'simulation');
   await settle(page);
   const before = await state(page);
   await secondClickAt(page, await middleOf(page, 'node-3-down'));
@@ -61,7 +60,7 @@ test('Escape, a right click or a lost pointer cancels a drag, and Escape puts do
 test('arrow keys browse the list of languages, and Enter or the button switches', async ({ page }) => {
   for (const confirm of ['select', 'button']) {
     await openSim(page, '?lang=en');
-    await button(page, controlTexts.share).click();
+    await openDialog(page, 'language');
     const list = page.locator('.language select');
     await list.press('ArrowDown');
     await list.press('ArrowDown');

@@ -2,9 +2,10 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import { placeMarks } from '../../web/controls/marks';
-import { button, controls, openHelp, openSim, pressAndAdvance, settle, state, tabTo } from './sim';
+import { button, controls, openHelp, openSim, pressAndAdvance, settle, showTimeline, state, tabTo } from './sim';
 import texts from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
+import controlTexts from '../../web/controls/texts.json';
 import manual from '../../web/page/help/manual.texts.json';
 import reader from '../../web/reader/texts.json';
 import { fill } from '../sentence.mjs';
@@ -24,8 +25,24 @@ async function play(page: Page): Promise<void> {
     microsim.advance(60);
     microsim.resume();
   });
+  await showTimeline(page);
   await expect(bar(page)).toHaveAttribute('aria-disabled', 'false');
 }
+
+test('the timeline is one press away, and opens by itself when the sim is paused', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 700 });
+  await openSim(page);
+  const scene = await page.locator('#canvas').boundingBox();
+  await expect(bar(page)).toBeHidden();
+  await button(page, controlTexts.timeline).click();
+  await expect(bar(page)).toBeVisible();
+  expect(await page.locator('#canvas').boundingBox()).toEqual(scene);
+  await button(page, controlTexts.timeline).click();
+  await expect(bar(page)).toBeHidden();
+  await page.evaluate(() => (microsim.press('simulate-write'), microsim.pause()));
+  await button(page, 'Play').click();
+  await expect(bar(page)).toBeVisible();
+});
 
 test('the bar says in words which moment of the run is shown', async ({ page }) => {
   await play(page);
@@ -110,6 +127,7 @@ test('marks and their labels never overlap, and the latest step keeps its label'
 
 test('the button says Play whenever time stands still, and replays a run that has come to rest', async ({ page }) => {
   await openSim(page);
+  await showTimeline(page);
   await expect(button(page, 'Play')).toBeDisabled();
   await pressAndAdvance(page, 'simulate-write', 60);
   const last = await end(page);
@@ -209,6 +227,7 @@ test('a long history lists the last 200 entries, and says how many came before',
 
 test('a button of the timeline announces the new moment, the bar does so by its value', async ({ page }) => {
   await openSim(page);
+  await showTimeline(page);
   await page.evaluate(() => {
     microsim.press('simulate-write');
     microsim.advance(60);

@@ -4,9 +4,8 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
-import { button, chooseBy, followStory, FRAME, openHost, openSim, QUORUM, simPage, untilReady } from './sim';
+import { button, chooseBy, followStory, FRAME, openDialog, openHost, openSim, QUORUM, simPage, untilReady } from './sim';
 import { fill, sentence } from '../sentence.mjs';
-import controlTexts from '../../web/controls/texts.json';
 import editorTexts from '../../web/node/texts.json';
 import programTexts from '../../web/node/programs.texts.json';
 import texts from '../../sims/write_a_node/texts.json';
@@ -201,7 +200,7 @@ test('a reload shows the same challenge and program, also after a change of lang
   await reload(page);
   expect(await state(page)).toMatchObject({ challenge: 'counter', program: 'own' });
 
-  await button(page, controlTexts.share).click();
+  await openDialog(page, 'language');
   await Promise.all([page.waitForURL(/lang=de/), page.locator('select:has([value=de])').selectOption('de')]);
   await untilReady(page);
   expect(await state(page)).toMatchObject({ challenge: 'counter', program: 'own' });

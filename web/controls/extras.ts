@@ -26,7 +26,7 @@ export class Extras {
     { type: 'button', className: 'textual more-opener', popoverTargetElement: this.links },
     say('more_options'),
   );
-  private readonly timelineToggle = element('button', { type: 'button', className: 'subtle' }, say('timeline'));
+  private readonly timelineToggle = element('button', { type: 'button', className: 'subtle timeline-toggle' }, say('timeline'));
   private readonly settings: Settings;
   private readonly resetRow: Row;
   private isTimelineOpen = false;
@@ -58,7 +58,8 @@ export class Extras {
     const hasTimeline = !this.timeline.hidden;
     const inTask = this.page.matches('.in-task');
     // A paused sim needs Play, and the diagram of messages is read along the timeline. Once open, it stays open.
-    const hasReasonToOpen = !inTask && (page.paused || page.controls.some(({ id, value }) => id === 'diagram' && value));
+    const hasReasonToOpen =
+      !inTask && (page.paused || page.controls.some(({ id, value }) => id === 'diagram' && value));
     if (hasReasonToOpen && !this.hadReasonToOpen) this.isTimelineOpen = true;
     this.hadReasonToOpen = hasReasonToOpen;
     const isOpen = hasTimeline && (inTask ? page.paused : needsTimeline || this.isTimelineOpen);
@@ -69,6 +70,7 @@ export class Extras {
     this.resetRow.show(reset);
     // Without a timeline, a paused task needs Settings, which then has Pause.
     this.element.hidden = inTask && hasTimeline;
-    this.opener.hidden = !reset.length && [this.tabs, this.timelineToggle, this.settings.button].every(({ hidden }) => hidden);
+    this.opener.hidden =
+      !reset.length && [this.tabs, this.timelineToggle, this.settings.button].every(({ hidden }) => hidden);
   }
 }

@@ -8,7 +8,7 @@ import { Row, type Actions } from './widgets';
 
 export class Settings {
   readonly row: Row;
-  readonly button = element('button', { type: 'button', className: 'subtle' }, say('settings'));
+  readonly button = element('button', { type: 'button', className: 'subtle settings-opener' }, say('settings'));
   readonly popover = element('div', {
     id: 'settings',
     popover: 'auto',

@@ -49,7 +49,11 @@ function openingOf(engine, id, language, query) {
   const { early_step, ...strings } = pageStrings(language);
   const stop = (kind) => (task) => ({ id: task.id, title: task.title, kind, isDone: false, isCurrent: false });
   const stops = story
-    ? [...story.steps.map(stop('step')), ...story.puzzles.map(stop('puzzle')), stop('end')({ title: strings.early_recap })]
+    ? [
+        ...story.steps.map(stop('step')),
+        ...story.puzzles.map(stop('puzzle')),
+        stop('end')({ title: strings.early_recap }),
+      ]
     : [];
   if (story) stops[0].isCurrent = true;
   const shown = {
@@ -183,7 +187,9 @@ export function firstScreen(engine, { id, title, about }) {
     workbench: id === WRITE_A_NODE ? workbenchHtml(engine.program()) : '',
     controlsAbove: page.controlsOnTop ? controlsHtml(opening) : '',
     controlsBelow: page.controlsOnTop ? '' : controlsHtml(opening),
-    firstStep: firstStep ? `<template id="first-step">${storyHtml(firstStep)}${controlsHtml(firstStep)}</template>` : '',
+    firstStep: firstStep
+      ? `<template id="first-step">${storyHtml(firstStep)}${controlsHtml(firstStep)}</template>`
+      : '',
   };
   const links = {
     home: element('a', { class: 'home', href: '../../index.html' }, element('span', {}, strings.early_home)).html,

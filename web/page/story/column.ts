@@ -69,6 +69,7 @@ export class Column {
       if (detail > 1) return;
       const wasNext = isResult(this.narration);
       this.press([...this.buttons.children].indexOf((target as Element).closest('button')!));
+      if ((target as Element).matches('.key')) this.hints.reveal();
       if (!detail || !wasNext) return;
       this.buttons.classList.add('settling');
       setTimeout(() => this.buttons.classList.remove('settling'), SETTLE_MS);

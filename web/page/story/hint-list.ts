@@ -26,8 +26,16 @@ export class HintList {
     this.solution.setAttribute('aria-describedby', this.warning.id);
     this.element.append(this.list, this.another, this.solution, ' ', this.warning);
     this.another.addEventListener('click', () => this.hints?.another?.());
-    this.solution.addEventListener('click', () => this.hints?.solution?.run());
+    this.solution.addEventListener('click', () => {
+      close(this.element);
+      this.hints?.solution?.run();
+    });
     openAbove(this.element, column);
+  }
+
+  /** Opens the list if it is folded away. */
+  reveal(): void {
+    if (!this.element.hidden && !this.element.checkVisibility()) this.element.showPopover();
   }
 
   show(hints: Hints | undefined): void {

@@ -29,7 +29,7 @@ export function nextSimActions(displayQuery: string): Action[] {
   if (!link || embedded) return [];
   const url = link.getAttribute('href')!;
   const sim = translated(`title.${url.split('/')[1]}`) ?? link.textContent!;
-  return [{ label: say('recap_next', { sim }), kind: 'primary', href: url + displayQuery.replace(/^&/, '?') }];
+  return [{ label: say('recap_next', { sim }), kind: 'primary', href: `${url}?story=1${displayQuery}` }];
 }
 
 /** Without `actions`, the hint has no button. */

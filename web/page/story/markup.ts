@@ -42,7 +42,8 @@ export function sentenceMarkup<Result>(
   { kind, state, verdict, stars, sentence, question, note, budget }: Pick<Narration, 'sentence'> & Partial<Narration>,
 ): (Result | string)[] {
   // An author's text is shown as written.
-  const span = (name: string | false, text: string) => h('span', { class: name }, ...richText(h, text, kind !== 'guide'));
+  const span = (name: string | false, text: string) =>
+    h('span', { class: name }, ...richText(h, text, kind !== 'guide'));
   const judged = (text: string, isGood: boolean) => h('b', { class: `verdict ${isGood ? 'good' : 'bad'}` }, text);
   const isResult = state === 'won' || state === 'solved';
   const parts: Result[] = [];

@@ -87,7 +87,9 @@ export class StoryNarrator {
       sentence: statusOf(page),
       // A sim that has paused itself says what it is waiting for.
       question: page.waits && page.news && page.words,
-      suggestions: this.isFigure ? undefined : { things: page.thingsToTry, invitation: page.hasSwitch ? invitation : undefined },
+      suggestions: this.isFigure
+        ? undefined
+        : { things: page.thingsToTry, invitation: page.hasSwitch ? invitation : undefined },
       actions: page.hasSwitch || this.isFigure ? [] : [{ label: action, kind: 'primary', run }],
       isAnnounced: false,
     };
@@ -163,7 +165,8 @@ export class StoryNarrator {
       current < steps.length
         ? { label: action, kind: 'quiet', run }
         : { label: say('story_hint'), kind: 'key', run: hasMoreHints ? () => this.act('hint') : undefined };
-    if (canAttack) return [{ label: say('story_attack'), kind: 'primary', isMove: true, run: () => this.act('attack') }, help];
+    if (canAttack)
+      return [{ label: say('story_attack'), kind: 'primary', isMove: true, run: () => this.act('attack') }, help];
     if (tone === 'lost')
       return [{ label: say('story_try_again'), kind: 'primary', isMove: true, run: () => this.act('restart') }, help];
     return [help];
@@ -183,7 +186,11 @@ export class StoryNarrator {
   private historyOf({ canUndo, hasMoves, predicted }: StoryState): Action[] {
     return [
       { label: say('story_undo'), kind: 'quiet', run: canUndo ? () => this.act('undo') : undefined },
-      { label: say('story_restart'), kind: 'quiet', run: hasMoves || predicted ? () => this.act('restart') : undefined },
+      {
+        label: say('story_restart'),
+        kind: 'quiet',
+        run: hasMoves || predicted ? () => this.act('restart') : undefined,
+      },
     ];
   }
 
@@ -204,7 +211,9 @@ export class StoryNarrator {
       stills: recap.pictures
         .filter(({ isSpoiler }) => !isSpoiler && !document.querySelector('.in-words'))
         .map(({ id, caption }) => ({ caption, draw: (...size) => this.engine.taskPicture(id, ...size) })),
-      topics: terms.length ? [{ heading: say('recap_terms'), text: terms.map((term) => `[[${term}]]`).join(', ') }] : [],
+      topics: terms.length
+        ? [{ heading: say('recap_terms'), text: terms.map((term) => `[[${term}]]`).join(', ') }]
+        : [],
       quiz: { question: recap.question, answer: recap.answer },
       more: [
         { heading: say('recap_trade_off'), text: recap.tradeOff },
