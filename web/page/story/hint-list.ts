@@ -24,7 +24,7 @@ export class HintList {
   constructor(column: HTMLElement) {
     this.another.append(say('story_another_hint'));
     this.solution.setAttribute('aria-describedby', this.warning.id);
-    this.element.append(this.list, this.another, this.solution, ' ', this.warning);
+    this.element.append(this.list, this.another, this.solution, this.warning);
     this.another.addEventListener('click', () => this.hints?.another?.());
     this.solution.addEventListener('click', () => {
       close(this.element);
