@@ -1,7 +1,7 @@
 // A hands-on story in the page, played on the Quorum Calculator. The native tests check what each story says.
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, button, commands, frames, openRecap, openSim, openStory, openTask, picture, QUORUM, settle, slideBy, state, storyAction, switchTo, tab, tabTo, takeTurn, target, untilReady, widget } from './sim';
+import { advance, button, commands, frames, openRecap, openSim, openStory, openTask, picture, QUORUM, settle, state, storyAction, switchTo, tab, tabTo, takeTurn, target, untilReady, widget } from './sim';
 import { plain } from '../sentence.mjs';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
@@ -11,15 +11,15 @@ const story = (page: Page) => page.evaluate(() => microsim.story());
 const sentence = (page: Page) => page.locator('#sentence');
 const stop = (page: Page, id: string) => page.locator(`[data-task="${id}"]`);
 
-/** The whole story: `id` is a target, `id=3` a slider, `answer 1` a prediction, and `...` lets the model come to rest. */
+/** The whole story: `id` is a target, `answer 1` a prediction, and `...` lets the model come to rest. */
 const SOLUTIONS = [
   'deliver-2,deliver-3,deliver-5,...',
   'ask-1,ask-4,ask-5,...',
-  'r=2,ask-1,ask-4,...',
+  'r-,ask-1,ask-4,...',
   'answer 1,node-1-down,node-2-down,simulate-write,...',
   'answer 1,simulate-write,...,ask-1,ask-3,...',
-  'n=7,w=4,r=4,attack,...',
-  'w=4,r=2,ask-3,ask-5,...',
+  'n+,n+,n+,n+,w+,w+,r+,r+,attack,...',
+  'w+,r-,ask-3,ask-5,...',
   'deliver-1,...,ask-1,ask-2,...,ask-2,ask-3,...',
 ];
 
@@ -34,30 +34,19 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
         if (await isFocused()) return;
         if (!(await element.getAttribute('data-target'))) return tabTo(page, element);
         if (!(await page.locator('[data-target]:focus').count())) await tabTo(page, page.locator('[data-target][tabindex="0"]'));
-        for (let presses = 0; presses < 20 && !(await isFocused()); ++presses) await page.keyboard.press('ArrowRight');
+        for (let presses = 0; presses < 30 && !(await isFocused()); ++presses) await page.keyboard.press('ArrowRight');
       };
       const press = async (element: ReturnType<Page['locator']>) => {
         if (way !== 'keyboard') return way === 'mouse' ? element.click() : element.tap();
         await reach(element);
         await page.keyboard.press('Enter');
       };
-      const slide = async (id: string, value: number) => {
-        const slider = widget(page, id).getByRole('slider');
-        const now = Number(await slider.inputValue());
-        if (way === 'keyboard') {
-          await reach(slider);
-          for (let i = 0; i < Math.abs(value - now); ++i) await page.keyboard.press(value > now ? 'ArrowRight' : 'ArrowLeft');
-          return;
-        }
-        await slideBy(page, way, id, value);
-      };
       for (const solution of SOLUTIONS) {
         for (const move of solution.split(',')) {
-          const [id, value] = move.split(/[= ]/) as [string, string?];
+          const [id, value] = move.split(' ') as [string, string?];
           if (id === '...') await advance(page, 60);
           else if (id === 'answer') await press(storyAction(page).nth(Number(value)));
           else if (id === 'attack') await press(button(page, texts.story_attack));
-          else if (value) await slide(id, Number(value));
           else {
             await settle(page);
             const before = await commands(page);
