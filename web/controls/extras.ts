@@ -26,7 +26,11 @@ export class Extras {
     { type: 'button', className: 'textual more-opener', popoverTargetElement: this.links },
     say('more_options'),
   );
-  private readonly timelineToggle = element('button', { type: 'button', className: 'subtle timeline-toggle' }, say('timeline'));
+  private readonly timelineToggle = element(
+    'button',
+    { type: 'button', className: 'subtle timeline-toggle' },
+    say('timeline'),
+  );
   private readonly settings: Settings;
   private readonly resetRow: Row;
   private isTimelineOpen = false;
