@@ -199,7 +199,7 @@ const centerOf = async (locator: Locator) => {
 };
 
 const downBox = (page: Page, number: number) => target(page, `node-${number}-down`);
-const tip = (number: number) => fill(texts.take_down, { node: `Node ${number}` });
+const tip = (number: number) => fill(stage.click_to_stop, { node: `Node ${number}` });
 
 test('the keyboard can stop the nodes that a mouse can stop, and show their tooltips', async ({ page }) => {
   await openSim(page);

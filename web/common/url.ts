@@ -52,3 +52,8 @@ export function reloadOnQueryChange(query: string): void {
     if (!/^#[\w-]+$/.test(location.hash) && repairedQuery(location) !== query) location.reload();
   });
 }
+
+export function parseBoolean(text: string): boolean | undefined {
+  if (['', '1', 'true'].includes(text)) return true; // a bare name means true, as in HTML
+  return ['0', 'false'].includes(text) ? false : undefined;
+}

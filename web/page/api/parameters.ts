@@ -9,7 +9,7 @@
 // An invalid value is ignored, and a notice says why. Unknown names get no notice, only a line in the help dialog,
 // because learning platforms often add parameters of their own.
 
-import { MAX_QUERY_LENGTH } from '../../common/url';
+import { MAX_QUERY_LENGTH, parseBoolean } from '../../common/url';
 import { withDecimalPoint } from '../../common/decimal';
 import type { Engine, StoryState } from '../../module/engine';
 import { meta } from '../../module/meta';
@@ -307,11 +307,6 @@ function extractCommands(search: string, decoded: string | null): string {
   const commands = decoded !== null && countValidCommands(decoded) > countValidCommands(raw) ? decoded : raw;
   // No command starts with a digit, so the commas in "loss=0,5@1,5" can only be decimal commas.
   return commands.replace(/(?<=[=@])\d+,\d+(?=[@,]|$)/g, withDecimalPoint);
-}
-
-function parseBoolean(text: string): boolean | undefined {
-  if (['', '1', 'true'].includes(text)) return true; // a bare name means true, as in HTML
-  return ['0', 'false'].includes(text) ? false : undefined;
 }
 
 function parseSeed(text: string): number | undefined {
