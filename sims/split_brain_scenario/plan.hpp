@@ -26,13 +26,13 @@ struct Plan {
   float person_height, text_width, log_width;
   std::size_t log_entries;
 
-  // The first two seats stay on top, and the labels go around the outside.
+  // The first two seats stay on top with their labels. The other labels go around the outside.
   void seat_five(Point center, float reach, float node_radius) {
-    constexpr Point sides[] = {{-1, -2.2f}, {1, -2.2f}, {.3f, 2.1f}, {-2.9f, .5f}, {-.3f, 2.1f}};
-    radius = node_radius, crown_room = 0.6f * radius, receipt = {};
+    constexpr Point sides[] = {{.3f, 2.1f}, {-2.9f, .5f}, {-.3f, 2.1f}};
+    radius = node_radius, receipt = {};
     for (std::size_t i = 0; i < seats.size(); ++i) {
       seats[i] = cast::polar(center, reach, cast::full_turn * (static_cast<float>(i) / 5 - 0.35f));
-      labels[i] = seats[i] + sides[i] * radius;
+      if (i > 1) labels[i] = seats[i] + sides[i - 2] * radius;
     }
   }
 };
@@ -40,7 +40,7 @@ struct Plan {
 // clang-format off
 inline Plan wide_plan(const Needs& needs) {
   Plan plan{.seats = {{{360, 180}, {640, 180}, {640, 424}}},
-            .labels = {{{352, 50}, {648, 50}, {640, 522}}},
+            .labels = {{{352, 50}, {648, 50}}},
             .radius = 64, .label_width = 250, .crown_room = 36,
             .timer = {850, 40}, .verdict = {500, 110}, .banner = {500, 40}, .receipt = {396, 316},
             .prompt = {{350, 312}, {0, 50}},
@@ -53,7 +53,7 @@ inline Plan wide_plan(const Needs& needs) {
     plan.wire[0] = {210, 470}, plan.reply = {190, 426}, plan.text_width = 220;
   } else if (!needs.people && !needs.prompt) {
     plan.seats = {{{330, 186}, {670, 186}, {670, 416}}}, plan.radius = 70;
-    plan.labels = {{{330, 46}, {670, 46}, {670, 522}}}, plan.timer = {820, 280};
+    plan.labels = {{{340, 46}, {660, 46}}}, plan.timer = {820, 280};
   }
   if (!needs.five_nodes) return plan;
   plan.verdict = {272, 172}, plan.prompt.first.x = 146;
@@ -65,32 +65,32 @@ inline Plan wide_plan(const Needs& needs) {
 
 inline Plan narrow_plan(const Needs& needs) {
   Plan plan{.seats = {{{116, 102}, {274, 102}, {274, 258}}},
-            .labels = {{{100, 24}, {290, 24}, {272, 320}}},
+            .labels = {{{100, 24}, {290, 24}}},
             .radius = 38, .label_width = 160, .crown_room = 20,
-            .timer = {314, 24}, .verdict = {195, 62}, .banner = {195, 26}, .receipt = {112, 186},
+            .timer = {314, 24}, .verdict = {195, 62}, .banner = {195, 26}, .receipt = {118, 181},
             .prompt = {{102, 236}, {0, 35}},
-            .client = {33, 392}, .bubble = {128, 368}, .reply = {22, 250}, .missed = {98, 160},
+            .client = {33, 392}, .bubble = {128, 368}, .reply = {22, 196}, .missed = {98, 160},
             .wire = {{22, 320}, {22, 320}, {22, 102}}, .log = {},
             .person_height = 64, .text_width = 80, .log_width = 112, .log_entries = 2};
   if (needs.start_chip) plan.timer = {304, 340};
   if (needs.prompt) {
     plan.seats = {{{90, 122}, {300, 122}, {300, 320}}}, plan.client = {};
   } else if (needs.programs) {
-    plan.seats = {{{132, 164}, {258, 164}, {258, 350}}};
-    plan.labels = {{{118, 86}, {272, 86}, {130, 376}}};
-    plan.radius = 35, plan.label_width = 140, plan.crown_room = 0, plan.receipt = {};
-    plan.timer = needs.start_chip ? cast::Point{78, 344} : cast::Point{315, 348};
+    plan.seats = {{{132, 164}, {258, 164}, {258, 347}}};
+    plan.labels = {{{114, 84}, {276, 84}}};
+    plan.radius = 37, plan.label_width = 146, plan.crown_room = 0, plan.receipt = {};
+    plan.timer = needs.start_chip ? cast::Point{78, 344} : cast::Point{317, 348};
     plan.client = {95, 32}, plan.reply = {26, 126}, plan.text_width = 156;
     plan.wire[0] = plan.wire[1] = {26, 50}, plan.wire[2] = {26, 164};
     if (!needs.five_nodes) plan.log = {66, 212};
   } else if (!needs.people) {
-    plan.seats = {{{108, 118}, {282, 118}, {282, 304}}}, plan.radius = 44, plan.labels[2].y = 378;
-    plan.timer = needs.five_nodes || needs.start_chip ? cast::Point{308, 344} : cast::Point{314, 190};
+    plan.seats = {{{108, 118}, {282, 118}, {282, 304}}}, plan.radius = 44;
+    plan.timer = needs.five_nodes || needs.start_chip ? cast::Point{308, 344} : cast::Point{314, 184};
   }
   if (!needs.five_nodes) return plan;
   plan.verdict = {50, 128};
   needs.prompt     ? plan.seat_five({268, 166}, 92, 23)
-  : needs.programs ? plan.seat_five({195, 246}, 101, 25)
+  : needs.programs ? plan.seat_five({195, 242}, 101, 25)
                    : plan.seat_five({195, 200}, 140, 28);
   return plan;
 }

@@ -13,8 +13,9 @@ double SplitBrainScenario::time_scale() const {
   if (!setup_.writes_by_hand()) return cluster().writes().empty() ? 1 : 0.75;
   if (fate_seen_by(0) == Fate::under_way || fate_seen_by(1) == Fate::under_way)
     return setup_.promotion == Promotion::majority ? 1.5 : 0.8;
-  if (decided()) return 2;
-  if (timer() < heartbeat_timeout) return setup_.promotion == Promotion::timeout_only ? 4 : 6;
+  if (decided()) return 3;
+  const bool is_simplest = setup_.promotion == Promotion::timeout_only && setup_.nodes() == 3;
+  if (timer() < heartbeat_timeout) return is_simplest ? 4 : 6;
   return cluster().quiet() && !cluster().fencing() ? 6 : 2;
 }
 

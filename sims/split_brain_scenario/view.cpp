@@ -27,7 +27,8 @@ struct Picture {
   const bool can_start = model.can_start_timeout() || (model.setup().by_hand && model.is_fresh());
   const Plan plan = board.pick(
       &wide_plan, &narrow_plan)({five, has_people, !is_bare && !has_people, is_syncing, can_start});
-  const NodeId node_b = !is_bare && (cluster.split() || model.decided()) ? model.target_b() : 1;
+  const NodeId node_b =
+      !(is_bare && five) && (cluster.split() || model.decided()) ? model.target_b() : 1;
 
   void draw() const {
     draw_partition();
@@ -86,7 +87,7 @@ struct Picture {
     }
     draw_ground(board, ground, 1.3f * em);
     if (!five && cuts.size() == 2) {
-      const Point beyond = (cuts[1] - cuts[0]).unit() * ((is_planning ? 0.7f : 2.5f) * em);
+      const Point beyond = (cuts[1] - cuts[0]).unit() * ((is_planning ? 0.7f : 1.7f) * em);
       if (!is_torn) line = {cuts[0] - beyond, cuts[1] + beyond};
       if (!is_planning) line = line.trimmed(0, (1 - board.entrance("partition")) * line.length());
       const Pen::Scope noun = board.as_noun(Color::bad);
@@ -160,10 +161,10 @@ struct Picture {
                         : why.tone == Tone::good ? Color::good
                                                  : Color::bad;
     const NodeId seat = seat_of(node);
-    if (why.words.empty() || (five && seat > 1 && !is_bare)) return;
+    if (why.words.empty() || (seat > 1 && !(is_bare && five))) return;
     const Point spot =
         plan.labels[seat] + Point{0, seat > 1 || server.has_crown ? 0 : plan.crown_room};
-    draw_label(board, spot, why.words, color, plan.label_width * (five && seat > 1 ? 0.55f : 1));
+    draw_label(board, spot, why.words, color, plan.label_width * (seat > 1 ? 0.55f : 1));
   }
 
   void draw_countdown() const {
@@ -175,7 +176,7 @@ struct Picture {
                                 static_cast<float>(seconds / heartbeat_timeout), Color::bad);
     if (!is_running)
       return hang_chips(board, dial, {{{texts::start_timeout, {{"start-timeout", {}}}}}});
-    board.text(plan.timer + Point{1.3f * em, 0}, tenths_text(seconds),
+    board.text(plan.timer + Point{1.35f * em, 0}, tenths_text(seconds),
                {Size::subhead, board.hue(Color::bad).text, Align::left});
     draw_note(board, plan.timer + Point{1.6f * em, 2 * em}, texts::no_heartbeat, Align::center,
               6.6f * em);
@@ -211,7 +212,9 @@ struct Picture {
     const bool is_lost = write && write->lost,
                has_failed = fate == Fate::refused || fate == Fate::unanswered;
     const Point place = mirrored(client, plan.client), reply = mirrored(client, plan.reply);
-    const touch::Action send{{texts::send_ids[client], {}}};
+    const touch::Action send{
+        {texts::send_ids[client], {}},
+        has_people ? "" : fill(texts::send_write, {{"write", name_of(client)}})};
     const bool can_send = !write && model.setup().writes_by_hand();
     const Route wire = client_route(client);
     if (!is_syncing) write ? draw_wire(board, wire, Color::write) : draw_idle_wire(board, wire);
@@ -241,9 +244,7 @@ struct Picture {
           money(write ? write->balance : initial_balance + change_by(client));
       draw_client(board, place, fill(texts::write_heading, {{"write", name_of(client)}}),
                   fill(texts::user_balance, {{"balance", balance}}), plan.text_width);
-      if (can_send)
-        draw_chip(board, reply,
-                  {fill(texts::send_write, {{"write", name_of(client)}}), send, Color::write});
+      if (can_send) draw_chip(board, reply, {texts::send, send, Color::write});
     }
     if (has_failed || (is_lost && plan.receipt.x == 0)) {
       draw_stamp(board, reply,
