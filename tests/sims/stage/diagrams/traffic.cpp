@@ -4,9 +4,6 @@
 #include <cmath>
 
 using namespace microsims;
-using fade_duration;
-using MessagePosition;
-using place_of;
 
 TEST_CASE("A message is where the time between sending and arrival says it is", "[kit]") {
   Message message{.number = 1, .from = 0, .to = 1, .sent = 1000us, .due = 3000us};
