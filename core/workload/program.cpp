@@ -62,6 +62,10 @@ bool parse_effect(std::string_view line, Effects& effects) {
     effects.state = line;
     return true;
   }
+  if (word == "unsupported") {
+    effects.unsupported = line;
+    return true;
+  }
   const auto id = take_count(line);
   if (word == "steps" && id && line.empty()) {
     effects.steps = *id;
@@ -136,6 +140,10 @@ std::string effects_text(const Effects& effects) {
   if (effects.steps > 0) {
     begin_line("steps");
     add_field(text, std::to_string(effects.steps));
+  }
+  if (!effects.unsupported.empty()) {
+    begin_line("unsupported");
+    add_last_field(text, effects.unsupported);
   }
   if (effects.failure) {
     begin_line("fail");

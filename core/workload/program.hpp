@@ -27,6 +27,7 @@
 //   timer  NODE  MS  SEED  TIMER           log  TEXT
 //                                          state  JSON
 //                                          steps  COUNT
+//                                          unsupported  TEXT
 //                                          fail  error|steps|memory|internal  LINE  TEXT
 //
 // The options are `observe`, and `rules=N` (from 2) followed by `meter`, which asks for `steps` lines.
@@ -104,6 +105,8 @@ struct Effects {
   std::optional<Failure> failure{};
   std::string state{};      ///< JSON that describes the node, if it is observed and has changed
   std::uint64_t steps = 0;  ///< the interpreter's, if the call was unusually expensive
+  std::string
+      unsupported{};  ///< explains something that the program needs and the interpreter lacks
   bool operator==(const Effects&) const = default;
 };
 

@@ -248,6 +248,9 @@ struct Run {
   Verdict verdict{};
   std::vector<Verdict> remarks{};   ///< what is wrong but fails no run (judge.hpp), earliest first
   std::vector<NodeState> states{};  ///< in order of time; empty without Settings::observe
+  /// The first Effects::unsupported. A failure may then be no fault of the program. run_workload leaves
+  /// it empty.
+  std::string unsupported{};
 
   const Message& message(MessageId number) const {
     return messages[static_cast<std::size_t>(number - 1)];

@@ -53,11 +53,22 @@ std::string why_no_verdict(const WriteANode& model) {
   const Search* search = model.last_search();
   const Run* run = model.run_shown();
   if (!search || !search->done() || !run || model.solved()) return {};
+  if (!run->verdict.passed() && !run->unsupported.empty())
+    return fill(texts::cannot_run, {{"reason", run->unsupported}});
   if (search->is_inconclusive()) {
     return fill(texts::inconclusive, {{"count", search->cut_short()}, {"runs", search->tried()}});
   }
   if (run->verdict.kind == Verdict::internal_error) return judgment_of(*run).words;
   return run->verdict.passed() ? texts::not_reproduced : "";
+}
+
+std::string missing_handlers_of(const WriteANode& model) {
+  const Search* search = model.last_search();
+  if (!search || !search->done() || model.solved()) return {};
+  std::vector<std::string> types = search->missing_handlers();
+  if (types.empty()) return {};
+  for (std::string& type : types) type = phrase({"node.on('", type, "')"});
+  return fill(texts::missing_handlers, {{"count", types.size()}, {"handlers", list_of(types)}});
 }
 
 std::string search_coverage(const WriteANode& model) {
@@ -88,9 +99,15 @@ Report report_of(const WriteANode& model) {
     return report;
   }
   if (std::string why = why_no_verdict(model); !why.empty()) {
+    // The verdict would repeat the reason.
+    if (!run.unsupported.empty() && run.verdict.kind == Verdict::program_error)
+      return {std::move(report.title), std::move(why)};
     if (why != report.words) report.notes.push_back(std::move(report.words));
     report.notes.push_back(std::move(judgment.advice));
     return {texts::title_undecided, std::move(why), std::move(report.notes)};
+  }
+  if (std::string missing = missing_handlers_of(model); !missing.empty()) {
+    return {std::move(report.title), std::move(missing), {texts::advice_handler}};
   }
   const bool is_program_error = run.verdict.kind == Verdict::program_error;
   if (!run.verdict.passed() && !is_program_error && model.setup().has_schedule())

@@ -27,6 +27,9 @@ Report report_of(const WriteANode& model);
 /// Empty if it can, or if there was none.
 std::string why_no_verdict(const WriteANode& model);
 
+/// Names the handlers that the search has found to be missing. Empty if there are none.
+std::string missing_handlers_of(const WriteANode& model);
+
 /// Which faults a search that found nothing has tried, and what that does and doesn't prove.
 std::string search_coverage(const WriteANode& model);
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "stage/model/words.hpp"
+#include "workload/requests.hpp"
 
 namespace microsims::write_a_node_sim {
 namespace {
@@ -49,6 +50,7 @@ std::string Goal::text_of(double figure) const {
 }
 
 bool Solved::meets_goals() const {
+  if (!serves_requests) return false;
   for (auto set = goals.begin(); set != goals.end(); set += 3) {
     if (std::all_of(set, set + 3, [](const Goal& goal) { return goal.met(); })) return true;
   }
@@ -66,6 +68,13 @@ std::vector<KindOfFault> Search::faults_tried() const {
     if (swarm_.tried().has(kind)) kinds.push_back(kind);
   }
   return kinds;
+}
+
+std::vector<std::string> Search::missing_handlers() const {
+  std::vector<std::string> types;
+  for (const Operation::Kind kind : swarm_.survey().unhandled())
+    types.emplace_back(workload::name_of(kind));
+  return types;
 }
 
 void Search::step(workload::Program& program) {
@@ -114,9 +123,7 @@ void Search::measure(workload::Program& program) {
   } else if (!run.remarks.empty()) {
     show(scenario);
   }
-  Solved solved{.runs = tried(),
-
-                .limit = cut_short ? run.verdict.kind : swarm_.limit()};
+  Solved solved{.runs = tried(), .limit = cut_short ? run.verdict.kind : swarm_.limit()};
   const auto add_goals = [&](double messages, double median, double slowest) {
     const workload::Figures& figures = run.figures;
     const auto ms = [](Time time) { return static_cast<double>(whole_ms(time)); };
@@ -130,7 +137,35 @@ void Search::measure(workload::Program& program) {
   if (challenge == Challenge::broadcast) {
     add_goals(thrifty_messages, thrifty_median_ms, thrifty_slowest_ms);
   }
+  if (setup.rules == Rules::third) add_warnings(solved, run);
   solved_ = std::move(solved);
+}
+
+void Search::add_warnings(Solved& solved, const Run& measured) const {
+  workload::Survey survey = swarm_.survey();
+  survey.learn(measured);
+  // Gossip Glomers sets the counter as an exercise in using seq-kv.
+  const bool is_counter = outcome_.setup.challenge == Challenge::g_counter;
+  if (survey.uses_lin_kv() || (survey.uses_seq_kv() && !is_counter)) {
+    solved.warnings.push_back(
+        {"relies-on-service",
+         fill(survey.nodes_talk() ? texts::relies_on_service : texts::never_talk,
+              {{"name", survey.uses_lin_kv() ? "lin-kv" : "seq-kv"}}),
+         texts::advice_without_service});
+  }
+  std::size_t asked = 0, served = 0;
+  for (const Operation& operation : measured.operations) {
+    if (operation.final) continue;
+    ++asked;
+    served += operation.outcome == Operation::ok || workload::tells_of_register(operation);
+  }
+  // A slow election may take up half of this run.
+  solved.serves_requests = 5 * served >= asked;
+  if (!solved.serves_requests) {
+    solved.warnings.push_back({"few-served",
+                               fill(texts::few_served, {{"served", served}, {"count", asked}}),
+                               texts::advice_serve_sooner});
+  }
 }
 
 bool Search::is_inconclusive() const {
@@ -145,6 +180,7 @@ void Search::write(Json& json) const {
   json.member("found", shortens());
   json.member("cutShort", cut_short_);
   json.values("faults", faults_tried(), [](KindOfFault kind) { return fault_ids[kind]; });
+  json.member("missingHandlers", missing_handlers());
   json.objects("needed",
                done_ && !is_measured_ ? needed_faults(outcome_.setup) : std::vector<NeededFault>{},
                [&](const NeededFault& fault) {

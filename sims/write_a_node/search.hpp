@@ -24,11 +24,19 @@ struct Goal {
   std::string text_of(double figure) const;
 };
 
+/// Something that a grader should know about a program that passed.
+struct Warning {
+  const char* id;
+  std::string words, advice;
+};
+
 /// What a search tells of a program that it could not break.
 struct Solved {
   std::uint32_t runs = 0;
   std::vector<Goal> goals{};          // three for each set
   Verdict::Kind limit = Verdict::ok;  // the last one that ended a run
+  bool serves_requests = true;        // refusing them is fast and cheap, but meets no goal
+  std::vector<Warning> warnings{};
 
   /// Whether it meets one whole set of goals.
   bool meets_goals() const;
@@ -53,6 +61,8 @@ class Search {
   std::uint32_t planned() const { return swarm_.planned() + 1; }
   /// The kinds of faults in those runs.
   std::vector<workload::Fault::Kind> faults_tried() const;
+  /// The types of requests for which the program has no handler.
+  std::vector<std::string> missing_handlers() const;
   /// Whether it has found a failing run, which it then shrinks.
   bool shortens() const { return swarm_.failure() != nullptr; }
 
@@ -71,6 +81,7 @@ class Search {
  private:
   void show(const workload::Scenario& scenario);
   void measure(workload::Program& program);
+  void add_warnings(Solved& solved, const Run& measured) const;
 
   Outcome outcome_;
   workload::SwarmSearch swarm_;

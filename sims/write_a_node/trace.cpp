@@ -15,7 +15,8 @@ constexpr std::size_t most_traced_messages = 2000, most_traced_states = 1500,
                       most_traced_lines = 200;
 
 struct TraceEntry {
-  enum Kind : std::uint8_t { fault, recovery, request, message, state, output, reply, verdict };
+  // A partition heals before the one that replaces it begins.
+  enum Kind : std::uint8_t { recovery, fault, request, message, state, output, reply, verdict };
 
   Time at;
   // Orders the entries of one instant, so that a message comes right before what its handler did.
@@ -25,8 +26,8 @@ struct TraceEntry {
 };
 
 // Indexed by TraceEntry::Kind.
-constexpr const char* entry_kinds[] = {"fault", "recovery", "request", "message",
-                                       "state", "output",   "reply",   "verdict"};
+constexpr const char* entry_kinds[] = {"recovery", "fault",  "request", "message",
+                                       "state",    "output", "reply",   "verdict"};
 
 const char* color_name(MarkKind kind) {
   switch (kind) {
@@ -59,7 +60,9 @@ void write_message(Json& json, const WriteANode& model, const workload::Message&
   if (run.is_node(message.to)) json.member("node", message.to);
   json.member("who", phrase({name(message.from), " → ", name(message.to)}));
   json.member("type", clipped(message.body.type(), 40));
-  json.member("text", clipped(message.body.json, 600));
+  // The value that explains a failure may be anywhere in a long body.
+  const bool matters = model.recorded()->explanation.includes(message.id);
+  json.member("text", clipped(message.body.json, matters ? 8000 : 600));
   const bool is_error = message.body.type() == "error";
   const std::optional<std::int64_t> code =
       is_error ? workload::whole_number(json_member(message.body.json, "code")) : std::nullopt;

@@ -47,6 +47,10 @@ void write_solved(Json& json, const Solved& solved) {
     json.member("below", goal.below);
     json.member("met", goal.met());
   });
+  json.objects("warnings", solved.warnings, [&](const Warning& warning) {
+    json.member("kind", warning.id);
+    json.member("words", warning.words);
+  });
 }
 
 void write_search(Json& json, const Search& search) {
@@ -181,8 +185,14 @@ Hint WriteANode::ending() const {
   if (const Text lesson = lesson_of(setup_.challenge); !lesson.empty())
     append(hint.news, {" ", lesson});
   if (met && setup_.exercise().hunt != Hunt::none) hint.words = texts::next_hunt;
+  // The scene shows the goals, so a warning takes their place here.
+  if (!solved()->warnings.empty()) {
+    const Warning& warning = solved()->warnings.front();
+    hint.news = phrase({texts::solved_with_remark, " ", warning.words});
+    hint.words = warning.advice;
+    return hint;
+  }
   if (const Run* run = run_shown(); run && !run->remarks.empty()) {
-    // The scene shows the goals, so the warning takes their place here.
     Judgment remark = judgment_of(*run, run->remarks.front());
     hint.news = phrase({texts::solved_with_remark, " ", remark.words});
     hint.words = std::move(remark.advice);
@@ -207,7 +217,11 @@ Hint WriteANode::hint() const {
   if (!recorded_) return {task_of(setup_), texts::press_run, "run"};
   if (!has_verdict_to_tell(*this)) return {.news = texts::playing};
   Judgment judgment = judgment_of(recorded_->run);
-  if (std::string why = why_no_verdict(*this); !why.empty()) judgment.words = std::move(why);
+  if (std::string why = why_no_verdict(*this); !why.empty()) {
+    judgment.words = std::move(why);
+  } else if (std::string missing = missing_handlers_of(*this); !missing.empty()) {
+    judgment = {judgment.id, std::move(missing), texts::advice_handler};
+  }
   return {std::move(judgment.words), std::move(judgment.advice),
           recorded_->run.verdict.passed() ? "find" : ""};
 }

@@ -228,6 +228,7 @@ void Cluster::call(Call call, MessageId cause) {
 
 void Cluster::apply(NodeId node, Effects effects, MessageId cause) {
   run_.figures.steps += effects.steps;
+  if (run_.unsupported.empty()) run_.unsupported = truncated(effects.unsupported);
   for (const std::string& line : effects.log) {
     if (++run_.figures.log_lines > settings_.limits.log_lines) continue;
     run_.log.push_back({now_, node, truncated(line)});

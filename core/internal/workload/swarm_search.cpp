@@ -18,6 +18,17 @@ constexpr Time growth_per_run = simulation::seconds(0.25);
 constexpr std::uint32_t rounds_percent = 80, mutated_percent = 50, minority_percent = 12;
 // Elections are random, so a correct program can miss a deadline. It won't do so this often in a row.
 constexpr std::uint32_t repeats_of_suspect = 4;
+// They come on top of the plan, and may cost this share of its effort.
+constexpr std::uint32_t most_ambushes = 48, ambush_effort_percent = 12;
+// A program that takes longer than this to accept its first write would sit out most of the rounds.
+constexpr Time slow_start = simulation::seconds(3);
+
+// How many runs fit into the budget, judging by those so far.
+std::uint32_t affordable_runs(std::uint32_t runs, std::uint64_t effort, std::uint64_t budget,
+                              std::uint32_t most) {
+  const std::uint64_t affordable = budget * runs / std::max<std::uint64_t>(effort, 1);
+  return std::max(runs, static_cast<std::uint32_t>(std::min<std::uint64_t>(affordable, most)));
+}
 
 bool is_about_liveness(const Verdict& verdict) {
   return verdict.kind == Verdict::no_recovery || verdict.kind == Verdict::no_answer ||
@@ -38,11 +49,16 @@ SwarmSearch::SwarmSearch(Scenario first, const Plan& plan)
   first_.settings.observe = false;
 }
 
+std::uint32_t SwarmSearch::planned_before_ambushes() const {
+  return runs_ < fewest_runs ? plan_.runs
+                             : affordable_runs(runs_, effort_, plan_.effort, plan_.runs);
+}
+
 std::uint32_t SwarmSearch::planned() const {
-  if (runs_ < fewest_runs) return plan_.runs;
-  const std::uint64_t affordable = plan_.effort * runs_ / std::max<std::uint64_t>(effort_, 1);
-  return std::max(runs_,
-                  static_cast<std::uint32_t>(std::min<std::uint64_t>(affordable, plan_.runs)));
+  if (!ambush_.is_ready()) return planned_before_ambushes();
+  if (ambush_.runs() < Ambush::full_turn) return planned_before_ambushes() + most_ambushes;
+  return runs_ + affordable_runs(ambush_.runs(), effort_of_ambushes_,
+                                 plan_.effort * ambush_effort_percent / 100, most_ambushes);
 }
 
 bool SwarmSearch::is_guided() const {
@@ -60,11 +76,12 @@ void SwarmSearch::crash_minority(Scenario& scenario, Generator& rng) const {
 }
 
 Run SwarmSearch::play_rounds(Program& program, Scenario& scenario, Generator& rng) {
-  const bool mutates = corpus_.size() > 0 && uniform_below(rng, 100) < mutated_percent;
+  const bool waits = ambush_.earliest() > slow_start && uniform_below(rng, 3) > 0;
+  const bool mutates = !waits && corpus_.size() > 0 && uniform_below(rng, 100) < mutated_percent;
   if (mutates) {
     scenario = corpus_.pick(rng);
   } else {
-    scenario.schedule = {.duration = 0};
+    scenario.schedule = {.duration = waits ? ambush_.earliest() : 0};
   }
   // A program with slow heartbeats is also slow to elect leaders.
   const Time longest = profile_.silence() * (mutates ? 12 : 22);
@@ -117,10 +134,13 @@ void SwarmSearch::step(Program& program) {
   if (shrinker_) return shrinker_->step(program);
   if (suspect_) return repeat(program, *suspect_);
   const bool small = runs_ > 0 && runs_ <= small_runs;
-  Scenario scenario = first_;
-  Run run = runs_ == 0 ? run_scenario(program, scenario) : explore(program, scenario, small);
-  ++runs_;
-  effort_ += effort_of(run);
+  const bool is_ambush = runs_ >= planned_before_ambushes();
+  Scenario scenario = is_ambush ? ambush_.next(plan_.faults, seeds_.split()) : first_;
+  Run run =
+      runs_ == 0 || is_ambush ? run_scenario(program, scenario) : explore(program, scenario, small);
+  if (!is_ambush) ++runs_;
+  (is_ambush ? effort_of_ambushes_ : effort_) += effort_of(run);
+  survey_.learn(run);
   for (const Fault& fault : run.faults) tried_.add(fault.kind);
   if (hit_limit(run.verdict) && !small) {
     ++cut_short_;
@@ -131,6 +151,8 @@ void SwarmSearch::step(Program& program) {
   } else if (!run.verdict.passed()) {
     shrinker_.emplace(std::move(scenario), run);
   } else {
+    // The first run has the user's settings, which may make it expensive.
+    if (first_.rules >= 3 && runs_ > 1) ambush_.learn(scenario, run);
     if (is_guided()) {
       profile_.learn(run);
       corpus_.add(scenario, run, profile_);

@@ -8,7 +8,7 @@
 //   the given scenario ──► a few small runs without faults ──► ever longer runs, each with a new Nemesis
 //
 // From version 3 of the rules on, most runs of a register have a RoundNemesis instead, and half of those
-// continue an earlier run from a rare situation (corpus.hpp).
+// continue an earlier run from a rare situation (corpus.hpp). The last runs are ambushes (ambush.hpp).
 //
 // A limit counts as a failure only in the small runs. Later it just makes the following runs shorter,
 // because a correct program can be wasteful.
@@ -17,16 +17,18 @@
 #include <optional>
 
 #include "../../random/generator.hpp"
+#include "ambush.hpp"
 #include "corpus.hpp"
 #include "shrinker.hpp"
+#include "survey.hpp"
 
 namespace distributed::workload {
 
 class SwarmSearch {
  public:
   struct Plan {
-    FaultKinds faults{};  ///< that it may inject
-    std::uint32_t runs = 300;
+    FaultKinds faults{};             ///< that it may inject
+    std::uint32_t runs = 300;        ///< not counting the ambushes
     std::uint64_t effort = 300'000;  ///< it stops early once effort_of() its runs adds up to this
     Time longest = simulation::seconds(8);  ///< the duration of the longest schedule
   };
@@ -36,7 +38,7 @@ class SwarmSearch {
 
   /// Makes at most one run.
   void step(Program& program);
-  bool done() const { return shrinker_ ? shrinker_->done() : !suspect_ && runs_ >= planned(); }
+  bool done() const { return shrinker_ ? shrinker_->done() : !suspect_ && runs() >= planned(); }
 
   /// The smallest failing scenario so far, or null.
   const Scenario* failure() const { return shrinker_ ? &shrinker_->smallest() : nullptr; }
@@ -44,11 +46,12 @@ class SwarmSearch {
   const std::optional<Scenario>& remarked() const { return remarked_; }
 
   /// How many runs it has made, not counting those for shrinking.
-  std::uint32_t runs() const { return runs_; }
+  std::uint32_t runs() const { return runs_ + ambush_.runs(); }
   /// How many it will make if all pass. The estimate changes with the cost of the runs.
   std::uint32_t planned() const;
   /// The kinds of faults in those runs.
   FaultKinds tried() const { return tried_; }
+  const Survey& survey() const { return survey_; }
   /// How many of them a limit ended, and which limit ended the last of those.
   std::uint32_t cut_short() const { return cut_short_; }
   Verdict::Kind limit() const { return limit_; }
@@ -63,6 +66,7 @@ class SwarmSearch {
     std::uint32_t repeats = 0;
   };
 
+  std::uint32_t planned_before_ambushes() const;
   bool is_guided() const;
   Run explore(Program& program, Scenario& scenario, bool small);
   Run play_rounds(Program& program, Scenario& scenario, Generator& rng);
@@ -73,11 +77,13 @@ class SwarmSearch {
   Plan plan_;
   Generator seeds_;
   std::uint32_t runs_ = 0, cut_short_ = 0;
-  std::uint64_t effort_ = 0;
+  std::uint64_t effort_ = 0, effort_of_ambushes_ = 0;
   Verdict::Kind limit_ = Verdict::ok;
   FaultKinds tried_;
   TrafficProfile profile_;
   Corpus corpus_;
+  Ambush ambush_;
+  Survey survey_;
   std::optional<Suspect> suspect_;
   std::optional<Scenario> remarked_, last_cut_short_;
   std::optional<Shrinker> shrinker_;

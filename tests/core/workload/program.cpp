@@ -26,6 +26,7 @@ TEST_CASE("Effects as text, and back", "[workload]") {
       "set\t1\t1000\nclear\t2\nlog\ta\tb\nlog\t\nfail\tmemory\t12\tout of memory";
   CHECK(effects_text(effects) == text);
   CHECK(parse_effects('\n' + text + '\n') == effects);
+  CHECK(parse_effects(effects_text({.unsupported = "no fs"})).unsupported == "no fs");
   CHECK(parse_effects("") == Effects{});
   CHECK(effects_text({.set = {{1, 1}}, .log = {"a\nb"}}) == "set\t1\t1\nlog\ta b");
 }

@@ -161,6 +161,36 @@ TEST_CASE("A search breaks a register that takes 0 for a missing value", "[workl
   CHECK(schedule.requests[0].value == 0);
 }
 
+TEST_CASE("An ambush replays a run up to an acknowledged write, and strikes right after it",
+          "[workload]") {
+  // It refuses all but the final operations.
+  const auto refuse_early = [](const Call& call, Effects& effects) {
+    if (is(call, "broadcast") && call.src.starts_with('c') && call.now < seconds(4)) {
+      answering("broadcast", Body::of("error").with("code", 11))(call, effects);
+    }
+  };
+  Changed program(right_program(Workload::broadcast), refuse_early);
+  const Settings settings{.workload = Workload::broadcast, .recovery = seconds(10)};
+  const Scenario scenario{.settings = settings, .schedule = plain_schedule(settings), .rules = 3};
+  Ambush ambush;
+  ambush.learn(scenario, run_scenario(*right_program(Workload::broadcast), scenario));
+  CHECK_FALSE(ambush.is_ready());
+  const Run run = run_scenario(program, scenario);
+  ambush.learn(scenario, run);
+  REQUIRE(ambush.is_ready());
+  const Time acknowledged_at = ambush.earliest() - milliseconds(1);
+  CHECK(acknowledged_at >= seconds(4));
+  for (std::uint32_t turn = 0; turn < Ambush::full_turn; ++turn) {
+    Scenario next = ambush.next(every_fault(), distributed::Generator{turn});
+    next.schedule = parse_schedule(schedule_text(next.schedule)).value_or(Schedule{});
+    const Run struck = run_scenario(program, next);
+    CHECK(story(struck, acknowledged_at) == story(run, acknowledged_at));
+    REQUIRE_FALSE(struck.faults.empty());
+    CHECK(struck.faults.front().from == ambush.earliest());
+    CHECK(struck.verdict.passed());
+  }
+}
+
 TEST_CASE("An expensive program gets fewer runs", "[workload]") {
   Changed expensive(right_program(Workload::echo), [](const Call&, Effects& effects) {
     effects.steps = 1'000'000;
