@@ -27,7 +27,7 @@ const FILES = {
   'cheat.js': 'solution',
   'empty.js': '',
   'binary.js': Buffer.from([1, 0, 2]),
-  'long.js': `// ${'x'.repeat(20_000)}`,
+  'long.js': `'${'x'.repeat(20_000)}';`,
   'raft.js': `${example('raft', 'solution')}// Edited.\n`,
   'class/b/10.js': answering('Date.now()'),
   'class/b/9.js': answering('crypto.randomUUID()'),
@@ -105,10 +105,10 @@ test('a folder stands for its programs, and each result records what it depends 
 
 test('--csv has a row for each file, which a spreadsheet cannot mistake for a formula', () => {
   const [head, ...rows] = judge('--csv --challenge unique-ids =1,"2".js missing.js').stdout.trimEnd().split('\n');
-  assert.match(head, /^file,status,inconclusive,message,/);
+  assert.match(head, /^\ufefffile,status,inconclusive,message,/);
   assert.equal(rows.length, 2);
   assert.ok(rows[0].startsWith(`"'=1,""2"".js",passed,false,`), rows[0]);
-  assert.ok(rows[1].endsWith(`,unique-ids,3,1,${version},,`), rows[1]);
+  assert.ok(rows[1].endsWith(`,unique-ids,3,1,${version},,,,missing.js`), rows[1]);
 });
 
 test('--trace prints the failing run, and marks the replies that contradict each other', () => {

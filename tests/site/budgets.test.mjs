@@ -25,7 +25,7 @@ fits('a whole page', 260, SIM_IDS.filter((id) => id !== 'write-a-node').map(whol
 
 fits("Write a Node's page, which includes the search for failing runs", 290, [wholePage('write-a-node')]);
 
-fits('the editor and both interpreters of Write a Node', 680, [['all', ['quickjs.wasm', 'quickjs-released.wasm', 'workbench.js', 'workbench.css'].map(sharedFile)]]);
+fits('the editor and the interpreter of Write a Node', 450, [['all', ['quickjs.wasm', 'workbench.js', 'workbench.css'].map(sharedFile)]]);
 
 fits(
   'what a translation adds before the first picture',

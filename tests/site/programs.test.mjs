@@ -51,7 +51,7 @@ for (const [challenge, passes, fails, kind] of [
     }
     const { solved, verdict } = judged(challenge, program, '', 'find');
     assert.ok(solved.goals.every(({ met }) => met));
-    assert.deepEqual(verdict.remarks, []);
+    assert.deepEqual([verdict.remarks, solved.warnings], [[], []]);
   });
 }
 
@@ -78,6 +78,21 @@ test('a Raft that replicates nothing fails, and passes only the older rules', ()
   const { status, verdict, search } = judged('raft', example('register', 'solution'), '', 'find');
   assert.deepEqual([status, verdict.kind, search.needed.map(({ kind }) => kind)], ['failed', 'no-recovery', ['crash']]);
   assert.equal(verdict.operations[0].type, 'write');
+});
+
+test('a program that relies on a service passes with a warning, except a counter over seq-kv', () => {
+  const asking = (challenge, service) => `node.rpc('${service}', { type: 'read', key: 0 }).catch(() => {});\n${example(challenge, 'solution')}`;
+  const warningsOf = (challenge, service) => judged(challenge, asking(challenge, service), '', 'find').solved.warnings.map(({ words }) => words);
+  const texts = englishTable('write-a-node');
+  assert.match(warningsOf('echo', 'seq-kv').join(), sentence(texts.never_talk, { name: 'seq-kv' }));
+  assert.match(warningsOf('counter', 'lin-kv').join(), sentence(texts.relies_on_service, { name: 'lin-kv' }));
+  assert.deepEqual(warningsOf('counter', 'seq-kv'), []);
+});
+
+test('the trace lists a heal before the partition that replaces it', () => {
+  judged('echo', 'solution', 'schedule=t900.100_P100.400.0.1_P400.800.0.2');
+  const faults = JSON.parse(engine.trace()).events.filter(({ kind }) => kind === 'fault' || kind === 'recovery');
+  assert.deepEqual(faults.map(({ kind }) => kind), ['fault', 'recovery', 'fault', 'recovery']);
 });
 
 test('a search is inconclusive if over a tenth of its runs hit a limit', () => {

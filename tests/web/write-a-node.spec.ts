@@ -316,6 +316,32 @@ test('Download saves what is in the editor as a node for Maelstrom', async ({ pa
   expect(execFileSync(process.execPath, [file], { input, encoding: 'utf8' })).toContain('"id":"n0-42"');
 });
 
+test('the terminal judge passes a program that was written here and downloaded', async ({ page }, info) => {
+  await open(page, '?challenge=echo');
+  await typeAtEnd(page, '// Mine.');
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download').click()]);
+  const file = info.outputPath(download.suggestedFilename());
+  await download.saveAs(file);
+  const command = resolve(info.config.rootDir, '../../web/package/npm/command.mjs');
+  expect(execFileSync(process.execPath, [command, 'judge', '--challenge', 'echo', file], { encoding: 'utf8' })).toMatch(/^PASS/);
+});
+
+test('the interpreter of the older rules loads only for a URL or a script that needs it', async ({ page }) => {
+  const loads: string[] = [];
+  page.on('request', (request) => request.url().includes('quickjs-released') && loads.push(request.resourceType()));
+  const runUnder = (rules: string) =>
+    page.evaluate((rules) => (microsim.set('rules', rules), microsim.press('run'), (microsim.state() as State).verdict?.ok), rules);
+  await openStory(page);
+  expect([await runUnder('3'), loads]).toEqual([true, []]);
+  expect([await runUnder('2'), await runUnder('1')]).toEqual([true, true]);
+  await expect.poll(() => loads).toEqual(['xhr']);
+  for (const query of ['?rules=2', '?seed=1&do=run@0']) {
+    loads.length = 0;
+    await openSim(page, '', `/sims/write-a-node/main.html${query}`);
+    expect(loads, query).toEqual(['fetch']);
+  }
+});
+
 test('it runs from a disk with no other file, and in a frame that may store nothing', async ({ page }) => {
   const run = () => (microsim.program(`${microsim.program()}// changed`), microsim.press('run'), microsim.state() as State);
   const files: string[] = [];
@@ -324,7 +350,10 @@ test('it runs from a disk with no other file, and in a frame that may store noth
   await openSim(page, '', file);
   expect(await page.evaluate(run)).toMatchObject({ program: 'own', verdict: { ok: true } });
   await expect(page.locator('.cm-scroller')).toHaveCSS('display', 'flex');
-  expect(files.filter((url) => !url.startsWith('data:'))).toEqual([file]);
+  await openSim(page, '', `${file}&rules=3`);
+  await page.evaluate(() => microsim.set('rules', '2'));
+  expect(await page.evaluate(run)).toMatchObject({ program: 'own', verdict: { ok: true } });
+  expect(files.filter((url) => !url.startsWith('data:'))).toEqual([file, `${file}&rules=3`]);
 
   const frame = await openHost(page, FRAME.replace(QUORUM, '/sims/write-a-node/main.html?link-version=2').replace('<iframe', '<iframe sandbox="allow-scripts"'));
   expect(await frame.evaluate(run)).toMatchObject({ program: 'own', verdict: { ok: true } });

@@ -1,5 +1,6 @@
 // Links the module from its parts (web/generator/splitter/split.mjs). It can run while some parts are still loading.
 
+import { fetchSync } from '../common/fetch-sync';
 import { partUrl } from './module';
 
 export class Parts {
@@ -54,12 +55,4 @@ export class Parts {
     this.add(part, new WebAssembly.Module(fetchSync(partUrl(part))));
     return true;
   }
-}
-
-function fetchSync(url: string): Uint8Array<ArrayBuffer> {
-  const request = new XMLHttpRequest();
-  request.open('GET', url, false);
-  request.overrideMimeType('text/plain; charset=x-user-defined'); // maps each byte to a character's low eight bits
-  request.send();
-  return Uint8Array.from(request.responseText, (character) => character.charCodeAt(0));
 }

@@ -2,6 +2,8 @@
 // downloads it. The build inlines them from programs/.
 
 import { HUNTS } from './hunts';
+import { unwrapDownload } from './runtime/downloaded';
+import { asScript } from './runtime/modules';
 import { sayInOneLine, type Key } from './words';
 
 /** The contents of programs/, keyed by file name without ".js". */
@@ -40,7 +42,9 @@ export function storedProgramText(challenge: string, { which, text }: Record<str
 
 /**
  * Turns a program into a Node.js script for Maelstrom, the test harness that the challenges are modeled on. The
- * program's own shebang is dropped, because one is legal only on the first line.
+ * program's own shebang is dropped, because one is legal only on the first line. runtime/downloaded.ts undoes this.
  */
-export const wrapForMaelstrom = (program: string): string =>
-  `#!/usr/bin/env node\nfunction program(require) {\n${program.replace(/^#!.*\n?/, '').trimEnd()}\n}\n\n${fillComments(PROGRAMS.maelstrom!)}`;
+export function wrapForMaelstrom(text: string): string {
+  const program = asScript(unwrapDownload(text).program).replace(/^#!.*\n?/, '');
+  return `#!/usr/bin/env node\nfunction program(require) {\n${program.trimEnd()}\n}\n\n${fillComments(PROGRAMS.maelstrom!)}`;
+}

@@ -152,6 +152,8 @@ for (const [style, program, expected = { type: 'echo_ok', echo: 'hi' }] of [
   ['readline', `${BY_HAND} const print = console.log; require('readline').createInterface({ input: process.stdin, output: process.stdout, terminal: false }).on('line', (line) => handle(JSON.parse(line)));`],
   ['for await', `${BY_HAND} const print = (line) => process.stdout.write(line + '\\n'); (async () => { for await (const line of require('node:readline').createInterface(process.stdin)) handle(JSON.parse(line)); })();`],
   ['chunks of stdin', `${BY_HAND} const print = (line) => { process.stdout.write(line); process.stdout.write('\\n'); }; process.stdin.setEncoding('utf8').on('data', (chunk) => chunk.split('\\n').filter(Boolean).forEach((line) => handle(JSON.parse(line))));`],
+  ['fs.writeSync', `${BY_HAND} const print = (line) => require('fs').writeSync(1, line + '\\n'); require('readline').createInterface(process.stdin).on('line', (line) => handle(JSON.parse(line)));`],
+  ['import and a top-level await', `import { createInterface } from 'node:readline';\n${BY_HAND} const print = console.log; for await (const line of createInterface(process.stdin)) handle(JSON.parse(line));`],
   ['a %j format', `${BY_HAND} const print = (line) => console.log('%j', JSON.parse(line)); process.stdin.on('readable', () => { const data = process.stdin.read(); if (data) handle(JSON.parse(data)); });`],
   ['a Node class of its own', `${BY_HAND} const print = console.log; class Node extends require('events') { main() { process.stdin.on('data', (data) => this.emit('message', JSON.parse(data.toString()))); } } const node = new Node(); node.on('message', handle); node.main();`],
 ]) {

@@ -12,7 +12,8 @@ import type { MicroSimApi, ProgramEditor } from '../../page/api/microsim-api';
 import { Drafts, type Change } from '../drafts/drafts';
 import { showDraftsDialog } from '../drafts/drafts-dialog';
 import { Editor } from './editor';
-import { install, type InterpreterFile } from '../runtime/install';
+import { install } from '../runtime/install';
+import { loadInterpreterFile, loadReleasedInterpreterNow, needsOlderRules } from './interpreter-files';
 import { packProgramIn, unpack } from '../link';
 import { button, iconButton } from './markup';
 import { challengeOf, Notes } from './notes';
@@ -24,9 +25,6 @@ import { saveTabState, specifiesProgram, stateToResume, type TabState } from '..
 import { Tabs } from './tabs';
 import { TraceView, type Trace } from './trace';
 import { english, say } from '../words';
-
-/** The names under which the interpreter's WebAssembly modules are served. */
-declare const INTERPRETER_FILES: Record<InterpreterFile, string>;
 
 /** The parts of the sim's state() that the editor uses. */
 interface State {
@@ -55,19 +53,14 @@ const exerciseOf = ({ challenge, hunt }: State) =>
 export async function loadWorkbench(engine: Engine): Promise<Workbench> {
   const [translate, translationsLoaded] = [createTranslator('', english), loadTable('editor')];
   try {
-    await Promise.all([install(engine, loadInterpreterFile, translate), translationsLoaded]);
+    const loadLater = needsOlderRules(pageQuery()) ? undefined : loadReleasedInterpreterNow;
+    await Promise.all([install(engine, loadInterpreterFile, translate, loadLater), translationsLoaded]);
   } catch (cause) {
     await translationsLoaded;
     // `stale` makes page.ts try a reload, in case a new release has replaced the file that we asked for.
     throw Object.assign(new Error(translate('noInterpreter'), { cause }), { stale: true });
   }
   return new Workbench(engine);
-}
-
-async function loadInterpreterFile(file: InterpreterFile): Promise<BufferSource> {
-  const inlined = document.getElementById(file)?.textContent;
-  if (inlined) return Uint8Array.from(atob(inlined), (byte) => byte.charCodeAt(0));
-  return (await fetch(`../shared/${INTERPRETER_FILES[file]}`)).arrayBuffer();
 }
 
 export class Workbench implements ProgramEditor {

@@ -11,6 +11,7 @@ declare const functions: Callback[];
 /**
  * Calls out of the interpreter, to Interpreter.hostCall(). `request` is the name of a console method, or 'describe'
  * (format a value), 'errorReply' (log an error reply), 'fail' (end the run) or 'suspect' (report a likely bug).
+ * node-js.ts makes two more.
  */
 declare function host(request: string, ...values: unknown[]): string;
 

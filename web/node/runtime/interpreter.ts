@@ -6,12 +6,15 @@
 
 import { explainError } from './advice';
 import { describeThrown, NodeConsole } from './console';
+import { unwrapDownload } from './downloaded';
 import { translateError } from './errors';
 import { HeapObject, type Value } from './values';
 import { addLineMarkers } from './lines';
+import { asScript } from './modules';
 import { fitLine, MAX_LINES, Output } from './output';
 import type { Runtime } from './runtimes';
 import { Thrown, type Context, type Handle, type Sandbox } from './sandbox';
+import { explainUnsupported, explainUnsupportedSyntax } from './unsupported';
 import { sayInOneLine } from '../words';
 
 /** The bundled source of inside.ts and node-js.ts, for each version of the rules. */
@@ -69,9 +72,12 @@ export class Interpreter implements Runtime {
   private unusedNodes: Node[] = [];
   private nodeIds = '';
   /**
-   * `text` is what the learner wrote, `code` is the same with line markers, and `sourceLines` is JSON (see lines.ts).
+   * `given` is what the learner wrote, and `text` is that as a plain script. `code` is the same with line markers, and
+   * `sourceLines` is JSON (see lines.ts).
    */
-  private program = { text: '', code: '', sourceLines: '[]' };
+  private program = { given: '', text: '', code: '', sourceLines: '[]' };
+  /** The members of our modules that the program has looked for in vain during this run. */
+  private readonly missing = new Set<string>();
   private stepsLeft = 0;
   private output = new Output();
 
@@ -81,6 +87,8 @@ export class Interpreter implements Runtime {
   private nodeId = '';
   private failure: ProgramError | undefined;
   private unreportedErrors: UnreportedError[] = [];
+  /** What the program needs and we lack. */
+  private unsupported: string | undefined;
 
   constructor(
     readonly js: Sandbox,
@@ -105,7 +113,7 @@ export class Interpreter implements Runtime {
     js.reserve = STEPS.reserve;
     js.now = Number(ms);
     this.nodeId = nodeId;
-    this.failure = undefined;
+    this.failure = this.unsupported = undefined;
     this.unreportedErrors = [];
     let effects = '';
     try {
@@ -127,6 +135,8 @@ export class Interpreter implements Runtime {
       return `${this.output.take()}fail\t${js.exhausted}\t${this.failure?.line ?? 0}\t${limit}\n`;
     }
     if (!this.failure && this.unreportedErrors.length) this.reportRemainingErrors();
+    const unsupported = this.unsupported ?? this.findUnsupported(kind === 'start');
+    if (unsupported) effects += `unsupported\t${fitLine(unsupported)}\n`;
     if (this.failure) {
       const { line, message } = this.failure;
       const text = explainError(translateError(message), this.program.text, line, kind === 'start');
@@ -140,8 +150,9 @@ export class Interpreter implements Runtime {
   }
 
   begin(nodeIds: string[], text: string, isSilent: boolean): void {
-    if (text !== this.program.text) this.prepareProgram(text);
+    if (text !== this.program.given) this.prepareProgram(text);
     this.restoreSnapshot();
+    this.missing.clear();
     this.nodes.clear();
     this.unusedNodes = [...this.prebuiltNodes];
     this.nodeIds = nodeIds.join();
@@ -149,14 +160,33 @@ export class Interpreter implements Runtime {
     this.output = new Output(isSilent ? 0 : MAX_LINES);
   }
 
-  private prepareProgram(text: string): void {
+  /** An error that the program caught counts too, because it may be why the run fails later. */
+  private findUnsupported(whileLoading: boolean): string | undefined {
+    const { failure, program } = this;
+    if (whileLoading && failure?.message.startsWith('SyntaxError'))
+      return explainUnsupportedSyntax(program.text, failure.line);
+    for (const { message, line } of failure ? [failure] : this.unreportedErrors) {
+      const reason = explainUnsupported(message, program.text, line, this.missing);
+      if (reason) return reason;
+    }
+    return undefined;
+  }
+
+  private prepareProgram(given: string): void {
+    const { program, skippedLines } = unwrapDownload(given);
+    const text = this.rules === 3 ? asScript('\n'.repeat(skippedLines) + program) : given;
     const { code, sourceLines } = addLineMarkers(text);
     this.restoreSnapshot();
     this.js.resetCounters(STEPS.call + STEPS.reserve);
     // If the marked code doesn't compile, run the original text, so that the syntax error describes what the learner
     // wrote. This can happen because the parser that places the markers is more lenient than QuickJS.
     const compiles = this.js.compile(this.prebuiltNodes[0]!.context, code, 'program');
-    this.program = { text, code: compiles ? code : text, sourceLines: JSON.stringify(compiles ? sourceLines : []) };
+    this.program = {
+      given,
+      text,
+      code: compiles ? code : text,
+      sourceLines: JSON.stringify(compiles ? sourceLines : []),
+    };
   }
 
   /** Passes a call to the current node, and returns the messages and timers that it produced. */
@@ -187,6 +217,10 @@ export class Interpreter implements Runtime {
       this.failure ??= { line: argument(1) as number, message: describeThrown(argument(2)) };
     } else if (request === 'suspect') {
       this.unreportedErrors.push(toProgramError(argument(1)));
+    } else if (request === 'unsupported') {
+      this.unsupported ??= translateError(argument(1) as string);
+    } else if (request === 'missing') {
+      if (this.missing.size < 100) this.missing.add(argument(1) as string);
     } else if (this.output.isFull) {
       // A program may print millions of lines, so don't even read them.
     } else if (request === 'errorReply') {

@@ -72,6 +72,12 @@ function explainMethod(code: string, program: string): string | undefined {
   return undefined;
 }
 
+/** Whether a path such as 'node.repyl' is nearly the name of something that we provide. */
+export function isTypo(path: string): boolean {
+  const [object = '', member = ''] = path.split('.');
+  return !!findSimilar(member, MEMBERS[object] ?? []);
+}
+
 /** Finds a name that differs only in case, or by one added, missing, wrong or swapped letter. */
 function findSimilar(name: string, candidates: string[]): string | undefined {
   const variants = (word: string) => {

@@ -1,15 +1,19 @@
 // Advice for a program that isn't a plain script: an ES module, TypeScript, or another language altogether.
 
-import { typescriptLanguage } from '@codemirror/lang-javascript';
+import { javascriptLanguage, typescriptLanguage } from '@codemirror/lang-javascript';
 import { sayInOneLine } from '../words';
 
 /** The other languages in which people solve Maelstrom's challenges, each with a line that gives it away. */
 const LANGUAGES = {
   Go: /^package \w+\s*$/m,
   Rust: /^(use \w+::|(pub |async )*fn \w+)/m,
-  Python: /^\s*(async )?def \w+\(.*:\s*$/m,
+  Python: /^\s*(async )?def \w+\(.*:\s*$|^(import (json|sys|os)\b[\w, ]*|from [\w.]+ import .*)$/m,
   Ruby: /^\s*def \w+[^:\n]*$|^require(_relative)? ['"]/m,
   Java: /^(import java\.|public class )/m,
+  'C or C++': /^#include\s*[<"]/m,
+  'C#': /^using System\b/m,
+  Elixir: /^defmodule \w/m,
+  Clojure: /^\((ns|defn) \w/m,
 };
 
 /** The syntax nodes that only TypeScript has. */
@@ -33,11 +37,20 @@ export function explainTypeScript(program: string): string | undefined {
       hasErrors ||= type.isError;
       if (found || hasErrors) return;
       const isCast = name === 'as' && node.parent?.name === 'BinaryExpression';
-      if (TYPE_SYNTAX.test(name) || isCast) found = { from, to: isCast ? node.parent!.to : to };
+      const isNonNull = name === 'PostfixExpression' && program[to - 1] === '!';
+      if (TYPE_SYNTAX.test(name) || isNonNull || isCast) found = { from, to: isCast ? node.parent!.to : to };
     },
   });
+  // Only TypeScript's grammar accepts the program, because of something small such as `abstract`.
+  if (!found && !hasErrors) {
+    javascriptLanguage.parser.parse(program).iterate({
+      enter({ type, from }) {
+        if (type.isError) found ??= { from: from - /\S*\s*$/.exec(program.slice(0, from))![0].length, to: from + 10 };
+      },
+    });
+  }
   if (!found) return undefined;
-  const sample = /^[^\n{]{1,30}/.exec(program.slice(found.from, found.to))![0].trim();
+  const sample = /[^\n{]{1,30}/.exec(program.slice(found.from, found.to))?.[0].trim() ?? '';
   return sayInOneLine('typeScript', { sample, line: program.slice(0, found.from).split('\n').length });
 }
 

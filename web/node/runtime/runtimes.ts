@@ -3,6 +3,7 @@
 
 import { Interpreter } from './interpreter';
 import { NodeStates } from './node-states';
+import { fitLine } from './output';
 import { ReleasedInterpreter } from './released/interpreter';
 import type { ReleasedQuickJs } from './released/quickjs';
 import type { Context, Sandbox } from './sandbox';
@@ -26,7 +27,7 @@ export class Runtimes {
 
   constructor(
     private readonly js: Sandbox,
-    private readonly releasedJs: ReleasedQuickJs,
+    private readonly openReleasedJs: () => ReleasedQuickJs,
   ) {}
 
   /** Runs one call from the core and returns its effects. `program` is passed only with the call `begin`. */
@@ -45,7 +46,12 @@ export class Runtimes {
   };
 
   private begin(fields: string[], program: string): string {
-    this.active = this.runtimeFor(fields, program);
+    try {
+      this.active = this.runtimeFor(fields, program);
+    } catch (error) {
+      // The interpreter of the older rules may have failed to download. The next run tries again.
+      return `fail\tinternal\t0\t${fitLine(String(error))}\n`;
+    }
     const [isMetered, isObserved] = [fields.includes('meter'), fields.includes('observe')];
     this.metered = isMetered && this.active instanceof Interpreter ? this.active : undefined;
     this.states = isObserved ? new NodeStates() : undefined;
@@ -63,7 +69,7 @@ export class Runtimes {
 
   /** The two take turns in one memory, so each builds its snapshot on an empty one. */
   private openReleased() {
-    const js = this.releasedJs;
+    const js = this.openReleasedJs();
     const clear = js.snapshot();
     const first = new ReleasedInterpreter(js);
     clear();

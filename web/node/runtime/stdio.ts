@@ -93,6 +93,7 @@ export function createStdio({ node, runGuarded, interceptMessages }: Internals) 
   const stdin = Object.assign(iterable(new EventEmitter(), 'data'), {
     setEncoding: () => stdin,
     resume: () => stdin,
+    fd: 0,
     read: () => [unread, (unread = null)][0],
   });
   const isListening = () => stdin.listenerCount('data') + stdin.listenerCount('readable') > 0;
@@ -105,9 +106,10 @@ export function createStdio({ node, runGuarded, interceptMessages }: Internals) 
   });
 
   /** Returns a stream that passes each complete line to `handleLine`. */
-  function lineWriter(handleLine: (line: string) => void) {
+  function lineWriter(fd: number, handleLine: (line: string) => void) {
     let partial = '';
     return Object.assign(new EventEmitter(), {
+      fd,
       write(text: unknown, ...rest: unknown[]): boolean {
         const lines = (partial + text).split('\n');
         partial = lines.pop()!;
@@ -118,7 +120,7 @@ export function createStdio({ node, runGuarded, interceptMessages }: Internals) 
       },
     });
   }
-  const stdout = lineWriter((line) => {
+  const stdout = lineWriter(1, (line) => {
     const message = isListening() && parseMessage(line);
     if (message) node.send(message.dest, message.body);
     else log(line);
@@ -137,5 +139,5 @@ export function createStdio({ node, runGuarded, interceptMessages }: Internals) 
     return lines;
   }
 
-  return { stdin, stdout, stderr: lineWriter(log), readline: { createInterface } };
+  return { stdin, stdout, stderr: lineWriter(2, log), createInterface };
 }

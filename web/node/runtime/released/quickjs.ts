@@ -86,14 +86,14 @@ export class ReleasedQuickJs implements Sandbox {
   private readonly bytes = new Uint8Array(this.memory.buffer);
   private readonly view = new DataView(this.memory.buffer);
 
-  static async open(wasm: BufferSource): Promise<ReleasedQuickJs> {
-    const compiled = await WebAssembly.compile(wasm);
+  /** It can't wait for anything, because a script may switch to these rules and run at once. */
+  static open(compiled: WebAssembly.Module): ReleasedQuickJs {
     const js = new ReleasedQuickJs();
     const unsupported = () => {
       throw new Error('QuickJS aborted or made a system call');
     };
     const imports = Object.fromEntries(WebAssembly.Module.imports(compiled).map(({ name }) => [name, unsupported]));
-    const { exports } = await WebAssembly.instantiate(compiled, { a: { ...imports, ...js.imports() } });
+    const { exports } = new WebAssembly.Instance(compiled, { a: { ...imports, ...js.imports() } });
     const functions = Object.entries(QUICKJS_EXPORTS).map(([name, minified]) => [name, exports[minified]]);
     Object.assign(js, {
       c: Object.fromEntries(functions),
@@ -108,8 +108,8 @@ export class ReleasedQuickJs implements Sandbox {
     js.c._QTS_RuntimeSetMaxStackSize!(js.runtime, STACK_BYTES);
     js.c._QTS_RuntimeEnableInterruptHandler!(js.runtime);
     js.heap = new Heap(js.view, js.runtime);
-    await js.trackRejections();
-    js.usableSize = await js.addFunction(USABLE_SIZE_WASM, { m: js.memory });
+    js.trackRejections();
+    js.usableSize = js.addFunction(USABLE_SIZE_WASM, { m: js.memory });
     return js;
   }
 
@@ -214,16 +214,16 @@ export class ReleasedQuickJs implements Sandbox {
     this.c._QTS_FreeValuePointer!(context, value);
   }
 
-  private async trackRejections(): Promise<void> {
+  private trackRejections(): void {
     const f = (_context: Context, promise: bigint, _reason: bigint, isHandled: number) =>
       this.onRejection(this.heap.object(Number(BigInt.asUintN(32, promise))), isHandled !== 0);
-    const pointer = await this.addFunction(CALLBACK_ADAPTER_WASM, { f });
+    const pointer = this.addFunction(CALLBACK_ADAPTER_WASM, { f });
     this.view.setUint32(this.runtime + REJECTION_TRACKER_OFFSET, pointer, true);
   }
 
   /** Instantiates a module that exports a function `f`, and returns a C function pointer to it. */
-  private async addFunction(wasm: BufferSource, imports: WebAssembly.ModuleImports): Promise<number> {
-    const { instance } = await WebAssembly.instantiate(wasm, { a: imports });
+  private addFunction(wasm: BufferSource, imports: WebAssembly.ModuleImports): number {
+    const instance = new WebAssembly.Instance(new WebAssembly.Module(wasm), { a: imports });
     const pointer = this.table.grow(1);
     this.table.set(pointer, instance.exports.f);
     return pointer;

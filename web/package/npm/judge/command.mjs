@@ -4,13 +4,13 @@ import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism, constants } from 'node:os';
 import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
-import { findPrograms } from './programs.mjs';
 import { FORMATS, formatSkipped, Progress } from './report.mjs';
+import { findSubmissions } from './submissions.mjs';
 
 export const HELP = `distributed-data-microsims judge --challenge NAME [OPTIONS] FILE-OR-FOLDER...
 
 Searches for a run that breaks each program, as the Write a Node page does. Prints each verdict, with a link to the
-moment of the failure. A folder stands for all the JavaScript files in it and in its subfolders.
+moment of the failure. In a folder, each file or subfolder is one student's submission, and gets one result.
 
   --challenge NAME   echo, unique-ids, broadcast, counter, register, or raft
   --json             print the results as a JSON array
@@ -32,7 +32,8 @@ const OFFLINE_PAGE = new URL('../../../../dist/sims/write-a-node/offline.html', 
  * @typedef {import('./worker.mjs').Outcome} Outcome
  * @typedef {{ challenge: string, rules: number, seed: number, version: string }} Settings  what a verdict depends on
  * @typedef {{ page: string, isOnSite: boolean, wantsTrace: boolean }} Extras  `page` is the URL that links point to
- * @typedef {{ file: string } & Outcome & Settings} Result
+ * @typedef {import('./submissions.mjs').Submission} Submission
+ * @typedef {{ file: string, submission: string, warnings: string[] } & Outcome & Settings} Result
  */
 
 class UsageError extends Error {}
@@ -90,7 +91,7 @@ async function parse(args) {
   /** @type {string[]} */
   const skipped = [];
   return {
-    files: paths.flatMap((path) => findPrograms(path, (file) => skipped.push(file))),
+    submissions: paths.flatMap((path) => findSubmissions(path, challenge, (file) => skipped.push(file))),
     skipped,
     jobs,
     format: FORMATS[json ? 'json' : csv ? 'csv' : 'text'],
@@ -106,22 +107,32 @@ function integerOption(name, text, min, max) {
 }
 
 /**
- * Judges the files in parallel, prints the results in the order of the files, and returns the exit status.
- * @param {{ files: string[], skipped: string[], jobs: number, format: import('./report.mjs').Format, settings: Settings, extras: Extras }} request
+ * Judges the submissions in parallel, prints the results in their order, and returns the exit status.
+ * @param {{ submissions: Submission[], skipped: string[], jobs: number, format: import('./report.mjs').Format, settings: Settings, extras: Extras }} request
  */
-async function judgeAll({ files, skipped, jobs, format, settings, extras }) {
+async function judgeAll({ submissions, skipped, jobs, format, settings, extras }) {
   /** @type {Result[]} */
   const results = [];
-  const progress = new Progress(files.length);
+  const progress = new Progress(submissions.length);
   const interruption = watchForInterruption();
   let [started, printed] = [0, 0];
   async function work() {
-    while (started < files.length) {
+    while (started < submissions.length) {
       const index = started++;
-      const file = files[index];
+      const { file, submission, problem, warnings } = submissions[index];
       const onProgress = (runs) => progress.update(index, file, runs);
-      const outcome = await judgeInWorker({ file, ...settings, ...extras }, onProgress, interruption);
-      results[index] = { file, status: outcome.status, inconclusive: false, ...outcome, ...settings };
+      const outcome = problem
+        ? { status: 'error', message: problem }
+        : await judgeInWorker({ file, ...settings, ...extras }, onProgress, interruption);
+      results[index] = {
+        file,
+        submission,
+        status: outcome.status,
+        inconclusive: false,
+        ...outcome,
+        warnings: [...(outcome.warnings ?? []), ...warnings],
+        ...settings,
+      };
       interruption.exitStatus ? progress.clear() : progress.finish(index, file);
       for (; format.row && results[printed]; printed++) console.log(format.row(results[printed]));
     }

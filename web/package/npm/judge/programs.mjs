@@ -1,55 +1,84 @@
-// Finds and reads the programs that the `judge` command is given.
+// Reads a program from a file, however it was saved. Each error says what to do about it.
 
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync, statSync } from 'node:fs';
+import { extname } from 'node:path';
 
-const READ_ERRORS = { ENOENT: 'There is no such file.', EACCES: 'Permission to read this file was denied.' };
+const READ_ERRORS = {
+  ENOENT: 'There is no such file. Check its name.',
+  EACCES: 'Permission to read this file was denied. Make it readable, and judge it again.',
+};
+const MAX_FILE_BYTES = 2_000_000;
+const ASK_FOR_TEXT = 'Ask for the program as a plain .js file.';
 
-/**
- * The JavaScript files in a folder and its subfolders, sorted by name. Any other path is returned as it is, and so is a
- * folder that is empty or can't be read, so that it shows up in the results as an error.
- * @param {string} path
- * @param {(file: string) => void} onSkipped  called for every other file in the folder, except hidden ones
- * @returns {string[]}
- */
-export function findPrograms(path, onSkipped) {
-  const found = programsIn(path, onSkipped);
-  return found.length ? found : [path];
+const ARCHIVE = 'This is an archive. Unpack it into a folder of its own, delete it, and judge again.';
+export const TYPESCRIPT =
+  'This is TypeScript. Compile it, and judge the result: npx esbuild FILE --bundle --platform=node --outfile=program.js';
+const LANGUAGES = {
+  py: 'Python',
+  go: 'Go',
+  rs: 'Rust',
+  rb: 'Ruby',
+  java: 'Java',
+  kt: 'Kotlin',
+  c: 'C',
+  cpp: 'C++',
+  cs: 'C#',
+};
+
+/** How the files begin that people save or rename as .js by mistake. @type {[RegExp, string][]} */
+const OTHER_FORMATS = [
+  [/^%PDF-/, `This is a PDF. ${ASK_FOR_TEXT}`],
+  [/^\{\\rtf/, `This is rich text (RTF). ${ASK_FOR_TEXT}`],
+  [/^\s*<(!doctype|html|head|script|\?xml)\b/i, `This is a web page. ${ASK_FOR_TEXT}`],
+  [/^\s*```/, 'This is Markdown. Delete the lines with ```, and judge it again.'],
+  [/^version https:\/\/git-lfs/, 'This is a Git LFS pointer. Run git lfs pull, and judge it again.'],
+  [/^\s*(https?|file):\/\/\S+\s*$/, 'This is a link. Open it, press Download, and judge that file.'],
+];
+
+/** What to do with a file whose extension shows that it's a program in some other form. @param {string} file */
+export function problemWithName(file) {
+  const extension = extname(file).slice(1).toLowerCase();
+  if (/^(zip|gz|tgz|tar|7z|rar|bz2|xz)$/.test(extension)) return ARCHIVE;
+  if (/^([cm]?ts|tsx)$/.test(extension)) return TYPESCRIPT;
+  if (!Object.hasOwn(LANGUAGES, extension)) return undefined;
+  return `This is ${LANGUAGES[extension]}, but the judge runs only JavaScript. ${ASK_FOR_TEXT}`;
 }
 
-/** @type {typeof findPrograms} */
-function programsIn(folder, onSkipped) {
-  let entries;
+/** Notepad and PowerShell may write UTF-16 or the old Windows encoding. @param {Buffer} bytes */
+function decode(bytes) {
+  // Code is mostly ASCII, so in UTF-16 every other byte is zero, with or without a byte order mark.
+  const zerosAt = (parity) => bytes.filter((byte, i) => byte === 0 && i % 2 === parity).length;
+  const mark = bytes.toString('hex', 0, 2);
+  const isWide = (ownMark, parity) => mark === ownMark || zerosAt(parity) > bytes.length / 3;
+  if (isWide('fffe', 1)) return bytes.toString('utf16le');
+  if (isWide('feff', 0))
+    return Buffer.from(bytes.subarray(0, bytes.length & ~1))
+      .swap16()
+      .toString('utf16le');
   try {
-    entries = readdirSync(folder, { withFileTypes: true });
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    return [folder];
+    return new TextDecoder('windows-1252').decode(bytes);
   }
-  return entries
-    .filter(({ name }) => !/^(\.|node_modules$|__MACOSX$)/.test(name))
-    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
-    .flatMap((entry) => {
-      const path = join(folder, entry.name);
-      if (entry.isDirectory()) return programsIn(path, onSkipped);
-      if (/\.[cm]?js$/i.test(entry.name)) return [path];
-      onSkipped(path);
-      return [];
-    });
 }
 
-/** Throws if the file can't be a program. @param {string} file */
-export function readProgram(file) {
+/** Throws unless it's a text file. @param {string} file */
+export function readText(file) {
   let bytes;
   try {
-    if (statSync(file).isDirectory() && readdirSync(file)) throw new Error('This folder has no JavaScript files.');
+    const stats = statSync(file);
+    if (stats.size > MAX_FILE_BYTES) throw new Error(`This file is far too large for a program. ${ASK_FOR_TEXT}`);
     bytes = readFileSync(file);
   } catch (error) {
     throw new Error(READ_ERRORS[error.code] ?? error.message);
   }
-  // Windows PowerShell writes UTF-16 by default.
-  const text = new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes);
-  if (text.includes('\0')) throw new Error('This is not a text file.');
-  if (!text.trim()) throw new Error('The file is empty.');
-  // To the sim, the bare word "solution" means the built-in solution.
-  return text === 'solution' ? `${text}\n` : text.replace(/\r\n?/g, '\n');
+  if (/^(504b0304|1f8b)/.test(bytes.toString('hex', 0, 4)))
+    throw new Error(`This is an archive or a Word file under another name. Unpack it, or ask for a plain .js file.`);
+  // DOS ends a file with Ctrl+Z.
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: see above
+  const text = decode(bytes).replace(/^\ufeff+|\x1a\s*$/g, '');
+  const problem = OTHER_FORMATS.find(([start]) => start.test(text))?.[1];
+  if (problem) throw new Error(problem);
+  if (text.includes('\0')) throw new Error(`This is not a text file. ${ASK_FOR_TEXT}`);
+  return text.replace(/\r\r\n|\r\n?/g, '\n');
 }

@@ -14,8 +14,11 @@ const FAULTS = {
 };
 const GOALS = { messagesPerOperation: 'messages per operation', medianMs: 'ms median', slowestMs: 'ms maximum' };
 
+/** Excel spills a cell of over 32,767 characters into the next row. */
+const MAX_CELL_LENGTH = 32_000;
+
 /** A verdict can quote a program's own text, which must not be able to move the cursor or fake a line. */
-const printable = (text) => text.replace(/\p{Cc}/gu, ' ');
+const printable = (text) => text.replace(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' ');
 
 /**
  * How results are printed: `start` first, then `row` for each result in order, then `end`. Each may be left out.
@@ -37,6 +40,8 @@ const CSV_COLUMNS = {
   version: ({ version }) => version,
   link: ({ link }) => link,
   trace: ({ trace }) => trace,
+  warnings: ({ warnings }) => warnings.join(' '),
+  submission: ({ submission }) => submission,
 };
 
 /** @type {Record<'text' | 'json' | 'csv', Format>} */
@@ -44,32 +49,37 @@ export const FORMATS = {
   text: { row: formatResult, end: formatSummary },
   json: { end: (results) => JSON.stringify(results, null, 2) },
   csv: {
-    start: Object.keys(CSV_COLUMNS).join(),
+    // Without a byte order mark, Excel reads UTF-8 in the system's old encoding.
+    start: `\ufeff${Object.keys(CSV_COLUMNS).join()}`,
     row: (result) =>
-      Object.values(CSV_COLUMNS)
-        .map((cellOf) => csvCell(String(cellOf(result) ?? '')))
+      Object.entries(CSV_COLUMNS)
+        .map(([name, cellOf]) => {
+          const text = String(cellOf(result) ?? '');
+          return csvCell(name === 'trace' ? text.split('\n').map(printable).join('\n') : printable(text));
+        })
         .join(),
   },
 };
 
 /** @param {string} text */
 function csvCell(text) {
-  // Students choose their file names, and a spreadsheet would run one that looks like a formula.
-  const safe = text
-    .split('\n')
-    .map(printable)
-    .join('\n')
-    .replace(/^(?=\s*[=+@-])/, "'");
+  // Students choose their file names and error messages, and a spreadsheet would run a cell that looks like a formula.
+  // Where its separator is a semicolon, it ignores our quotes and starts a cell at every semicolon and line break. A
+  // quote in that place would swallow the rows that follow.
+  const safe = (text.length > MAX_CELL_LENGTH ? `…${text.slice(-MAX_CELL_LENGTH)}` : text).replace(
+    /(?<=^|[;\n])(?=[\s"]*[=+@＝＋＠－-])|(?<=[;\n])(?= *("|$))/g,
+    "'",
+  );
   return /[",;\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
 /** @param {Result} result */
-function formatResult({ file, status, message, link, trace, verdict, search, solved }) {
+function formatResult({ file, status, message, link, trace, warnings, search, solved }) {
   const details = [message];
   if (solved) details.push(`Faults tried: ${search.faults.map((kind) => FAULTS[kind]).join(', ')}.`);
-  if (search?.needed.length)
+  if (status === 'failed' && search.needed.length)
     details.push(`Faults needed: ${search.needed.map(({ kind, count }) => `${FAULTS[kind]} (${count})`).join(', ')}.`);
-  if (solved) details.push(...verdict.remarks.map(({ words }) => `Warning: ${words}`));
+  details.push(...warnings.map((words) => `Warning: ${words}`));
   if (solved && !solved.meetsGoals) details.push(`Missed the performance goals: ${formatMeasurements(solved.goals)}.`);
   if (link) details.push(link);
   if (trace) details.push('', ...trace.split('\n'), '');
@@ -92,10 +102,10 @@ function formatSummary(results) {
   return `\n${count('passed')} passed, ${count('failed')} failed${errors}.${caveat}\n${settings}`;
 }
 
-/** One of these may be a submission with the wrong extension, such as .js.txt. @param {string[]} files */
+/** @param {string[]} files */
 export const formatSkipped = (files) =>
   [
-    "Skipped, because the name doesn't end in .js, .cjs or .mjs. To judge such a file, name it on the command line.",
+    'Skipped as notes or libraries. To judge such a file, name it on the command line.',
     ...files.map((file) => `      ${printable(file)}`),
   ].join('\n');
 

@@ -3,14 +3,24 @@
 
 import { readFileSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
-import { install, packCompressed, packProgramIn, traceText } from '../../../../build/judge/runtime.mjs';
-import { readProgram } from './programs.mjs';
+import { compileFunction } from 'node:vm';
+import {
+  asScript,
+  install,
+  packCompressed,
+  packProgramIn,
+  traceText,
+  unwrapDownload,
+  withoutComments,
+} from '../../../../build/judge/runtime.mjs';
+import { problemWithName, readText, TYPESCRIPT } from './programs.mjs';
 
 /**
  * @typedef {object} Outcome
  * @property {'passed' | 'failed' | 'error'} status  'error' means that the file couldn't be judged
  * @property {boolean} [inconclusive]  whether the error is that too many runs hit a resource limit
  * @property {string} message  the verdict, or the reason for the error
+ * @property {string[]} [warnings]  what a grader should know, although it doesn't change the status
  * @property {string} [link]  opens the page at the moment of the failure
  * @property {string} [trace]  the failing run as text
  * @property {object} [verdict]  as in the page's `microsim.state()`, like `search` and `solved`
@@ -21,6 +31,11 @@ import { readProgram } from './programs.mjs';
 const PROGRESS_INTERVAL_MS = 200;
 /** Web servers refuse a URL whose query is much longer than this. */
 const MAX_QUERY_LENGTH = 2000;
+
+/** A spreadsheet's cell holds little more than this. */
+const MAX_LINK_LENGTH = 30_000;
+/** As in sims/write_a_node/desk.hpp. */
+const MAX_PROGRAM_BYTES = 20_000;
 
 const builtFile = (name) => readFileSync(new URL(`../../../../build/judge/${name}`, import.meta.url));
 
@@ -34,13 +49,47 @@ async function loadEngine() {
       return {};
     },
   });
-  await install(engine, builtFile);
+  await install(engine, builtFile, undefined, () => builtFile('quickjs-released.wasm'));
   return engine;
 }
 
 /** Throws if a call on the engine returned an error, which is either JSON or plain text. @param {string} error */
 function check(error) {
   if (error) throw new Error(error.startsWith('{') ? JSON.parse(error).reason : error);
+}
+
+/** Whether Node.js would accept the program's syntax. This doesn't run it. @param {string} text */
+function isJavaScript(text) {
+  try {
+    return !!compileFunction(asScript(text).replace(/^#!.*/, ''));
+  } catch {
+    return false;
+  }
+}
+
+/** Neither the wrapper of a download nor the comments count toward the size limit. */
+function readProgram() {
+  const problem = problemWithName(file);
+  if (problem && problem !== TYPESCRIPT) throw new Error(problem);
+  let text = unwrapDownload(readText(file)).program;
+  if (!text.trim()) throw new Error('The program is empty. Ask for it again.');
+  if (problem && !isJavaScript(text)) throw new Error(problem);
+  for (const keepsIndentation of [true, false])
+    if (Buffer.byteLength(text) > MAX_PROGRAM_BYTES) text = withoutComments(text, keepsIndentation);
+  if (Buffer.byteLength(text) > MAX_PROGRAM_BYTES) {
+    const [bytes, most] = [Buffer.byteLength(text), MAX_PROGRAM_BYTES].map((count) => count.toLocaleString('en-US'));
+    throw new Error(
+      `Even without comments, the program has ${bytes} bytes, and the limit is ${most}. Shorten it, for example with: npx esbuild FILE --minify`,
+    );
+  }
+  // To the sim, the bare word "solution" means the built-in solution.
+  return text === 'solution' ? `${text}\n` : text;
+}
+
+/** @param {string} query */
+function offlineLink(query) {
+  const link = `${page}?${packProgramIn(query)}`;
+  return link.length > MAX_LINK_LENGTH ? siteLink(query) : link;
 }
 
 /** A browser never sends the part after # to the server, so that is where the program goes. @param {string} query */
@@ -60,7 +109,7 @@ function passedMessage({ runs, cutShort }) {
 }
 
 const { file, challenge, rules, seed, page, isOnSite, wantsTrace } = workerData;
-const program = readProgram(file);
+const program = readProgram();
 const engine = await loadEngine();
 check(engine.start('write-a-node', seed));
 engine.chooseDefaults('challenge');
@@ -77,14 +126,19 @@ for (let reportedAt = 0; engine.findMore(); ) {
 const { status, inconclusive, verdict, search, solved } = JSON.parse(engine.state());
 const outcome = { status, inconclusive, verdict, search, solved };
 if (solved) {
-  parentPort.postMessage({ ...outcome, message: passedMessage(search) });
+  parentPort.postMessage({
+    ...outcome,
+    message: passedMessage(search),
+    warnings: [...solved.warnings, ...verdict.remarks].map(({ words }) => words),
+  });
 } else {
   const { query } = JSON.parse(engine.link('moment'));
   const trace = JSON.parse(engine.trace());
+  const needsNotes = status === 'error' || search.missingHandlers.length > 0;
   parentPort.postMessage({
     ...outcome,
-    message: status === 'error' ? [trace.report.words, ...trace.report.notes].join(' ') : verdict.words,
-    link: isOnSite ? siteLink(query) : `${page}?${packProgramIn(query)}`,
+    message: needsNotes ? [trace.report.words, ...trace.report.notes].join(' ') : verdict.words,
+    link: isOnSite ? siteLink(query) : offlineLink(query),
     ...(wantsTrace && { trace: traceText(trace) }),
   });
 }
