@@ -121,7 +121,10 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   int cut_links() const;
   /// The nodes that have a working link to this one, and the node itself.
   std::vector<NodeId> reached_by(NodeId node) const;
-  bool reaches_majority(NodeId node) const { return 2 * reached_by(node).size() > setup_.nodes(); }
+  /// Whether the policy requires a majority that this node can't reach.
+  bool lacks_majority(NodeId node) const {
+    return setup_.promotion == Promotion::majority && 2 * reached_by(node).size() <= setup_.nodes();
+  }
   /// Whether no chain of links joins some nodes to Node 1.
   bool is_disconnected() const;
   bool can_start_timeout() const { return is_cutting() && sides().splits(); }
@@ -240,8 +243,10 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   bool can_cut() const { return is_fresh() && setup_.splits(); }
   /// Whether a cut can begin this episode or, once it has ended, the next.
   bool can_begin() const {
-    return is_fresh() || (!protocol_.split() && !moving() && !in_conflict());
+    return is_fresh() || (!protocol_.split() && !is_catching_up() && !in_conflict());
   }
+  /// With held writes, a heal before the election leaves nothing to catch up on.
+  bool is_catching_up() const { return moving() && (decided() || !setup_.holds_writes); }
   Text why_not_begin() const;
   bool can_send(int client) const;
   Text why_not_send(int client) const;

@@ -42,7 +42,7 @@ inline Plan wide_plan(const Needs& needs) {
   Plan plan{.seats = {{{360, 180}, {640, 180}, {640, 424}}},
             .labels = {{{352, 50}, {648, 50}}},
             .radius = 64, .label_width = 250, .crown_room = 36,
-            .timer = {850, 40}, .verdict = {500, 110}, .banner = {500, 40}, .receipt = {396, 316},
+            .timer = {850, 40}, .verdict = {500, 110}, .banner = {500, 40}, .receipt = {387, 316},
             .prompt = {{350, 312}, {0, 50}},
             .client = {90, 530}, .bubble = {96, 316}, .reply = {210, 374}, .missed = {},
             .wire = {{152, 440}, {210, 440}, {210, 330}}, .log = {150, 104},

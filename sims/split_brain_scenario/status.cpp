@@ -46,7 +46,7 @@ std::string SplitBrainScenario::status() const {
                 {{"here", names_of(setup_.side(true))}, {"there", names_of(setup_.side(false))}});
   }
   if (cluster().leaders().empty()) return texts::soon_a_vote;
-  if (moving()) {
+  if (is_catching_up()) {
     return resolution() != Resolution::none ? texts::leaders_agreed
            : cluster().leaders().size() > 1 ? texts::leaders_sync
                                             : texts::nodes_catch_up;
@@ -84,9 +84,8 @@ std::string SplitBrainScenario::status_of_writes() const {
     if (write.fate == Fate::confirmed) continue;
     const Text why = write.fate != Fate::refused
                          ? (cluster().up(write.at) ? texts::not_answered : texts::was_off)
-                     : setup_.promotion == Promotion::majority && !reaches_majority(write.at)
-                         ? texts::without_majority
-                         : texts::has_refused;
+                     : lacks_majority(write.at) ? texts::without_majority
+                                                : texts::has_refused;
     append(failures, {failures.empty() ? "" : " ", fill(why, {{"node", node_name(write.at)},
                                                               {"nodes", names_of(off)},
                                                               {"count", off.size()},
@@ -117,7 +116,7 @@ Reason SplitBrainScenario::reason_for(NodeId node, bool as_specified) const {
     if (leads && node > 0) return {how};
     return {leads && cluster().leaders().size() > 1 ? texts::why_still_leads : Text{}};
   }
-  const bool has_majority = reaches_majority(node);
+  const bool has_majority = !lacks_majority(node);
   const bool is_stranded = decided() && !has_majority && node == target_b();
   if (node > 0 && !leads && !is_stranded) return {};
   return {fill(has_majority ? texts::why_majority : texts::why_minority,

@@ -17,15 +17,17 @@ constexpr int cuts_among_five = 3, majority_of_five = 3;
 // The latest reply that Ann or Ben got, or else the model's status line, which calls them clients.
 Status progress(const Attempt& attempt, Bank bank) {
   if (attempt.marks.empty()) return {};
-  if (bank.is_cutting() && !bank.setup().by_hand) return note(texts::keep_cutting);
-  // A timer that is running, or has yet to be started, is more recent news.
-  const bool is_about_writes =
-      bank.cluster().split() ? bank.decided() : !bank.decided() && !bank.is_cutting();
+  // A note would take the place of a puzzle's rules.
+  if (bank.is_cutting()) return bank.setup().by_hand ? Status{} : note(texts::keep_cutting);
+  // A timer that is running is more recent news, and so is a heal.
+  const bool is_about_writes = bank.is_fresh() || (bank.cluster().split() && bank.decided());
   if (const std::vector<ClientWrite> writes = bank.writes(); is_about_writes && !writes.empty()) {
     const ClientWrite& last = writes.back();
     const Fate fate = bank.fate_seen_by(last.client());
     if (fate != Fate::confirmed && fate != Fate::refused) return {};
-    return note(fate == Fate::confirmed ? texts::write_taken : texts::has_refused,
+    const Text refusal =
+        bank.lacks_majority(last.at) ? texts::without_majority : texts::has_refused;
+    return note(fate == Fate::confirmed ? texts::write_taken : refusal,
                 {{"node", node_name(last.at)}, {"write", texts::transactions[last.client()]}});
   }
   return {Status::Kind::note, {}, bank.status()};
@@ -210,7 +212,7 @@ const tasks::Story& split_brain_scenario_story() {
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer,
                 texts::recap_next_problem},
-      .drawn_controls = "heal,resolve-*,manual-balance"};
+      .drawn_controls = "heal,resolve-lww,resolve-manual,manual-balance"};
   return story;
 }
 

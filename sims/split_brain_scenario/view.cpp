@@ -110,7 +110,7 @@ struct Picture {
     const Route route = link_route(a, b);
     const Point middle = route.at(0.5f);
     draw_link(board, {route, is_cut, toggle, 0.5f, beats ? Color::good : Color::idle});
-    if (b == 1 && model.is_fresh() && !is_cut && !five &&
+    if (b == 1 && !model.decided() && !is_cut && !five &&
         board.measure(texts::heartbeat).x < route.length())
       board.text(middle - Point{0, 1.4f * em}, texts::heartbeat,
                  {.color = board.hue(Color::good).text});
@@ -217,7 +217,8 @@ struct Picture {
         has_people ? "" : fill(texts::send_write, {{"write", name_of(client)}})};
     const bool can_send = !write && model.setup().writes_by_hand();
     const Route wire = client_route(client);
-    if (!is_syncing) write ? draw_wire(board, wire, Color::write) : draw_idle_wire(board, wire);
+    if (!is_syncing)
+      write ? draw_wire(board, wire, Color::write) : draw_idle_wire(board, wire, true);
     if (has_people) {
       const bool is_wronged = is_lost || has_failed || has_diverged || model.in_conflict();
       const Mood mood = is_wronged                ? Mood::wronged
@@ -287,9 +288,11 @@ struct Picture {
     paper.title = texts::statement, paper.value = money(stored), paper.footer = 0.7f * em;
     paper.color = stored == correct ? Color::good : Color::bad;
     const Point edge{plan.receipt.x, draw_paper(board, paper).bottom()};
+    // Whoever merged the writes by hand will want another try.
+    const Text wrong =
+        model.resolution() == Resolution::manual ? texts::is_wrong : texts::should_be;
     draw_stamp(board, edge,
-               fill(stored == correct ? texts::is_correct : texts::should_be,
-                    {{"balance", money(correct)}}),
+               fill(stored == correct ? texts::is_correct : wrong, {{"balance", money(correct)}}),
                paper.color);
   }
 

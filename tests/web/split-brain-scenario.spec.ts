@@ -93,6 +93,7 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
           await (way === 'keyboard' ? target(page, id).press('Enter') : way === 'touch' ? target(page, id).tap() : target(page, id).click());
           await expect.poll(() => commands(page), `${task}: ${id}`).toBe(before + 1);
           await advance(page, 30);
+          await expect(page.locator('.controls .control:visible')).toHaveCount(0);
           await settle(page);
         }
         const { steps, puzzles } = await page.evaluate(() => microsim.story());

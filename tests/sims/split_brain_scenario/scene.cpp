@@ -83,6 +83,7 @@ TEST_CASE("Nothing gives away the right balance before the conflict is resolved"
   diverged.shows({texts::missed_ann, texts::missed_ben, texts::right_balance});
   CHECK(diverged.boards_with(answer) == 0);
   CHECK(SceneAfter{"resolve", "heal ..."}.boards_with(answer) == 0);
+  CHECK(SceneAfter{"resolve", "heal ... resolve-manual ..."}.boards_with(answer) == 0);
   for (const Text text : {texts::diverge_result, texts::resolve_choose, texts::resolve_wrong})
     CHECK(text.view().find(answer) == std::string_view::npos);
   SceneAfter{"resolve", "heal ... resolve-lww ..."}.shows(

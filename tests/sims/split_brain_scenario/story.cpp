@@ -55,6 +55,10 @@ TEST_CASE("The first step reports a heal only after one", "[split-brain-scenario
   CHECK_THAT(task_words(session).note, play::HasSentence(texts::healed_in_time));
 }
 
+TEST_CASE("A link that was healed can be cut again at once", "[split-brain-scenario][tasks]") {
+  CHECK(outcome_of("split", "cut-1-2 heal cut-1-2 cut-1-3 ...") == texts::split_result);
+}
+
 TEST_CASE("The first step sends no writes", "[split-brain-scenario][tasks]") {
   Session session{bank_sim(), 1};
   play::open_task(session, "split");
