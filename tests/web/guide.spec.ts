@@ -145,6 +145,7 @@ for (const [release, place, right] of [
     await page.reload();
     await untilReady(page);
     expect(await page.evaluate(() => microsim.history().some(({ id }) => id === 'propose-a'))).toBe(true);
+    await switchTo(page, 'story');
     await openRecap(page);
     await expect(page.locator('[data-story-recap]')).toContainText(fill(storyTexts.recap_score, { right, count: 1 }));
   });

@@ -164,7 +164,7 @@ export async function takeTurn(page: Page | Frame): Promise<void> {
   await storyAction(page).first().click();
   if (await storyAction(page).count()) return;
   await page.evaluate(() => microsim.advance(200));
-  await storyAction(page).first().waitFor({ state: 'attached' });
+  await storyAction(page).or(page.locator('[data-story-recap]:visible')).first().waitFor({ state: 'attached' });
 }
 
 /** Takes this many turns, or as many as it takes to finish the story. */

@@ -6,6 +6,9 @@ import { FRAME, openHost, openTask, QUORUM, SITE, state, storyAction, switchTo, 
 // What release 0.6.1 returned on a plain load, which opened the story. A control is [kind, enabled, value].
 import plainLoad from './plain-load.json';
 
+/** The controls that Sim::defaults has changed since then. Stored links keep the old values. */
+const NEW_DEFAULTS: Record<string, object> = { 'quorum-calculator': { 'write-anyway': ['toggle', true, true] } };
+
 async function open(page: Page, query = '', path = QUORUM): Promise<void> {
   await page.goto('about:blank');
   await page.goto(path + query);
@@ -35,7 +38,7 @@ for (const [id, before] of Object.entries(plainLoad)) {
         microsim.controls().map(({ id, kind, enabled, value }) => [id, [kind, enabled, ...(value === undefined ? [] : [value])]]),
       ),
     }));
-    expect(now).toMatchObject(before);
+    expect(now).toMatchObject({ ...before, controls: { ...before.controls, ...NEW_DEFAULTS[id] } });
 
     await storyAction(page).first().click();
     await expectView(page, 'story');
