@@ -95,10 +95,10 @@ test('a wrong move gets a reason, Undo takes it back, and a result is announced'
   await button(page, texts.story_restart).click();
   expect(await commands(page)).toBe(before - 3);
   await page.evaluate(() => (microsim.set('r', 2), microsim.press('simulate-stale-read'), microsim.advance(9)));
-  await expect(page.locator('#narration')).toHaveText(plain(quorum.shrink_result, { old: '$4', sum: 5 }));
+  await expect(page.locator('#narration')).toHaveText(plain(quorum.shrink_result, { name: 'Ann', old: '$4', sum: 5 }));
 });
 
-test('a reload keeps the place, Reset keeps finished steps, and a new tab keeps solved puzzles', async ({ page, context }) => {
+test('a reload keeps the place, Reset keeps finished steps, and a new tab keeps them and solved puzzles', async ({ page, context }) => {
   await openStory(page);
   await takeTurn(page);
   await openTask(page, 'resize');
@@ -112,7 +112,7 @@ test('a reload keeps the place, Reset keeps finished steps, and a new tab keeps 
 
   const other = await context.newPage();
   await openStory(other);
-  expect(await story(other)).toMatchObject({ current: 0, steps: [{ done: false }, {}, {}, {}, {}], puzzles: [{ solved: false }, { solved: true }, {}] });
+  expect(await story(other)).toMatchObject({ current: 0, steps: [{ done: true }, { done: false }, {}, {}, {}], puzzles: [{ solved: false }, { solved: true }, {}] });
 });
 
 test('a link names its task and earns nothing, and an unknown task opens the Simulation view with a notice', async ({ page }) => {
@@ -143,7 +143,7 @@ test('the second tap on Next lands neither on help nor on an answer', async ({ b
 });
 
 test('pointing at a colored noun highlights its objects, and no frames are drawn at rest', async ({ page }) => {
-  await openStory(page, '?task=read');
+  await openStory(page, '?task=shrink');
   await page.locator('.targets').evaluate(({ style }) => (style.visibility = 'hidden'));
   await settle(page);
   const before = await picture(page);
@@ -177,7 +177,7 @@ test('a clicker goes through the story and back, but solves no puzzle', async ({
   await expect(page.locator('[data-story-recap]')).toBeVisible();
   const { steps, puzzles } = await story(page);
   expect([steps.every(({ done }) => done), puzzles.some(({ solved }) => solved)]).toEqual([true, false]);
-  for (let press = 0; press < 3; ++press) await page.keyboard.press('PageUp');
+  for (let press = 0; press < 4; ++press) await page.keyboard.press('PageUp');
   await expect(stop(page, 'failed')).toHaveAttribute('aria-current', 'step');
 });
 

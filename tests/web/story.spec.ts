@@ -42,7 +42,7 @@ const problemsAlongStory = (page: Page) =>
       // A hands-on task shows only the controls that it needs, so the next one may have another row.
       const current = find('.stops [aria-current]')?.dataset.task;
       if (task !== current && find('.hands-on'))
-        for (const part of document.querySelectorAll('.stage, #canvas, .controls, .controls > *')) places.delete(part);
+        for (const part of document.querySelectorAll('.card, .stage, #canvas, .controls, .controls > *')) places.delete(part);
       task = current;
       for (const part of document.querySelectorAll('.layout > header, .views, header nav, .card, .stage, #canvas, .controls, .controls > *, .foot > *')) {
         const { x, y, width, height } = part.getBoundingClientRect();

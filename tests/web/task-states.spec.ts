@@ -59,9 +59,6 @@ for (const [name, viewport] of Object.entries(SIZES)) {
       await hintKey(page).click();
       await expect(hints(page)).toHaveText([plain(locks.unfenced_hint_1)]);
       await expect(page.locator('.reason')).toBeVisible();
-      await expect(hints(page)).toBeVisible();
-      await page.keyboard.press('Escape');
-      if (name !== 'laptop') await button(page, texts.story_hints).click();
       await expect(hints(page)).toBeInViewport({ ratio: 1 });
       await button(page, texts.story_try_again).click();
       await expect(column(page)).toHaveAttribute('data-state', 'open');
@@ -115,6 +112,19 @@ for (const [name, viewport] of Object.entries(SIZES)) {
     });
   });
 }
+
+test('hints that a phone has no room for open from a button, with the solution at their foot', async ({ page }) => {
+  await page.setViewportSize(SIZES.phone);
+  await openStory(page, '?task=erase', '/sims/leader-election/main.html');
+  for (let press = 0; press < 2; ++press) await hintKey(page).click();
+  await expect(page.locator('.solution')).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await expect(hints(page).first()).toBeHidden();
+  await button(page, texts.story_hints).click();
+  await expect(hints(page).first()).toBeInViewport({ ratio: 1 });
+  await page.locator('.solution').click();
+  await expect(page.locator(':popover-open')).toHaveCount(0);
+});
 
 test('no puzzle shows Reset, or a control that it locks', async ({ page }) => {
   test.slow();

@@ -81,7 +81,7 @@ export class Column {
     // The reason may lie over the scene, so it closes as a popover does.
     addEventListener('pointerdown', ({ target }) => (target as Element).closest?.('.stage') && (this.why.open = false));
     this.why.addEventListener('keydown', ({ key }) => key === 'Escape' && (this.why.open = false));
-    this.why.addEventListener('toggle', () => this.fit());
+    for (const part of [this.why, this.hints.element]) part.addEventListener('toggle', () => this.fit());
     addEventListener('resize', () => this.fit());
   }
 
@@ -243,10 +243,15 @@ export class Column {
   }
 
   private fit(): void {
-    const { words } = this;
+    const { words, card } = this;
     const overflows = () => words.scrollHeight > words.clientHeight + 2;
-    words.classList.remove('tight');
-    words.classList.toggle('tight', overflows());
+    // Open hints float, so measuring would leave them out.
+    if (!this.hints.element.matches(':popover-open')) {
+      words.classList.remove('tight');
+      card.classList.remove('folded');
+      words.classList.toggle('tight', overflows());
+      card.classList.toggle('folded', !this.hints.element.hidden && overflows());
+    }
     if (this.hasNewSentence) words.scrollTop = 0;
     else if (this.needsFit && this.narration?.hints?.shown.length) words.scrollTop = words.scrollHeight;
     this.hasNewSentence = this.needsFit = false;

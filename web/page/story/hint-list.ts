@@ -9,7 +9,7 @@ import { say } from './say';
 
 export class HintList {
   readonly element = element('div', { className: 'hints', popover: 'auto', hidden: true });
-  /** In a small layout, a remark on a move takes the hints' room. This button then opens them. */
+  /** Opens the hints when a small layout has no room for them. */
   readonly opener = element(
     'button',
     { type: 'button', className: 'key hints-opener', popoverTargetElement: this.element },
