@@ -44,8 +44,8 @@ inline Plan wide_plan(const Needs& needs) {
             .radius = 64, .label_width = 250, .crown_room = 36,
             .timer = {850, 40}, .verdict = {500, 110}, .banner = {500, 40}, .receipt = {387, 316},
             .prompt = {{350, 312}, {0, 50}},
-            .client = {90, 530}, .bubble = {96, 316}, .reply = {210, 374}, .missed = {},
-            .wire = {{152, 440}, {210, 440}, {210, 330}}, .log = {150, 104},
+            .client = {96, 530}, .bubble = {96, 316}, .reply = {214, 374}, .missed = {},
+            .wire = {{158, 440}, {210, 440}, {210, 330}}, .log = {150, 104},
             .person_height = 166, .text_width = 120, .log_width = 220, .log_entries = 3};
   if (needs.start_chip) plan.timer = {860, 290};
   if (needs.programs) {
@@ -68,8 +68,8 @@ inline Plan narrow_plan(const Needs& needs) {
             .labels = {{{100, 24}, {290, 24}}},
             .radius = 38, .label_width = 160, .crown_room = 20,
             .timer = {314, 24}, .verdict = {195, 62}, .banner = {195, 26}, .receipt = {118, 181},
-            .prompt = {{102, 236}, {0, 35}},
-            .client = {33, 392}, .bubble = {128, 368}, .reply = {22, 196}, .missed = {98, 160},
+            .prompt = {{102, 229}, {0, 37}},
+            .client = {33, 392}, .bubble = {128, 368}, .reply = {22, 196}, .missed = {88, 160},
             .wire = {{22, 320}, {22, 320}, {22, 102}}, .log = {},
             .person_height = 64, .text_width = 80, .log_width = 112, .log_entries = 2};
   if (needs.start_chip) plan.timer = {304, 340};
@@ -79,7 +79,7 @@ inline Plan narrow_plan(const Needs& needs) {
     plan.seats = {{{132, 164}, {258, 164}, {258, 347}}};
     plan.labels = {{{114, 84}, {276, 84}}};
     plan.radius = 37, plan.label_width = 146, plan.crown_room = 0, plan.receipt = {};
-    plan.timer = needs.start_chip ? cast::Point{78, 344} : cast::Point{317, 348};
+    plan.timer = needs.start_chip ? cast::Point{78, 344} : cast::Point{314, 348};
     plan.client = {95, 32}, plan.reply = {26, 126}, plan.text_width = 156;
     plan.wire[0] = plan.wire[1] = {26, 50}, plan.wire[2] = {26, 164};
     if (!needs.five_nodes) plan.log = {66, 212};

@@ -235,9 +235,11 @@ struct Picture {
         person.chips = {{{texts::sends[client], send, Color::write}},
                         board.pick(Side::above, client == 0 ? Side::right : Side::left)};
       const Figure figure = draw_person(board, person);
+      const Text words = fate == Fate::unanswered
+                             ? texts::wonders
+                             : (has_failed ? texts::complaints : texts::claims)[client];
       if (write && fate != Fate::under_way) {
-        draw_bubble(board, mirrored(client, plan.bubble),
-                    (has_failed ? texts::complaints : texts::claims)[client],
+        draw_bubble(board, mirrored(client, plan.bubble), words,
                     board.pick(Point{place.x, figure.bounds.y}, figure.mouth), plan.text_width);
       }
     } else {

@@ -230,6 +230,25 @@ TEST_CASE("A puzzle is lost at the very move after which no cuts can solve it",
   CHECK(tripled == 6);
 }
 
+TEST_CASE("No node takes over until the power-off is done", "[split-brain-scenario][puzzles]") {
+  Session session{bank_sim(), 1};
+  play::open_task(session, "lose");
+  play::moves(session, "cut-1-2 start-timeout +11900");
+  const LogCluster& cluster = bank_in(session.model()).cluster();
+  CHECK((cluster.fencing() && cluster.leaders() == std::vector<NodeId>{0}));
+  play::moves(session, "+100");
+  CHECK((!cluster.up(0) && cluster.leaders() == std::vector<NodeId>{1}));
+}
+
+TEST_CASE("A stroke can't cut a second link where only one is allowed",
+          "[split-brain-scenario][puzzles]") {
+  Session session{bank_sim(), 1};
+  play::open_task(session, "lose");
+  CHECK_FALSE(session.tasks().is_unaffordable("cut-1-3"));
+  play::moves(session, "cut-1-2");
+  CHECK(session.tasks().is_unaffordable("cut-1-3"));
+}
+
 TEST_CASE("Fencing keeps one leader and still loses an acknowledged write",
           "[split-brain-scenario][puzzles]") {
   const play::Proof proof = play::search_puzzle(bank_sim(), "lose", [](const play::Ending& ending) {
