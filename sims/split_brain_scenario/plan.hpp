@@ -79,7 +79,7 @@ inline Plan narrow_plan(const Needs& needs) {
     plan.seats = {{{132, 164}, {258, 164}, {258, 347}}};
     plan.labels = {{{114, 84}, {276, 84}}};
     plan.radius = 37, plan.label_width = 146, plan.crown_room = 0, plan.receipt = {};
-    plan.timer = needs.start_chip ? cast::Point{78, 344} : cast::Point{314, 348};
+    plan.timer = needs.start_chip ? cast::Point{78, 344} : cast::Point{317, 348};
     plan.client = {95, 32}, plan.reply = {26, 126}, plan.text_width = 156;
     plan.wire[0] = plan.wire[1] = {26, 50}, plan.wire[2] = {26, 164};
     if (!needs.five_nodes) plan.log = {66, 212};

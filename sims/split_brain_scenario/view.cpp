@@ -291,10 +291,10 @@ struct Picture {
     paper.color = stored == correct ? Color::good : Color::bad;
     const Point edge{plan.receipt.x, draw_paper(board, paper).bottom()};
     // Whoever merged the writes by hand will want another try.
-    const Text wrong =
-        model.resolution() == Resolution::manual ? texts::is_wrong : texts::should_be;
-    draw_stamp(board, edge,
-               fill(stored == correct ? texts::is_correct : wrong, {{"balance", money(correct)}}),
+    const std::string wrong = model.resolution() == Resolution::manual
+                                  ? std::string{texts::is_wrong}
+                                  : fill(texts::should_be, {{"balance", money(correct)}});
+    draw_stamp(board, edge, stored == correct ? std::string{texts::is_correct} : wrong,
                paper.color);
   }
 
