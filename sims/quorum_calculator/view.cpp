@@ -21,7 +21,7 @@ struct CalculatorPlan {
   float figures[5];  // the sum, both fault tolerances, the verdict and its condition
 };
 constexpr CalculatorPlan wide_calculator{
-    {{500, 42}, 112, 198, 54, 332}, 378, 408, {30, 428, 400, 124}, 480, {436, 468, 494, 522, 548}};
+    {{500, 42}, 112, 198, 54, 332}, 378, 408, {30, 428, 400, 124}, 480, {432, 464, 490, 518, 545}};
 constexpr CalculatorPlan narrow_calculator{{{195, 31}, 76, 124, 29, 234}, 266, 288, {}, 10,
                                            {307, 334, 353, 377, 398}};
 

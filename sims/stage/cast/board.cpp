@@ -11,6 +11,7 @@ namespace {
 // Indexed by Size.
 constexpr std::array<float, 4> wide_sizes{20, 24, 30, 40}, narrow_sizes{14, 17, 21, 28};
 constexpr float line_spacing = 1.22f;
+constexpr float smallest_text = 12;  // in CSS pixels
 
 // How a story's sentences name each Color.
 constexpr const char* noun_colors[] = {"",    "lead", "write",    "read", "good",
@@ -18,6 +19,11 @@ constexpr const char* noun_colors[] = {"",    "lead", "write",    "read", "good"
 
 float scale_to_fit(const Box& board, const Box& area) {
   return std::min(area.width / board.width, area.height / board.height);
+}
+
+bool suits_wide_board(const Box& area) {
+  const float text = wide_sizes[0] * scale_to_fit(wide_board, area);
+  return text >= std::min(smallest_text - 0.1f, narrow_sizes[0] * scale_to_fit(narrow_board, area));
 }
 
 std::string localized(std::string_view words) {
@@ -29,8 +35,7 @@ std::string localized(std::string_view words) {
 Board::Board(Canvas& canvas, const Box& area, const Model& model)
     : Pen(canvas),
       model_(model),
-      is_wide_(wide_sizes[0] * scale_to_fit(wide_board, area) >=
-               narrow_sizes[0] * scale_to_fit(narrow_board, area)),
+      is_wide_(suits_wide_board(area)),
       pixels_per_unit_(scale_to_fit(bounds(), area)) {
   state_ = {.origin = Point{area.center()} - Point{bounds().center()} * pixels_per_unit_,
             .across = {pixels_per_unit_, 0},
@@ -56,10 +61,10 @@ float Board::em(Size size) const {
 
 ImFont& Board::font_for(const Type& type) const {
   // A page keeps its board large enough for 12 px, up to rounding. A thumbnail is scaled freely.
-  constexpr float smallest = 12, thumbnail = 11;
+  constexpr float thumbnail = 11;
   const float size = em(type.size) * pixels_per_unit_;
   return canvas_.fonts().glyph_cache->sized_face(type.is_bold ? Weight::semibold : Weight::regular,
-                                                 size, size < thumbnail ? 1 : smallest);
+                                                 size, size < thumbnail ? 1 : smallest_text);
 }
 
 float Board::width_of(std::string_view line, ImFont& font) const {

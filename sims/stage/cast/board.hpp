@@ -37,7 +37,7 @@ struct Type {
 
 class Board : public Pen {
  public:
-  /// Picks the board whose text comes out larger in `area`.
+  /// Picks the wide board if its text is legible in `area`, and otherwise the one with larger text.
   Board(Canvas& canvas, const Box& area, const Model& model);
   Board(const Board&) = delete;
   Board& operator=(const Board&) = delete;
