@@ -188,6 +188,7 @@ function playerBy(page: Page, way: 'mouse' | 'touch' | 'keyboard'): Player {
       return page.keyboard.press('Enter');
     }
     // Neighboring targets overlap, so this aims at a point, as a person does.
+    await expect(page.locator('.settling'), 'the page has stopped guarding against a double click').toHaveCount(0);
     await element.scrollIntoViewIfNeeded();
     const { x, y } = await centerOf(element);
     await (way === 'mouse' ? page.mouse.click(x, y) : page.touchscreen.tap(x, y));

@@ -37,7 +37,11 @@ export async function pauseAndSettle(page: Page): Promise<void> {
 
 const nextButton = (page: Page) => page.locator('.primary[data-story-action]');
 const answers = (page: Page) => page.locator('.answer[data-story-action]');
-const open = (page: Page, sim: string) => openStory(page, '?story=1&seed=1', `${SITE}/sims/${sim}/main.html`);
+
+function open(page: Page, sim: string): Promise<void> {
+  page.setDefaultTimeout(20_000); // a whole story takes minutes, but no single action should
+  return openStory(page, '?story=1&seed=1', `${SITE}/sims/${sim}/main.html`);
+}
 
 async function watchSolution(page: Page, task: string): Promise<Solution> {
   await pauseAndSettle(page);
@@ -80,26 +84,26 @@ export async function solutionsOf(browser: Browser, sim: string): Promise<Soluti
 }
 
 /**
- * Searches for up to three presses in the scene that win the task, and rewinds. This is for a solution that takes a
+ * Searches for up to three presses in the scene that win the step, and undoes them. This is for a solution that takes a
  * shortcut which the learner doesn't have, such as a button for the worst read.
  */
 function findWinningPresses(page: Page, task: string): Promise<Move[]> {
-  return page.evaluate(
-    ([task, longEnough]) => {
-      const isOnScreen = (id: string) => document.querySelector(`[data-target="${id}"]`);
-      const buttons = () => microsim.controls().filter(({ id, kind, enabled }) => kind === 'button' && enabled && isOnScreen(id));
-      const search = (depth: number): string[] | undefined => {
-        const start = microsim.now;
+  return button(page, texts.story_undo).evaluate(
+    async (undo: HTMLElement, [task, longEnough]) => {
+      const offered = [...document.querySelectorAll<HTMLElement>('[data-target]')].map(({ dataset }) => dataset.target);
+      const buttons = () => microsim.controls().filter(({ id, kind, enabled }) => kind === 'button' && enabled && offered.includes(id));
+      const search = async (depth: number): Promise<string[] | undefined> => {
         for (const { id } of depth ? buttons() : []) {
-          microsim.advance(0.001); // so that seeking to `start` takes the press back
           microsim.press(id);
           microsim.advance(longEnough);
-          const rest = microsim.story().steps.some(({ id, done }) => id === task && done) ? [] : search(depth - 1);
-          microsim.seek(start);
+          const rest = microsim.story().steps.some(({ id, done }) => id === task && done) ? [] : await search(depth - 1);
+          while (undo.ariaDisabled) await new Promise(requestAnimationFrame); // the page lags behind a script
+          undo.click();
           if (rest) return [id, ...rest];
         }
       };
-      return (search(3) ?? []).map((id) => ({ id, wait: longEnough }));
+      const presses = (await search(1)) ?? (await search(2)) ?? (await search(3)) ?? [];
+      return presses.map((id) => ({ id, wait: longEnough }));
     },
     [task, LONG_ENOUGH] as const,
   );

@@ -61,6 +61,20 @@ test('in a book, a vertical swipe across a link scrolls, and one that starts on 
   }
 });
 
+test('in a book from another site, a sideways swipe across a link cuts it only if the book is not zoomed in', async ({ page }) => {
+  const frame = await openHost(page, `<iframe src="${SITE}/sims/split-brain-scenario/main.html?task=split" width="380" height="600"></iframe>`);
+  await settle(frame);
+  const finger = await Pointer.on(page, 'finger');
+  const link = await centerOf(target(frame, 'cut-1-2'));
+  for (const scale of [1.4, 1]) {
+    await finger.zoomTo(scale);
+    await finger.swipe(moved(link, -30, -15), moved(link, 30, 15));
+    await frame.evaluate(() => microsim.pause());
+    await settle(frame);
+    expect((await frame.evaluate(() => microsim.link('moment'))).includes('cut-1-2@'), `at ${scale}x`).toBe(scale === 1);
+  }
+});
+
 test('a swipe up over the scene scrolls the page and changes nothing', async ({ page }) => {
   await page.setViewportSize({ width: 400, height: 380 }); // too short for the page
   await openSim(page);

@@ -2,6 +2,7 @@
 
 /** How far a finger can move, in CSS pixels, and still count as a tap. */
 const TAP_TOLERANCE = 10;
+const MAX_PHONE_WIDTH = 500;
 
 /** What a finger that touched down at `start` is doing now. Undefined while it could still be a tap. */
 export function classifyGesture(start: PointerEvent, now: PointerEvent): 'drag' | 'scroll' | undefined {
@@ -21,6 +22,18 @@ function pinchedViewport(): VisualViewport | null {
 
 /** Whether the user has pinched to zoom in, so that a swipe is meant to pan. */
 export const isZoomedIn = (): boolean => (pinchedViewport()?.scale ?? 1) > 1.05;
+
+/**
+ * Whether a swipe is meant to pan a page that is zoomed in. A frame from another origin can only tell from the finger
+ * covering more of the screen than of the page. That is trusted only on a phone, because a larger screen may be
+ * showing enlarged slides.
+ */
+export function isPanning(start: PointerEvent, now: PointerEvent): boolean {
+  if (now.pointerType === 'mouse' || !classifyGesture(start, now)) return false;
+  if (pinchedViewport() || Math.min(screen.width, screen.height) > MAX_PHONE_WIDTH) return isZoomedIn();
+  const onScreen = Math.hypot(now.screenX - start.screenX, now.screenY - start.screenY);
+  return onScreen > 1.25 * Math.hypot(now.clientX - start.clientX, now.clientY - start.clientY);
+}
 
 /** Calls back now, and whenever isZoomedIn() may have changed. */
 export function watchZoom(onChange: (isZoomed: boolean) => void): void {

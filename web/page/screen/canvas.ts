@@ -2,7 +2,7 @@
 // the mouse, taps, drags and strokes.
 
 import { Point } from '../../module/engine';
-import { classifyGesture, isZoomedIn, watchZoom } from '../input/gesture';
+import { classifyGesture, isPanning, isZoomedIn, watchZoom } from '../input/gesture';
 
 const RIGHT_BUTTON = 2;
 const DRAGGABLE = '[data-kind=drag], [data-kind=envelope]';
@@ -70,11 +70,11 @@ export function forwardPointerEvents(
     if (!isGesture(event)) return;
     // A second button doesn't fire pointerdown, and a release outside the window may fire nothing.
     if (event.buttons & RIGHT_BUTTON) blocksContextMenu = true;
-    if (event.buttons !== 1) cancel();
+    if (event.buttons !== 1 || isPanning(gesture.start, event)) cancel();
     if (!event.buttons) gesture = undefined;
     if (gesture?.state === 'undecided') {
       const swipe = classifyGesture(gesture.start, event);
-      if (swipe && (isZoomedIn() || (swipe === 'scroll' && !parent.matches('.unscrolled')))) cancel();
+      if (swipe === 'scroll' && !parent.matches('.unscrolled')) cancel();
       else if (swipe) beginDrag();
     }
     if (gesture?.state === 'pressed') sendAt(Point.moved, event);
