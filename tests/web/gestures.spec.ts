@@ -74,7 +74,7 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
 
 /** A sim with waiting messages, and a direction in which its first one is headed. */
 const ENVELOPES = [
-  ['paxos', 0, 1],
+  ['paxos', 1, 0],
   ['two-phase-commit', 0, 1],
   ['retries-and-idempotency', 1, 0],
 ] as const;

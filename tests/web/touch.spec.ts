@@ -2,6 +2,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { centerOf, moved, Pointer, type Point } from './pointers';
 import { advance, boxOf, button, middleOf, openHost, openSim, openStory, settle, SITE, state, takeTurn, target } from './sim';
 import glossary from '../../sims/glossary.json';
+import stage from '../../sims/stage/texts.json';
 import texts from '../../sims/quorum_calculator/texts.json';
 
 test.use({ hasTouch: true, viewport: { width: 400, height: 640 } });
@@ -54,10 +55,12 @@ test('in a book, a vertical swipe across a link scrolls, and one that starts on 
   for (const [path, kind, scrolls] of [['split-brain-scenario/main.html?task=split', 'link', true], ['quorum-calculator/main.html?story=1', 'envelope', false]] as const) {
     const frame = await openHost(page, `<iframe src="${SITE}/sims/${path}" width="380" height="600"></iframe><div style="height: 2000px"></div>`);
     await settle(frame);
-    await swipe(page, await centerOf(frame.locator(`[data-kind=${kind}]`).first()), 0, -80);
+    const start = await centerOf(frame.locator(`[data-kind=${kind}]`).first());
+    await (await Pointer.on(page, 'finger')).swipe(start, moved(start, 0, -80));
     await settle(frame);
     expect(await page.evaluate(() => scrollY > 0), kind).toBe(scrolls);
-    if (scrolls) expect(await frame.evaluate(() => microsim.link('moment'))).not.toContain('cut-');
+    if (!scrolls) await expect(frame.locator('#news')).toHaveText(stage.touch_wrong_way);
+    else expect(await frame.evaluate(() => microsim.link('moment'))).not.toContain('cut-');
   }
 });
 

@@ -91,8 +91,8 @@ export function forwardPointerEvents(
     canvas.classList.remove('pressed');
     gesture = undefined;
   });
-  on('pointercancel', (event) => {
-    if (!isGesture(event)) return;
+  // For any pointer, because input/repeats.ts sends this without an id.
+  on('pointercancel', () => {
     cancel();
     gesture = undefined;
   });
