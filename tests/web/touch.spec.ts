@@ -53,12 +53,14 @@ test('where nothing can scroll, a vertical swipe slices a link', async ({ page }
 
 test('in a book, a vertical swipe across a link scrolls, and one that starts on an envelope drags it', async ({ page }) => {
   for (const [path, kind, scrolls] of [['split-brain-scenario/main.html?task=split', 'link', true], ['quorum-calculator/main.html?story=1', 'envelope', false]] as const) {
-    const frame = await openHost(page, `<iframe src="${SITE}/sims/${path}" width="380" height="600"></iframe><div style="height: 2000px"></div>`);
+    // The frame is tall enough to have nothing of its own to scroll.
+    const frame = await openHost(page, `<iframe src="${SITE}/sims/${path}" width="380" height="760"></iframe><div style="height: 2000px"></div>`);
+    await page.evaluate(() => scrollTo(0, 0)); // a reload restores the position
     await settle(frame);
     const start = await centerOf(frame.locator(`[data-kind=${kind}]`).first());
     await (await Pointer.on(page, 'finger')).swipe(start, moved(start, 0, -80));
     await settle(frame);
-    expect(await page.evaluate(() => scrollY > 0), kind).toBe(scrolls);
+    await expect.poll(() => page.evaluate(() => scrollY > 0), kind).toBe(scrolls);
     if (!scrolls) await expect(frame.locator('#news')).toHaveText(stage.touch_wrong_way);
     else expect(await frame.evaluate(() => microsim.link('moment'))).not.toContain('cut-');
   }
