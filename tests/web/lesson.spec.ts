@@ -76,15 +76,21 @@ test('students begin an activity in the sim beside it, and get a sheet with room
 
 test("a sim links to its lesson plan in its own window, but not on a student's page, even after its story", async ({ page }) => {
   const toLesson = (sim: Page | Frame) => sim.locator('a[href^="index."]').filter({ visible: true });
+  const unfold = async (sim: Page | Frame) => {
+    await sim.locator('[data-story-recap] details').evaluateAll((all: HTMLDetailsElement[]) => all.forEach((each) => (each.open = true)));
+    await sim.locator('.dots').click();
+  };
   await page.setViewportSize({ width: 1200, height: 800 });
   await page.goto('/sims/two-phase-commit/main.html');
   await untilReady(page);
   await followStory(page);
-  await expect(toLesson(page)).toHaveCount(2); // in the header, and to the lab in the recap
+  await unfold(page);
+  await expect(toLesson(page)).toHaveCount(2); // in the menu, and to the lab in the recap
   await page.goto('/sims/two-phase-commit/students.html');
   const sim = page.frame('sim')!;
   await untilReady(sim);
   await followStory(sim);
   await expect(sim.locator('[data-story-recap]')).toBeVisible();
+  await unfold(sim);
   await expect(toLesson(sim)).toHaveCount(0);
 });
