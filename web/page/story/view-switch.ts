@@ -3,6 +3,7 @@
 import { requireElement } from '../../common/element';
 import type { View } from '../../module/engine';
 import { showView } from '../boot/early';
+import { say } from './say';
 
 export class ViewSwitch {
   private readonly element = requireElement('.views');
@@ -11,7 +12,11 @@ export class ViewSwitch {
   private shown = '';
 
   constructor(choose: (view: View) => void) {
-    for (const button of this.buttons) button.addEventListener('click', () => choose(button.dataset.view as View));
+    for (const button of this.buttons) {
+      const view = button.dataset.view as View;
+      button.textContent = say(`early_${view}`); // the HTML file has only the translations that it was built with
+      button.addEventListener('click', () => choose(view));
+    }
   }
 
   show(view: View, hasSwitch: boolean): void {
