@@ -44,7 +44,10 @@ for (const viewport of [PHONE, LAPTOP]) {
       const cluster = await openCluster(page);
       const boxes = () => Promise.all([page.locator('#sims'), cluster.locator('#canvas'), cluster.locator('.card')].map((part) => part.boundingBox()));
       const before = await boxes();
-      await expect(page.locator('.hero iframe')).toBeInViewport({ ratio: 1 });
+      // A phone's first screen ends within the sentence under the scene.
+      const firstScreen = viewport === PHONE ? [cluster.locator('.question'), cluster.locator('#canvas')] : [page.locator('.hero iframe')];
+      for (const part of firstScreen) await expect(part).toBeInViewport({ ratio: 1 });
+      expect(await cluster.locator('.page').evaluate((figure) => figure.scrollHeight - figure.clientHeight)).toBe(0);
       await expect(cluster.locator('#sentence')).toContainText(splitBrain.split_task);
       await expect(cluster.locator('.views')).toBeHidden();
       await expect(cluster.locator('.stops')).toBeHidden();
