@@ -6,6 +6,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { advance, button, controls, followStory, openDialog, openHelp, openLinks, openPlain, openSettings, openSim, openStory, picture, settle, SIMS, state, storyAction, switchTo, tab, tabTo, takeTurn, target, untilReady, widget } from './sim';
 import { fill, sentence, plain } from '../sentence.mjs';
+import gossip from '../../sims/gossip_protocol_spread/texts.json';
 import texts from '../../sims/quorum_calculator/texts.json';
 import split from '../../sims/split_brain_scenario/texts.json';
 import stage from '../../sims/stage/texts.json';
@@ -19,6 +20,7 @@ const violations = async (page: Page) =>
     where: nodes.map(({ html }) => html),
   }));
 
+const GOSSIP = '/sims/gossip-protocol-spread/main.html';
 const SPLIT = '/sims/split-brain-scenario/main.html';
 
 SIMS.forEach((id, i) => {
@@ -201,7 +203,7 @@ const centerOf = async (locator: Locator) => {
 const downBox = (page: Page, number: number) => target(page, `node-${number}-down`);
 const tip = (number: number) => fill(stage.click_to_stop, { node: `Node ${number}` });
 
-test('the keyboard can stop the nodes that a mouse can stop, and show their tooltips', async ({ page }) => {
+test('the keyboard can stop the nodes that a mouse can stop', async ({ page }) => {
   await openSim(page);
   const node = downBox(page, 3);
   const { x, y } = await centerOf(node);
@@ -213,39 +215,44 @@ test('the keyboard can stop the nodes that a mouse can stop, and show their tool
   await expect.poll(async () => (await state(page)).nodes[2]).toMatchObject({ down: true });
   await page.mouse.click(x, y); // the native control lies over the node
   await expect.poll(async () => (await state(page)).nodes[2]).toMatchObject({ down: false });
-  await page.mouse.move(0, 0);
+});
 
+test('the keyboard can show the tooltips that a mouse can show', async ({ page }) => {
+  await openSim(page, '', GOSSIP);
+  await settle(page);
+  const unaware = (number: number) => fill(gossip.tip_unknown, { node: `Node ${number}` });
   const details = page.getByRole('slider', { name: controlTexts.picture_details });
+  const tooltip = page.getByRole('tooltip');
   await details.focus();
-  await expect(async () => {
-    if ((await details.getAttribute('aria-valuetext')) !== tip(1)) await page.keyboard.press('ArrowRight');
-    expect(await details.getAttribute('aria-valuetext')).toBe(tip(1));
-  }).toPass({ intervals: [10] });
+  await expect(tooltip).toContainText(unaware(1));
   await page.keyboard.press('ArrowRight');
-  await expect(details).toHaveAttribute('aria-valuetext', tip(2));
-  const there = await centerOf(details);
-  expect(Math.abs(there.x - (await centerOf(downBox(page, 2))).x)).toBeLessThan(12);
-  await expect(page.getByRole('tooltip')).toHaveText(tip(2));
+  await expect(tooltip).toContainText(unaware(2));
+  expect(await details.getAttribute('aria-valuetext')).toContain(unaware(2));
+  const { x, y } = await centerOf(details);
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('tooltip')).toBeHidden();
+  await expect(tooltip).toBeHidden();
   await page.keyboard.press('ArrowRight');
-  await expect(page.getByRole('tooltip')).toHaveText(tip(3));
-  await widget(page, 'w').getByRole('slider').focus();
-  await expect(page.getByRole('tooltip')).toBeHidden();
+  await expect(tooltip).toContainText(unaware(3));
+  await widget(page, 'fanout').getByRole('slider').focus();
+  await expect(tooltip).toBeHidden();
+  await page.mouse.move(x, y); // the focus ring was on the node that it described
+  await expect(tooltip).toContainText(unaware(2));
 });
 
 test('the details slider describes the scene as it is now', async ({ page }) => {
-  await openSim(page, '?n=9');
+  await openSim(page, '?nodes=24', GOSSIP);
   await settle(page);
   const details = page.getByRole('slider', { name: controlTexts.picture_details });
   await details.focus();
   const first = (await details.getAttribute('aria-valuetext'))!;
   await page.keyboard.press('End');
   await expect(details).not.toHaveAttribute('aria-valuetext', first);
+  const last = (await details.getAttribute('aria-valuetext'))!;
   await details.blur();
-  await page.evaluate(() => microsim.set('n', 3));
+  await page.evaluate(() => microsim.set('nodes', 12));
   await settle(page);
   await details.focus();
+  await expect(details).not.toHaveAttribute('aria-valuetext', last);
   await expect(page.getByRole('tooltip')).toHaveText((await details.getAttribute('aria-valuetext'))!);
 });
 

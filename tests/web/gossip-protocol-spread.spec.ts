@@ -1,7 +1,7 @@
 // The specification of Gossip Protocol Spread, played through on its page.
 
 import { expect, test } from '@playwright/test';
-import { advance, button, described, LIGHT, paint, pressAndAdvance, settle, openStory, simPage } from './sim';
+import { advance, button, described, LIGHT, paint, pressAndAdvance, settle, openPlain, simPage } from './sim';
 import { sentence } from '../sentence.mjs';
 import texts from '../../sims/gossip_protocol_spread/texts.json';
 
@@ -71,14 +71,14 @@ test('the fanout and both buttons work by keyboard', async ({ page }) => {
   expect(await state(page)).toMatchObject({ fanout: 4, round: 1, informed: 5 });
 });
 
-test('the first step has every specified control, and Next Round stops the automatic rounds', async ({ page }) => {
-  await openStory(page, '?task=detect&paused=1', '/sims/gossip-protocol-spread/main.html');
+test('a plain URL has every specified control, and Next Round stops the automatic rounds', async ({ page }) => {
+  await openPlain(page, '?paused=1', '/sims/gossip-protocol-spread/main.html');
   await expect(page.getByRole('slider', { name: texts.fanout })).toBeVisible();
   await button(page, texts.start).click();
   await button(page, texts.next_round).click();
   await advance(page, 10);
   expect(await state(page)).toMatchObject({ round: 1, running: true });
-  await page.locator('.controls').getByRole('button', { name: 'Reset' }).click();
+  await button(page, 'Reset').click();
   expect(await state(page)).toMatchObject({ round: 0, informed: 0 });
 });
 
