@@ -52,7 +52,7 @@ async function waitForSim(page: Page, name: string): Promise<Frame> {
 }
 
 test('the saved picture of a sim equals its printed picture, from any window and theme', async ({ page }) => {
-  await page.setViewportSize({ width: 724, height: 800 }); // the stage is as wide as the printed picture
+  await page.setViewportSize({ width: 700, height: 800 }); // the stage is as wide as the printed picture
   await openSim(page, `?${RUN}&theme=light`);
   await settle(page);
   const picture = await saved(page);

@@ -4,6 +4,8 @@ import { expect, test, type Frame, type Locator, type Page } from '@playwright/t
 import { FRAME, openHost, openSim, settle, state, target } from './sim';
 import controlTexts from '../../web/controls/texts.json';
 
+const WITH_TOOLTIPS = '/sims/gossip-protocol-spread/main.html';
+
 const heightOf = async (page: Page | Frame, selector: string) => (await page.locator(selector).first().boundingBox())!.height;
 const buttonHeight = (page: Page | Frame) => heightOf(page, '.controls .button');
 
@@ -43,8 +45,9 @@ test('a sim alone in a large window fills it, including text and controls', asyn
   expect(await heightOf(page, '.layout')).toBe(1080);
   expect(await heightOf(page, 'main')).toBeLessThanOrEqual(1080);
   await expectAligned(page);
-  // It follows the size of the window, but does not shrink below its normal size.
-  for (const [width, height, button] of [[2720, 1440, 80], [1280, 720, 40], [1024, 768, 50], [700, 1400, 40]] as const) {
+  // It follows the size of the window, but does not shrink below its normal size. A 4:3 projector gets a low frame's
+  // layout, whose buttons are 38 px high.
+  for (const [width, height, button] of [[2720, 1440, 80], [1280, 720, 40], [1024, 768, 1.25 * 38], [700, 1400, 40]] as const) {
     await page.setViewportSize({ width, height });
     await expect.poll(() => buttonHeight(page)).toBe(button);
   }
@@ -83,7 +86,7 @@ test('if the scene grows without changing its layout, the buttons over it follow
 for (const [change, width, height] of [['scale', 600, 200], ['layout', 640, 360]] as const) {
   test(`if a resize changes the scene's ${change}, the focus ring of its details follows`, async ({ page }) => {
     await page.setViewportSize({ width: 1000, height: 1200 });
-    await openSim(page);
+    await openSim(page, '', WITH_TOOLTIPS);
     const details = page.getByRole('slider', { name: controlTexts.picture_details });
     await resizeCanvas(page, 300, 100);
     await details.focus();
@@ -112,7 +115,7 @@ test('if a chart is resized, the focus ring of its details follows', async ({ pa
 });
 
 test('a tooltip that was dismissed with Escape stays closed when the scene is resized', async ({ page }) => {
-  await openSim(page);
+  await openSim(page, '', WITH_TOOLTIPS);
   await settle(page);
   await page.getByRole('slider', { name: controlTexts.picture_details }).focus();
   await expect(page.getByRole('tooltip')).toBeVisible();
