@@ -90,22 +90,27 @@ test('a swipe up over the scene scrolls the page and changes nothing', async ({ 
 });
 
 test('a scroll that starts on a slider, the timeline or a node changes nothing, but a drag or a tap does', async ({ page }) => {
+  await page.setViewportSize({ width: 400, height: 480 }); // where nothing can scroll, a swipe over the scene slices
   await openSim(page, '?paused=1');
+  const scrollToBox = async (id: string) => {
+    await page.locator('.page').evaluate((scroller, { y }) => scroller.scrollBy(0, y - innerHeight / 2), await boxOf(page, id));
+    return boxOf(page, id);
+  };
   await page.evaluate(() => microsim.press('simulate-write'));
   await advance(page, 5);
   const snapshot = () => page.evaluate(() => [microsim.state(), microsim.now, microsim.history()]);
   const before = await snapshot();
   for (const [id, across] of [['n', 0.95], ['time', 0.2], ['node-3-down', 0.5]] as const) {
     for (const drift of [0, -70]) {
-      const { x, y, width, height } = await boxOf(page, id);
+      const { x, y, width, height } = await scrollToBox(id);
       await swipe(page, { x: x + across * width, y: y + height / 2 }, drift, -90);
       expect.soft(await snapshot(), `${id}, drifting ${drift} px`).toEqual(before);
     }
   }
-  const bar = await boxOf(page, 'time');
+  const bar = await scrollToBox('time');
   await swipe(page, { x: bar.x + bar.width - 4, y: bar.y + bar.height / 2 }, -bar.width / 2, 0);
   expect(await page.evaluate(() => microsim.now)).toBeLessThan(before[1] as number);
-  const { x, y, width, height } = await boxOf(page, 'n');
+  const { x, y, width, height } = await scrollToBox('n');
   await page.touchscreen.tap(x + 0.95 * width, y + height / 2);
   await expect.poll(async () => (await state(page)).n).toBe(7);
 });
