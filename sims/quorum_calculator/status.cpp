@@ -1,4 +1,4 @@
-// The status line of free play.
+// The status line of the Simulation view.
 
 #include "quorum_calculator/model.hpp"
 #include "quorum_calculator/texts.hpp"

@@ -48,7 +48,7 @@ constexpr CafePlan wide_cafe{{{500, 96}, 166, 256, 57, 392},
                              770,
                              {610, 850},
                              112,
-                             156,
+                             142,
                              {{500, 150}, 256, 364, 72, 0}};
 constexpr CafePlan narrow_cafe{{{195, 67}, 110, 163, 31, 252},
                                {122, 68},
@@ -254,7 +254,7 @@ void draw_checkout(Board& board, Shop shop, const CafePlan& plan, float x, const
               .color = is_wrong ? Color::bad
                        : sale   ? Color::read
                                 : Color::idle,
-              .footer = 0.6f * board.em()});
+              .footer = board.em()});
   const Point foot = Point{receipt.bottom_middle()} + Point{0, 0.15f * board.em()};
   if (is_wrong) draw_stamp(board, foot, sale->is_stale ? texts::stale_stamp : texts::older_stamp);
   if (!sale && shop.has_failed(false)) draw_stamp(board, foot, texts::failed);
@@ -287,14 +287,18 @@ void draw_cafe(Board& board, Shop shop) {
     draw_quorums(board, shop, quorums, board.shows(Part::bars));
   if (board.shows(Part::bars)) {
     const auto& [n, w, r] = shop.quorum();
+    const Sale* sale = shop.current_sale();
+    const bool is_unfinished = sale && sale->went_back && !sale->is_stale;
+    const Color color = is_unfinished ? Color::bad : verdict_color(shop);
     const std::string caption =
         board.shows(Part::guarantee)
             ? QuorumCalculator::label_for(find_fact(shop.facts(), "consistent"))
-        : w + r > n ? fill(texts::least_overlap, {{"count", w + r - n}})
-                    : texts::no_overlap;
-    const Pen::Scope noun = board.as_noun(verdict_color(shop));
+        : is_unfinished ? texts::no_write_quorum
+        : w + r > n     ? fill(texts::least_overlap, {{"count", w + r - n}})
+                        : texts::no_overlap;
+    const Pen::Scope noun = board.as_noun(color);
     board.text({quorums.x, board.bounds().height - 0.9f * board.em()}, caption,
-               {.color = board.hue(verdict_color(shop)).text, .align = Align::left});
+               {.color = board.hue(color).text, .align = Align::left});
   }
 
   // With two receipts, the second customer steps up once the first has paid.

@@ -54,10 +54,11 @@ struct Replicas {
       const Text reason = is_shared ? texts::in_both
                           : model.has_failed(true) && model.is_asked(node) && has_write(node)
                               ? texts::not_rolled_back
-                          : sale->went_back && has_write(node) ? texts::not_read
-                                                               : Text{};
+                          : sale->went_back && !sale->is_stale && has_write(node) ? texts::not_read
+                                                                                  : Text{};
       if (reason.empty()) continue;
-      draw_label(board, {seats[node].x, shelf.envelopes - 0.3f * board.em()}, reason,
+      draw_label(board, {seats[node].x, shelf.envelopes - 0.3f * board.em()},
+                 fill(reason, {{"count", model.overlap().size()}}),
                  is_shared ? Color::good : Color::bad, 1.05f * pitch);
       return;
     }
@@ -108,7 +109,7 @@ struct Replicas {
     const Point at{seats[node].x, shelf.envelopes};
     const float beside = envelope_size(board, price).x / 2 + 0.5f * board.em();
     // The widest neighbor is the label for a read that found the write.
-    const bool has_room = beside + chip_size(board, texts::delayed).x + 2 * board.em() < pitch;
+    const bool has_room = beside + chip_size(board, texts::delayed).x + 1.5f * board.em() < pitch;
     const Command deliver{phrase({"deliver-", node + 1}), {}};
     draw_waiting_envelope(
         board,

@@ -43,6 +43,9 @@ void check_words_on_screen(const Session& session) {
   INFO(all);
   CHECK(characters_in(all) <= tasks::max_screen_characters);
   CHECK(all.find('{') == std::string::npos);
+  // The page splits a sentence at bold text first, so a colored noun can't contain any.
+  for (std::size_t at = all.find("<<"); at != std::string::npos; at = all.find("<<", at + 2))
+    CHECK(all.find(">>", at) < all.find("**", at));
   for (const std::string_view term : terms_in(all)) CHECK(find_term(term).length > 0);
 }
 

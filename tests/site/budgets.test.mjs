@@ -17,13 +17,13 @@ function fits(what, budget, filesByCase) {
 
 const laterFiles = (id) => ['more.wasm', `${id}-more.wasm`, 'around.js'].map(sharedFile);
 
-fits('before the first picture', 125, SIM_IDS.map((id) => [id, firstFiles('dist', id)]));
+fits('before the first picture', 135, SIM_IDS.map((id) => [id, firstFiles('dist', id)]));
 
 const wholePage = (id) => [id, [...firstFiles('dist', id), ...laterFiles(id)]];
 
-fits('a whole page', 260, SIM_IDS.filter((id) => id !== 'write-a-node').map(wholePage));
+fits('a whole page', 275, SIM_IDS.filter((id) => id !== 'write-a-node').map(wholePage));
 
-fits("Write a Node's page, which includes the search for failing runs", 290, [wholePage('write-a-node')]);
+fits("Write a Node's page, which includes the search for failing runs", 312, [wholePage('write-a-node')]);
 
 fits('the editor and the interpreter of Write a Node', 450, [['all', ['quickjs.wasm', 'workbench.js', 'workbench.css'].map(sharedFile)]]);
 

@@ -112,7 +112,7 @@ bool draw_stepper(Board& board, Point at, std::string_view control, Color color,
   const double value = slider.number();
   if (board.access({slider.id, value}) == touch::Access::hidden) return false;
   const Range range = slider.range();
-  const float side = chip_height(board);
+  const float side = 0.9f * chip_height(board);
   for (const float sign : {-1.f, 1.f}) {
     const double next =
         std::clamp(value + sign * (step > 0 ? step : range.step), range.min, range.max);

@@ -56,6 +56,8 @@ TEST_CASE("The learner's write quorum carries over to the next two steps",
   CHECK(play::moves(session, "r=2 ask-1 ask-2 ...") == texts::asked_fresh);
   CHECK(play::moves(session, "ask-1 ask-4 ...") == texts::shrink_result);
   CHECK(play::scene_shows(session, texts::stale_stamp));
+  CHECK(play::scene_shows(session, texts::delayed));
+  CHECK_FALSE(play::scene_shows(session, texts::not_read));
 }
 
 TEST_CASE("The specified buttons are a route through the steps too", "[quorum-calculator][tasks]") {
@@ -83,13 +85,12 @@ TEST_CASE("No task shows an answer before the learner has found it", "[quorum-ca
 }
 
 TEST_CASE("The second receipt leaves the overlap on screen", "[quorum-calculator][puzzles]") {
-  play::check_outcomes(
-      "quorum-calculator",
-      {{"rewind",
-        "deliver-1 ... ask-1 ask-2 ... ask-2 ask-3 ...",
-        texts::rewind_result,
-        {fill(texts::least_overlap, {{"count", 1}}), texts::older_stamp,
-         fill(texts::paid, {{"name", texts::ann}}), fill(texts::paid, {{"name", texts::ben}})}}});
+  play::check_outcomes("quorum-calculator", {{"rewind",
+                                              "deliver-1 ... ask-1 ask-2 ... ask-2 ask-3 ...",
+                                              texts::rewind_result,
+                                              {"W = 2", texts::no_write_quorum, texts::older_stamp,
+                                               fill(texts::paid, {{"name", texts::ann}}),
+                                               fill(texts::paid, {{"name", texts::ben}})}}});
 }
 
 TEST_CASE("By default a write is sent even if too few replicas are up", "[quorum-calculator]") {
@@ -132,7 +133,7 @@ TEST_CASE("A failed write stays on the live replicas, where every read finds it"
     CHECK(play::moves(session, phrase({read, " ..."})) == texts::failed_result);
     CHECK(shop_in(session.model()).sales().back().version == 2);
     CHECK(play::scene_shows(session, texts::not_rolled_back));
-    CHECK_FALSE(play::scene_shows(session, texts::in_both));
+    CHECK_FALSE(play::scene_shows(session, fill(texts::in_both, {{"count", 2}})));
   }
 }
 
