@@ -66,7 +66,8 @@ float draw_settings(const Canvas& canvas, const Box& column, float y, const Sess
   const auto lines =
       static_cast<float>(canvas.wrap_lines(text, column.width, TextSize::small).size());
   const float height = std::ceil(lines * canvas.line_height(TextSize::small) * 1.12f) + 16;
-  canvas.fill({0, y, canvas.region().width, height}, canvas.theme().panel);
+  // The site generator finds this band by its color, to crop it off.
+  canvas.fill({0, y, canvas.region().width, height}, canvas.theme().board);
   canvas.paragraph({column.x, y + 8}, column.width, text, {.size = TextSize::small});
   return y + height;
 }
