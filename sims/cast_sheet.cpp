@@ -36,13 +36,14 @@ class Controlled : public ModelOf<Controlled> {
 };
 
 void draw_servers_and_people(Board& board) {
-  const Server servers[] = {{.at = {}, .detail = "v1"},
-                            {.at = {}, .detail = "term 2", .color = Color::lead, .has_crown = true},
-                            {.at = {}, .detail = "v2", .color = Color::write, .glows = true},
-                            {.at = {}, .health = Health::behind},
-                            {.at = {}, .color = Color::bad, .health = Health::blocked},
-                            {.at = {}, .health = Health::frozen},
-                            {.at = {}, .color = Color::bad, .health = Health::overloaded}};
+  const std::vector<Server> servers = {
+      {.at = {}, .detail = "v1"},
+      {.at = {}, .detail = "term 2", .color = Color::lead, .has_crown = true},
+      {.at = {}, .detail = "v2", .color = Color::write, .glows = true},
+      {.at = {}, .health = Health::behind},
+      {.at = {}, .color = Color::bad, .health = Health::blocked},
+      {.at = {}, .health = Health::frozen},
+      {.at = {}, .color = Color::bad, .health = Health::overloaded}};
   const char* captions[] = {"Server",  "Leader", "Written",   "Behind",
                             "Blocked", "Frozen", "Overloaded"};
   const Seats seats = row(7, {490, 100}, 140);
