@@ -193,9 +193,9 @@ function playerBy(page: Page, way: 'mouse' | 'touch' | 'keyboard'): Player {
     const { x, y } = await centerOf(element);
     await (way === 'mouse' ? page.mouse.click(x, y) : page.touchscreen.tap(x, y));
   };
-  const valueOf = async (id: string) => (await controls(page)).find((control) => control.id === id)?.value;
+  const settingOf = async (id: string) => (await controls(page)).find((control) => control.id === id)?.value;
   const findTarget = async ({ id, value }: Move) => {
-    const step = typeof value === 'number' && `${id}${value > Number(await valueOf(id)) ? '+' : '-'}`;
+    const step = typeof value === 'number' && `${id}${value > Number(await settingOf(id)) ? '+' : '-'}`;
     for (const name of [`${id}=${value}`, step, typeof value !== 'number' && id])
       if (name && (await target(page, name).count())) return target(page, name);
   };
@@ -219,12 +219,12 @@ function playerBy(page: Page, way: 'mouse' | 'touch' | 'keyboard'): Player {
     }
     if (way !== 'keyboard') return slideBy(page, way, id, value);
     await focus(widget(page, id).getByRole('slider'));
-    await page.keyboard.press(value > Number(await valueOf(id)) ? 'ArrowRight' : 'ArrowLeft');
+    await page.keyboard.press(value > Number(await settingOf(id)) ? 'ArrowRight' : 'ArrowLeft');
   };
   return {
     press,
     async make(move) {
-      const isSetting = move.value !== undefined && (await valueOf(move.id)) !== undefined;
+      const isSetting = move.value !== undefined && (await settingOf(move.id)) !== undefined;
       // A stepper, or a key on a slider, takes several presses.
       for (let presses = 0; presses < 50; ++presses) {
         const before = JSON.stringify(await commandsOf(page));
@@ -234,7 +234,7 @@ function playerBy(page: Page, way: 'mouse' | 'touch' | 'keyboard'): Player {
         await expect.poll(async () => JSON.stringify(await commandsOf(page)), `${move.id} is given`).not.toBe(before);
         await pauseAndSettle(page);
         const isWon = await page.locator('.primary[data-story-action]').isVisible();
-        if (isWon || !isSetting || (await valueOf(move.id)) === move.value) return true;
+        if (isWon || !isSetting || (await settingOf(move.id)) === move.value) return true;
       }
       return false;
     },
