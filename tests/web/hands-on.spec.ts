@@ -46,8 +46,11 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
           const [id, value] = move.split(' ') as [string, string?];
           if (id === '...') await advance(page, 60);
           else if (id === 'answer') await press(storyAction(page).nth(Number(value)));
-          else if (id === 'attack') await press(button(page, texts.story_attack));
-          else {
+          else if (id === 'attack') {
+            await press(button(page, texts.story_attack));
+            // Next appears in the same place, and skipping the attack would make the two taps a double tap, which is ignored.
+            await page.waitForTimeout(700);
+          } else {
             await settle(page);
             const before = await commands(page);
             await press(target(page, id));
