@@ -126,8 +126,11 @@ export async function playStory(page: Page, sim: string, solutions: Solution[], 
     if (asks) await player.press(answers(page).first());
     const isPlayed = await makeMoves(moves);
     await pauseAndSettle(page);
-    if (await attack.isVisible()) await player.press(attack);
-    else if (!isPlayed) await makeMoves(await findWinningPresses(page, task));
+    if (await attack.isVisible()) {
+      await player.press(attack);
+      // Next appears in the same place, and skipping the attack would make the two taps a double tap, which is ignored.
+      await page.waitForTimeout(700);
+    } else if (!isPlayed) await makeMoves(await findWinningPresses(page, task));
     await settleAfter(page, LONG_ENOUGH);
     await expect(nextButton(page), `${task} is solved`).toBeVisible();
     await player.press(nextButton(page));
