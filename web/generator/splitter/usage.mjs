@@ -1,6 +1,7 @@
 // Profiles which functions each sim calls for its first frame, for its first moves and overall. It plays every sim in
 // an instrumented module, in which each function records that it ran.
 
+import { VIEW_CONTROLS } from '../../common/view-controls.mjs';
 import { loadAbout } from '../common/about.mjs';
 import { mapInThreads } from '../common/threads.mjs';
 import { serializeFirstTable, TRANSLATED_TAGS, serializeFullTable } from '../i18n/languages.mjs';
@@ -185,8 +186,7 @@ function settingsToTry(controls) {
   ];
 }
 
-/** False for the controls that open Messages or Experiments. web/page/api/parameters.ts has the same list. */
-const isOfScene = ({ id }) => !['diagram', 'explore', 'question'].includes(id);
+const isOfScene = ({ id }) => !VIEW_CONTROLS.includes(id);
 
 /** Draws a frame, then runs the queries that the page uses to update its HTML. */
 function showPage(engine, runFrame) {
@@ -339,25 +339,9 @@ export function play(engine, runFrame, width) {
   engine.setView('simulation');
   const act = ({ id, value }) => (value === undefined ? engine.press(id) : engine.set(id, value));
   const queryAll = () => {
-    runFrame();
-    for (const query of [
-      'controls',
-      'page',
-      'story',
-      'pointed',
-      'hint',
-      'facts',
-      'state',
-      'describe',
-      'explored',
-      'history',
-      'news',
-      'speak',
-    ]) {
-      engine[query]();
-    }
+    showPage(engine, runFrame);
+    for (const query of ['controls', 'hint', 'state']) engine[query]();
     engine.messages(3);
-    engine.timeline();
     engine.link('moment');
   };
   const advanceAndQuery = () => {

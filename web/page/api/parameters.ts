@@ -11,6 +11,7 @@
 
 import { MAX_QUERY_LENGTH, parseBoolean } from '../../common/url';
 import { withDecimalPoint } from '../../common/decimal';
+import { VIEW_CONTROLS } from '../../common/view-controls.mjs';
 import type { Engine, StoryState } from '../../module/engine';
 import { meta } from '../../module/meta';
 import type { Control } from '../../microsim';
@@ -232,7 +233,7 @@ export class Parameters {
     const has = (...names: string[]) => names.some((name) => this.urlParams.has(name));
     const opensAsUsual = this.opensStory && !this.paused && !this.guide && !this.isScored;
     const opensElsewhere = has('do', 'at', 'play', 'program', 'task', 'progress', 'figure');
-    if (!opensAsUsual || opensElsewhere || has('diagram', 'explore', 'question')) return 'all';
+    if (!opensAsUsual || opensElsewhere || has(...VIEW_CONTROLS)) return 'all';
     return has('only') || this.mayHaveSettings ? 'moves' : 'first';
   }
 
