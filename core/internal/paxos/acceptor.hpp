@@ -5,7 +5,7 @@
 
 namespace distributed::paxos {
 
-/// Both members must be on disk before a reply is sent, so a restart changes nothing.
+/// `promised` and `accepted` must be on disk before a reply is sent, so both survive a restart.
 struct Acceptor {
   Ballot promised = 0;
   Proposal accepted{};

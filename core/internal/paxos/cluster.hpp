@@ -1,6 +1,6 @@
 #pragma once
 // Two proposers and three acceptors on a simulated network. Nodes 0 and 1 are the proposers, and
-// each wants its own number as the value. Nodes 2 to 4 are the acceptors.
+// each wants its own node number to be the chosen value. Nodes 2 to 4 are the acceptors.
 //
 // A rejected proposer retries with a higher ballot, up to a limit. One that gives up, or hears from
 // too few acceptors, waits until it is told to propose again.
@@ -27,7 +27,7 @@ struct Options {
   int max_retries = 50;  ///< after this many, a rejected proposer gives up and is idle
 };
 
-/// A turning point in a ballot.
+/// A notable step in a ballot, as reported by Cluster::take_events().
 struct Event {
   enum class Kind : std::uint8_t { started, proposed, accepted, chosen, rejected };
   Kind kind;
@@ -45,7 +45,8 @@ class Cluster : public simulation::Cluster<Message> {
 
   /// Starts a new ballot, unless the proposer is down.
   void propose(NodeId proposer);
-  /// The same, except that each request waits for deliver(), in this ballot and in its retries.
+  /// Like propose(), but each request is held until deliver() sends it, both in this ballot and in
+  /// its retries.
   void propose_by_hand(NodeId proposer);
   /// Sends the request that is waiting on a link, if there is one.
   void deliver(NodeId proposer, NodeId acceptor);
@@ -59,7 +60,8 @@ class Cluster : public simulation::Cluster<Message> {
 
   const Proposer& proposer(NodeId node) const { return proposers_.at(node); }
   const Acceptor& acceptor(NodeId node) const { return acceptors_.at(node - first_acceptor); }
-  /// What an acceptor's promise reported in phase 1 of a proposer's current ballot, if anything.
+  /// The previously accepted proposal that the acceptor reported in phase 1 of the proposer's
+  /// current ballot. If there is none, its exists() is false.
   const Proposal& report(NodeId proposer, NodeId acceptor) const {
     return reports_.at(proposer).at(acceptor - first_acceptor);
   }
@@ -71,7 +73,7 @@ class Cluster : public simulation::Cluster<Message> {
   /// Every value that a majority has accepted in one ballot, in order. This is an observer's view:
   /// the nodes may not know yet.
   const std::vector<Value>& chosen() const { return chosen_; }
-  /// The contents of a recent message. Null for an old one or a duplicate.
+  /// The contents of one of the last 600 messages. Null for an older message or a duplicate.
   const Message* contents(simulation::MessageId message) const;
   std::vector<Event> take_events() { return std::exchange(events_, {}); }
 

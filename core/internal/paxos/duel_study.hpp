@@ -7,8 +7,8 @@
 
 namespace distributed::paxos {
 
-/// Runs `duels` duels. Element i is the share in which a value is chosen by time i × `step`, for i
-/// from 0 to `steps`.
+/// Runs `duels` duels. Element i is the fraction of them in which a value is chosen by time i ×
+/// `step`, for i from 0 to `steps`.
 std::vector<double> share_of_duels_decided(const Options& options, int duels, Time step,
                                            std::size_t steps, Generator rng);
 

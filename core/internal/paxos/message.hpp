@@ -1,7 +1,10 @@
 #pragma once
 // The vocabulary of single-decree Paxos, in which three acceptors choose one value.
 //
-//   proposer ──Prepare(b)──►  ◄──Promise(b, last accepted)──  ──Accept(b, v)──►  ◄──Accepted(b, v)──
+//   phase 1   proposer ──Prepare(b)──────────────────► acceptor
+//             proposer ◄──Promise(b, last accepted)─── acceptor
+//   phase 2   proposer ──Accept(b, v)────────────────► acceptor
+//             proposer ◄──Accepted(b, v)────────────── acceptor
 //
 // L. Lamport, "Paxos Made Simple", ACM SIGACT News 32(4), 2001, section 2.2.
 

@@ -8,8 +8,8 @@
 
 namespace distributed::paxos {
 
-/// Whether a proposer takes over the value of the highest ballot that its promises report. Paxos is
-/// only safe if it does.
+/// Whether a proposer adopts the value of the highest-numbered proposal that the acceptors report
+/// in their promises. Paxos is only safe if it does.
 enum class Adoption : bool { off, on };
 
 struct Proposer {
@@ -24,9 +24,10 @@ struct Proposer {
   AcceptorSet promised_by = 0, accepted_by = 0;
   Proposal reported{};  ///< the highest proposal in the first majority of promises
   Value value = 0;      ///< what it proposes in phase 2
-  Ballot rival = 0;     ///< the ballot that it was rejected for
+  Ballot rival = 0;     ///< if rejected, the higher ballot that the acceptor had promised
 
-  /// Abandons any current attempt, and returns the Prepare for a ballot above all that it knows of.
+  /// Abandons any current attempt, and returns the Prepare for a ballot higher than both `ballot`
+  /// and `rival`.
   Message prepare();
   /// Handles an acceptor's reply. Returns the Accept if this reply completes phase 1.
   std::optional<Message> receive(unsigned acceptor, const Message& reply, Adoption adoption);

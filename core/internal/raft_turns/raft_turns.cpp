@@ -71,7 +71,7 @@ std::size_t Cluster::matching(std::size_t node) const {
 
 void Cluster::commit() {
   if (!leader_) return;
-  // With three nodes, the leader and its closest follower are a majority.
+  // With three nodes, the leader and the follower that matches most of its log are a majority.
   std::size_t on_majority = 0;
   for (std::size_t node = 0; node < node_count; ++node) {
     if (node != *leader_) on_majority = std::max(on_majority, matching(node));

@@ -1,9 +1,9 @@
 #pragma once
-// Raft's log rules on three nodes, one move at a time: a whole election, a write, or one entry copied
-// to one follower. There are no timers, and a new leader adds no entry of its own.
+// Raft's log rules on three nodes, one move at a time: a whole election, a write, or one entry
+// copied to one follower. There are no timers, and a new leader adds no entry of its own.
 //
-// D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014,
-// sections 5.3 and 5.4.
+// D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC
+// 2014, sections 5.3 and 5.4.
 
 #include <array>
 #include <cstddef>
@@ -35,7 +35,8 @@ class Cluster {
   void append();
   /// Sends a follower its next_entry(), if there is one. Returns the entries that this overwrites.
   Log copy_to(std::size_t follower);
-  /// The rule of section 5.4.2: counting copies commits only an entry from the leader's own term.
+  /// Turns the rule of section 5.4.2 on or off: a leader commits an entry by counting replicas only
+  /// if the entry is from its own term. Earlier entries are then committed along with it.
   void set_term_rule(bool is_on);
 
   bool can_append() const { return leader_ && logs_[*leader_].size() < max_entries; }
@@ -46,14 +47,14 @@ class Cluster {
   std::uint32_t term() const { return term_; }
   std::optional<std::size_t> leader() const { return leader_; }
   const Log& log(std::size_t node) const { return logs_.at(node); }
-  /// Every entry that any leader has committed, in that order.
+  /// Every entry that any leader has committed, in commit order.
   const Log& committed() const { return committed_; }
   bool is_committed(const Entry& entry) const;
   /// The committed entries that were overwritten on some node. The term rule keeps this empty.
   const Log& erased() const { return erased_; }
 
  private:
-  /// How many entries a node's log starts with that are also the leader's.
+  /// The length of the common prefix of the node's log and the leader's.
   std::size_t matching(std::size_t node) const;
   void commit();
 

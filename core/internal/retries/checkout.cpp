@@ -9,8 +9,9 @@ namespace {
 
 using simulation::milliseconds;
 
-// A node that never crashes, whose timers restart the others and lose messages. A token below its
-// own id is the node to restart, and any other is its id plus the message to lose.
+// A helper node that never crashes. Its timers restart the other nodes and drop messages. A timer
+// token below `environment` is the node to restart. Any other token is `environment` plus the ID of
+// the message to drop.
 constexpr NodeId environment = 3;
 
 }  // namespace

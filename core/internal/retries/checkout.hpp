@@ -14,12 +14,12 @@
 //   key_in_transaction   write without committing  commit the write and the key, and reply
 //
 // The idempotency key of a request is its order and its operation. A server that finds the key
-// repeats its earlier reply. It ignores a duplicate of a request that it is still working on, unless
-// Settings::has_unique_key is off.
+// repeats its earlier reply. It ignores a duplicate of a request that it is still working on,
+// unless Settings::has_unique_key is off.
 //
 // An order for an item is a saga (H. Garcia-Molina and K. Salem, "Sagas", SIGMOD 1987): charge the
-// card, reserve the item, and refund the charge if the item is sold out. The client keeps its orders
-// on disk, so it can resume them after a crash.
+// card, reserve the item, and refund the charge if the item is sold out. The client keeps its
+// orders on disk, so it can resume them after a crash.
 
 #include <cstddef>
 #include <cstdint>
@@ -51,7 +51,7 @@ constexpr NodeId server_for(Operation operation) {
 struct Settings {
   Dedupe dedupe = Dedupe::none;
   bool retry = true;
-  /// Loses the next message of this kind halfway, and then goes back to `nothing`.
+  /// Drops the next message of this kind in flight. The setting then resets to `nothing`.
   Lose lose = Lose::nothing;
   int stock = 0;  ///< how many items can be reserved
   /// Without a unique constraint, two overlapping attempts both find no key, and both go ahead.
@@ -72,7 +72,8 @@ struct Order {
 struct Attempt {
   OrderId order = 0;
   Operation operation = Operation::charge;
-  int number = 1;  ///< 1 for the first attempt at this operation, 2 for the first retry
+  /// 1 for the first attempt at this operation, 2 for the first retry, and so on.
+  int number = 1;
   Time sent_at = 0;
   MessageId request = 0;             ///< 0 if the client was down
   std::vector<MessageId> replies{};  ///< more than one if the network duplicated the request
@@ -86,7 +87,7 @@ struct Write {
   AttemptId attempt = 0;
   bool is_sold_out = false;  ///< a reservation that failed, and so changed nothing
   bool is_committed = false;
-  bool has_key = false;  ///< its key is committed too
+  bool has_key = false;  ///< whether its idempotency key is committed
   Progress progress = Progress::running;
 
   bool is_rolled_back() const { return progress == Progress::interrupted && !is_committed; }
@@ -98,7 +99,7 @@ struct Event {
     stored_key,
     replayed,
     interrupted,
-    lost_request,  ///< because of Settings::lose, as is `lost_reply`
+    lost_request,  ///< this and `lost_reply` report only losses caused by Settings::lose
     lost_reply,
     timed_out,
     ended,  ///< the client has learned the order's outcome

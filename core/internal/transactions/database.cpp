@@ -282,7 +282,8 @@ Database::Progress Database::resume_insert(Pending& pending) {
     is_duplicate = version.deleter == nobody && (version.creator == id || is_current(version));
     if (is_duplicate) break;
   }
-  // A wait may have doomed the transaction. That error goes first, because a retry can fix it.
+  // A wait may have doomed the transaction. That error takes priority over a duplicate key, because
+  // a retry can fix it.
   if (!ssi_.write(id, row.key, -1)) return fail(pending.execution, Error::dependencies);
   if (is_duplicate) return fail(pending.execution, Error::duplicate_key);
   return answer(pending.execution, {.rows = {row}});

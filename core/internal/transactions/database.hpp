@@ -31,12 +31,13 @@ struct Version {
   int creator = nobody;  ///< PostgreSQL's xmin
   /// PostgreSQL's xmax: who updated or deleted this version. An abort resets it to `nobody`.
   int deleter = nobody;
-  /// The statements that did so, as indexes into Database::log(), or -1.
+  /// The statements that created and deleted this version, as indexes into Database::log(), or -1.
   int created_in = -1;
   int deleted_in = -1;
   /// The version that an UPDATE replaced this one with, as an index into versions(), or -1.
   int successor = -1;
-  /// The last transaction to lock it without changing it. Database::lock_holder() covers all locks.
+  /// The last transaction to lock this version without changing it. Database::lock_holder() also
+  /// covers the locks that writes take.
   int locker = nobody;
 };
 
@@ -45,8 +46,8 @@ enum class Status { active, waiting, committed, aborted };
 struct Transaction {
   Level level = Level::read_committed;
   Status status = Status::active;
-  /// A snapshot is the number of commits that it includes. This is the latest statement's, and is
-  /// empty before the first statement.
+  /// The snapshot that the latest statement used, given as the number of commits that it includes.
+  /// Empty before the first statement.
   std::optional<int> snapshot = {};
   /// 1 for the first transaction to commit, and so on. 0 unless it has committed.
   int commit_number = 0;
@@ -59,7 +60,8 @@ struct Transaction {
   bool has_ended() const { return status == Status::committed || status == Status::aborted; }
 };
 
-/// Whose write of a row a statement saw, whether or not the row matched. The write may be a DELETE.
+/// Records which transaction's write of a row a statement saw, whether or not the row matched the
+/// WHERE clause. The write may be a DELETE.
 struct Observation {
   int key = 0;
   int writer = nobody;
@@ -73,11 +75,13 @@ struct Execution {
   std::optional<Reply> reply = {};
   /// The transaction that it last had to wait for, if any.
   int waited_for = nobody;
-  /// The statement during which the reply arrived, as an index into log(): itself unless it waited.
+  /// The statement whose execute() call produced the reply, as an index into log(). That is this
+  /// statement unless it had to wait. -1 while it waits.
   int answered_in = -1;
   /// The versions that it returned, counted or replaced, as indexes into versions().
   std::vector<int> matched = {};
-  /// A key that is missing here was seen in its initial state.
+  /// Whose write the statement saw for each key. A key that isn't listed was seen in its initial
+  /// state. Empty for INSERT, COMMIT and ROLLBACK.
   std::vector<Observation> observations = {};
 };
 
@@ -109,7 +113,7 @@ class Database {
   /// Whether the transaction's latest snapshot, together with its own writes, shows the version.
   /// Before its first statement, this uses the snapshot that it would get now.
   bool sees(int id, const Version& version) const;
-  /// The rows that it sees in that sense, in key order.
+  /// The rows whose versions the transaction sees(), in key order.
   std::vector<Row> visible_rows(int id) const;
 
   /// The running transaction that has written or locked the row, or `nobody`.

@@ -13,9 +13,9 @@ namespace distributed::transactions {
 /// SELECT returned, which is a value or a count.
 struct ScriptLine {
   Statement statement;
-  /// The application adds the number to the statement's value before it sends the statement.
+  /// If true, the application adds the SELECT's result to the statement's value before sending it.
   bool adds_to_read = false;
-  /// The application skips the line unless the number is exactly this.
+  /// If set, the application skips the line unless the SELECT's result equals this.
   std::optional<int> only_if_read = {};
 };
 
@@ -34,13 +34,13 @@ Scenario lost_update();
 /// The same deposits, each as one UPDATE with SET balance = balance + amount, and a COMMIT.
 Scenario atomic_update();
 
-/// accounts(name, balance) has checking and savings with 500 each. Client 0 is a report that selects
-/// checking, then savings. Client 1 takes 100 from checking, then adds it to savings. Rule: the
-/// report's total is 1,000.
+/// accounts(name, balance) has checking and savings with 500 each. Client 0 is a report that
+/// selects checking, then savings. Client 1 takes 100 from checking, then adds it to savings. Rule:
+/// the report's total is 1,000.
 Scenario read_skew();
 
-/// doctors(name, on_call) has Alice and Bob, both on call. Each counts the doctors on call, goes off
-/// call if there are two, and commits. Rule: at least one doctor is on call.
+/// doctors(name, on_call) has Alice and Bob, both on call. Each counts the doctors on call, goes
+/// off call if there are two, and commits. Rule: at least one doctor is on call.
 Scenario write_skew();
 
 /// bookings(guest, room) has Carol in room 102. Alice and Bob each count the bookings of room 101,

@@ -66,7 +66,8 @@ std::vector<LineState> Schedule::lines(int client) const {
   using Phase = LineState::Phase;
   const Table& table = scenario_.table;
   std::vector<LineState> states;
-  // What the latest SELECT returned. As a std::optional, it gets a false warning from GCC 12 at -O1.
+  // What the latest SELECT returned. A std::optional here triggers a false warning in GCC 12 at
+  // -O1.
   bool has_number = false;
   int number = 0;
   for (const ScriptLine& line : scenario_.scripts[client]) {

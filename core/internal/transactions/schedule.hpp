@@ -22,10 +22,11 @@ struct LineState {
 
   Phase phase = Phase::upcoming;
   Statement statement;
-  /// As from sql_clauses(). A value that depends on a SELECT that hasn't run yet is shown as "?".
+  /// The statement as sql_clauses() formats it. A value that depends on a SELECT that hasn't run
+  /// yet is shown as "?".
   std::vector<std::string> clauses = {};
   std::string sql = {};
-  /// As from reply_text(). Empty unless the line is done.
+  /// The reply as reply_text() formats it. Empty unless the line is done.
   std::string result = {};
   /// Its index in Database::log(), or -1 if it hasn't been issued.
   int execution = -1;
@@ -58,7 +59,7 @@ class Schedule {
   int transaction_of(int client) const { return clients_[client].transaction; }
   int client_of(int transaction) const { return client_of_[transaction]; }
   Status status(int client) const { return database_.transaction(transaction_of(client)).status; }
-  /// 1 until the first retry.
+  /// The number of the client's current attempt: 1 until the first retry.
   int attempt(int client) const;
 
   /// One entry for each line of the client's script.

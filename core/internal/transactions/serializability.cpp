@@ -7,7 +7,7 @@
 namespace distributed::transactions {
 namespace {
 
-/// A row as one committed transaction left it. It has no value if it doesn't exist.
+/// A row as one committed transaction left it. `value` is empty if the row doesn't exist.
 struct RowState {
   int writer = nobody;
   int statement = -1;
@@ -48,7 +48,7 @@ std::map<int, std::vector<RowState>> row_histories(const Database& database) {
   return histories;
 }
 
-/// Adds the dependencies that follow from a statement's having seen the row as `writer` left it.
+/// Adds the dependencies that arise because statement `index` saw the row as `seen.writer` left it.
 void add_read_dependencies(const Database& database, int index, Observation seen,
                            const std::vector<RowState>& states, std::vector<Dependency>& edges) {
   const Statement& statement = database.log()[index].statement;

@@ -1,6 +1,7 @@
 #pragma once
-// Whether the committed transactions are conflict serializable: their dependency graph has no cycle.
-// If so, running them one at a time in the reported order gives the same replies and the same table.
+// Whether the committed transactions are conflict serializable: their dependency graph has no
+// cycle. If so, running them one at a time in the reported order gives the same replies and the
+// same table.
 //
 // Source: A. Adya, B. Liskov and P. O'Neil, "Generalized Isolation Level Definitions", ICDE 2000.
 
@@ -31,8 +32,8 @@ struct Verdict {
   /// If serializable: the committed transactions in a serial order, as close to commit order as
   /// the dependencies allow.
   std::vector<int> order;
-  /// If not: a shortest cycle, starting at its lowest transaction. Each edge ends where the next
-  /// one starts.
+  /// If not serializable: a shortest cycle, starting at its lowest-numbered transaction. Each edge
+  /// ends where the next one starts.
   std::vector<Dependency> cycle;
 
   bool is_serializable() const { return cycle.empty(); }

@@ -23,8 +23,9 @@ std::string value_text(const Table& table, int value);
 /// The statement on one line, with its semicolon.
 std::string sql(const Table& table, const Statement& statement);
 
-/// The same in pieces, for wrapping: "UPDATE accounts", "SET balance = 150" and
-/// "WHERE name = 'Alice';". If `value` isn't empty, it is written in place of the statement's value.
+/// Like sql(), but split into clauses for wrapping: "UPDATE accounts", "SET balance = 150" and
+/// "WHERE name = 'Alice';". If `value` isn't empty, it is written in place of the statement's
+/// value.
 std::vector<std::string> sql_clauses(const Table& table, const Statement& statement,
                                      std::string_view value = {});
 

@@ -13,7 +13,8 @@ void Ssi::join(int id, int snapshot) {
 bool Ssi::read(int id, const Where& where, const std::vector<int>& versions,
                const std::vector<int>& missed_writers) {
   if (!members_.contains(id)) return true;
-  // PostgreSQL checks for each row that it examines, so a lookup of a missing key still succeeds.
+  // PostgreSQL checks for a doomed transaction at each row that it examines, so a lookup of a
+  // missing key still succeeds.
   if (is_doomed(id)) return versions.empty() && missed_writers.empty();
   Member& reader = members_.at(id);
   if (where.kind != Where::Kind::keys) reader.has_read_table = true;

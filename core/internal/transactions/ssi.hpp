@@ -4,8 +4,8 @@
 // a row, in -> pivot -> out, where `out` commits first. SSI aborts a transaction whenever that
 // dangerous structure appears, even if no cycle would have followed.
 //
-// Reads leave marks that block nobody (PostgreSQL's SIREAD locks). A lookup by key marks those keys,
-// and any other read marks the whole table, as a sequential scan does in PostgreSQL.
+// Reads leave marks that block nobody (PostgreSQL's SIREAD locks). A lookup by key marks those
+// keys, and any other read marks the whole table, as a sequential scan does in PostgreSQL.
 //
 // Sources: M. J. Cahill, U. Röhm and A. D. Fekete, "Serializable Isolation for Snapshot Databases",
 // SIGMOD 2008; D. R. K. Ports and K. Grittner, "Serializable Snapshot Isolation in PostgreSQL",
@@ -25,11 +25,12 @@ struct Conflict {
   bool operator==(const Conflict&) const = default;
 };
 
-/// Transactions that haven't joined are ignored. A function that returns false tells the caller to
-/// abort the transaction that is acting.
+/// Transactions that haven't called join() are ignored. If read(), write() or commit() returns
+/// false, the caller must abort transaction `id`.
 class Ssi {
  public:
-  /// Snapshots and commit numbers are those of database.hpp.
+  /// Starts tracking a transaction. Snapshots and commit numbers are as defined by Transaction in
+  /// database.hpp.
   void join(int id, int snapshot);
 
   /// Records a read, with the versions that it found and the writers whose changes it missed.

@@ -23,7 +23,8 @@ struct Table {
   std::string value_column;
   /// The initial rows.
   std::vector<Row> rows;
-  /// If not empty, the key is text and key k stands for key_names[k]. In alphabetical order.
+  /// If not empty, the key is text and key k stands for key_names[k]. The names must be in
+  /// alphabetical order.
   std::vector<std::string> key_names = {};
   /// Whether the values 1 and 0 stand for true and false.
   bool is_boolean = false;
@@ -51,7 +52,7 @@ struct Statement {
   enum class Kind { select, select_for_update, count, set, add, insert, remove, commit, rollback };
 
   Kind kind = Kind::commit;
-  /// For an INSERT, the new row's key.
+  /// The rows to act on. For an INSERT, it holds the new row's key.
   Where where = {};
   /// The value to set or insert, or the amount to add.
   int value = 0;
@@ -77,7 +78,7 @@ struct Statement {
 /// Every error aborts the transaction and releases its locks at once.
 enum class Error {
   concurrent_update,  ///< first updater wins: the row has changed since the snapshot
-  concurrent_delete,  ///< the same, but the row is gone
+  concurrent_delete,  ///< like concurrent_update, but the row has been deleted
   dependencies,       ///< serializable snapshot isolation found a dangerous structure
   deadlock,
   duplicate_key,

@@ -8,9 +8,10 @@
 namespace distributed::workload {
 namespace {
 
-// From the search's earlier runs. The ambushes add their own, so that one strike can follow another.
+// The maximum number of openings saved from the runs before the first ambush. Ambushes then add
+// their own openings, so that one attack can follow another.
 constexpr std::size_t most_first_openings = 16;
-// These keep a schedule short enough for a link.
+// These limits keep a schedule short enough for a URL.
 constexpr std::size_t most_opening_requests = 600;
 constexpr Time longest_opening = simulation::seconds(40);
 // Longer than the deadline for recovery, so that the majority has to move on without the node.
@@ -35,7 +36,7 @@ class Strike : private Dice {
     }
   }
 
-  // The partition keeps the copies that are still in flight from arriving.
+  // Also partitions the node, so that its replication messages still in flight never arrive.
   void crash(NodeId node) {
     const Time until = at_ + 200 * millisecond;
     add({Fault::cut, at_, until, {node}});
@@ -78,7 +79,8 @@ class Strike : private Dice {
   bool is_register() const { return scenario_.settings.workload == Workload::lin_kv; }
 
   Scenario finish() {
-    // The final reads only have to be served for the first key that was used.
+    // The final reads only have to be served for the first key that the run used, so sometimes make
+    // that the key of the acknowledged write.
     if (is_register() && chance(50)) {
       std::vector<Request>& requests = scenario_.schedule.requests;
       requests.insert(requests.begin(), {0, any_node(), Operation::read, 0, written_key_});
@@ -139,7 +141,7 @@ Scenario Ambush::next(FaultKinds allowed, Generator rng) {
       openings_[turn < full_turn
                     ? 0
                     : uniform_below(rng, static_cast<std::uint32_t>(openings_.size()))];
-  // The node that replied may only have passed the request on, so the others get their turns too.
+  // The node that replied may only have passed the request on, so attack other nodes too.
   const NodeId victim = (opening.node + turn / ways % 3) % opening.scenario.settings.nodes;
   Strike strike(opening, rng);
   if (turn % ways == 0 && allowed.has(Fault::crash)) {

@@ -1,13 +1,13 @@
 #pragma once
-// Plans runs that wait until a write is acknowledged, and strike in the next millisecond.
+// Plans ambushes: runs that inject a fault in the millisecond after a write is acknowledged.
 //
-//   ambush.learn(scenario, run);  // of runs that passed
+//   ambush.learn(scenario, run);  // call this for runs that passed
 //   if (ambush.is_ready()) run_scenario(program, ambush.next(allowed, rng));
 //
-// A nemesis plans its faults without asking whether the program has promised anything yet. So a program
-// that refuses every request until the faults are over has nothing to lose. But it can't pass without
-// acknowledging one of the final operations. An ambush replays a run up to that reply, with those
-// operations as part of its schedule, so the program can't tell that more is to come.
+// A nemesis plans its faults without checking whether the program has acknowledged anything yet. So
+// a program that rejects every request until the faults are over has no data to lose. But it can't
+// pass without acknowledging one of the final operations. An ambush replays a run up to that reply,
+// with those operations as part of its schedule, so the program can't tell that a fault is coming.
 //
 // A write here is any request that changes something, including a broadcast, an add or a new ID.
 
@@ -22,14 +22,14 @@ namespace distributed::workload {
 
 class Ambush {
  public:
-  /// This many runs strike each of three nodes in each way.
+  /// The number of runs that it takes to try each of the four attacks on each of three nodes.
   static constexpr std::uint32_t full_turn = 12;
 
   /// Saves the start of a run if it is worth continuing. Unless the nodes must replicate, only a
   /// fault-free run with no acknowledged write before the final operations qualifies.
   void learn(const Scenario& scenario, const Run& run);
   bool is_ready() const { return !openings_.empty(); }
-  /// The earliest time at which any saved run could be attacked, or 0.
+  /// The earliest time at which any saved run could be attacked, or 0 if none is saved.
   Time earliest() const;
 
   /// The next scenario to run. Requires is_ready().

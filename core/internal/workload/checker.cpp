@@ -23,7 +23,7 @@ Findings check_every_key(const Run& run) {
     Verdict verdict = check_key(run, key, true);
     if (verdict.kind == Verdict::undecided) {
       findings.remark = verdict;
-      verdict = check_key(run, key, false);  // it has fewer operations to order
+      verdict = check_key(run, key, false);  // the lenient check has fewer operations to order
     }
     if (verdict.kind != Verdict::not_linearizable) continue;
     if (findings.failure.passed() || verdict.at < findings.failure.at) {
@@ -39,7 +39,7 @@ Findings wrong_answers(const Run& run) {
 
 void check_up_to_limit(Run& run) {
   Verdict wrong = wrong_answers(run).failure;
-  // Until the final reads, a broadcast may still be on its way.
+  // Until the final reads, a broadcast may still be in flight.
   const bool is_premature =
       wrong.kind == Verdict::never_read ||
       (wrong.kind == Verdict::lost_message && !run.operations[wrong.operations[1]].final);

@@ -1,8 +1,8 @@
 #pragma once
 // The clients of a scenario. They set nodes up, send requests and record the answers as operations.
 //
-// A node has as many clients as it has open requests. A client that gets no answer is never used again,
-// because its request may still take effect.
+// Each client has at most one open request, so a node gets more clients as needed. A client that
+// gets no answer is never used again, because its request may still take effect.
 
 #include <cstddef>
 #include <cstdint>
@@ -19,7 +19,7 @@ class Clients {
   /// How long a client waits for an answer.
   static constexpr Time patience = simulation::seconds(5);
 
-  /// The run and the cluster must outlive it.
+  /// `run` and `cluster` must outlive this object.
   Clients(Run& run, Cluster& cluster);
 
   /// Starts the node, and sends it `init`.
@@ -45,7 +45,8 @@ class Clients {
   /// Ends the operations that are still open at the end of the run.
   void hang_up();
 
-  /// Adds a remark to the run, unless it has one of that kind for that kind of operation.
+  /// Adds a remark to the run, unless the run already has a remark of the same kind about the same
+  /// kind of operation.
   void remark(Verdict verdict);
 
  private:

@@ -80,7 +80,8 @@ std::uint64_t Cluster::draw(NodeId from, NodeId to) {
   if (draws.at != now_) draws = {now_};
   Time time = now_;
   for (const Skip& skip : skips_) time += skip.at <= now_ ? skip.by : 0;
-  // The service keeps its numbers if the cluster shrinks.
+  // The service's ID depends on the node count. Hashing 255 instead keeps its random numbers the
+  // same when the shrinker removes nodes.
   const auto name = [&](NodeId place) { return run_.is_node(place) ? place : 255; };
   return mixed(mixed(settings_.seed, static_cast<std::uint64_t>(time)),
                std::uint64_t{draws.count++} << 16 | name(from) << 8 | name(to));
@@ -148,7 +149,8 @@ void Cluster::end(const Fault& fault) {
   std::erase(active_, fault);
 }
 
-// Applies a network fault to a message, unless it is lost already or involves the service.
+// Applies a network fault to a message, unless the message is already lost or isn't between two
+// different nodes.
 void Cluster::afflict(const Fault& fault, MessageId id) {
   Message& victim = message(id);
   if (victim.lost() || victim.from == victim.to) return;

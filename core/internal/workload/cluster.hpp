@@ -1,9 +1,10 @@
 #pragma once
 // The servers' side of a scenario: it calls the program, carries its messages and fires its timers.
 //
-// Unlike Machines, it has no stream of random numbers. Each one is a hash of the seed, the time and the
-// node or link that needs it. So removing a request or a fault changes only what depended on it, which
-// is what makes a failing run shrinkable.
+// Unlike Machines (workload/machines.hpp), it doesn't draw from a stream of random numbers. Each
+// random number is a hash of the seed, the time and the node or link that needs it. So removing a
+// request or a fault changes only what depended on it, which is what makes a failing run
+// shrinkable.
 
 #include <cstdint>
 #include <map>
@@ -20,7 +21,7 @@ namespace distributed::workload {
 
 class Cluster {
  public:
-  /// The program and the run must outlive it.
+  /// `program` and `run` must outlive this object.
   Cluster(Program& program, Run& run, const Scenario& scenario);
 
   Time now() const { return now_; }
@@ -30,22 +31,23 @@ class Cluster {
   bool is_gone(NodeId node) const { return nodes_[node].is_gone; }
   /// Whether no message is in flight and no timer is set.
   bool idle() const;
-  /// When the last message that was delayed or duplicated so far arrives.
+  /// The latest arrival time of any message that has been delayed or duplicated so far.
   Time late_until() const { return late_until_; }
 
   /// Handles the next event.
   void step();
-  /// Moves the clock forward, to no later than the next event.
+  /// Moves the clock forward to `time`, which must not be after next_event().
   void wait_until(Time time) { now_ = time; }
 
   void start(NodeId node);
   void begin(const Fault& fault);
-  /// After a restart, the caller starts the node.
+  /// Ends a fault. If it is a restart, the caller must then start the node.
   void end(const Fault& fault);
-  /// Acts now, or as soon as its message is sent.
+  /// Applies the disturbance now or, if its message hasn't been sent yet, as soon as it is.
   void disturb(const Disturbance& disturbance);
 
-  /// Delivers a client's message at once. Client 0 sets nodes up, and any other belongs to one node.
+  /// Delivers a client's message at once. Client 0 sets nodes up, and every other client talks to
+  /// only one node.
   MessageId request(NodeId node, std::uint32_t client, Body body);
   /// The messages to clients since the last call.
   std::vector<MessageId> take_answers() { return std::exchange(answers_, {}); }
@@ -59,11 +61,11 @@ class Cluster {
     MessageId message = 0;  // 0 for a timer
     NodeId node = 0;
     std::uint64_t timer = 0;
-    std::uint32_t token = 0;  // tells a timer from an earlier one with the same id
+    std::uint32_t token = 0;  // distinguishes this timer from an earlier one with the same id
   };
 
   struct Node {
-    int crashes = 0;  // in progress, since restarts can overlap
+    int crashes = 0;  // how many faults keep the node down; restarts can overlap
     bool is_gone = false;
     Time skew = 0;
     std::map<std::uint64_t, std::uint32_t> timers{};  // tokens by id
@@ -97,7 +99,7 @@ class Cluster {
   simulation::EventQueue<Event> events_;
   std::vector<Node> nodes_;
   std::vector<Fault> active_;                     // network faults
-  std::map<MessageId, std::uint64_t> in_flight_;  // each with its random number
+  std::map<MessageId, std::uint64_t> in_flight_;  // each message's random number
   std::vector<Draws> draws_;
   std::unordered_set<std::uint32_t> used_seeds_;
   Store linearizable_;

@@ -13,7 +13,7 @@ namespace {
 constexpr Time latest_situation = 7000 * millisecond;
 constexpr std::size_t remembered_leaders = 3;
 
-// The time from a takeover to the next one.
+// One leader's time in charge, from its takeover to the next takeover.
 struct Reign {
   enum Event : std::uint8_t { was_asked = 1, was_heard = 2, replied = 4, overlapped = 8 };
 
@@ -21,7 +21,8 @@ struct Reign {
   std::uint8_t events = 0;
 };
 
-// Describes the last reigns. A leader is named by how long ago it led before.
+// Encodes the last few reigns as a number. A leader is identified not by its node number, but by
+// how many reigns ago it last led.
 std::uint64_t code_of(const std::vector<Reign>& reigns) {
   const std::size_t first = reigns.size() - std::min(reigns.size(), remembered_leaders);
   std::uint64_t code = 1;
@@ -44,7 +45,7 @@ std::map<std::uint64_t, Time> situations_of(const Run& run, const TrafficProfile
   for (const Message& message : run.messages) {
     if (message.sent_at >= std::min(run.settings.duration, latest_situation)) break;
     const Onsets::Kind onset = onsets.see(message);
-    // Just before the takeover, so that the next nemesis sees it happen.
+    // Record a time just before the takeover, so that a nemesis that resumes there sees it happen.
     if (onset == Onsets::takeover) {
       reigns.push_back({message.from});
       reached.emplace(code_of(reigns) << 2, message.sent_at - millisecond);

@@ -12,7 +12,7 @@ namespace distributed::workload {
 
 class Dice {
  protected:
-  /// It needs at least two nodes.
+  /// `nodes` must be at least 2.
   Dice(std::uint32_t nodes, Generator rng) : nodes_(nodes), rng_(rng) {}
 
   bool chance(std::uint32_t percent) { return uniform_below(rng_, 100) < percent; }

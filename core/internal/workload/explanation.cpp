@@ -19,7 +19,8 @@ std::size_t index_of(MessageId id) {
   return static_cast<std::size_t>(id - 1);
 }
 
-// Whether each message happened before the verdict's operations ended, or was lost on its way there.
+// For each message, whether it happened before the verdict's operations ended (in Lamport's sense),
+// or would have if it hadn't been lost.
 std::vector<bool> causal_past(const Run& run) {
   std::vector<Time> horizon(2 * run.settings.nodes + 1, -1);
   horizon[run.verdict.node] = run.verdict.at;
@@ -81,7 +82,7 @@ class Selection {
       chosen_.insert(chain.begin(), chain.end());
   }
 
-  /// Adds as many as fit, starting with those closest to the focus.
+  /// Adds as many of the messages as fit, starting with those sent closest to the time `focus_`.
   void add_group(std::vector<MessageId> group) {
     const auto distance = [&](MessageId id) { return std::abs(run_.message(id).sent_at - focus_); };
     stable_sort(group, [&](MessageId a, MessageId b) { return distance(a) < distance(b); });

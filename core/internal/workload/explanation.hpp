@@ -4,15 +4,17 @@
 //   const Explanation explanation = explain_failure(run);
 //   for (const Message& message : run.messages) draw(message, !explanation.includes(message.id));
 //
-// Nearly every message of a run happens before its failure in Lamport's sense, including each heartbeat,
-// so that alone selects too much. In order of priority, an explanation has:
+// Nearly every message of a run happens before its failure in Lamport's sense, including each
+// heartbeat, so happens-before alone selects too much. In order of priority, an explanation has:
 //
 //   1. the requests and answers that the verdict names, and the messages that directly led to them
 //   2. the other scheduled requests and their answers
 //   3. earlier messages that changed a node's recorded state, with their direct causes
-//   4. what the named requests set off, and other earlier messages, unless they repeat their predecessor
+//   4. the messages that the named requests caused, then other earlier messages, except for those
+//      that repeat the previous message of their type on their link
 //
-// This is a heuristic. Groups 2 to 4 are cut off at most_explaining messages in all.
+// This is a heuristic. An explanation has at most `most_explaining` messages in all, and group 2 is
+// left out if it would take up more than half of that.
 
 #include <cstddef>
 #include <vector>
@@ -24,8 +26,8 @@ namespace distributed::workload {
 constexpr std::size_t most_explaining = 40;
 
 struct Explanation {
-  /// Where to start looking: when the last fault before the failure struck. Without faults, it is the
-  /// failure itself, or the last request if the failure only shows after a long wait.
+  /// Where to start looking: when the last fault before the failure struck. Without faults, it is
+  /// the failure itself, or the last request if the failure only shows after a long wait.
   Time cause_at = 0;
   std::vector<MessageId> messages{};  ///< ascending
 

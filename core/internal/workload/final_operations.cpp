@@ -119,7 +119,7 @@ void FinalOperations::read(Probe& probe) {
 void FinalOperations::after_failed_read(Probe& probe, std::size_t index) {
   const Operation& operation = run_.operations[index];
   const Time now = cluster_.now();
-  // A slow register may have served an earlier read after its client's successor had asked.
+  // A slow node may have served an earlier read after the probe gave up on it and sent another.
   for (const Operation& earlier : run_.operations) {
     const bool is_probe = earlier.final && !(must_write_ && earlier.kind == Operation::write);
     if (!recovered_at_ && is_probe && was_served(earlier)) recovered_at_ = now;
@@ -155,7 +155,8 @@ bool FinalOperations::is_writing() const {
          (writes_.empty() || failed_write());
 }
 
-// If no write succeeded, blames the last that timed out, since followers may rightly reject theirs.
+// Returns nullopt if a write succeeded in time or none was sent. Otherwise blames the last write
+// that timed out, since followers may rightly reject writes, or the last write if none timed out.
 std::optional<std::size_t> FinalOperations::failed_write() const {
   std::optional<std::size_t> last, timed_out;
   for (const std::size_t index : writes_) {

@@ -1,11 +1,11 @@
 #pragma once
-// The end of a scenario, after its last request and fault.
+// The operations that end a scenario, after its last scheduled request and fault.
 //
 //   lin-kv      read every key at every node ──► retry each kind of request that never succeeded
 //   the others  retry those kinds ──► let the nodes catch up ──► one last operation at each node
 //
-// A register is read first because a retried write would overwrite the evidence of a lost one. For
-// the same reason, the write that proves recovery goes to a key of its own.
+// In lin-kv the reads come first, because a retried write would overwrite the evidence of a lost
+// one. For the same reason, the write that proves recovery goes to a key of its own.
 
 #include <cstddef>
 #include <cstdint>
@@ -21,13 +21,15 @@ class FinalOperations {
   /// How often proceed() must be called.
   static constexpr Time tick = simulation::milliseconds(20);
 
-  /// The first three must outlive it. With `must_write`, a register has to take a write as well.
+  /// `run`, `cluster` and `clients` must outlive this object. With `must_write`, a lin-kv cluster
+  /// must serve a write as well as a read to count as recovered.
   FinalOperations(const Run& run, const Cluster& cluster, Clients& clients, bool must_write)
       : run_(run), cluster_(cluster), clients_(clients), must_write_(must_write) {}
 
   void proceed();
   bool done() const { return stage_ == Stage::done; }
-  /// A write that no node of a register served in time, or else such a read.
+  /// If a lin-kv cluster didn't recover in time, the index in Run::operations of a final operation
+  /// that shows it: a write if no required write succeeded in time, otherwise a read.
   std::optional<std::size_t> unrecovered() const { return unrecovered_; }
 
  private:
@@ -41,8 +43,9 @@ class FinalOperations {
     std::uint32_t failures = 0;
     std::optional<std::size_t> pending{};
     bool over = false;
-    std::size_t first_key = 0, keys = 1;   // which of keys_ it reads, one after the other
-    std::optional<std::size_t> follows{};  // the probe that must be served before it starts
+    std::size_t first_key = 0, keys = 1;  // the range of keys_ that it reads, in order
+    // The index of a probe that must have a read served before this one starts.
+    std::optional<std::size_t> follows{};
   };
 
   bool is_register() const { return run_.settings.workload == Workload::lin_kv; }

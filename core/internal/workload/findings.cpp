@@ -12,7 +12,8 @@
 namespace distributed::workload {
 namespace {
 
-// Why the operation at that place did not succeed, or if `never`, why none of its kind did.
+// Explains why the operation at index `place` didn't succeed or, if `never`, why no operation of
+// its kind did.
 Verdict explain(const Run& run, std::size_t place, bool never) {
   const Operation& operation = run.operations[place];
   const auto is_alike = [&](std::size_t other) {
@@ -26,7 +27,7 @@ Verdict explain(const Run& run, std::size_t place, bool never) {
     if (fits) return remark;
   }
   if (never) {
-    // No fault excuses the last try.
+    // Report the last attempt, because no fault excuses its failure.
     for (place = run.operations.size() - 1; !is_alike(place);) --place;
   }
   Verdict verdict = unserved(run, place);
@@ -36,7 +37,8 @@ Verdict explain(const Run& run, std::size_t place, bool never) {
 
 }  // namespace
 
-// Knossos drops an operation that failed, and lets a read of null fit any value.
+// Knossos, Maelstrom's linearizability checker, drops failed operations and lets a read of null
+// match any value.
 bool knossos_ignores(const Operation& operation) {
   return operation.outcome == Operation::failed || operation.result == "null";
 }

@@ -1,6 +1,6 @@
 #pragma once
-// Questions about a finished run that every version of the rules asks. Each version weighs the answers
-// in its own way: see workload/judge.hpp and checker.hpp.
+// Checks of a finished run that all versions of the rules share. Each version weighs the results in
+// its own way: see workload/judge.hpp and checker.hpp.
 
 #include <cstddef>
 #include <cstdint>
@@ -10,17 +10,20 @@
 
 namespace distributed::workload {
 
-/// Whether one key of a register is linearizable: ok, not_linearizable or undecided. If it is `strict`,
-/// errors 20 and 22 and a read of null must be true of the register too.
+/// Whether the history of one lin-kv key is linearizable: ok, not_linearizable or undecided. With
+/// `strict`, errors 20 (key does not exist) and 22 (precondition failed) and reads of null must
+/// also be consistent with the register's state.
 Verdict check_key(const Run& run, std::uint32_t key, bool strict);
 
 /// Whether Maelstrom leaves the operation out of a register's history.
 bool knossos_ignores(const Operation& operation);
 
-/// The first request that was never answered, not even late, although nothing went wrong.
+/// A no_answer verdict for the first scheduled request that was never answered, not even late.
+/// Returns ok for lin-kv, and for a run with any fault or any lost, delayed or duplicated message.
 Verdict first_silence(const Run& run);
 
-/// Each kind of request must succeed once, and so must each echo that isn't excused.
+/// Checks that each kind of request in the run succeeded at least once, and that every echo
+/// succeeded unless it is excused.
 Verdict judge_successes(const Run& run);
 
 /// The value for Verdict::restarts.

@@ -82,7 +82,8 @@ void Nemesis::add_request(Schedule& schedule, Time at, NodeId node) {
   if (request.kind == Operation::add) {
     request.value = uniform_below(rng_, 6);
   } else if (request.kind != Operation::read && request.kind != Operation::generate) {
-    // Values are unique, so an answer shows where its value came from. One of them is the falsy 0.
+    // Values are unique, so an answer shows where its value came from. One of them is 0, to catch
+    // programs that treat 0 as missing.
     request.value = ++values_ == value_for_zero_ ? 0 : values_;
   }
   schedule.requests.push_back(request);
@@ -105,7 +106,8 @@ void Nemesis::plan_faults_of(Fault::Kind kind, Schedule& schedule) {
   }
   const Time length =
       kind == Fault::restart ? one_of_ms({10, 10, 300, 1200}) : one_of_ms({500, 1000, 1500, 3500});
-  // From one start to the next: faults overlap, follow each other closely, or leave time to recover.
+  // The time from one fault's start to the next one's. Depending on it, faults overlap, follow each
+  // other closely, or leave time to recover.
   const Time period = kind == Fault::restart ? length / 2 + one_of_ms({400, 1000, 2000})
                                              : length * one_of({7, 10, 10, 20}) / 10;
   const Time lateness = one_of_ms({200, 600, 2000});
@@ -152,11 +154,12 @@ Nemesis::Habit Nemesis::new_habit(const Schedule& schedule) {
   if (!chance(habits_percent_)) return habit;
   habit.crash = static_cast<Crash>(one_of({0, 0, 0, 0, 0, 1, 1, 1, 1, 1, 2, 3}));
   habit.outage = static_cast<Outage>(one_of({0, 0, 0, 1, 1, 1, 2, 3, 4, 4, 5, 5}));
-  // A bridge is all that keeps the two sides consistent, so its memory is worth testing.
+  // The bridge node is all that keeps the two sides consistent, so restart it to test what it
+  // persists.
   if (habit.outage == Outage::bridge && chance(60)) habit.crash = Crash::sender;
   habit.asks = chance(50);
   habit.percent = one_of({40, 70, 100});
-  // Before the message arrives, just after it does, or just after a reply could be back.
+  // Strike before the message arrives, just after it does, or just after a reply could be back.
   const Time trip = schedule.delay + schedule.jitter;
   habit.crash_wait = millisecond + one_of({0, 0, 0, 1, 2}) * trip;
   habit.outage_wait = millisecond + one_of({0, 0, 1, 2}) * trip;
@@ -171,7 +174,8 @@ void Nemesis::watch(const Message& message, Schedule& schedule) {
   const NodeId sender = message.from;
   if (sender >= nodes_ || message.setup || at >= schedule.duration) return;
   if (hounding_length_ > 0) hound_busiest(message, schedule);
-  // A refusal often has the same type as a consent, but it marks a very different moment.
+  // A rejection, such as a denied vote, often has the same message type as an acceptance, but it
+  // marks a very different moment.
   const bool refuses = message.body.json.find(":false") != std::string::npos;
   const std::string type = std::string(message.body.type()) + (refuses ? "-" : "+");
   auto found = habits_.find(type);
@@ -207,7 +211,7 @@ void Nemesis::disrupt(const Habit& habit, Time at, NodeId sender, NodeId receive
     case Outage::isolate_sender:
       return add_fault(schedule, {Fault::cut, at, until, {sender}});
     case Outage::isolate_both:
-      // A fault lists the smaller side, which among three nodes is the third.
+      // A partition lists its smaller side, which with three nodes is the remaining node.
       if (nodes_ == 3) return add_fault(schedule, {Fault::cut, at, until, {3 - sender - receiver}});
       return add_fault(schedule, {Fault::cut, at, until, {sender, receiver}});
     case Outage::cut_link:

@@ -1,17 +1,19 @@
 #pragma once
-// Invents the requests and faults of one run of a search. The name is Jepsen's.
+// Generates the requests and faults for one run of a search. "Nemesis" is Jepsen's name for a fault
+// injector.
 //
 //   Nemesis nemesis(workload, nodes, allowed, size, Generator{seed});
 //   Scenario scenario{settings, nemesis.plan()};
 //   const Run run = run_scenario(program, scenario, nemesis);
 //
-// Each nemesis leaves out some kinds of faults and requests altogether, and overdoes others. A uniform
-// mix would hide bugs, because one fault tends to wipe out the state that another needs.
+// Each nemesis leaves out some kinds of faults and requests altogether, and uses others heavily. A
+// uniform mix would hide bugs, because one fault tends to wipe out the state that another needs.
 //
-// Some faults are planned in advance. Others are reactions to what a node sends, since the moment after
-// a vote or a reply is short, and random timing rarely hits it. The nemesis knows nothing about the
-// protocol: for each type of message that it sees, it picks a reaction at random and sticks to it.
-// It may also keep isolating the node that sends the most, which is likely to be a leader.
+// Some faults are planned in advance. Others are reactions to what a node sends, since the moment
+// after a vote or a reply is short, and random timing rarely hits it. The nemesis knows nothing
+// about the protocol: for each type of message that it sees, it picks a reaction at random and
+// sticks to it. It may also keep isolating the node that sends the most, which is likely to be a
+// leader.
 //
 // Source: A. Groce, C. Zhang, E. Eide, Y. Chen and J. Regehr, "Swarm Testing", ISSTA 2012.
 
@@ -27,7 +29,7 @@ namespace distributed::workload {
 
 class Nemesis : public Adversary, private Dice {
  public:
-  /// `longest` bounds the duration, and with it the number of requests. It needs at least two nodes.
+  /// `longest` bounds the duration, and with it the number of requests. `nodes` must be at least 2.
   Nemesis(Workload workload, std::uint32_t nodes, FaultKinds allowed, Time longest, Generator rng);
 
   /// The part of the schedule that is known in advance. Call it once.
@@ -49,11 +51,11 @@ class Nemesis : public Adversary, private Dice {
   struct Habit {
     Crash crash = Crash::none;
     Outage outage = Outage::none;
-    bool asks = false;  // whether it also sends that node a request
+    bool asks = false;  // whether the nemesis also sends that node a client request
     std::uint32_t percent = 0;
     Time crash_wait = 0, downtime = 0, outage_wait = 0, outage_length = 0;
     Time rest = 0, next_at = 0;
-    std::vector<Time> last_sent{};  // by each node
+    std::vector<Time> last_sent{};  // when each node last sent this type
   };
 
   void plan_requests(Schedule& schedule);
@@ -70,9 +72,10 @@ class Nemesis : public Adversary, private Dice {
   Time longest_;
   std::uint32_t keys_ = 1, reads_percent_ = 50, cas_percent_ = 0, habits_percent_ = 0;
   std::uint32_t values_ = 0, value_for_zero_ = 0;
-  Time hounding_length_ = 0;  // 0 unless it keeps isolating the busiest node
+  // The typical time for which the busiest node is isolated; 0 to never isolate it.
+  Time hounding_length_ = 0;
   Time count_from_ = 0, hound_at_ = 0;
-  std::vector<std::uint32_t> sent_;  // by each node since count_from_
+  std::vector<std::uint32_t> sent_;  // how many messages each node has sent since count_from_
   std::map<std::string, Habit, std::less<>> habits_;
 };
 

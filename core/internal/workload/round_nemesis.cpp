@@ -40,7 +40,8 @@ void RoundNemesis::extend(Schedule& schedule, Time by) {
   // A write hides the loss of an earlier one to the same key.
   keys_ = one_of({1, 5, 5, 5});
   asks_percent_ = 90;
-  // Any other fault or request is likely to break a chain of rounds, so half of the runs have none.
+  // Any other fault or request is likely to break a chain of rounds, so half of the runs skip the
+  // extras below.
   if (chance(50)) return;
   asks_percent_ = one_of({50, 70, 90});
   restarts_percent_ = one_of({0, 20, 50});
@@ -81,14 +82,15 @@ void RoundNemesis::watch(const Message& message, Schedule& schedule) {
 }
 
 void RoundNemesis::play_round(NodeId leader, Time now, Schedule& schedule) {
-  // Before its messages arrive, before the replies do, or after one or more round trips.
+  // Strike before the leader's messages arrive, before the replies do, or after one or more round
+  // trips. `trips` counts one-way delays.
   const std::uint32_t trips = chance(at_once_percent_) ? 0 : one_of({1, 2, 3, 4, 5, 6, 6, 7});
   const Time at = now + trips * trip_ + millisecond;
   const Time until = at + around(one_of({15, 50, 50, 50}) * trip_);
   next_round_ = at + around(8 * trip_);
   if (trips > 0 && chance(asks_percent_ / 3)) ask(schedule, leader, now + millisecond, false);
   if (chance(trips == 0 ? asks_percent_ : asks_percent_ / 4)) {
-    // Several entries may not fit in one message.
+    // Sometimes send a burst, because several log entries may not fit in one message.
     for (auto count = one_of({1, 1, 1, 4}); count > 0; --count)
       ask(schedule, leader, at + millisecond, false);
   }
@@ -117,7 +119,8 @@ void RoundNemesis::play_round(NodeId leader, Time now, Schedule& schedule) {
   }
 }
 
-// Waits a little before the first requests, because a longer log would keep a rival from being elected.
+// Waits a little before the first requests, because a longer log would keep a rival from being
+// elected.
 void RoundNemesis::play_bridge_round(NodeId leader, Time now, Schedule& schedule) {
   const Time at = now + around(one_of({1, 4, 6}) * trip_);
   next_round_ = at + around(10 * trip_);
@@ -150,7 +153,7 @@ void RoundNemesis::react(const Message& message, Schedule& schedule) {
   }
 }
 
-// Ends the partitions that will have begun by then.
+// Ends, no later than `at`, every partition that begins before `at`.
 void RoundNemesis::heal(Schedule& schedule, Time at) const {
   for (Fault& fault : schedule.faults) {
     if (fault.kind == Fault::cut && fault.from < at) fault.until = std::min(fault.until, at);

@@ -1,17 +1,19 @@
 #pragma once
-// A nemesis for registers that works in rounds, one for each leader (traffic.hpp).
+// A nemesis (fault injector) for the lin-kv workload that works in rounds. A round begins when a
+// leader takes over (traffic.hpp), or when the same leader has lasted for a while.
 //
 //   RoundNemesis nemesis(nodes, allowed, profile, Generator{seed});
 //   nemesis.extend(scenario.schedule, seconds(5));
 //   const Run run = run_scenario(program, scenario, nemesis);
 //
-// In each round it decides how far the leader gets: whether it has a request to work on, and whether its
-// messages are delivered and acknowledged before it is cut off or restarted. A partition lasts until
-// the next round replaces it. Bugs that take several changes of leader need such a chain of exact
-// steps, which independent faults almost never produce.
+// In each round it decides how far the leader gets: whether it has a request to work on, and
+// whether its messages are delivered and acknowledged before it is cut off or restarted. A
+// partition lasts until the next round replaces it. Bugs that take several changes of leader need
+// such a chain of exact steps, which independent faults almost never produce.
 //
-// In some runs it instead splits the network into two sides that share only one node, the bridge, and
-// restarts that node whenever it has said something new. Only its disk then keeps the sides consistent.
+// In some runs it instead splits the network into two sides that share only one node, the bridge,
+// and usually restarts that node when it starts sending a message type. Only the bridge's disk then
+// keeps the sides consistent.
 //
 // Source: S. Bano et al., "Twins: BFT Systems Made Robust", OPODIS 2021, for a partition per round.
 
@@ -29,12 +31,12 @@ namespace distributed::workload {
 
 class RoundNemesis : public Adversary, private Dice {
  public:
-  /// The profile must outlive it.
+  /// `profile` must outlive this object.
   RoundNemesis(std::uint32_t nodes, FaultKinds allowed, const TrafficProfile& profile,
                Generator rng);
 
-  /// Lengthens the schedule, and from then on acts only in the new part. A schedule whose duration is 0
-  /// also gets its message delays. Call it once.
+  /// Lengthens the schedule by `by`. The nemesis acts only in the new part. If the schedule's
+  /// duration was 0, this also picks its delay and jitter. Call it once.
   void extend(Schedule& schedule, Time by);
   void watch(const Message& message, Schedule& schedule) override;
 
@@ -55,7 +57,7 @@ class RoundNemesis : public Adversary, private Dice {
   FaultKinds allowed_;
   Onsets onsets_;
   Time from_ = 0, trip_ = 0;
-  Time next_round_ = 0;  // unless a new leader takes over before then
+  Time next_round_ = 0;  // when the next round is due; a takeover starts one sooner
   std::uint32_t last_value_ = 0;
   std::uint32_t at_once_percent_ = 0, asks_percent_ = 0, restarts_percent_ = 0;
   std::uint32_t reactions_percent_ = 0, probes_percent_ = 0, cas_percent_ = 0, keys_ = 1;

@@ -15,8 +15,9 @@
 namespace distributed::workload {
 namespace {
 
-// Further requests wait, so that a slow program isn't buried. A register has no such limit: a leader
-// that is cut off leaves its requests open, and the next one may expose it.
+// The maximum number of open requests per node. Further requests are queued, so that a slow program
+// isn't overloaded. The lin-kv workload has no such limit: a partitioned leader leaves its requests
+// open, and one more request may be the one that exposes a bug.
 constexpr std::size_t most_open_requests = 2;
 
 bool belongs_to(Workload workload, Operation::Kind kind) {
@@ -61,7 +62,8 @@ class Player {
     queue_new_items();
     follow_earlier_ends();
     const auto [at, event, node, index] = *events_.begin();
-    // Within a millisecond: faults, then messages and timers, then timeouts, then the clients.
+    // The order within a millisecond: faults and node starts, then messages and timers, then
+    // timeouts, then client requests.
     const Time ours = event <= Event::start ? at - 1 : at, timeout = clients_.next_timeout();
     if (cluster_.next_event() <= std::min(ours, timeout)) {
       cluster_.step();
@@ -77,7 +79,8 @@ class Player {
     if (waiting_ > 0) send_backlogs();
   }
 
-  /// Returns a final operation that shows that a register didn't recover.
+  /// Ends the run. If a register didn't recover, returns the index of a final operation that shows
+  /// it.
   std::optional<std::size_t> finish() {
     clients_.hang_up();
     run_.ended_at = cluster_.now();
@@ -91,7 +94,7 @@ class Player {
   struct Active {
     Fault begun;  // as it was when it began
     NodeId node;
-    std::size_t index, place;  // in the schedule and in the run
+    std::size_t index, place;  // indexes into Schedule::faults and Run::faults, respectively
   };
 
   void queue_new_items() {
@@ -104,7 +107,8 @@ class Player {
     for (; faults_queued_ < schedule_.faults.size(); ++faults_queued_) {
       const Fault& fault = schedule_.faults[faults_queued_];
       if (!std::all_of(fault.nodes.begin(), fault.nodes.end(), exists)) continue;
-      // Nodes that restart together start in their own order, which sorting the schedule can't change.
+      // Simultaneous restarts are ordered by node number, so sorting the schedule can't change the
+      // run.
       const NodeId node = fault.nodes.empty() ? 0 : fault.nodes[0];
       events_.emplace(fault.from, Event::fault_begins, node, faults_queued_);
     }
@@ -138,7 +142,7 @@ class Player {
     active_.erase(active);
   }
 
-  // No program can be asked to carry on without a majority.
+  // Ignores a crash that would leave no majority, because no program could carry on without one.
   void crash_for_good(Fault fault) {
     const NodeId node = fault.nodes[0];
     if (!allows_crashes_ || cluster_.is_gone(node) || 2 * (gone_ + 1) >= run_.settings.nodes)
@@ -160,7 +164,7 @@ class Player {
         if (cluster_.up(node)) clients_.start(node);
         return;
       case Event::request:
-        // Clients leave a node alone while it is down.
+        // Clients skip a request if its node is down.
         if (!cluster_.up(schedule_.requests[index].node)) return;
         backlogs_[schedule_.requests[index].node].push_back(index);
         ++waiting_;
@@ -187,7 +191,8 @@ class Player {
     }
   }
 
-  // A node that doesn't answer would otherwise drag the run out by one timeout after another.
+  // Times out overdue requests. After the schedule's end it also drops the queued requests, or an
+  // unresponsive node would drag the run out with one timeout after another.
   void give_up() {
     clients_.time_out();
     if (cluster_.now() <= schedule_.duration) return;
@@ -230,7 +235,8 @@ void excuse_echoes(Run& run) {
   }
 }
 
-// Starts from Maelstrom's verdict, and changes it where docs/judge.md says so. Stored links depend on it.
+// Starts from Maelstrom's verdict, and changes it where docs/judge.md says so. Shared URLs depend
+// on this behavior.
 void judge_by_second_rules(Run& run, std::optional<std::size_t> unrecovered) {
   const bool ended_early = !run.verdict.passed();
   judge(run);
@@ -258,7 +264,7 @@ void judge_by_second_rules(Run& run, std::optional<std::size_t> unrecovered) {
   if (run.verdict.kind != Verdict::not_linearizable && run.verdict.kind != Verdict::no_recovery) {
     return;
   }
-  // Judging a run that has its verdict only lists the restarts that came before it.
+  // The verdict is already set, so this call only fills in Verdict::restarts.
   judge(run);
 }
 

@@ -15,7 +15,7 @@ using Numbers = std::vector<std::int64_t>;
 
 constexpr std::string_view request_letters = "egbarwc", fault_letters = "LPRKDSX";
 constexpr char one_way_letter = 'O';
-constexpr std::int64_t largest_number = 600'000;  // ten minutes
+constexpr std::int64_t largest_number = 600'000;  // ten minutes, in ms
 constexpr std::size_t longest_text = 40'000;
 
 void write_item(std::string& text, char letter, Numbers numbers) {

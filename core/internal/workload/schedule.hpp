@@ -1,13 +1,14 @@
 #pragma once
-// An explicit list of everything that is done to a cluster: each request and each fault, with its time.
+// An explicit list of everything that is done to a cluster: each request and each fault, with its
+// time.
 //
 //   Schedule schedule = parse_schedule("t1000.100_g200.1_R300.400.0.1_g500.1").value();
 //   schedule.faults.clear();
 //   schedule_text(schedule);  // "t1000.100_g200.1_g500.1"
 //
-// The text consists of items separated by "_". An item is a letter and some numbers separated by ".",
-// without trailing zeros. Times are in milliseconds, and nodes count from 1. Links store this text, so
-// its meaning must not change.
+// The text consists of items separated by "_". An item is a letter and some numbers separated by
+// ".", and zeros at the end of that list are omitted. Times are in milliseconds, and nodes count
+// from 1. Shared URLs store this text, so its meaning must not change.
 //
 //   t  DURATION.DELAY.JITTER               always the first item
 //   e g b a r w c  AT.NODE.VALUE.KEY.AGE   a request, in the order of Operation::Kind
@@ -31,14 +32,17 @@ struct Request {
   Time at = 0;
   NodeId node = 0;
   Operation::Kind kind = Operation::echo;
-  std::uint32_t value = 0;  ///< what it echoes, broadcasts, adds or stores
+  std::uint32_t value = 0;  ///< the value to echo, broadcast, add or store
   std::uint32_t key = 0;
-  std::uint32_t age = 0;  ///< which value a cas expects: 0 is the latest that any client has seen
+  /// Which value a cas expects: 0 is the latest that any client has seen for the key, 1 is the one
+  /// before that, and so on.
+  std::uint32_t age = 0;
   bool operator==(const Request&) const = default;
 };
 
-/// Idle time that was cut out at `at`. Random numbers depend on the time, so from then on they are
-/// drawn as if it were `by` later. That keeps the rest of the run as it was.
+/// Records that `by` of idle time was cut out at `at`. Random numbers depend on the time, so from
+/// `at` on they are drawn as if the clock were `by` ahead. That keeps the rest of the run
+/// unchanged.
 struct Skip {
   Time at = 0;
   Time by = 0;
@@ -47,8 +51,8 @@ struct Skip {
 
 struct Schedule {
   Time duration = simulation::seconds(3);      ///< all requests and faults lie within it
-  Time delay = simulation::milliseconds(100);  ///< of a message between nodes
-  Time jitter = 0;                             ///< a message takes up to this much longer
+  Time delay = simulation::milliseconds(100);  ///< the minimum latency between nodes
+  Time jitter = 0;                             ///< the maximum extra latency
   std::vector<Request> requests{};
   std::vector<Fault> faults{};
   std::vector<Skip> skips{};
@@ -63,7 +67,8 @@ struct Schedule {
 /// A set of kinds of faults.
 class FaultKinds {
  public:
-  /// The kinds that any scenario can have. A crash takes one that must replicate.
+  /// The kinds that any scenario can have. Fault::crash is left out, because it only takes effect
+  /// if Scenario::must_replicate().
   static constexpr Fault::Kind all[] = {Fault::lose, Fault::cut,  Fault::restart,
                                         Fault::link, Fault::late, Fault::skew};
   static constexpr Fault::Kind all_and_crash[] = {
@@ -80,8 +85,9 @@ std::string schedule_text(const Schedule& schedule);
 /// Returns nullopt if the text is malformed or a number is out of range.
 std::optional<Schedule> parse_schedule(std::string_view text);
 
-/// The schedule of an ordinary run: the operations and faults that the settings ask for. Exactly half
-/// of the operations of a broadcast run are reads, so that short runs measure what long ones would.
+/// The schedule of an ordinary run: the operations and faults that the settings ask for. Exactly
+/// half of the operations of a broadcast run are reads, so that short runs measure what long ones
+/// would.
 Schedule plain_schedule(const Settings& settings);
 
 }  // namespace distributed::workload

@@ -1,9 +1,10 @@
 #pragma once
 // Maelstrom's service "seq-kv", a sequentially consistent key-value store.
 //
-// A request that changes nothing runs on a random version, no older than the last one that its node
-// has seen. So a read, a failed cas, and a cas or write that stores the same value again can all be
-// stale. A request that would change that version runs on the latest one instead.
+// Each request is first tried on a random version of the store, no older than the last one that its
+// node has seen. If it changes nothing there, that answer stands. So a read, a failed cas, and a
+// cas or write that stores the same value again can all be stale. Any other request runs on the
+// latest version instead.
 //
 // Source: jepsen-io/maelstrom, doc/services.md and src/maelstrom/service.clj.
 
@@ -24,7 +25,7 @@ class SequentialStore {
  private:
   /// Answers as of that version, and sets `value` to what the key would hold afterward.
   Body answer_at(std::size_t version, const Body& request, std::string& value) const;
-  /// Empty if the key didn't exist yet.
+  /// The value of the request's key in `version`. Empty if the key didn't exist yet.
   std::string value_at(std::size_t version, const Body& request) const;
 
   std::map<std::string, std::map<std::size_t, std::string>> values_;  // by key, then by version

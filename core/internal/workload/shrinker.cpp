@@ -12,17 +12,18 @@
 namespace distributed::workload {
 namespace {
 
-// Bounds the wait if every run is expensive.
+// The total effort budget, which bounds the wait if every run is expensive, and the effort charged
+// for a run that ends in an endless loop.
 constexpr std::uint64_t most_shrinking_effort = 800'000, effort_of_endless_loop = 50'000;
 
-/// Asks a pass for one of its changes.
+/// Selects one of the changes that a pass can make.
 struct Attempt {
   std::size_t index, block;
   Time fails_at;
 };
 
-/// Changes the scenario, or leaves it alone if that attempt doesn't apply. Returns false once the index
-/// is past the last attempt.
+/// Changes the scenario, or leaves it alone if that attempt doesn't apply. Returns false once the
+/// index is past the last attempt.
 using Change = bool (*)(Scenario&, const Attempt&);
 
 void end_at(Schedule& schedule, Time end) {
@@ -33,7 +34,8 @@ void end_at(Schedule& schedule, Time end) {
   for (Fault& fault : schedule.faults) fault.until = std::min(fault.until, end);
 }
 
-// The times at which something is done, ascending, including the start and the end.
+// The times at which a request is sent or a fault begins or ends, plus the start and end of the
+// schedule, in ascending order.
 std::vector<Time> moments_of(const Schedule& schedule) {
   std::vector<Time> moments{0, schedule.duration};
   for (const Request& request : schedule.requests) moments.push_back(request.at);
@@ -65,7 +67,7 @@ void cut_out(Schedule& schedule, Time from, Time until) {
   move(schedule.duration);
 }
 
-// Exchanges two nodes in everything that is done from that time on.
+// Swaps nodes `a` and `b` in every request and fault that starts at or after `since`.
 void swap_nodes(Schedule& schedule, NodeId a, NodeId b, Time since) {
   const auto swap = [&](NodeId& node) { node = node == a ? b : node == b ? a : node; };
   for (Request& request : schedule.requests) {
@@ -97,7 +99,8 @@ bool drop_a_kind(Scenario& scenario, const Attempt& attempt) {
   return true;
 }
 
-// Keeps only the last part of the run. Other nodes may have the leading roles in a fresh cluster.
+// Keeps only the last part of the run. It tries each rotation of the node numbers, because a fresh
+// cluster may elect a different leader.
 bool drop_the_start(Scenario& scenario, const Attempt& attempt) {
   constexpr Time kept_ms[] = {1500, 2500, 4000, 6000, 9000};
   const NodeId nodes = scenario.settings.nodes;
@@ -146,7 +149,8 @@ bool drop_fault_and_swap(Scenario& scenario, const Attempt& attempt) {
   return true;
 }
 
-// Removes the last nodes, after moving one of them to a place that stays.
+// Removes the highest-numbered nodes. Each attempt but the first swaps one of the last two nodes
+// with a node that stays.
 bool drop_nodes(Scenario& scenario, const Attempt& attempt) {
   const NodeId before = scenario.settings.nodes, after = before > 5 ? 5 : 3;
   if (before <= 3 || attempt.index > after * 2) return false;
@@ -212,7 +216,8 @@ bool drop_idle_time(Scenario& scenario, const Attempt& attempt) {
   return true;
 }
 
-// Numbers the values 1, 2, 3. The second attempt keeps a 0, which may be the point.
+// Renumbers the values 1, 2, 3 and so on. The second attempt leaves a 0 alone, because the bug may
+// depend on it.
 bool renumber_values(Scenario& scenario, const Attempt& attempt) {
   std::uint32_t values = 0;
   for (Request& request : scenario.schedule.requests) {
@@ -223,8 +228,8 @@ bool renumber_values(Scenario& scenario, const Attempt& attempt) {
   return attempt.index < 2;
 }
 
-// A fault may only keep a write from a node until a much later read. A read that overtakes the write
-// shows the same bug with no fault at all.
+// Sometimes all that a fault does is keep a write from reaching a node before a much later read. A
+// read that overtakes the write shows the same bug with no fault at all.
 bool race_instead_of_faults(Scenario& scenario, const Attempt& attempt) {
   constexpr std::size_t most_writes = 4;
   Schedule& schedule = scenario.schedule;

@@ -1,15 +1,16 @@
 #pragma once
-// Makes a failing scenario smaller, one run at a time, until nothing more can be removed.
+// Makes a failing scenario smaller, one run at a time, until nothing more can be removed or its
+// effort budget is spent. It doesn't shrink a run that hit a resource limit or an internal error.
 //
 //   Shrinker shrinker(scenario, run);
 //   while (!shrinker.done()) shrinker.step(program);
 //   show(shrinker.smallest());
 //
-// It keeps a change if the run still fails with the same kind of verdict. From version 3 of the rules
-// on, an error in the program must also stay the same error on the same line.
+// It keeps a change if the run still fails with the same kind of verdict. From version 3 of the
+// rules on, an error in the program must also stay the same error on the same line.
 //
-// Source: A. Zeller and R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE
-// 28(2), 2002.
+// Source: A. Zeller and R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE
+// TSE 28(2), 2002.
 
 #include <cstddef>
 #include <cstdint>
@@ -22,7 +23,7 @@ namespace distributed::workload {
 
 class Shrinker {
  public:
-  /// `failure` is the run of that scenario.
+  /// `failure` is the failed run of `scenario`.
   Shrinker(Scenario scenario, const Run& failure);
 
   /// Makes one run, unless there is nothing left to try.
@@ -38,7 +39,7 @@ class Shrinker {
   Verdict failure_;
   std::size_t pass_ = 0, index_ = 0;
   std::size_t block_ = 0;  // how many items the pass removes at once
-  bool improved_ = false;  // in this round of all passes
+  bool improved_ = false;  // whether the current cycle through the passes has kept a change
   bool done_ = false;
   std::uint64_t effort_ = 0;
   std::set<std::string> tried_;

@@ -11,7 +11,8 @@ void Survey::learn(const Run& run) {
     if (run.is_service(message.to)) (message.sequential ? uses_seq_kv_ : uses_lin_kv_) = true;
   }
   for (const Operation& operation : run.operations) {
-    // A later error may have been passed on from another node, and be about another type of message.
+    // A later error may have been passed on from another node, and be about another type of
+    // message.
     was_unsupported_[operation.kind] |= operation.code == error_code::not_supported &&
                                         run.message(operation.answer).cause == operation.request;
     was_served_[operation.kind] |=

@@ -15,7 +15,8 @@ class Survey {
   bool nodes_talk() const { return nodes_talk_; }
   bool uses_lin_kv() const { return uses_lin_kv_; }
   bool uses_seq_kv() const { return uses_seq_kv_; }
-  /// The kinds of requests that got the error "not supported" at once, and that were never served.
+  /// The kinds of requests that never got served, and that a node answered directly with the error
+  /// "not supported" at least once.
   std::vector<Operation::Kind> unhandled() const;
 
  private:

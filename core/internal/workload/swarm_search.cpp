@@ -16,9 +16,10 @@ constexpr std::uint32_t fewest_runs = 12;
 constexpr Time shortest = simulation::seconds(1.5);
 constexpr Time growth_per_run = simulation::seconds(0.25);
 constexpr std::uint32_t rounds_percent = 80, mutated_percent = 50, minority_percent = 12;
-// Elections are random, so a correct program can miss a deadline. It won't do so this often in a row.
+// Elections are random, so a correct program can miss a deadline by bad luck. A liveness failure
+// counts only if this many reruns fail too.
 constexpr std::uint32_t repeats_of_suspect = 4;
-// Ambushes are in addition to the plan, and may cost this percentage of its effort.
+// Ambushes come on top of Plan::runs, and their budget is this percentage of Plan::effort.
 constexpr std::uint32_t most_ambushes = 48, ambush_effort_percent = 12;
 // A program that takes longer than this to accept its first write would sit out most of the rounds.
 constexpr Time slow_start = simulation::seconds(3);
@@ -35,7 +36,8 @@ bool is_about_liveness(const Verdict& verdict) {
          verdict.kind == Verdict::only_errors;
 }
 
-// Three nodes are the cheapest to run and the easiest to follow. Some bugs need five, or an even number.
+// Three nodes are the cheapest to run and the easiest to follow. Some bugs need five, or an even
+// number.
 std::uint32_t draw_nodes(std::uint32_t chosen, Generator& rng) {
   const std::uint32_t tenth = uniform_below(rng, 10);
   return tenth < 6 ? 3 : tenth < 8 ? 5 : tenth < 9 ? 4 : std::max(chosen, 3U);
@@ -92,7 +94,7 @@ Run SwarmSearch::play_rounds(Program& program, Scenario& scenario, Generator& rn
   return run_scenario(program, scenario, nemesis);
 }
 
-// Repeats the suspect's faults, with other random numbers for the recovery.
+// Reruns the suspect's scenario, with different random numbers during the recovery.
 void SwarmSearch::repeat(Program& program, Suspect& suspect) {
   Scenario scenario = suspect.scenario;
   scenario.schedule.skips.push_back({scenario.schedule.duration, ++suspect.repeats * millisecond});
@@ -119,7 +121,7 @@ Run SwarmSearch::explore(Program& program, Scenario& scenario, bool small) {
                   rng);
   scenario.schedule = nemesis.plan();
   if (small) {
-    // Fast messages or many requests could take a correct program to a limit.
+    // Fast messages or many requests could make a correct program hit a resource limit.
     scenario.schedule.delay = Schedule{}.delay;
     scenario.schedule.jitter = 0;
     scenario.schedule.requests.resize(std::min<std::size_t>(scenario.schedule.requests.size(), 8));

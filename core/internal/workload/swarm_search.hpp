@@ -5,13 +5,14 @@
 //   while (!search.done()) search.step(program);
 //   if (const Scenario* failure = search.failure()) show(run_scenario(program, *failure));
 //
-//   the given scenario ──► a few small runs without faults ──► ever longer runs, each with a new Nemesis
+//   the given scenario ──► a few small fault-free runs ──► longer and longer runs with a Nemesis
 //
-// From version 3 of the rules on, most runs of a register have a RoundNemesis instead, and half of those
-// continue an earlier run from a rare situation (corpus.hpp). The last runs are ambushes (ambush.hpp).
+// From version 3 of the rules on (docs/judge.md), most lin-kv runs use a RoundNemesis instead, and
+// about half of those continue an earlier run from a rare situation (corpus.hpp). The last runs are
+// ambushes (ambush.hpp).
 //
-// A limit counts as a failure only in the small runs. Later it just makes the following runs shorter,
-// because a correct program can be wasteful.
+// Hitting a resource limit counts as a failure only in the small runs. In any other run it just
+// makes the following runs shorter, because a correct program can be wasteful.
 
 #include <cstdint>
 #include <optional>
@@ -27,13 +28,16 @@ namespace distributed::workload {
 class SwarmSearch {
  public:
   struct Plan {
-    FaultKinds faults{};             ///< the kinds that it may inject
-    std::uint32_t runs = 300;        ///< not counting the ambushes
-    std::uint64_t effort = 300'000;  ///< it stops early once effort_of() its runs adds up to this
+    FaultKinds faults{};       ///< the kinds of faults that the search may inject
+    std::uint32_t runs = 300;  ///< the maximum number of runs, not counting ambushes
+    /// The search skips ahead to the ambushes, if any, once the total effort_of() its runs reaches
+    /// this budget, but not before it has made 12 runs.
+    std::uint64_t effort = 300'000;
     Time longest = simulation::seconds(8);  ///< the duration of the longest schedule
   };
 
-  /// The other runs take their workload, limits and seeds from `first`.
+  /// `first` is run first. Later runs reuse its workload and limits, and derive their seeds from
+  /// its seed.
   SwarmSearch(Scenario first, const Plan& plan);
 
   /// Makes at most one run.
@@ -47,15 +51,15 @@ class SwarmSearch {
 
   /// How many runs it has made, not counting those for shrinking.
   std::uint32_t runs() const { return runs_ + ambush_.runs(); }
-  /// How many it will make if all pass. The estimate changes with the cost of the runs.
+  /// An estimate of the final runs() if every run passes. It changes with the cost of the runs.
   std::uint32_t planned() const;
-  /// The kinds of faults in those runs.
+  /// The kinds of faults that the search has injected so far.
   FaultKinds tried() const { return tried_; }
   const Survey& survey() const { return survey_; }
-  /// How many of them a limit ended, and which limit ended the last of those.
+  /// How many runs were cut short by a resource limit, and which limit the latest of them hit.
   std::uint32_t cut_short() const { return cut_short_; }
   Verdict::Kind limit() const { return limit_; }
-  /// The scenario of that last one.
+  /// The scenario of the latest run that was cut short.
   const std::optional<Scenario>& last_cut_short() const { return last_cut_short_; }
 
  private:

@@ -1,9 +1,10 @@
 #pragma once
-// Tells from a run's messages when a node takes over as leader, without knowing the protocol.
+// Infers from a run's messages when a node takes over as leader, without knowing the protocol.
 //
-// The guess is that the type of message sent most often between nodes is a leader's heartbeat. A node
-// takes over when it starts sending that type after a silence. In a design without leaders, the same
-// test finds the node that starts to coordinate a request, which is as good a moment for a fault.
+// It assumes that the type of message sent most often between nodes is a leader's heartbeat. A node
+// takes over when it starts sending that type after a silence. In a design without leaders, the
+// same test finds the node that starts to coordinate a request, which is an equally good moment for
+// a fault.
 
 #include <cstdint>
 #include <map>
@@ -20,15 +21,17 @@ class TrafficProfile {
  public:
   void learn(const Run& run);
 
-  /// Empty if the nodes have sent each other nothing.
+  /// The message type that is probably the leader's heartbeat. Empty if the nodes have sent each
+  /// other nothing.
   const std::string& heartbeat() const { return heartbeat_; }
-  /// How long a node must not have sent a type of message for the next one to mark something new.
+  /// The minimum gap between a node's messages of one type for the later message to count as an
+  /// onset (see Onsets).
   Time silence() const { return silence_; }
 
  private:
   struct Counts {
     std::uint64_t weight = 0, gaps = 0;
-    Time total_gap = 0;  // between the timers that sent it
+    Time total_gap = 0;  // the sum of the intervals between unprompted sends of this type
   };
 
   std::map<std::string, Counts, std::less<>> types_;
@@ -36,17 +39,18 @@ class TrafficProfile {
   Time silence_ = simulation::milliseconds(300);
 };
 
-/// Follows the messages of one run, in order.
+/// Detects onsets: moments when a node starts sending a message type after a silence. Pass see()
+/// the messages of one run, in order.
 class Onsets {
  public:
   enum Kind : std::uint8_t {
-    none,       ///< not between nodes, or more of the same
-    heartbeat,  ///< more of a leader's messages
+    none,       ///< not between nodes, or neither an onset nor a heartbeat
+    heartbeat,  ///< a heartbeat from a node that was already sending them
     takeover,
-    other,  ///< a node starts sending some other type
+    other,  ///< a node starts sending a type other than the heartbeat
   };
 
-  /// The profile must outlive it.
+  /// `profile` must outlive this object.
   Onsets(const TrafficProfile& profile, std::uint32_t nodes) : profile_(profile), nodes_(nodes) {}
 
   Kind see(const Message& message);
