@@ -3,12 +3,12 @@
 // interval that contains the true time, provided that the drift stays within the assumed bound.
 //
 //   const BoundedClock clock;                           // with Spanner's figures of 2012
-//   clock.uncertainty(0);                               // 1 ms: it has just asked the time masters
-//   clock.uncertainty(seconds(30) - 1);                 // 7 ms: it is about to ask again
+//   clock.uncertainty(0);                               // 1 ms: just after a time-master poll
+//   clock.uncertainty(seconds(30) - 1);                 // 7 ms: just before the next poll
 //   clock.read(seconds(100), seconds(15));              // between 99.996 and 100.004 s
 //
-//   uncertainty    /|  /|  /|      grows by the drift assumed for the machine's own clock, and
-//                 / | / | / |      falls to `base` when that clock is set
+//   uncertainty    /|  /|  /|      grows at the drift rate assumed for the local clock, and
+//                 / | / | / |      falls back to `base` at each poll
 //   base         /  |/  |/  |
 //                ---+---+---+--> time since the first poll
 //
@@ -16,8 +16,9 @@
 // timestamp. If the writer waits until then (commit wait), every write that starts afterward gets a
 // later timestamp. replication/commit_wait.hpp computes how often the order is wrong otherwise.
 //
-// Source: J. C. Corbett et al., "Spanner: Google's Globally-Distributed Database", OSDI 2012, section 3:
-// polls every 30 s, a drift of 200 µs per second, and 1 ms for the communication with the masters.
+// Source: J. C. Corbett et al., "Spanner: Google's Globally-Distributed Database", OSDI 2012,
+// section 3: polls every 30 s, a drift of 200 µs per second, and 1 ms for the communication with
+// the masters.
 
 #include "../simulation/time.hpp"
 
@@ -35,7 +36,7 @@ struct TimeInterval {
 
 struct BoundedClock {
   simulation::Time poll_interval = simulation::seconds(30);
-  double drift = 200e-6;  ///< seconds per second
+  double drift = 200e-6;  ///< the assumed worst-case drift, in seconds per second
   simulation::Time base = simulation::milliseconds(1);
 
   /// How far the clock may be off. Throws std::out_of_range if the time since the first poll is

@@ -4,15 +4,15 @@
 //
 //   HybridClock fast, slow;                             // machines whose clocks show 100 and 80
 //   const HybridStamp sent = fast.tick(100);            // {100, 0}
-//   slow.receive(sent, 80);                             // {100, 1}: after it, though 80 < 100
-//   slow.tick(101);                                     // {101, 0}: its own clock has caught up
+//   slow.receive(sent, 80);                             // {100, 1}: after `sent`, though 80 < 100
+//   slow.tick(101);                                     // {101, 0}: the slow clock has passed 100
 //
 // A stamp is the latest time that the node has heard of, and a count of events at that time. It is
 // never below the node's own clock, and ahead of it by at most the largest difference between two
 // clocks. CockroachDB and MongoDB order their transactions by such stamps.
 //
-// Source: S. Kulkarni, M. Demirbas, D. Madappa, B. Avva, M. Leone, "Logical Physical Clocks", OPODIS
-// 2014, figure 5.
+// Source: S. Kulkarni, M. Demirbas, D. Madappa, B. Avva, M. Leone, "Logical Physical Clocks",
+// OPODIS 2014, figure 5.
 
 #include <compare>
 #include <cstdint>
@@ -34,13 +34,13 @@ class HybridClock {
   /// The stamp of the last event; {0, 0} before the first.
   const HybridStamp& now() const { return now_; }
 
-  /// The stamp of a local event, or of a message being sent, while the node's own clock shows
-  /// `clock`.
+  /// Advances the clock for a local event or a send, and returns that event's timestamp. `clock` is
+  /// the reading of the node's physical clock.
   HybridStamp tick(simulation::Time clock);
 
-  /// The timestamp for receiving a message. In both tick() and receive(), a count that overflows
-  /// adds one microsecond to the time. Both throw std::out_of_range if the timestamp would
-  /// overflow.
+  /// Advances the clock past `stamp`, the timestamp of a received message, and returns the
+  /// timestamp of the receive event. In both tick() and receive(), a count that overflows adds one
+  /// microsecond to the time. Both throw std::out_of_range if the timestamp would overflow.
   HybridStamp receive(const HybridStamp& stamp, simulation::Time clock);
 
  private:

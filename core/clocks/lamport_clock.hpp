@@ -23,10 +23,11 @@ class LamportClock {
   /// The stamp of the last event; 0 before the first.
   std::uint64_t now() const { return now_; }
 
-  /// The stamp of a local event, or of a message being sent.
+  /// Advances the clock for a local event or a send, and returns that event's timestamp.
   std::uint64_t tick() { return receive(0); }
 
-  /// The timestamp for receiving a message. Like tick(), throws std::out_of_range on overflow.
+  /// Advances the clock past `stamp`, the timestamp of a received message, and returns the
+  /// timestamp of the receive event. Like tick(), throws std::out_of_range on overflow.
   std::uint64_t receive(std::uint64_t stamp) {
     stamp = (std::max)(now_, stamp);
     return now_ = count_up(stamp, "Lamport clock: the stamp");

@@ -3,12 +3,12 @@
 // with skewed clocks.
 //
 //   const StampStudies& studies = study_stamps(milliseconds(100));
-//   studies[0].reversed;         // the share of causes that seem to come after their effects
-//   studies[0].told;             // 0: it never recognizes two writes as concurrent
-//   studies[0].lost;             // the share of writes that lose against an earlier one
+//   studies[0].reversed;         // wall clock: the share of causes stamped after their effects
+//   studies[0].told;             // 0: a wall clock never detects concurrent writes
+//   studies[0].lost;             // the share of write pairs in which the earlier write wins
 //
-// 200 runs of 12 writes each, by random nodes, 20 ms apart on average; half of the writes are sent to the
-// other nodes.
+// Each study has 200 runs of 12 writes. The writes are made on random nodes, 20 ms apart on
+// average, and each is sent to the other nodes with probability 1/2.
 
 #include <array>
 
@@ -22,11 +22,12 @@ struct StampStudy {
   double lost = 0;      ///< fraction of non-overlapping write pairs in which the earlier one wins
 };
 
-/// In the order of Stamp.
+/// One study for each kind of timestamp, indexed by Stamp.
 using StampStudies = std::array<StampStudy, 5>;
 
-/// Each clock is ahead by 0 to `most`. Throws std::out_of_range unless `most` is 0 to 1 s.
-/// The result is const so that `auto&` binds to it, as it did to the reference of 0.3.0.
+/// Runs the studies with each node's clock ahead by a random 0 to `most`. Throws std::out_of_range
+/// unless `most` is 0 to 1 s. The result is const so that `auto&` still binds to it, as it did in
+/// 0.3.0, when this function returned a reference.
 const StampStudies study_stamps(simulation::Time most);
 
 }  // namespace distributed

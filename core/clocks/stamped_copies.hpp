@@ -8,10 +8,11 @@
 //   copies.write(1);                                             // 20 ms later
 //   copies.advance_to(seconds(1));
 //   copies.values(1, Stamp::wall);                               // the write of node 0
-//   copies.values(1, Stamp::vector);                             // both: neither knew of the other
+//   copies.values(1, Stamp::vector);                             // both: the writes are concurrent
 //
-// All writes carry all stamps, so that one run can be judged by each kind of clock. A message takes 60 ms,
-// and carries everything that its sender knows, so whatever was lost arrives with the next message.
+// Every write carries all five kinds of timestamp, so one run can be evaluated under each kind of
+// clock. A message takes 60 ms and carries every write that its sender has seen, so the sender's
+// next message makes up for a lost one.
 
 #include <cstdint>
 #include <vector>
@@ -24,7 +25,7 @@ namespace distributed {
 struct CopyMessage {
   enum class Kind : std::uint8_t { value };
   Kind kind = Kind::value;
-  std::size_t sent = 0;               ///< the event that sent it
+  std::size_t sent = 0;               ///< the index of its send event in StampedEvents
   std::vector<std::size_t> writes{};  ///< the writes that the sender has seen
 };
 
@@ -35,7 +36,7 @@ class StampedCopies : public simulation::Cluster<CopyMessage> {
 
   static constexpr Time message_time = simulation::milliseconds(60);
 
-  /// The arguments are those of StampedEvents.
+  /// See StampedEvents for `offsets` and `bounds`.
   StampedCopies(const std::vector<Time>& offsets, Generator rng, const BoundedClock& bounds = {});
 
   /// Resets every node's clock offset. Clocks may jump backward.
@@ -50,7 +51,7 @@ class StampedCopies : public simulation::Cluster<CopyMessage> {
   const StampedEvents& events() const { return events_; }
   const std::vector<std::size_t>& known(NodeId node) const { return known_.at(node); }
 
-  /// The writes that a node's copy keeps.
+  /// The event indexes of the writes that the node's replica keeps under the given kind of clock.
   std::vector<std::size_t> values(NodeId node, Stamp stamp) const {
     return events_.kept(stamp, known(node));
   }
@@ -69,7 +70,7 @@ class StampedCopies : public simulation::Cluster<CopyMessage> {
   void learn(NodeId node, std::size_t write);
 
   StampedEvents events_;
-  std::vector<std::vector<std::size_t>> known_;  // writes by node, ascending
+  std::vector<std::vector<std::size_t>> known_;  // per node, the writes it has seen, ascending
   bool writers_wait_ = false;
 };
 

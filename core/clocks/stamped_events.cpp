@@ -90,7 +90,8 @@ std::vector<std::size_t> StampedEvents::writes() const {
 
 std::optional<std::size_t> StampedEvents::last_of(Stamp stamp,
                                                   const std::vector<std::size_t>& writes) const {
-  const auto wins = [&](std::size_t a, std::size_t b) {  // b was written later
+  // Whether write `a` beats write `b`, which was made later.
+  const auto wins = [&](std::size_t a, std::size_t b) {
     const Order order = stamp == Stamp::bounded
                             ? order_of(events_[a].bounded.latest, events_[b].bounded.latest)
                             : compare(stamp, a, b);
@@ -120,8 +121,8 @@ std::vector<std::size_t> StampedEvents::kept(Stamp stamp,
   return kept;
 }
 
-// Once the writer's own clock has advanced by twice its error, it certainly shows more than the
-// stamp.
+// Commit wait lasts as long as the write's interval is wide, normally twice the uncertainty. By
+// then, the earliest time that the writer's clock allows has reached the write's timestamp.
 simulation::Time StampedEvents::done(Stamp stamp, std::size_t write) const {
   const Event& event = events_.at(write);
   if (stamp != Stamp::bounded) return event.at;

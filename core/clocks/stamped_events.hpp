@@ -8,16 +8,19 @@
 //   events.last_write(Stamp::wall);                     // first: the later write is gone
 //   events.compare(Stamp::vector, first, later);        // Order::concurrent
 //
-//   node 0  ---W--------s-----------> true time         a message carries the stamps of its sending;
-//                        \                              its arrival comes after all that the sender knew
+//   node 0  ---W--------s-----------> true time         W: write, s: send, r: receive
+//                        \
 //   node 1  -------W------r--------->
+//
+// A message carries the timestamps of its send event. Its receive event happens after every event
+// that the sender knew of.
 //
 // What each kind of stamp can tell:
 //
-//   wall      the order that the clocks show, whatever caused what
-//   lamport   smaller for a cause than for its effect; says nothing about other pairs
-//   vector    cause and effect exactly, and which events are concurrent
-//   hybrid    like lamport, and close to the clocks
+//   wall      only the order of the clock readings, which can put an effect before its cause
+//   lamport   a cause has a smaller stamp than its effect; says nothing about other pairs
+//   vector    exactly which events are causally related, and which are concurrent
+//   hybrid    the same as lamport, while staying close to the wall clocks
 //   bounded   the true order, or that the order is unknown
 //
 // Source: the papers that lamport_clock.hpp, hybrid_clock.hpp, bounded_clock.hpp and
@@ -47,7 +50,7 @@ class StampedEvents {
     Kind kind;
     NodeId node;
     Time at;                            ///< true time
-    std::optional<std::size_t> sent{};  ///< for an arrival: the event that sent the message
+    std::optional<std::size_t> sent{};  ///< for a receive event, the index of its send event
 
     Time wall = 0;
     std::uint64_t lamport = 0;
@@ -56,8 +59,9 @@ class StampedEvents {
     TimeInterval bounded{};
   };
 
-  /// How far each node's clock is ahead of the true time; negative: behind. `bounds` is the clock of
-  /// Stamp::bounded: it contains the true time only if no offset exceeds its uncertainty.
+  /// `offsets` says how far each node's clock is ahead of the true time; a negative offset means
+  /// that it is behind. `bounds` is the clock for Stamp::bounded. Its intervals are guaranteed to
+  /// contain the true time only if no offset exceeds its uncertainty.
   explicit StampedEvents(const std::vector<Time>& offsets, const BoundedClock& bounds = {});
 
   /// Changes a node's clock offset. The clock may jump backward.
@@ -65,8 +69,9 @@ class StampedEvents {
   /// Changes the bounds, from the next event on.
   void set_bounds(const BoundedClock& bounds) { bounds_ = bounds; }
 
-  // Each returns the new event's index, from 0. Throws std::invalid_argument unless events are
-  // added in true-time order, and std::out_of_range if there is no such node or message.
+  // write(), send() and receive() return the new event's index, from 0. They throw
+  // std::invalid_argument unless events are added in true-time order, and std::out_of_range if
+  // there is no such node or message.
 
   std::size_t write(NodeId node, Time at) { return add({Event::write, node, at}); }
   std::size_t send(NodeId node, Time at) { return add({Event::send, node, at}); }

@@ -12,7 +12,7 @@ using simulation::milliseconds, simulation::never;
 
 namespace {
 
-// The timers of a worker, and of the servers.
+// Timer tokens. expiry_timer belongs to the leading server, and the others belong to workers.
 enum Timer : std::uint64_t { keep_alive_timer, expiry_timer, first_task_timer };
 
 const LockServiceOptions& checked(const LockServiceOptions& options) {
@@ -64,7 +64,7 @@ void LockService::advance_to(Time time) {
   simulation_.advance_to(time, *this);
 }
 
-// --- The service ------------------------------------------------------------------------------------
+// --- The service ---------------------------------------------------------------------------------
 
 void LockService::log(LockOperation::Kind kind, SessionId session) {
   if (leader_ && servers_.write(*leader_)) operations_.push_back({kind, session});
@@ -121,7 +121,7 @@ void LockService::serve(NodeId server, NodeId worker, const LockMessage& message
     return;
   }
   Session& session = *find(message.session);
-  if (session.closed) return;  // it was sent before the worker closed it
+  if (session.closed) return;  // this message was sent before the worker closed the session
   if (!message.wants) {
     session.closed = true;
     log(LockOperation::end, session.id);
@@ -159,7 +159,7 @@ void LockService::store(NodeId worker, Token token) {
                    {.kind = accepted ? Kind::accepted : Kind::refused, .token = token});
 }
 
-// --- The workers ------------------------------------------------------------------------------------
+// --- The workers ---------------------------------------------------------------------------------
 
 void LockService::take_lock(NodeId worker) {
   Worker& self = workers_.at(worker);
@@ -247,7 +247,7 @@ void LockService::read(NodeId worker, NodeId from, const LockMessage& message) {
     keep_alive(worker);
   } else if (message.kind == Kind::refused) {
     if (message.token == self.token) forget_lock(worker);
-    if (!std::exchange(self.wants, true)) begin_session(worker);  // it tries again
+    if (!std::exchange(self.wants, true)) begin_session(worker);  // the worker retries
   } else if (message.kind == Kind::status && message.session == self.session) {
     inner.answered = true;
     if (message.ended) {
@@ -263,7 +263,7 @@ void LockService::read(NodeId worker, NodeId from, const LockMessage& message) {
   }
 }
 
-// --- The engine -------------------------------------------------------------------------------------
+// --- The engine ----------------------------------------------------------------------------------
 
 void LockService::receive(NodeId from, NodeId to, const LockMessage& message) {
   if (to < options_.servers) {
@@ -314,7 +314,7 @@ void LockService::throw_no_server(NodeId server) const {
   throw_out_of_range("lock service: there is no server ", server, ", only ", options_.servers);
 }
 
-// --- Seen from outside ------------------------------------------------------------------------------
+// --- Seen from outside ---------------------------------------------------------------------------
 
 NodeId LockService::servers_up() const {
   NodeId up = 0;

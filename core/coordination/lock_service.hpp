@@ -5,25 +5,25 @@
 //   LockService service({}, Generator{42});
 //   service.take_lock(0);
 //   service.advance_to(seconds(2));                    // worker 0 holds the lock, and works
-//   service.pause(0);                                  // as a long garbage collection does
+//   service.pause(0);                                  // like a long GC pause
 //   service.take_lock(1);
-//   service.advance_to(seconds(12));                   // worker 0's session expired; 1 wrote
-//   service.resume(0);                                 // it still believes that it has the lock, and writes
+//   service.advance_to(seconds(12));                   // 0's session expired; worker 1 wrote
+//   service.resume(0);                                 // worker 0 writes without the lock
 //   service.advance_to(seconds(13));
 //   service.writes().back().token < service.writes().front().token;   // true
 //
-//   worker --keep-alive--> server            a session lives while its worker is heard; the leader
-//          <--status------                   of the servers ends it after `session_timeout`
-//   worker --write, token--> store           with `check_tokens` the store refuses a token below
+//   worker --keep-alive--> server            the leading server ends a session after
+//          <--status------                   `session_timeout` without a keep-alive
+//   worker --write, token--> store           with `check_tokens`, the store refuses a token below
 //                                            the largest that it has seen
 //
 // The servers replicate the lock table (coordination/lock_table.hpp) with Raft (election/raft.hpp).
 // From the service's point of view, the lock has at most one holder at a time. But a worker only
-// knows what its last message said, so it may act on a lock that it has lost. Only the store can
+// knows what the service last told it, so it may act on a lock that it has lost. Only the store can
 // prevent that, by checking fencing tokens.
 //
-// Sources: M. Kleppmann, "Designing Data-Intensive Applications", O'Reilly, 2017, chapter 8 (fencing
-// tokens); the sources of lock_table.hpp.
+// Sources: M. Kleppmann, "Designing Data-Intensive Applications", O'Reilly, 2017, chapter 8
+// (fencing tokens); the sources of lock_table.hpp.
 
 #include <algorithm>
 #include <cstdint>
@@ -42,12 +42,12 @@ using simulation::Time;
 
 struct LockMessage {
   enum class Kind : std::uint8_t {
-    keep_alive,  ///< worker to server: keeps its session alive; closes it if not `wants`
-    status,      ///< server to worker: the token if it holds the lock, or that its session is over
-    elsewhere,   ///< this server is not the leader; `leader` is its best guess
+    keep_alive,  ///< worker to server: renews the session, or closes it if `wants` is false
+    status,      ///< server to worker: the session's token (0 without the lock) and `ended`
+    elsewhere,   ///< server to worker: this server is not the leader; try `leader`
     write,       ///< worker to store
     accepted,
-    refused  ///< the store has seen a larger token
+    refused  ///< store to worker: rejected, because the store has seen a larger token
   };
   Kind kind = Kind::keep_alive;
   bool wants = false, ended = false;
@@ -59,7 +59,8 @@ struct LockMessage {
 struct LockServiceOptions {
   NodeId servers = 3;  ///< 1 ... 9
   NodeId workers = 3;  ///< 1 ... 64
-  /// ZooKeeper allows 2 to 20 ticks by default (session_timeout.hpp).
+  /// How long a session survives without a keep-alive. ZooKeeper allows 2 to 20 ticks by default
+  /// (session_timeout.hpp).
   Time session_timeout = simulation::seconds(6);
   Time keep_alive_interval = simulation::seconds(1);
   Time work = simulation::seconds(3);    ///< from acquiring the lock to writing
@@ -76,7 +77,7 @@ struct LockServiceOptions {
 class LockService : public simulation::Cluster<LockMessage> {
  public:
   struct Worker {
-    SessionId session = 0;  ///< the current session; 0 before the first
+    SessionId session = 0;  ///< the worker's current session; 0 if it has none
     Token token = 0;        ///< fencing token of the lock it believes it holds; 0 if none
     bool wants = false;     ///< it has requested the lock and is not finished with it
     bool paused = false;
@@ -93,7 +94,7 @@ class LockService : public simulation::Cluster<LockMessage> {
     bool overwrites;  ///< it overwrote a write with a larger token
   };
 
-  /// What happened, as the service, the store or the worker itself knows it.
+  /// Something that happened at the service or the store. The worker may not know of it yet.
   struct Event {
     enum Kind : std::uint8_t {
       granted,      ///< the service gave the lock to the worker
@@ -145,7 +146,8 @@ class LockService : public simulation::Cluster<LockMessage> {
   const Worker& worker(NodeId worker) const { return workers_.at(worker); }
   /// The worker of the session that holds the lock.
   std::optional<NodeId> holder() const;
-  /// The holder that one server knows of. It does not ask the others, so its answer may be out of date.
+  /// The holder that one server knows of. It does not ask the others, so its answer may be out of
+  /// date.
   std::optional<NodeId> holder_known_by(NodeId server) const;
   /// The workers with a live session, as a client would find them through service discovery.
   std::vector<NodeId> present() const;
@@ -155,8 +157,8 @@ class LockService : public simulation::Cluster<LockMessage> {
   std::optional<NodeId> about_to_write() const;
   /// The time since the service last heard from a worker, as a fraction of the session timeout.
   double silence(NodeId worker) const;
-  /// When the service will end the worker's session if it hears nothing more from it; `never` if the
-  /// worker has none.
+  /// When the service will end the worker's session if no more keep-alives arrive, or
+  /// simulation::never if the worker has no open session.
   Time session_ends(NodeId worker) const;
 
   const LockTable& table() const { return table_; }
@@ -175,7 +177,7 @@ class LockService : public simulation::Cluster<LockMessage> {
   void timer(NodeId node, std::uint64_t token);
 
  private:
-  /// What a worker does next, and when.
+  /// What a worker does when its task timer fires.
   enum class Task : std::uint8_t { none, write, give_back };
 
   struct Inner {
@@ -190,7 +192,7 @@ class LockService : public simulation::Cluster<LockMessage> {
     SessionId id;
     NodeId worker;
     Time heard;
-    bool closed = false, over = false;  // closed by the worker; ended by the service
+    bool closed = false, over = false;  // closed: by the worker; over: the end is committed
   };
 
   void log(LockOperation::Kind kind, SessionId session);

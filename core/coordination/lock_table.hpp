@@ -14,9 +14,9 @@
 // but it counts key changes, not log entries. A place in the queue is an ephemeral sequential znode
 // in ZooKeeper, and a key with a lease in etcd.
 //
-// Sources: P. Hunt et al., "ZooKeeper: Wait-free Coordination for Internet-scale Systems", USENIX ATC
-// 2010, section 2.4; M. Burrows, "The Chubby Lock Service for Loosely-Coupled Distributed Systems",
-// OSDI 2006, section 2.4 (its sequencers are such tokens).
+// Sources: P. Hunt et al., "ZooKeeper: Wait-free Coordination for Internet-scale Systems", USENIX
+// ATC 2010, section 2.4; M. Burrows, "The Chubby Lock Service for Loosely-Coupled Distributed
+// Systems", OSDI 2006, section 2.4 (its sequencers are such tokens).
 
 #include <cstdint>
 #include <optional>
@@ -30,8 +30,8 @@ using Token = std::uint32_t;
 struct LockOperation {
   enum Kind : std::uint8_t {
     open,   ///< a session begins
-    join,   ///< it asks for the lock
-    leave,  ///< it releases the lock or leaves the queue
+    join,   ///< the session asks for the lock
+    leave,  ///< the session releases the lock or leaves the queue
     end     ///< the session ends, which also removes it from the queue
   };
   Kind kind = open;
@@ -47,8 +47,8 @@ class LockTable {
     friend bool operator==(const Holder&, const Holder&) = default;
   };
 
-  /// Applies the entry at that position of the log, counted from 1. A request changes nothing if its
-  /// session does not exist or already has what it asks for.
+  /// Applies the entry at that position of the log, counted from 1. A request changes nothing if
+  /// its session does not exist or already has what it asks for.
   void apply(Token position, const LockOperation& operation);
 
   bool has(SessionId session) const;

@@ -3,8 +3,8 @@
 // paused, and a long one leaves locks held by workers that have crashed.
 //
 //   const SessionTimeout timeout{.timeout = 4, .keep_alive = 1};     // seconds
-//   timeout.ended_for_nothing(2);                // 0.176 of all pauses, if they last 2 s on average
-//   timeout.without_owner();                     // 3.5: from a worker's death to the end of its session
+//   timeout.ended_for_nothing(2);                // 0.176 of pauses (mean 2 s) expire the session
+//   timeout.without_owner();                     // 3.5 s from a crash until the session expires
 //
 // Pause lengths are exponentially distributed, and a pause can start anywhere between keep-alives.
 //
@@ -15,13 +15,13 @@ namespace distributed::coordination {
 
 struct SessionTimeout {
   double timeout = 4;
-  double keep_alive = 1;  ///< interval between keep-alives; at most `timeout`
+  double keep_alive = 1;  ///< seconds between keep-alives; at most `timeout`
 
-  /// The share of pauses that end a session. Throws std::out_of_range unless
-  /// 0 < keep_alive <= timeout and the mean pause is above 0.
+  /// The share of pauses that expire the session of a worker that is still alive. `mean_pause` is
+  /// in seconds. Throws std::out_of_range unless 0 < keep_alive <= timeout and mean_pause > 0.
   double ended_for_nothing(double mean_pause) const;
 
-  /// How long a dead worker keeps its lock, on average.
+  /// How long a crashed worker keeps its lock, on average, in seconds.
   double without_owner() const { return timeout - keep_alive / 2; }
 };
 

@@ -3,10 +3,10 @@
 // sent elsewhere (raft.hpp).
 //
 //   Ballot ballot;                                   // term 0, no vote given
-//   ballot.enter(2);                                 // a message of term 2 came: true
-//   ballot.grants(2, 1, {1, 5}, {1, 4});             // may node 1 have the vote? true
+//   ballot.enter(2);                                 // true: a message from term 2 arrived
+//   ballot.grants(2, 1, {1, 5}, {1, 4});             // true: node 1 may have the vote
 //   ballot.voted_for = 1;
-//   ballot.grants(2, 0, {1, 9}, {1, 4});             // false: one vote in a term
+//   ballot.grants(2, 0, {1, 9}, {1, 4});             // false: only one vote per term
 //
 //   Votes votes;
 //   votes.add(0);
@@ -43,7 +43,7 @@ constexpr bool at_least_as_up_to_date(LogPosition candidate, LogPosition voter) 
   return candidate.index >= voter.index;
 }
 
-/// More than half of all nodes, those that are down included.
+/// The smallest majority of a cluster. `nodes` counts every node, whether it is up or down.
 constexpr std::size_t majority_of(std::size_t nodes) {
   return nodes / 2 + 1;
 }
@@ -80,7 +80,7 @@ struct Ballot {
   }
 };
 
-/// The nodes that voted for a candidate, or that hold a leader's entry. Each node counts once,
+/// The nodes that voted for a candidate, or that have responded to a leader. Each node counts once,
 /// however often its answer arrives. Nodes are numbered 0 ... 63 (not checked).
 class Votes {
  public:

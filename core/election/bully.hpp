@@ -1,5 +1,5 @@
 #pragma once
-// The Bully algorithm: of the processes that answer, the one with the highest number leads.
+// The Bully algorithm: the highest-numbered process that responds becomes the coordinator (leader).
 //
 //   Bully bully(BullyOptions{}, Generator{42});
 //   bully.crash(4);
@@ -8,9 +8,9 @@
 //   bully.coordinator(0);                      // 3
 //   bully.messages().total();                  // 19 = 10 elections + 6 answers + 3 coordinators
 //
-//      0 -- election --> 1, 2, 3, 4      asks all above it
-//      0 <-- answer ---- 1, 2, 3         each that is up answers, and asks all above itself
-//      3 -- coordinator --> 0, 1, 2      gets no answer: it leads, and tells all below it
+//      0 -- election --> 1, 2, 3, 4      0 asks every higher process
+//      0 <-- answer ---- 1, 2, 3         each live one answers and starts its own election
+//      3 -- coordinator --> 0, 1, 2      3 gets no answer, so it wins and tells the lower ones
 //
 // BullyProcess (bully_process.hpp) decides what a process does next. A coordinator may send
 // heartbeats to all lower processes, and a process that misses them starts an election. Bully does
@@ -43,16 +43,16 @@ struct BullyMessages {
   friend bool operator==(const BullyMessages&, const BullyMessages&) = default;
 };
 
-/// How many messages one undisturbed election takes, when `starter` begins it and `up` says which
-/// processes are up. Exact if all messages take equally long; otherwise the highest process may cut
-/// the elections of others short. Every process p >= starter that is up holds one election: it asks
-/// the n - 1 - p above it, and those of them that are up answer. The highest process that is up, w,
-/// then tells the w below it. If the highest of n is down and the lowest starts: n(n-1)/2 +
-/// (n-1)(n-2)/2 + n - 2. Throws std::out_of_range if there is no process `starter`,
-/// std::invalid_argument if it is down.
+/// The message counts of one fault-free election that `starter` begins, where `up` says which of
+/// the n processes are up. The counts are exact if all messages have the same latency; otherwise
+/// the highest process may cut the other processes' elections short. Every live process
+/// p >= starter holds one election: it asks the n - 1 - p higher processes, and the live ones
+/// answer. The highest live process, w, then notifies the w lower ones. If only the highest process
+/// is down and the lowest starts, the total is n(n-1)/2 + (n-1)(n-2)/2 + n - 2. Throws
+/// std::out_of_range if there is no process `starter`, and std::invalid_argument if it is down.
 BullyMessages bully_messages(const std::vector<bool>& up, NodeId starter);
 
-/// The total messages in such an election if only the highest of n processes is down. With k
+/// The total of bully_messages() when only the highest of n = `nodes` processes is down. With k
 /// processes above the starter, that is k(k+1)/2 + k(k-1)/2 + n - 2.
 constexpr std::uint64_t bully_price(std::uint64_t nodes, NodeId starter) {
   const std::uint64_t k = nodes - 1 - starter;
@@ -96,8 +96,10 @@ class Bully : public simulation::Cluster<ElectionMessage> {
 
   bool holds_election(NodeId node) const { return nodes_.at(node).process.holds_election(); }
 
-  /// When the process stops waiting for a heartbeat, and when it began to wait; simulation::never
-  /// if it does not wait. Raft has the same functions.
+  /// deadline() is when the process stops waiting for a heartbeat, or simulation::never if it isn't
+  /// waiting for one. waits_since() is when that wait began. set_timeout() restarts the wait so
+  /// that it ends after `delay`, and has no effect if the process isn't waiting. Raft has the same
+  /// functions.
   Time deadline(NodeId node) const { return nodes_.at(node).deadline; }
   Time waits_since(NodeId node) const { return nodes_.at(node).waits_since; }
   void set_timeout(NodeId node, Time delay);

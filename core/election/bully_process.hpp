@@ -3,17 +3,18 @@
 // gets an answer, or times out. bully.hpp sends the messages.
 //
 //   BullyProcess process;
-//   process.start(0, 3);                        // Next::ask_above: ask 1 and 2, wait for answers
-//   process.answered(process.round());          // true: a higher one takes over, wait for its news
-//   process.waited(0, 3);                       // Next::ask_above again: no coordinator came
-//   process.waited(0, 3);                       // Next::lead: none above answered this time
+//   process.start(0, 3);                        // Next::ask_above: ask 1 and 2, then wait
+//   process.answered(process.round());          // true: a higher process takes over
+//   process.waited(0, 3);                       // Next::ask_above: no coordinator was announced
+//   process.waited(0, 3);                       // Next::lead: no higher process answered
 //
-//            start                no answer
-//      idle -------> asks ---------------------> leads, tells all below
-//       ^             |  answered        ^
-//       |             v                  | no news of a coordinator: a new election
-//       +---------- waits ---------------+
-//         settle
+//            start              timeout: no answer
+//      idle -------> asks --------------------------> leads, and tells all lower processes
+//       ^            |  ^
+//       |   answered |  | timeout: no coordinator was announced, so start a new election
+//       |            v  |
+//       +----------- waits
+//          settle
 //
 // A process numbers its elections, and ignores answers to earlier ones that arrive late or twice.
 //
@@ -34,8 +35,8 @@ class BullyProcess {
  public:
   enum class Next : std::uint8_t {
     nothing,
-    ask_above,  ///< ask every process with a higher number and wait `patience`
-    lead        ///< take the lead and tell the others
+    ask_above,  ///< ask every higher process, and set a timer for patience()
+    lead        ///< become the coordinator and tell the lower processes
   };
 
   /// Starts an election unless one is in progress. The highest process leads immediately.

@@ -183,7 +183,8 @@ void Electorate::isolate(NodeId node, bool cut) {
   }
 }
 
-// Partitions the nodes into contiguous groups from `first`. Only the last can be a majority.
+// Partitions the nodes into `sides` groups of consecutive nodes, starting at node `first`. Only the
+// last group can be a majority.
 void Electorate::split(NodeId sides, NodeId first) {
   const NodeId most = sides == 2 ? size() / 2 : (size() + 2) / 3;
   const auto side_of = [&](NodeId node) {
@@ -272,7 +273,7 @@ void Electorate::emit(ElectionEvent::Kind kind, NodeId node, std::uint32_t write
   events_.push_back({kind, now(), node, allegiance(node), write});
 }
 
-// Finds out what has changed since the last event, and whether the nodes are at rest.
+// Records what has changed since the last event, and decides whether the cluster is idle.
 void Electorate::look() {
   for (NodeId node = 0; node < size(); ++node) look_at(node);
   settled_ = is_settled();
@@ -298,7 +299,7 @@ void Electorate::look_at(NodeId node) {
     ++candidacies_;
   } else if (anew && role == Role::leader) {
     emit(ElectionEvent::elected, node);
-    stood_.add(node);  // the highest leads without asking
+    stood_.add(node);  // in Bully, the highest process wins without ever being a candidate
     elections_.push_back({is_raft() ? allegiance : 0, node, now() - upset_at_});
   } else if (anew && seen.role == Role::leader && role == Role::follower) {
     emit(ElectionEvent::deposed, node);
@@ -350,7 +351,8 @@ bool Electorate::is_settled() const {
         return false;
       }
     } else if (!settings_.pre_vote) {
-      // It will keep starting elections, and every node that it reaches will adopt its terms.
+      // This node can't reach the leader, so it will keep starting elections, and every node that
+      // it reaches will adopt its higher terms.
       for (NodeId other = 0; other < size(); ++other) {
         if (up(other) && linked(node, other) && linked(other, *leader)) return false;
       }

@@ -9,10 +9,12 @@
 //   nodes.take_events();                            // stood, elected, ...
 //
 // Heartbeats never stop, so the cluster counts as idle (rests()) once every node that a leader can
-// reach follows it, or once it is certain that no node can be elected. Any outside change wakes it.
+// reach follows it, once it is certain that no node can be elected, or 3 s after the last outside
+// change. It is never idle within 300 ms of such a change, while a message is in flight, or while a
+// node is still flapping.
 //
-// The nodes are those of Ongaro's experiment (election/failover_times.hpp): messages take 30 to 40 ms,
-// timeouts are 300 to 600 ms.
+// The timing is that of Ongaro's experiment (election/failover_times.hpp): messages take 30 to
+// 40 ms, and election timeouts are 300 to 600 ms.
 
 #include <cstdint>
 #include <optional>
@@ -29,10 +31,10 @@ enum class ElectionAlgorithm : std::uint8_t { raft, bully };
 enum class Situation : std::uint8_t {
   leader_leads,     ///< a healthy cluster with a leader
   split_vote,       ///< the leader is down, and all others time out at the same instant
-  stale_candidate,  ///< the leader is down, and the first to time out lacks the last committed entry
-  flapping_node,    ///< a follower loses its links, again and again
+  stale_candidate,  ///< the leader is down; the first node to time out lacks a committed entry
+  flapping_node,    ///< a follower is cut off and reconnected, twice
   two_sides,        ///< a network partition with a majority on one side
-  three_sides       ///< no side has a majority
+  three_sides       ///< a three-way network partition in which no side has a majority
 };
 
 struct ElectionEvent {
@@ -50,7 +52,8 @@ struct ElectionEvent {
   Kind kind;
   Time at;
   NodeId node;
-  std::uint32_t term = 0;  ///< in Bully, the value of allegiance()
+  /// The node's term. In Bully, the value of allegiance().
+  std::uint32_t term = 0;
   std::uint32_t write = 0;
 };
 
@@ -59,7 +62,7 @@ class Electorate {
   struct Settings {
     ElectionAlgorithm algorithm = ElectionAlgorithm::raft;
     std::uint32_t nodes = 5;  ///< 3 to 64
-    bool pre_vote = false;    ///< may change at any time
+    bool pre_vote = false;    ///< Raft only; set_pre_vote() can change it during a run
   };
 
   /// Starts with the situation already set up. take_events() omits the events of the setup.
@@ -69,10 +72,10 @@ class Electorate {
   const Settings& settings() const { return settings_; }
   void set_pre_vote(bool on);
 
-  /// The algorithm that runs, with its messages and its network.
+  /// The cluster of the selected algorithm, with its messages and its network.
   const simulation::Cluster<ElectionMessage>& cluster() const;
   simulation::Cluster<ElectionMessage>& cluster();
-  /// Only the one that settings() names runs.
+  /// Both clusters exist, but only the one selected by settings().algorithm runs.
   const Raft& raft() const { return raft_; }
   const Bully& bully() const { return bully_; }
   bool is_raft() const { return settings_.algorithm == ElectionAlgorithm::raft; }
@@ -93,13 +96,13 @@ class Electorate {
   void set_up(NodeId node, bool up);
   /// No effect if no node leads.
   void crash_leader();
-  /// Starts the first node that is down; no effect if all are up.
+  /// Restarts the lowest-numbered node that is down. No effect if all nodes are up.
   void restart_any();
   void cut(NodeId a, NodeId b, bool cut);
   /// Restores all links.
   void heal();
-  /// A client sends a write to every node that believes that it leads. No effect in Bully, whose nodes
-  /// have no log.
+  /// A client sends a write to every node that believes that it leads. No effect in Bully, whose
+  /// nodes have no log.
   void write();
   /// Leaves the idle state, so that events are tracked again.
   void wake();
@@ -117,8 +120,8 @@ class Electorate {
   /// The leader of the highest term; in Bully the one with the highest number.
   std::optional<NodeId> leader() const;
   std::vector<NodeId> leaders() const;
-  /// The term of the node; in Bully the coordinator that it follows, counted from 1, or 0 if it
-  /// follows none. Nodes that agree have the same number.
+  /// In Raft, the node's term. In Bully, 1 plus the number of the coordinator that the node
+  /// follows, or 0 if it follows none. Nodes that agree return the same value.
   std::uint32_t allegiance(NodeId node) const;
   /// The fraction of the node's election timeout that has elapsed, 0 to 1. It is 0 for a leader and
   /// for a node that is down.
@@ -128,9 +131,9 @@ class Electorate {
   bool is_behind(NodeId node) const;
 
   struct Election {
-    std::uint32_t term;  ///< in Bully 0
+    std::uint32_t term;  ///< always 0 in Bully
     NodeId winner;
-    Time took;  ///< since the crash, partition or recovery that triggered it
+    Time took;  ///< the time from the most recent crash, restart or link change to the win
   };
   const std::vector<Election>& elections() const { return elections_; }
 
@@ -181,7 +184,7 @@ class Electorate {
   Votes stood_;  // the nodes that have been candidates since the last fault or recovery
   Flaps flaps_;
   Time upset_at_ = 0, woken_at_ = 0;
-  std::uint32_t candidacies_ = 0;  // since it was woken
+  std::uint32_t candidacies_ = 0;  // elections and pre-votes started since the last wake()
   bool rests_ = false, settled_ = false;
 };
 

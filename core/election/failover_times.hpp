@@ -7,11 +7,13 @@
 //   one_down.within(1500);                   // 0.999
 //   published_failover(1).mean_ms;           // 475
 //
-// Five servers, messages take 30 to 40 ms one way, election timeouts are 300 to 600 ms: a network
-// across a continent. When the leader crashes, all others have just heard from it.
+// The setup models five servers spread across a continent: messages take 30 to 40 ms one way, and
+// election timeouts are 300 to 600 ms. When the leader crashes, all the other servers have just
+// heard from it.
 //
-// Source: D. Ongaro, "Consensus: Bridging Theory and Practice", Stanford, 2014, section 9.4: its text,
-// and points of its curves for a simulated WAN, of 10,000 elections each.
+// Source: D. Ongaro, "Consensus: Bridging Theory and Practice", Stanford, 2014, section 9.4. The
+// published results come from its text and from its curves for a simulated WAN, each of which
+// covers 10,000 elections.
 
 #include <cstddef>
 #include <cstdint>
@@ -22,7 +24,7 @@
 
 namespace distributed::election {
 
-/// The options of that cluster.
+/// The Raft options for the five-server cluster described above.
 RaftOptions continental_raft();
 
 class FailoverTimes {
@@ -31,7 +33,7 @@ class FailoverTimes {
   /// the leader. Throws std::invalid_argument unless down is 0 to 2 and crashes >= 1.
   FailoverTimes(std::uint32_t down, std::size_t crashes, Generator rng);
 
-  /// The times in milliseconds, in the order of the crashes.
+  /// The time from each crash until a new leader was elected, in ms, in the order of the crashes.
   const std::vector<float>& ms() const { return ms_; }
   double mean_ms() const;
   /// The share of crashes after which there was a new leader within `ms` milliseconds.
@@ -48,7 +50,7 @@ struct PublishedFailover {
   };
   std::span<const Point> points;  ///< the CDF, ascending; the last point is from Ongaro's text
 };
-/// For `down` = 1 or 2 servers.
+/// Ongaro's results with `down` of the five servers down. `down` should be 1 or 2.
 PublishedFailover published_failover(std::uint32_t down);
 
 }  // namespace distributed::election

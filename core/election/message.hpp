@@ -1,6 +1,6 @@
 #pragma once
 // The messages by which nodes agree on a leader and on its log, in Raft or in Bully. Both use one
-// type, so that code which follows messages works with either.
+// type, so that code that traces messages works with either algorithm.
 //
 //   Raft    pre-vote?     vote?         yes / no     heartbeat   append(entries)   ack
 //   Bully   election      answer                     heartbeat   coordinator
@@ -17,8 +17,8 @@ namespace distributed::election {
 /// An entry of a log.
 struct LogEntry {
   std::uint32_t term = 0;  ///< the term of the leader that created the entry
-  std::uint32_t write =
-      0;  ///< the client write's number, from 1; 0 for the no-op that starts a leader's term
+  /// The client write's number, from 1, or 0 for the no-op that starts a leader's term.
+  std::uint32_t write = 0;
 
   friend bool operator==(const LogEntry&, const LogEntry&) = default;
 };
@@ -45,8 +45,11 @@ struct ElectionMessage {
     coordinator
   };
   Kind kind = Kind::heartbeat;
-  bool taken = false;      ///< ack: the receiver's log agrees with the leader's up to `log`
-  std::uint32_t term = 0;  ///< the sender's; in Bully the round of the election
+  /// In an ack, whether the follower accepted the append. If so, its log matches the leader's up to
+  /// `log.index`.
+  bool taken = false;
+  /// The sender's term. In Bully, the round of the election that is being held or answered.
+  std::uint32_t term = 0;
   /// In a vote request, the end of the candidate's log. In an append, the entry just before
   /// `entries`. In an ack that is not `taken`, where the leader should retry.
   LogPosition log{};
@@ -57,10 +60,11 @@ struct ElectionMessage {
   std::array<LogEntry, most_entries> entries{};
 };
 
-/// "vote-request", "vote", ...
+/// The name of a message kind, such as "vote-request" or "vote".
 std::string_view name_of(ElectionMessage::Kind kind);
 
-/// Before 0.1.0 a kind was a word: "request-vote", "vote-refused" and "heartbeat-reply" have other names now.
+/// Compares a kind with its name, for code from before 0.1.0, when kinds were strings. It also
+/// accepts the old names "request-vote", "vote-refused" and "heartbeat-reply".
 [[deprecated("it is an ElectionMessage::Kind")]] bool operator==(ElectionMessage::Kind kind,
                                                                  std::string_view word);
 

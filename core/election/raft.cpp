@@ -40,7 +40,7 @@ void Raft::restart(NodeId node) {
   network().restart(node);
   Node& self = nodes_[node];
   self.role = RaftRole::follower;
-  self.committed = 0;  // not on disk: the node learns it from its leader
+  self.committed = 0;  // the commit index isn't on disk; the node relearns it from the leader
   if (options_.left_out == RaftRule::durable_votes) self.ballot.voted_for.reset();
   restart_timeout(node);
   judge(node);
@@ -126,7 +126,7 @@ void Raft::take_request(NodeId from, NodeId to, const ElectionMessage& message) 
     return reply(to, from, grant ? Kind::pre_vote : Kind::refusal);
   }
   const bool grant = self.ballot.grants(message.term, from, message.log, own);
-  // It answers a repeated request in the same way, but does not restart its timeout for it.
+  // A repeated request gets the vote again, but doesn't restart the voter's election timeout.
   if (grant && !self.ballot.voted_for) {
     self.ballot.voted_for = from;
     restart_timeout(to);

@@ -12,8 +12,8 @@
 //      follower ----------> candidate ------------------------> leader
 //         ^  ^               |  ^ |  timeout: new term             |
 //         |  +---------------+  +-+                                |
-//         |   leader of this term                                  |
-//         +--------- higher term, or no majority that answers -----+
+//         |   hears from this term's leader                        |
+//         +--- sees a higher term, or a majority stops answering --+
 //
 // A new leader starts its term with a no-op entry, because it can commit entries from earlier terms
 // only by committing one from its own (section 5.4.2). With pre-vote, a node first asks whether it
@@ -39,7 +39,7 @@ using simulation::Time;
 
 enum class RaftRole : std::uint8_t {
   follower,
-  pre_candidate,  ///< asks whether it would win
+  pre_candidate,  ///< asks whether it would win before it starts an election (pre-vote)
   candidate,
   leader
 };
@@ -47,8 +47,8 @@ enum class RaftRole : std::uint8_t {
 /// Rules of Raft that can be left out, to see what they prevent.
 enum class RaftRule : std::uint8_t {
   none,
-  durable_votes,  ///< term and vote are on disk before a node answers
-  log_in_votes,   ///< no vote for a candidate whose log is behind
+  durable_votes,  ///< a node remembers its vote across a restart
+  log_in_votes,   ///< a node never votes for a candidate whose log is behind its own
   log_in_appends  ///< entries are accepted only if the preceding entry matches
 };
 
@@ -66,15 +66,15 @@ struct RaftOptions {
 
 class Raft : public simulation::Cluster<ElectionMessage> {
  public:
-  /// A candidate that won.
+  /// An election that was won: its term, the winner and the time of the win.
   struct Victory {
     std::uint32_t term;
     NodeId leader;
     Time at;
   };
 
-  /// All nodes up, followers of term 0 with empty logs, their timeouts running. Throws
-  /// std::invalid_argument unless 1 <= nodes <= 64, 0 < timeout_low <= timeout_high,
+  /// Every node starts as a follower in term 0, with an empty log and a running election timeout.
+  /// Throws std::invalid_argument unless 1 <= nodes <= 64, 0 < timeout_low <= timeout_high,
   /// heartbeat_interval > 0 and 0 <= loss <= 1.
   Raft(const RaftOptions& options, Generator rng);
 
@@ -88,8 +88,8 @@ class Raft : public simulation::Cluster<ElectionMessage> {
   /// Starts a crashed node as a follower with the term, vote and log that it had written to disk.
   void restart(NodeId node);
 
-  /// A client sends a write to a node, which appends it to its log. Returns false if the node does
-  /// not lead.
+  /// A client sends a write to a node, which appends it to its log. Returns false, and appends
+  /// nothing, if the node is down or is not a leader.
   bool write(NodeId node);
 
   /// Gives a node a log and a term without simulating how it got them. The state must be one that
@@ -113,8 +113,8 @@ class Raft : public simulation::Cluster<ElectionMessage> {
   /// The candidate that the node voted for in its term.
   std::optional<NodeId> vote(NodeId node) const { return nodes_.at(node).ballot.voted_for; }
 
-  /// The nodes that voted for the candidate, or that have answered the leader in its term; itself
-  /// included.
+  /// For a candidate, the nodes that voted for it. For a leader, the nodes that have voted for it
+  /// or responded to it since waits_since(). Both include the node itself.
   const Votes& backers(NodeId node) const { return nodes_.at(node).backers; }
 
   /// When the node's election timeout expires, and when it started. A leader steps down at its
@@ -123,8 +123,8 @@ class Raft : public simulation::Cluster<ElectionMessage> {
   Time deadline(NodeId node) const { return nodes_.at(node).deadline; }
   Time waits_since(NodeId node) const { return nodes_.at(node).waits_since; }
 
-  /// The nodes that are up and believe that they lead. There are several while an old leader has not
-  /// heard of the new term.
+  /// The nodes that are up and believe that they lead. There are several while an old leader has
+  /// not heard of the new term.
   std::vector<NodeId> leaders() const;
 
   /// The node in leaders() with the highest term.

@@ -69,7 +69,8 @@ void RaftPromises::look_at_applied(NodeId node, const NodeState& state) {
   for (std::size_t i = applied_.size(); i < state.committed && i < log.size(); ++i) {
     applied_.push_back(log[i]);
     committed_in_.push_back(state.term);
-    // A delayed ack can commit an entry after a later leader was elected, so check those too.
+    // A delayed ack can commit an entry after a later leader was elected, so check that the leaders
+    // of later terms had the entry too.
     for (const Reign& reign : reigns_) {
       if (reign.term <= state.term || (i < reign.log.size() && reign.log[i] == log[i])) continue;
       breach(RaftPromise::leader_completeness, reign.leader, static_cast<std::uint32_t>(i + 1));

@@ -4,12 +4,12 @@
 //
 //   RaftPromises promises(5);
 //   promises.look(2, {.leads = true, .term = 3, .committed = 1, .log = &log});
-//   promises.broken();                       // none, or which promise, by which node, and where
+//   promises.broken();                       // the first violation, if there is one
 //
 //   election safety        at most one leader in a term
 //   leader append-only     a leader never changes or drops an entry of its log
-//   log matching           same index, same term: the logs are the same up to there
-//   leader completeness    what was committed in a term is in the logs of all later terms' leaders
+//   log matching           if two logs have the same term at an index, they match up to that index
+//   leader completeness    a committed entry is in the log of every leader of a later term
 //   state machine safety   no two nodes ever apply different entries at the same index
 //
 // Source: D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX
@@ -36,7 +36,7 @@ class RaftPromises {
  public:
   explicit RaftPromises(std::size_t nodes) : nodes_(nodes) {}
 
-  /// A node after a step.
+  /// A node's state after one of its steps.
   struct NodeState {
     bool leads;
     std::uint32_t term, committed;  ///< `committed`: how many committed entries it has applied
@@ -45,7 +45,8 @@ class RaftPromises {
   /// Checks a node's state. Call it in step order; nodes that did nothing can be skipped.
   void look(NodeId node, const NodeState& state);
 
-  /// The first violation. `at` is a log index (from 1) or a term, depending on the property.
+  /// The first violation. `at` is the term for election safety and leader append-only, and a log
+  /// index (from 1) for the other properties.
   struct Breach {
     RaftPromise promise;
     NodeId node;
@@ -53,10 +54,10 @@ class RaftPromises {
   };
   const std::optional<Breach>& broken() const { return broken_; }
 
-  /// The entries that any node has applied: no crash may change them.
+  /// Every entry that at least one node has applied, in log order. No crash may change these.
   const Log& applied() const { return applied_; }
 
-  using Sight = NodeState;  // its name up to 0.3.0
+  using Sight = NodeState;  // the name of NodeState up to 0.3.0
 
  private:
   struct Seen {

@@ -30,8 +30,8 @@ RaftOptions random_options(Generator& rng) {
   return options;
 }
 
-// Gives the nodes divergent logs. Some have all entries of term 1's leader. Others have a prefix of
-// the log of term 2's leader, which got part of term 1 and appended to it. Nothing is committed.
+// Gives the nodes divergent logs. Each node gets a prefix of the log of either term 1's leader or
+// term 2's leader, which received part of term 1 and appended to it. Nothing is committed.
 void give_past(Raft& raft, Generator& rng) {
   constexpr std::uint32_t most = 4;
   Log first(1 + uniform_below(rng, most), {1, 0});
@@ -82,7 +82,7 @@ void mishap(Raft& raft, Generator& rng) {
       break;
     default:
       if (const auto leader = raft.leader()) raft.write(*leader);
-      // A node that fails and is back before the others' timeouts is the hard case for votes.
+      // Restart a node before the others time out. This tests whether it remembers its vote.
       raft.crash(node);
       raft.restart(node);
       break;

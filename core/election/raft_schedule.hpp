@@ -4,13 +4,13 @@
 //   Generator rng{1};
 //   for (int i = 0; i < 1'000'000; ++i) {
 //     const ScheduleResult result = run_random_schedule(rng);
-//     // result.broken: none; all five promises were kept after each of result.events steps
+//     // result.broken: none; all five safety properties held after each of result.events steps
 //   }
 //
-// Every schedule has 2 to 7 nodes with different logs, latencies up to an election timeout, and
-// message loss. Crashes, restarts, partitions, one-way link failures, client writes, and duplicated
-// or delayed messages occur at random times, which makes elections overlap. Half of the schedules
-// use pre-vote.
+// Every schedule has 2 to 7 nodes with divergent logs, and latencies of up to an election timeout.
+// Crashes, restarts, partitions, one-way link failures, client writes, and duplicated or delayed
+// messages occur at random times, which makes elections overlap. On average, half of the schedules
+// lose messages at random, and half use pre-vote.
 
 #include <cstdint>
 

@@ -19,7 +19,7 @@ double split_vote_probability(std::uint32_t servers, std::uint32_t up, double la
   if (servers == 1) return 0;
   const std::uint32_t half = servers / 2;
   if (up <= half) return 1;
-  const std::uint32_t others = up - half;  // c - 1: how many must stand besides the first
+  const std::uint32_t others = up - half;  // c - 1: the rival candidates needed for a split
   if (latency == 0) return 0;
   if (latency == 1) return 1;
   // Use logarithms, because the powers in a term can underflow while its coefficient is huge.

@@ -4,9 +4,12 @@
 //   split_vote_probability(5, 4, 0.1);        // 0.0523: one election in nineteen
 //   expected_first_timeout(4, low, high);     // low + (high - low) / 5
 //
-//   timeouts   low |--x---x-x---------x--| high      the first x asks for votes; its requests take
-//                     <-> latency                    one latency. A node that times out before
-//                                                    they arrive stands too, and takes votes away
+//   timeouts   low |--x---x-x---------x--| high
+//                     <-> latency
+//
+// Each x is one node's election timeout. The first node to time out asks for votes, and its
+// requests take one latency to arrive. Any node that times out before then also becomes a
+// candidate, and competes for the votes.
 //
 // Source: D. Ongaro, "Consensus: Bridging Theory and Practice", Stanford, 2014, chapter 9.
 
@@ -21,8 +24,8 @@ namespace distributed::election {
 ///
 ///   P = sum over k = c-1 ... up of C(up, k) latency^k (1 - latency)^(up - k).
 ///
-/// 1 if no majority is up; 0 for a single server. Throws std::invalid_argument unless 1 <= up <=
-/// servers <= 1000 and 0 <= latency <= 1.
+/// Returns 1 if no majority is up, and 0 for a single server. Throws std::invalid_argument unless
+/// 1 <= up <= servers <= 1000 and 0 <= latency <= 1.
 double split_vote_probability(std::uint32_t servers, std::uint32_t up, double latency);
 
 /// When the first of `up` servers times out, on average, with timeouts uniform over [low, high):

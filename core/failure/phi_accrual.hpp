@@ -4,7 +4,7 @@
 //
 //   PhiExponential node;                     // Cassandra's detector
 //   node.heartbeat(now);                     // times in ms, in order
-//   if (node.phi(now) > 8) ...               // wrong once in 10^8, if the model holds
+//   if (node.phi(now) > 8) ...               // wrong with probability 10^-8, if the model holds
 //
 //   phi |            /  phi = -log10(P(a heartbeat comes even later than this))
 //     8 |- - - - - -/-
@@ -20,13 +20,14 @@
 
 namespace distributed::failure {
 
-/// Phi with exponential intervals: elapsed/(mean ln 10), 0 for a negative time. Throws
-/// std::invalid_argument unless elapsed is a number and mean above 0 and finite.
+/// Phi for exponentially distributed intervals: elapsed/(mean ln 10), or 0 if `elapsed` is
+/// negative. Throws std::invalid_argument if `elapsed` is NaN, or unless `mean` is finite and above
+/// 0.
 double phi_exponential(double elapsed, double mean);
 
 /// Phi with normal intervals, by the logistic approximation of the normal distribution that Akka
 /// uses: with y = (elapsed - mean)/deviation, P(later) = 1/(1 + e^(y (1.5976 + 0.070566 y^2))).
-/// It stays exact for long silences, where Akka's own formula loses its digits. Never negative.
+/// It stays accurate for long silences, where Akka's own formula loses precision. Never negative.
 /// Throws std::invalid_argument unless deviation > 0 and elapsed and mean are numbers.
 double phi_normal(double elapsed, double mean, double deviation);
 
@@ -41,7 +42,7 @@ class IntervalWindow {
 
   std::size_t size() const { return intervals_.size(); }
   double mean() const;      ///< 0 if empty
-  double variance() const;  ///< of the population, not of a sample; 0 if empty
+  double variance() const;  ///< the population (not sample) variance; 0 if empty
 
  private:
   std::size_t capacity_, oldest_ = 0;
@@ -49,19 +50,22 @@ class IntervalWindow {
 };
 
 struct PhiExponentialOptions {
-  std::size_t window = 1000;         ///< intervals remembered
-  double first_interval = 2000.0;    ///< ms, assumed for the interval before the first heartbeat
-  double longest_interval = 2000.0;  ///< ms, longer ones are not remembered
+  /// How many recent intervals the detector remembers.
+  std::size_t window = 1000;
+  /// The interval, in ms, that is recorded for the first heartbeat, which has no predecessor.
+  double first_interval = 2000.0;
+  /// Intervals longer than this, in ms, are not remembered.
+  double longest_interval = 2000.0;
 };
 
-/// Cassandra's detector. It convicts at phi > 8 by default.
+/// Cassandra's detector. By default, Cassandra marks a node as down when phi exceeds 8.
 class PhiExponential {
  public:
   /// Throws std::invalid_argument for an empty window or times that are not above 0.
   explicit PhiExponential(const PhiExponentialOptions& options = {});
 
-  /// A heartbeat at `now`, in ms. Throws std::invalid_argument if it lies before the last one or is
-  /// not finite.
+  /// Records a heartbeat at `now`, in ms. Throws std::invalid_argument if `now` is before the
+  /// previous heartbeat or is not finite.
   void heartbeat(double now);
 
   /// Phi at `now` (in ms), 0 or more; 0 before the first heartbeat. Throws
@@ -76,11 +80,11 @@ class PhiExponential {
 };
 
 struct PhiNormalOptions {
-  double threshold = 8.0;          ///< phi from which the node counts as unavailable
-  std::size_t window = 1000;       ///< intervals remembered
-  double least_deviation = 100.0;  ///< ms
-  double acceptable_pause = 0.0;   ///< ms on top of the mean before phi rises
-  double first_estimate = 1000.0;  ///< ms, the interval guessed before there are any
+  double threshold = 8.0;          ///< the node counts as unavailable at or above this phi
+  std::size_t window = 1000;       ///< how many recent intervals the detector remembers
+  double least_deviation = 100.0;  ///< a lower bound on the intervals' standard deviation, in ms
+  double acceptable_pause = 0.0;   ///< added to the mean interval to tolerate pauses, in ms
+  double first_estimate = 1000.0;  ///< the mean interval assumed at the first heartbeat, in ms
 };
 
 /// Akka's detector. Intervals that ended while the node counted as unavailable are not remembered,
@@ -91,8 +95,8 @@ class PhiNormal {
   /// not above 0, or a negative pause.
   explicit PhiNormal(const PhiNormalOptions& options = {});
 
-  /// A heartbeat at `now`, in ms. Throws std::invalid_argument if it lies before the last one or is
-  /// not finite.
+  /// Records a heartbeat at `now`, in ms. Throws std::invalid_argument if `now` is before the
+  /// previous heartbeat or is not finite.
   void heartbeat(double now);
 
   /// Phi at `now` (in ms), 0 or more; 0 before the first heartbeat. Throws

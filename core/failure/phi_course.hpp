@@ -7,7 +7,7 @@
 //   phi |           /
 //     8 |- - - - - /-
 //       | /|/|/|/|/
-//       +-|-|-|-|--|---- seconds
+//       +--|-|-|-|--|--- seconds
 //                |<>| silence
 
 #include <cstddef>
@@ -18,18 +18,19 @@
 namespace distributed::failure {
 
 struct PhiCourse {
-  double every;             ///< s, from one sample to the next
-  double last_heartbeat;    ///< s
-  std::vector<double> phi;  ///< at 0, `every`, 2 `every`, ...
+  double every;             ///< the time between samples, in seconds
+  double last_heartbeat;    ///< when the last heartbeat arrived, in seconds
+  std::vector<double> phi;  ///< phi[i] is the sample at i * `every` seconds
 
   /// Seconds from the last heartbeat until phi passes the threshold, interpolated between two
   /// samples. If phi never passes it, the seconds until the last sample.
   double silence(double threshold) const;
 };
 
-/// Gives a detector (failure/phi_accrual.hpp) heartbeats at these instants, in s and in order, and
-/// samples its phi every `every` seconds up to `until`. Throws std::invalid_argument without a
-/// heartbeat, if `every` is not above 0, or if there would be more than 10^9 samples.
+/// Feeds `heartbeats` (arrival times in seconds, ascending) to a detector from
+/// failure/phi_accrual.hpp, and samples its phi every `every` seconds up to `until`. Throws
+/// std::invalid_argument if there are no heartbeats, if `every` is not above 0, if `until` is
+/// negative, or if there would be more than 10^9 samples.
 template <typename Detector>
 PhiCourse watch(Detector detector, const std::vector<double>& heartbeats, double every,
                 double until) {

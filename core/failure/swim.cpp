@@ -140,7 +140,7 @@ void Swim::probe(std::uint32_t member, Generator& rng) {
     reached |= send(SwimMessage::Kind::ping_request, member, proxy, rng) &&
                round_trip(proxy, target, rng) && send(SwimMessage::Kind::ack, proxy, member, rng);
   }
-  // It may have left meanwhile, on hearing that it is dead.
+  // The prober may have left the group during the probe, if it heard that it was declared dead.
   if (reached || !running_[member]) return;
   hear(member, {target, MemberState::suspect, opinion(member, target).incarnation});
 }

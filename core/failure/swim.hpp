@@ -40,19 +40,23 @@ struct MemberUpdate {
 };
 
 /// Whether `update` replaces what is `known` about the same member: dead beats everything, suspect
-/// beats alive of the same incarnation, and otherwise the higher incarnation wins. DSN 2002, 4.2.
+/// beats alive of the same incarnation, and otherwise the higher incarnation wins (section 4.2 of
+/// the paper).
 bool overrides(const MemberUpdate& update, const MemberUpdate& known);
 
 /// How a member finds its next target.
 enum class Probing : std::uint8_t {
-  random,       ///< uniformly among the members that it does not believe dead
-  round_robin,  ///< through a shuffled list: every member is probed at least every two passes (4.3)
+  random,  ///< uniformly among the members that it does not believe dead
+  /// Goes through a shuffled list, so every member is probed at least once in two passes (section
+  /// 4.3 of the paper).
+  round_robin,
 };
 
 struct SwimOptions {
   std::uint32_t members = 10;
-  std::uint32_t indirect = 3;           ///< k: members asked to ping when a ping fails
-  std::uint32_t suspicion_periods = 5;  ///< from suspect to dead
+  /// How many members are asked to ping the target when a direct ping fails (k in the paper).
+  std::uint32_t indirect = 3;
+  std::uint32_t suspicion_periods = 5;  ///< periods until a suspect is declared dead
   std::uint32_t retransmit_multiplier = 3;
   std::uint32_t piggyback = 6;  ///< the maximum number of updates per message
   double loss = 0.0;            ///< probability that a message is lost, 0 to 1
@@ -86,8 +90,8 @@ class Swim {
   /// members, no room for updates, a multiplier of 0 or a loss outside 0 to 1.
   Swim(const SwimOptions& options, Generator& rng);
 
-  /// The member neither acts nor answers, until it is resumed. Both throw std::out_of_range for an
-  /// unknown member.
+  /// A stopped member neither acts nor answers until it is resumed. stop() and resume() throw
+  /// std::out_of_range for an unknown member.
   void stop(std::uint32_t member);
   void resume(std::uint32_t member);
 
@@ -109,7 +113,7 @@ class Swim {
   }
   const Opinion& opinion(std::uint32_t observer, std::uint32_t about) const;
 
-  /// Running members that hold the given opinion about another member.
+  /// The number of running members, other than `about`, that believe that `about` is in `state`.
   std::uint32_t observers(std::uint32_t about, MemberState state) const;
 
   const std::vector<SwimMessage>& messages() const { return messages_; }

@@ -5,12 +5,12 @@
 //   replicas.write(0, 5, 17);               // version 17 of key 5 arrives at replica 0
 //   while (!replicas.consistent()) replicas.run_cycle(rng);
 //
-// In a cycle each replica chooses another one and compares all keys with it; the higher version
-// wins. It sends what the other lacks (push), takes what it lacks itself (pull), or both. Every
-// exchange works with the versions that the replicas had at the start of the cycle. This is slow
-// and expensive, but unlike rumor mongering it reaches every replica: close to the end a cycle of
-// pull squares the share of replicas that lack an update, while a cycle of push only divides it by
-// e (anti_entropy_residue in convergence.hpp).
+// In each cycle, every replica picks a random peer and compares all keys with it; the higher
+// version wins. The replica sends the versions that the peer lacks (push), fetches those that it
+// lacks itself (pull), or both. Every exchange uses the versions that the replicas had at the start
+// of the cycle. This is slow and expensive, but unlike rumor mongering it reaches every replica.
+// Once few replicas lack an update, a cycle of pull squares their share, while a cycle of push only
+// divides it by e (anti_entropy_residue in convergence.hpp).
 //
 // Source: A. Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987,
 // section 1.3.
@@ -26,15 +26,15 @@ namespace distributed::gossip {
 
 class AntiEntropy {
  public:
-  /// Replicas with version 0 of all keys. Throws std::invalid_argument for fewer than two replicas
-  /// or no keys.
+  /// Every replica starts with version 0 of every key. Throws std::invalid_argument for fewer than
+  /// two replicas or no keys.
   AntiEntropy(std::uint32_t replicas, std::uint32_t keys, Exchange exchange);
 
   /// A version reaches a replica, which keeps it if it is higher than its own. Throws
   /// std::out_of_range for an unknown replica or key.
   void write(std::uint32_t replica, std::uint32_t key, std::uint64_t version);
 
-  /// One exchange for every replica.
+  /// Runs one cycle, in which every replica starts one exchange with a random peer.
   void run_cycle(Generator& rng);
 
   /// Runs cycles until consistent(). Returns the share of replicas that lack the highest version of
@@ -44,7 +44,8 @@ class AntiEntropy {
   /// Throws std::out_of_range for an unknown replica or key.
   std::uint64_t version(std::uint32_t replica, std::uint32_t key) const;
 
-  /// Replicas that lack the highest version of a key. Throws std::out_of_range for an unknown key.
+  /// The number of replicas that lack the highest version of `key`. Throws std::out_of_range for an
+  /// unknown key.
   std::uint32_t stale(std::uint32_t key) const;
 
   /// Whether all replicas have the same version of every key.

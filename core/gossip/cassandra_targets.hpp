@@ -3,12 +3,13 @@
 //
 //   CassandraTargets targets = choose_cassandra_targets(rng, {.live = {1, 2}, .seeds = {1}});
 //   targets.live;        // one of 1, 2
-//   targets.unreachable; // mostly none
+//   targets.unreachable; // none here, because no node is unreachable
 //
-//   always              one of the L live nodes
-//   with U/(L + 1)      one of the U unreachable nodes, in case it is back
-//   with S/(L + U)      one of the S seeds, if the live one was not a seed or there are fewer live
-//                       nodes than seeds; always if there is no live node at all
+//   probability         target
+//   1                   one of the L live nodes, if there are any
+//   U/(L + 1)           one of the U unreachable nodes, in case it is back
+//   S/(L + U)           one of the S seeds, if the live target was not a seed or L < S; the
+//                       probability is 1 if there are no live nodes
 //
 // Source: Apache Cassandra, org.apache.cassandra.gms.Gossiper, and CASSANDRA-150 for the seeds.
 

@@ -20,12 +20,12 @@ void check(std::uint32_t nodes, std::uint32_t fanout, double loss) {
   check_share(loss, "gossip: the loss must lie between 0 and 1");
 }
 
-// (1 - share)^power for 0 <= share <= 1; 0^0 = 1.
+// (1 - share)^exponent for 0 <= share <= 1, with 0^0 = 1.
 double power_of_rest(double share, double exponent) {
   return exponent == 0.0 ? 1.0 : portable_exp(exponent * portable_log1p(-share));
 }
 
-// The work is nodes^3 * fanout.
+// Throws if the exact computation, which takes nodes^3 * fanout steps, would be too slow.
 void check_exact(std::uint32_t nodes, std::uint32_t fanout) {
   const double n = nodes;
   if (n * n * n * std::min(fanout, nodes) <= 1e11) return;
@@ -33,10 +33,11 @@ void check_exact(std::uint32_t nodes, std::uint32_t fanout) {
                          " takes too long, see expected_curve");
 }
 
-// The chance that a node which asks `calls` different ones of its `peers` gets no news, when
-// `informed` of them have it and an answer arrives with the given chance. `informed` may be a mean.
+// The probability that a node gets no news when it asks `calls` distinct nodes among its `peers`.
+// `informed` of the peers have the news, and each answer arrives with probability `arrives`.
+// `informed` may be a mean, so it need not be a whole number.
 double missed_pull(double informed, double peers, std::uint32_t calls, double arrives) {
-  std::vector<double> found(calls + 1, 0.0);  // distribution of the informed among those asked
+  std::vector<double> found(calls + 1, 0.0);  // found[i]: P(i of the peers asked are informed)
   found[0] = 1.0;
   for (std::uint32_t draw = 0; draw < calls; ++draw) {
     for (std::uint32_t count = draw + 1; count-- > 0;) {
@@ -45,7 +46,7 @@ double missed_pull(double informed, double peers, std::uint32_t calls, double ar
       found[count] *= 1.0 - hit;
     }
   }
-  double missed = 0.0;  // none of the answers arrives
+  double missed = 0.0;  // P(no informed peer's answer arrives)
   for (std::uint32_t count = calls + 1; count-- > 0;) {
     missed = missed * (1.0 - arrives) + found[count];
   }
@@ -64,7 +65,8 @@ class Chain {
     // are drawn without replacement, and each exchange may be lost.
     leaves_.resize(nodes_);
     for (std::uint32_t before = 0; before < nodes_; ++before) {
-      // state[chosen][informed] of the uninformed: a lost exchange uses a peer up, too.
+      // state[chosen][informed] is the probability that the sender has picked `chosen` uninformed
+      // peers so far and informed `informed` of them. A lost exchange still uses up a peer.
       std::vector<std::vector<double>> state(fanout_ + 1, std::vector<double>(fanout_ + 1, 0.0));
       state[0][0] = 1.0;
       for (std::uint32_t draw = 0; draw < fanout_; ++draw) {
@@ -103,7 +105,8 @@ class Chain {
   }
 
  private:
-  // Each uninformed node finds an informed one among its peers, independently of the others.
+  // The distribution of the number of uninformed nodes after each of them has pulled, independently
+  // of the others.
   std::vector<double> pulled(std::uint32_t uninformed) const {
     const double informed = nodes_ - uninformed;
     const double misses = missed_pull(informed, nodes_ - 1.0, fanout_, arrives_);
@@ -136,8 +139,8 @@ class Chain {
   std::vector<std::vector<double>> leaves_;
 };
 
-// Advances the distribution of uninformed nodes by rounds, from nodes - 1, until visit(state) says
-// to stop.
+// Advances the distribution of the number of uninformed nodes round by round, starting from
+// nodes - 1, until visit(state) returns false.
 template <typename Visit>
 void follow(Exchange exchange, std::uint32_t nodes, std::uint32_t fanout, double loss,
             Visit visit) {
@@ -192,7 +195,7 @@ std::vector<double> expected_curve(Exchange exchange, std::uint32_t nodes, std::
 SpreadLaw spread_law(Exchange exchange, std::uint32_t nodes, std::uint32_t fanout, double loss,
                      std::uint32_t rounds) {
   check(nodes, fanout, loss);
-  // The first rounds reach few states, so they are quick for many nodes too.
+  // The first rounds reach few states, so they are cheap to compute even for many nodes.
   const double n = nodes, calls = std::min(fanout, nodes);
   const double senders = portable_pow(calls + 1, rounds);
   const double steps = exchange == Exchange::push || rounds == 0 ? senders * senders
@@ -257,7 +260,8 @@ double serf_convergence(std::uint32_t nodes, std::uint32_t fanout, double loss, 
 
 double rumor_residue(std::uint32_t k) {
   if (k == 0) throw_invalid_argument("gossip: k must be 1 or more");
-  // From 0 the iteration climbs to the smaller root; its slope there, (k + 1) s, is below 1.
+  // Starting from 0, the iteration converges to the smaller root, because the slope there,
+  // (k + 1) s, is below 1.
   double s = 0.0;
   for (int i = 0; i < 200; ++i) s = portable_exp(-(k + 1.0) * (1.0 - s));
   return s;

@@ -3,7 +3,7 @@
 //
 //   expected_curve(Exchange::push, 1000, 2, 0.0, 15);   // about 1, 3, 9, 26.6, ... 1000
 //   spread_law(Exchange::push, 11, 2, 0.0, 8).expected; // exact, for small groups
-//   push_rounds_lower(1000);                            // 14.79 rounds at least until all know
+//   push_rounds_lower(1000);                            // 14.79: lower bound on the mean rounds
 //
 // All functions describe a complete graph of live nodes in which each contact is an independent
 // uniform choice: the model of dissemination.hpp. If nodes also contact dead peers, count those
@@ -42,30 +42,32 @@ SpreadLaw spread_law(Exchange exchange, std::uint32_t nodes, std::uint32_t fanou
 /// Throws as spread_law() does.
 double expected_rounds(Exchange exchange, std::uint32_t nodes, std::uint32_t fanout, double loss);
 
-/// Bounds on the mean number of rounds until all `nodes` know by push with fanout 1:
-/// floor(log2 n) + ln n - 1.116 and, up to o(1), ceil(log2 n) + ln n + 2.765. nodes >= 1, else
-/// std::invalid_argument.
+/// Bounds on the mean number of rounds until push with a fanout of 1 has informed all n = `nodes`
+/// nodes. The lower bound is floor(log2 n) + ln n - 1.116. The upper bound, up to o(1), is
+/// ceil(log2 n) + ln n + 2.765. Both throw std::invalid_argument if `nodes` is 0.
 /// Source: B. Doerr and M. Künnemann, "Tight Analysis of Randomized Rumor Spreading in Complete
 /// Graphs", ANALCO 2014.
 double push_rounds_lower(std::uint32_t nodes);
 double push_rounds_upper(std::uint32_t nodes);
 
-/// Fraction of nodes reached after `rounds` gossip rounds, by the formula of Serf's convergence
-/// simulator: 1/(1 + (n + 1) e^(-c n x)), c = (fanout/n)(1 - loss)(1 - failed)/2. Throws
-/// std::invalid_argument for no nodes, shares outside 0 to 1 or rounds below 0. Source:
-/// hashicorp/serf, the convergence simulator of its documentation.
+/// The fraction of n = `nodes` nodes reached after x = `rounds` gossip rounds, by the formula of
+/// Serf's convergence simulator: 1/(1 + (n + 1) e^(-c n x)), where
+/// c = (fanout/n)(1 - loss)(1 - failed)/2. Throws std::invalid_argument for no nodes, a `loss` or
+/// `failed` outside 0 to 1, or negative `rounds`. Source: the convergence simulator in the
+/// documentation of hashicorp/serf.
 double serf_convergence(std::uint32_t nodes, std::uint32_t fanout, double loss, double failed,
                         double rounds);
 
-/// Share of sites that never hear a rumor when it is spread by feedback and coin with parameter k:
-/// the root below 1 of s = e^(-(k + 1)(1 - s)); k = 1: 0.203, k = 2: 0.060. Throws
-/// std::invalid_argument for k = 0.
+/// The share of sites that never hear a rumor spread with Response::feedback, Removal::coin and the
+/// given k (rumor.hpp). It is the root below 1 of s = e^(-(k + 1)(1 - s)): 0.203 for k = 1 and
+/// 0.060 for k = 2. Throws std::invalid_argument for k = 0.
 /// Source: Demers et al., PODC 1987, section 1.4.
 double rumor_residue(std::uint32_t k);
 
-/// Share of sites without an update after one more anti-entropy cycle, if it was `uninformed` (u)
-/// before: u^2 with pull, u (1 - 1/n)^(n (1 - u)) with push, the product of both factors with
-/// push_pull. Throws std::invalid_argument for no nodes or a share outside 0 to 1.
+/// The share of sites that still lack an update after one more anti-entropy cycle, if a share
+/// u = `uninformed` lacked it before. Pull multiplies u by u, push multiplies it by
+/// (1 - 1/n)^(n (1 - u)), and push_pull multiplies it by both factors. Throws std::invalid_argument
+/// for no nodes or a share outside 0 to 1.
 /// Source: Demers et al., PODC 1987, section 1.3.
 double anti_entropy_residue(Exchange exchange, std::uint32_t nodes, double uninformed);
 

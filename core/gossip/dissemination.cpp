@@ -55,7 +55,7 @@ class Dissemination::Choices {
 
   Generator& generator() { return rng_; }
 
-  // The next `count` numbers, at most a batch. They stay readable until the next call.
+  // The next `count` numbers; `count` must not exceed `batch`. They stay valid until the next call.
   const std::uint32_t* take(std::uint32_t count) {
     if (batch - used_ < count) refill();
     const std::uint32_t* const numbers = &numbers_[used_];
@@ -237,8 +237,8 @@ void Dissemination::call_shuffled(Generator& rng, std::uint32_t choice, std::uin
     candidates_.resize(choice);
     std::iota(candidates_.begin(), candidates_.end(), 0u);
   }
-  // The first elements of a shuffle are a uniform choice whatever the order was before. So each
-  // caller goes on shuffling the list of the last one, and skips itself.
+  // The first elements of a shuffle are a uniform sample, whatever the initial order. So each
+  // caller reshuffles the list that the previous caller left, and skips itself.
   for_each_caller(0, informed_.size(), [&](std::uint32_t caller) {
     std::uint32_t left = fanout;
     for (std::uint32_t i = 0; left > 0; ++i) {
@@ -334,7 +334,8 @@ void Dissemination::judge_round_anew() {
   close_round();
 }
 
-// If contacts are not recorded, an exchange only sets a bit. Dead nodes are removed at the end.
+// The fast path for when contacts are not recorded: an exchange only sets a bit. close_round() then
+// clears the bits of dead nodes.
 void Dissemination::exchange_fast(Generator& rng) {
   // Returns 1 if the exchange arrives, and 0 if it is lost.
   const auto arrives = [loss = options_.loss](Generator& source) -> std::uint64_t {

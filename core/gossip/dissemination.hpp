@@ -7,7 +7,7 @@
 //   spread.history();                       // informed after each round: 1, 3, 7, 11
 //
 //   round 0   ! . . . . . . .
-//   round 1   # ! . . ! . . .               # spread   ! new   . unknown
+//   round 1   # ! . . ! . . .               # knew before   ! just learned   . uninformed
 //   round 2   # # ! ! # . ! .
 //
 // In each round, every caller contacts `fanout` distinct peers, chosen uniformly. The callers are
@@ -19,9 +19,9 @@
 // With `record_contacts` an exchange of the last round can still be lost afterwards, or delayed by
 // a round. The result is the same as if it had been lost or late from the start:
 //
-//   spread.contacts()[4].news;              // News::to_peer: it carries the news to `to`
-//   spread.lose_contact(4);                 // the peer knows only if another node told it, too
-//   spread.delay_contact(5);                // arrives in the next round, at the end of contacts()
+//   spread.contacts()[4].news;              // News::to_peer: the caller tells the peer
+//   spread.lose_contact(4);                 // the peer now knows only if another node told it
+//   spread.delay_contact(5);                // it arrives next round, listed last in contacts()
 //
 // Source of the model: A. Frieze and G. Grimmett, "The shortest-path problem for graphs with random
 // arc-lengths", Discrete Applied Mathematics 10, 1985 (push); R. Karp et al., "Randomized rumor
@@ -38,7 +38,7 @@ namespace distributed::gossip {
 
 struct DisseminationOptions {
   std::uint32_t nodes = 12;  ///< all nodes, live and down
-  std::uint32_t fanout = 2;  ///< peers per caller and round; at most all others
+  std::uint32_t fanout = 2;  ///< peers per caller per round; capped at the number of other nodes
   Exchange exchange = Exchange::push;
   double loss = 0.0;                  ///< probability that an exchange is lost, 0 to 1
   std::vector<std::uint32_t> down{};  ///< nodes that neither call nor learn
@@ -48,7 +48,8 @@ struct DisseminationOptions {
   friend bool operator==(const DisseminationOptions&, const DisseminationOptions&) = default;
 };
 
-/// What a node knows. `fresh`: it learned the news in the last round and has not told it yet.
+/// What a node knows. `unknown`: it has not heard the news. `fresh`: it learned the news in the
+/// last round and has not passed it on yet. `spread`: it learned the news earlier.
 enum class Status : std::uint8_t { down, unknown, fresh, spread };
 
 /// The direction in which an exchange carries the news; `none` if both nodes knew when it began, or
@@ -61,7 +62,7 @@ struct Contact {
   std::uint32_t to = 0;    ///< the peer it chose
   bool useful = false;     ///< brought news to a node that had none at the start of the round
   bool lost = false;       ///< lost in transit, or sent to a dead node
-  News news = News::none;  ///< set even if the exchange was lost
+  News news = News::none;  ///< which way the news travels; set even if the exchange was lost
   bool delayed = false;    ///< still in flight; arrives in the next round
   bool late = false;       ///< began in an earlier round and was delayed
 
@@ -82,14 +83,15 @@ class Dissemination {
   /// std::invalid_argument if all live nodes know.
   std::uint32_t inform_random(Generator& rng);
 
-  /// One round. It takes time proportional to the exchanges, and allocates memory only for recorded
-  /// contacts.
+  /// Runs one round, in time proportional to the number of exchanges. Unless contacts are recorded,
+  /// it allocates no memory per exchange.
   void run_round(Generator& rng);
 
   /// Runs rounds until all live nodes know, or `most_rounds` more have passed; returns round().
   std::uint32_t run_to_completion(Generator& rng, std::uint32_t most_rounds = 10000);
 
-  /// Peers per caller from the next round on. Throws std::invalid_argument for 0.
+  /// Sets the number of peers per caller, from the next round on. Throws std::invalid_argument for
+  /// 0.
   void set_fanout(std::uint32_t fanout);
 
   /// Sets the probability of losing an exchange, from the next round on. Throws
@@ -107,7 +109,7 @@ class Dissemination {
   /// Throws std::out_of_range for an unknown node.
   Status status(std::uint32_t node) const;
 
-  /// Informed nodes after round 0, 1, 2, ...
+  /// The number of informed nodes after round 0, 1, 2, ...
   const std::vector<std::uint32_t>& history() const { return history_; }
 
   /// The exchanges of the last round in the order of their callers, then those that were delayed
@@ -119,8 +121,9 @@ class Dissemination {
   /// already lost. Throws std::out_of_range if there is no exchange at `index`.
   bool lose_contact(std::size_t index);
 
-  /// Lets the news of an exchange of the last round arrive in the next one; exchanges() does not
-  /// count it again. Returns false if it is lost or delayed already. Throws as lose_contact() does.
+  /// Retroactively delays an exchange of the last round, so that its news arrives in the next
+  /// round. exchanges() does not count it again. Returns false if the exchange is already lost or
+  /// delayed. Throws as lose_contact() does.
   bool delay_contact(std::size_t index);
 
   /// Exchanges of all rounds so far, the lost ones included.
@@ -159,13 +162,13 @@ class Dissemination {
 
   DisseminationOptions options_;
   std::uint32_t live_ = 0;
-  std::vector<std::uint32_t>
-      candidates_;  // the nodes that callers choose from, in any order; empty: all
+  // The nodes that callers choose from, in any order. Empty means all nodes.
+  std::vector<std::uint32_t> candidates_;
   Bits alive_, informed_, reached_, fresh_;
   std::vector<std::uint32_t> history_{0};
   std::vector<Contact> contacts_;
-  std::vector<std::uint32_t>
-      newly_informed_;  // nodes informed by inform() since the last round, if recording contacts
+  // The nodes passed to inform() since the last round. Kept only with `record_contacts`.
+  std::vector<std::uint32_t> newly_informed_;
   std::uint64_t exchanges_ = 0;
 };
 

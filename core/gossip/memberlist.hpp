@@ -17,9 +17,10 @@ namespace distributed::gossip {
 /// How many times a node retransmits an update: multiplier * ceil(log10(nodes + 1)).
 std::uint32_t retransmit_limit(std::uint32_t multiplier, std::uint32_t nodes);
 
-/// How much time a suspect has to refute, in the unit of `interval`, the time between two probes:
-/// multiplier * max(1, log10(max(1, nodes))) * interval, the logarithm cut off after three decimals
-/// as memberlist does.
+/// How long a suspect has to refute the suspicion:
+/// multiplier * max(1, log10(max(1, nodes))) * interval. `interval` is the time between two probes,
+/// and the result is in the same unit. As in memberlist, the logarithm is truncated to three
+/// decimals.
 double suspicion_timeout(std::uint32_t multiplier, std::uint32_t nodes, double interval);
 
 /// The seconds left until a suspect is declared dead, `elapsed` seconds after the first suspicion;
@@ -29,8 +30,8 @@ double suspicion_timeout(std::uint32_t multiplier, std::uint32_t nodes, double i
 double remaining_suspicion(std::uint32_t confirmations, std::uint32_t expected, double elapsed,
                            double shortest, double longest);
 
-/// Time between two full exchanges with a random node, in the unit of `interval`: `interval` for up
-/// to 32 nodes, and one `interval` more for each doubling beyond.
+/// The time between a node's full state exchanges with a random peer, in the unit of `interval`. It
+/// is `interval` for up to 32 nodes, plus one `interval` for each doubling beyond that.
 double push_pull_scale(double interval, std::uint32_t nodes);
 
 }  // namespace distributed::gossip

@@ -9,17 +9,18 @@
 //
 //   susceptible --hears it--> infective --loses interest--> removed
 //
-// In a cycle every infective site sends to one other site (push), every site asks one (pull), or
-// both (push_pull). Only what a site knew at the start of the cycle counts, and it spreads what it
-// hears from the next cycle on. After a cycle in which it sent, an infective site may lose
-// interest:
+// In each cycle, every infective site sends the rumor to a random site (push), every site asks a
+// random site for it (pull), or both (push_pull). Only what a site knew at the start of the cycle
+// counts, so it starts spreading the rumor in the cycle after it hears it. After a cycle in which
+// it sent the rumor, an infective site may lose interest:
 //
-//               coin                                  counter
-//   blind       with probability 1/k                  after k such cycles
-//   feedback    with 1/k if no site needed it         after k in a row in which no site needed it
+//               coin                                counter
+//   blind       with probability 1/k                after k cycles in which it sent
+//   feedback    with probability 1/k, if all its    after k cycles in a row in which all its
+//               recipients already knew             recipients already knew
 //
-// The counter resets whenever a site needed the news. The published results can be reproduced only
-// with this reset.
+// With feedback, a site's counter resets whenever the rumor was new to one of its recipients. The
+// published results can be reproduced only with this reset.
 //
 // Source: A. Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987,
 // section 1.4, tables 1 to 3.
@@ -57,7 +58,7 @@ class RumorMongering {
   /// Plants the rumor at a site. Throws std::out_of_range for an unknown site.
   void start(std::uint32_t site);
 
-  /// One cycle of all sites; nothing happens once it is finished.
+  /// Runs one cycle for all sites. No effect if finished() is true.
   void run_cycle(Generator& rng);
 
   /// Runs cycles until finished(). Returns residue() before the first cycle and after each.
@@ -74,16 +75,17 @@ class RumorMongering {
   /// Throws std::out_of_range for an unknown site.
   Interest interest(std::uint32_t site) const { return interest_.at(site); }
 
-  /// s: the share of sites that have not heard the rumor.
+  /// The share of sites that have not heard the rumor (s in the paper).
   double residue() const;
 
-  /// m: messages that carried the rumor, per site.
+  /// The number of messages that carried the rumor, per site (m in the paper).
   double traffic() const;
 
-  /// t_ave: mean cycle in which the sites that know the rumor heard it; 0 before the start.
+  /// The mean cycle in which the informed sites heard the rumor (t_ave in the paper). 0 before
+  /// start().
   double average_delay() const;
 
-  /// t_last: the cycle in which the last site so far heard it.
+  /// The latest cycle in which a site first heard the rumor (t_last in the paper).
   std::uint32_t last_delay() const { return last_; }
 
  private:
@@ -92,8 +94,10 @@ class RumorMongering {
 
   RumorOptions options_;
   std::vector<Interest> interest_;
-  std::vector<std::uint32_t> count_;      // cycles counted toward k, per site
-  std::vector<std::uint8_t> sent_;        // in this cycle: 1 sent, 2 sent to a site that needed it
+  std::vector<std::uint32_t> count_;  // cycles counted toward k, per site
+  // Per site, for this cycle: 0 if it sent nothing, 1 if it sent only to sites that already knew
+  // the rumor, and 2 if the rumor was new to a recipient.
+  std::vector<std::uint8_t> sent_;
   std::vector<std::uint32_t> spreading_;  // the infective sites in the order in which they heard
   std::vector<std::uint32_t> heard_;      // the sites that heard it in this cycle
   std::uint32_t cycle_ = 0, susceptible_, infective_ = 0, last_ = 0;

@@ -4,7 +4,7 @@
 //
 //   const RumorRepair study{rng};
 //   study.rumors[0].course.back();     // the share that a rumor with k = 1 has not reached
-//   study.repairs[1].course.size();    // cycles until pull has found them all, plus one
+//   study.repairs[1].course.size();    // 1 + the cycles that pull needed to update every node
 //
 //   without |\                      |
 //   the news| \__ k = 1: 20 %       |\ \    push: divided by e
@@ -32,12 +32,14 @@ struct RumorRepair {
     Course course;
     double law;  ///< the expected fraction of nodes that never hear it
   };
-  Rumor rumors[2];  ///< feedback and coin, with k = 1 and k = 2
+  Rumor rumors[2];  ///< spread with Response::feedback and Removal::coin, for k = 1 and k = 2
 
   struct Repair {
     Course course, law;
   };
-  Repair repairs[3];  ///< push, pull, push-pull; each from where the rumor with k = 1 ended
+  /// Anti-entropy by push, pull and push-pull, each starting where the rumor with k = 1 died out.
+  /// In each, `course` is the simulated result and `law` is the analytic prediction.
+  Repair repairs[3];
 };
 
 }  // namespace distributed::gossip

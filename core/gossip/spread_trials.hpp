@@ -3,7 +3,7 @@
 //
 //   SpreadTrials trials;
 //   trials.begin({.nodes = 12, .fanout = 2}, 42);
-//   trials.tally(Exchange::push, 100).rounds[5];    // how many of 100 runs took 5 rounds until all knew
+//   trials.tally(Exchange::push, 100).rounds[5];    // how many of 100 runs took 5 rounds
 //
 // Runs are simulated on demand. Copies of this object share a cache of the latest runs, so starting
 // again with the same options and seed costs nothing.
@@ -21,16 +21,18 @@ namespace distributed::gossip {
 class SpreadTrials {
  public:
   struct Tally {
-    std::vector<std::uint32_t> rounds;                     ///< number of runs, by rounds taken
-    std::optional<double> mean_rounds{}, mean_messages{};  ///< none without runs
+    /// rounds[r] is the number of runs that took r rounds.
+    std::vector<std::uint32_t> rounds;
+    std::optional<double> mean_rounds{}, mean_messages{};  ///< empty if there were no runs
   };
 
-  /// Sets up runs for each kind of exchange. Dissemination's errors may surface here or in tally().
+  /// Sets up runs for each kind of exchange. If `options` is invalid, the exception from
+  /// Dissemination's constructor may be thrown here or in tally().
   void begin(const DisseminationOptions& options, std::uint64_t seed);
   void forget() { wanted_ = 0; }
 
   /// A suitable number of runs to show the distribution: 40 to 500, fewer when runs are expensive.
-  /// It is 0 before begin().
+  /// It is 0 before begin() and after forget().
   std::uint32_t wanted() const { return wanted_; }
 
   /// The tally of the first `runs` runs with that kind of exchange.
@@ -45,7 +47,7 @@ class SpreadTrials {
     DisseminationOptions options{};
     std::uint64_t seed = 0;
     Generator rng{0};
-    std::vector<Outcome> outcomes{};  // run by run, one of each kind of exchange
+    std::vector<Outcome> outcomes{};  // push, pull and push_pull for run 0, then run 1, ...
   };
   const Outcome& outcome(std::size_t index) const;
 
