@@ -15,7 +15,8 @@ namespace {
 
 constexpr std::size_t block_bytes = 64;
 constexpr std::size_t block_words = block_bytes / 4;
-constexpr std::size_t longest_of_one_block = block_bytes - 9;  // a one bit and the length follow
+// The longest message that fits in one block, leaving room for the 0x80 byte and the 8-byte length.
+constexpr std::size_t longest_of_one_block = block_bytes - 9;
 
 // floor(2^32 |sin(i + 1)|), RFC 1321, 3.4.
 constexpr std::array<std::uint32_t, 64> sines{
@@ -123,7 +124,7 @@ DISTRIBUTED_INLINE std::uint64_t last_word(const unsigned char* bytes, std::size
   if (left >= 4) {
     return end | load_u32(bytes) | std::uint64_t{load_u32(bytes + left - 4)} << (8 * (left - 4));
   }
-  // First, middle and last of one to three bytes; some of them coincide.
+  // One to three bytes are left. Load the first, middle and last, which may be the same byte.
   return end | bytes[0] | std::uint64_t{bytes[left / 2]} << (8 * (left / 2)) |
          std::uint64_t{bytes[left - 1]} << (8 * (left - 1));
 }

@@ -17,8 +17,8 @@
 
 namespace distributed {
 
-/// A digest as the four words of its state; byte i of the usual notation is byte i % 4 of word i /
-/// 4, least significant first.
+/// An MD5 digest as four 32-bit words. Byte i of the usual hex notation is byte (i % 4) of word
+/// (i / 4), counting from the least significant byte.
 using Md5 = std::array<std::uint32_t, 4>;
 
 /// The MD5 of the bytes of `message`.

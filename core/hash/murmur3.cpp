@@ -37,7 +37,7 @@ Hash128 murmur3(std::string_view key, std::uint64_t seed) {
     h2 = (rotate_left(h2, 31) + h1) * 5 + 0x38495ab5;
   }
 
-  // XOR, not OR: the sign of a byte extends into the bytes above it.
+  // Use XOR, not OR, to match Cassandra when a signed byte is sign-extended into the higher bytes.
   const unsigned char* tail = bytes + 16 * blocks;
   const std::size_t left = key.size() % 16;
   std::uint64_t k1 = 0, k2 = 0;

@@ -16,7 +16,7 @@
 
 namespace distributed {
 
-/// A 128-bit hash as its two halves, in the order in which the reference writes them.
+/// A 128-bit hash as its two halves, in the order in which the reference code outputs them.
 struct Hash128 {
   std::uint64_t first = 0;
   std::uint64_t second = 0;
@@ -28,8 +28,8 @@ struct Hash128 {
 Hash128 murmur3_x64_128(std::string_view key, std::uint32_t seed = 0);
 
 /// The token of `key` on Cassandra's ring (Murmur3Partitioner), from -2^63 + 1 to 2^63 - 1. The
-/// minimum, -2^63, is reserved to mean "before all tokens", so that hash maps to the maximum. The
-/// empty key has token 0 here, whereas Cassandra gives it the reserved minimum.
+/// minimum, -2^63, is reserved to mean "before all tokens", so a key that hashes to it gets the
+/// maximum. The empty key has token 0 here, whereas Cassandra gives it the reserved minimum.
 std::int64_t cassandra_token(std::string_view key);
 
 }  // namespace distributed

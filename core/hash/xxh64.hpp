@@ -3,8 +3,8 @@
 //
 //   std::uint64_t hash = xxh64("node-4#17");
 //
-// Source: Y. Collet's xxHash, specification at github.com/Cyan4973/xxHash/blob/dev/doc. The work is
-// done by that library; its header stays out of ours.
+// Source: Y. Collet's xxHash, specification at github.com/Cyan4973/xxHash/blob/dev/doc. This wraps
+// the xxHash library, whose header only xxh64.cpp includes.
 
 #include <cstdint>
 #include <string_view>

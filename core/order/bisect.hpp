@@ -2,7 +2,7 @@
 // Finds where a predicate changes from true to false, by bisecting down to two adjacent doubles.
 //
 //   bisect(1, 2, [](double x) { return x * x < 2; });        // 1.4142135623730951
-//   bisect_beyond(1, [](double x) { return x * x < 2e6; });  // 1414.213562373095: finds an upper end
+//   bisect_beyond(1, [](double x) { return x * x < 2e6; });  // 1414.213562373095
 
 #include <limits>
 
@@ -19,8 +19,9 @@ double bisect(double low, double high, Before before) {
   }
 }
 
-/// The same, searching from 0 upwards. `high`, above 0, is doubled until `before` is false for it.
-/// Returns 0 if `before` is false for 0, infinity if it is true for every number.
+/// Like bisect(), but searches from 0 with no known upper bound. `high` is a first guess above 0,
+/// which is doubled until `before` is false for it. Returns 0 if `before` is false for 0, and
+/// infinity if it is true for every number.
 template <typename Before>
 double bisect_beyond(double high, Before before) {
   if (!before(0.0)) return 0;

@@ -9,8 +9,8 @@
 
 namespace distributed {
 
-/// Adds to the counter and returns it. Throws std::out_of_range, and changes nothing, if the sum
-/// does not fit.
+/// Adds `by` to `counter` and returns the new value. If the sum does not fit, changes nothing and
+/// throws std::out_of_range, with `name` in the message.
 template <std::integral Count>
 Count count_up(Count& counter, const char* name, std::type_identity_t<Count> by = 1) {
   using Range = std::numeric_limits<Count>;

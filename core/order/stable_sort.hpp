@@ -5,7 +5,7 @@
 //   stable_sort(values, [](const Sibling& a, const Sibling& b) { return a.write < b.write; });
 //   for (const std::size_t i : sorted_places(keys.size(), [&](std::size_t a, std::size_t b) {
 //          return keys[a].point < keys[b].point;
-//        })) ...                                         // in order, while the keys stay in place
+//        })) ...                                         // visits the keys in order; none moves
 //
 // std::sort generates one to two kilobytes of code for every type and comparator. Here a single
 // function sorts indexes for all types. It is meant for the small arrays of a simulation: with a

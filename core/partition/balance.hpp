@@ -6,7 +6,8 @@
 //   spread.variation();                  // coefficient of variation, 0 is perfect
 //   expected_ring_variation(10, 100);    // 0.0948: in theory, for 10 nodes with 100 points each
 //
-// A node's load is its share of the keys divided by its fair share, which its weight gives.
+// A node's load is its share of the keys divided by its fair share, which is proportional to its
+// weight.
 
 #include <cstddef>
 #include <cstdint>
@@ -20,8 +21,8 @@ namespace distributed {
 
 struct Share {
   NodeId node = 0;
-  double share = 0;  ///< of all keys or of the circle, 0 ... 1
-  double fair = 0;   ///< by weight, 0 ... 1
+  double share = 0;  ///< the node's fraction of all keys, or of the ring; 0 ... 1
+  double fair = 0;   ///< the node's fraction of the total weight; 0 ... 1
 };
 
 struct Balance {
@@ -47,7 +48,8 @@ Balance key_balance(const P& cluster, const Keys& keys) {
   return balance(cluster.nodes(), counts);
 }
 
-/// The share of the circle that each node owns. With very many keys its share of them is the same.
+/// The share of the circle that each node owns. A node's share of the keys approaches this as the
+/// number of keys grows.
 template <typename Scheme>
 Balance arc_balance(const HashRing<Scheme>& ring) {
   std::vector<double> arcs(ring.nodes().size());
@@ -63,7 +65,7 @@ Balance arc_balance(const HashRing<Scheme>& ring) {
 
 /// The coefficient of variation of the shares of N nodes with k random points each on a ring: a
 /// share is Beta(k, (N-1)k) distributed, which gives sqrt((N-1) / (kN+1)). Throws
-/// std::invalid_argument if either is 0.
+/// std::invalid_argument if `nodes` or `points` is 0.
 double expected_ring_variation(std::uint32_t nodes, std::uint32_t points);
 
 }  // namespace distributed

@@ -1,11 +1,12 @@
 #pragma once
 // Consistent hashing with bounded loads: a ring on which no node gets more than c times its fair
-// share of the keys. A key that finds its node full goes on clockwise.
+// share of the keys, rounded up. If a key's node is full, the key goes to the next node clockwise
+// that has room.
 //
 //   BoundedLoads<> cluster{Ring{{}, nodes}, 1.25};
 //   cluster.add({"alice", "bob"});
 //   cluster.owner("alice");
-//   cluster.load(1);                          // keys of node 1, at most cluster.capacity(1)
+//   cluster.load(1);                          // node 1's key count, at most cluster.capacity(1)
 //
 //   capacity = ceil(c * keys / nodes)         key --> [full] --> [full] --> [room: here]
 //
@@ -43,7 +44,7 @@ class BoundedLoads {
     place();
   }
 
-  /// These three throw the same exceptions as the ring's.
+  /// join(), leave() and reweight() throw the same exceptions as in HashRing.
   void join(Node node) {
     ring_.join(std::move(node));
     place();
@@ -80,8 +81,8 @@ class BoundedLoads {
     place();
   }
 
-  /// The node where a key is; for a key that was not added, the first node that
-  /// has room, or the ring's owner if none has.
+  /// The node that holds `key`. For a key that was never added, returns the first node clockwise
+  /// that has room, or the key's owner on the plain ring if all nodes are full.
   /// Throws std::out_of_range if the ring has no points.
   NodeId owner(std::string_view key) const {
     const std::size_t found = find(key);
@@ -94,8 +95,8 @@ class BoundedLoads {
   /// How many keys a node has. Throws std::out_of_range if there is no such node.
   std::size_t load(NodeId id) const { return loads_[nodes().index(id)]; }
 
-  /// How many keys a node may have: ceil(c * keys * weight / total weight), the total being that of
-  /// the nodes with points. Throws std::out_of_range if there is no such node.
+  /// How many keys a node may have: ceil(c * keys * weight / total weight). Nodes without points
+  /// get 0 and don't count toward the total. Throws std::out_of_range if there is no such node.
   std::size_t capacity(NodeId id) const { return capacities_[nodes().index(id)]; }
 
   const Nodes& nodes() const { return ring_.nodes(); }

@@ -1,17 +1,17 @@
 #pragma once
 // A directory that says where each row is, and a client that caches its answers.
 //
-//   CachedDirectory directory(owners, 1000);       // owners[row]; the client remembers 1000 rows
-//   directory.look_up(7);                          // miss: the directory, then the shard
-//   directory.look_up(7);                          // hit: the shard at once
+//   CachedDirectory directory(owners, 1000);       // the client caches up to 1000 rows
+//   directory.look_up(7);                          // miss: asks the directory, then the shard
+//   directory.look_up(7);                          // hit: asks the shard directly
 //   directory.move(7, 3);                          // the client's cache does not change
-//   directory.look_up(7);                          // stale: the old shard refuses first
-//   directory.set_up(false);                       // known rows are found, others are not
+//   directory.look_up(7);                          // stale: asks the old shard first, in vain
+//   directory.set_up(false);                       // directory down: uncached rows now fail
 //
 //              miss    client -> directory, client -> shard                          2 requests
 //              hit     client -> shard                                               1
 //              stale   client -> old shard -> client -> directory, client -> shard   3
-//   redirected stale   client -> old shard, which knows where it went -> shard       2
+//   redirected stale   client -> old shard, which redirects, client -> shard         2
 //
 // The cache evicts the least recently used row (LRU). Shards can redirect, as Redis Cluster does
 // with MOVED. They then know about every move, so a client with a stale cache entry finds the row
@@ -52,8 +52,8 @@ class CachedDirectory {
   /// Looks up a row as the client would. Throws std::out_of_range if there is no such row.
   Lookup look_up(std::size_t row);
 
-  /// The row goes to another node; the client learns of it when it asks the old one. Throws
-  /// std::out_of_range if there is no such row.
+  /// Moves a row to another node. The client's cache entry, if any, stays stale until the client
+  /// next looks up the row. Throws std::out_of_range if there is no such row.
   void move(std::size_t row, NodeId to);
 
   /// Adds a row and returns its index.
@@ -103,11 +103,11 @@ class CachedDirectory {
   LookupCounts counts_;
 };
 
-/// The expected share of hits of a cache for `capacity` rows, if the client asks for each row
-/// independently with the given probability. This is Che's approximation: the sum of p (1 - e^(-p
-/// T)), with T such that the sum of 1 - e^(-p T) is the capacity. It is good to a percentage point
-/// from a few dozen rows on, and takes some 50 passes over all rows. Throws std::invalid_argument
-/// if probabilities are negative, infinite or all 0.
+/// The expected hit rate of an LRU cache of `capacity` rows, if each request independently asks for
+/// a row with that row's probability p. This is Che's approximation: the sum of p (1 - e^(-pT))
+/// over all rows, with T chosen so that the sum of 1 - e^(-pT) equals the capacity. With a few
+/// dozen rows or more, it is accurate to a percentage point. It takes about 50 passes over the
+/// rows. Throws std::invalid_argument if a probability is negative or not finite, or if all are 0.
 double lru_hit_share(std::span<const double> probabilities, std::size_t capacity);
 
 }  // namespace distributed

@@ -3,11 +3,12 @@
 // others.
 //
 //   Directory cluster{LogicalShards{1024, {{.id = 1, .name = "a"}, {.id = 2, .name = "b"}}}};
-//   cluster.move("celebrity", 2);            // this key alone
+//   cluster.move("celebrity", 2);            // moves only this key, to node 2
 //   cluster.owner("celebrity");              // 2
-//   cluster.forget("celebrity");             // back to the rule
+//   cluster.forget("celebrity");             // the fallback rule places it again
 //
-// The rule can be any partitioner. Keys that were moved to a node that leaves go back to the rule.
+// The rule can be any partitioner. When a node leaves, its directory entries are removed, so the
+// rule places those keys again.
 
 #include <functional>
 #include <iterator>
@@ -28,7 +29,7 @@ class Directory {
 
   explicit Directory(Rule rule = Rule{}) : rule_(std::move(rule)) {}
 
-  /// These three throw the same exceptions as the rule's.
+  /// join(), leave() and reweight() throw the same exceptions as in `Rule`.
   void join(Node node) { rule_.join(std::move(node)); }
   void leave(NodeId id) {
     rule_.leave(id);

@@ -1,14 +1,14 @@
 #pragma once
-// Geographic partitioning: a key names its region, and a partitioner of the region's nodes places
-// it.
+// Geographic partitioning: each key names its region, and each region has its own partitioner,
+// which places the key on one of that region's nodes.
 //
 //   GeographicPartitioner<> cluster;
 //   cluster.join({.id = 1, .name = "fra-1", .region = "eu"});
 //   cluster.join({.id = 2, .name = "iad-1", .region = "us"});
 //   cluster.owner("eu:alice");                // 1: a key names its region before the colon
 //
-// A partitioner of all nodes places keys that name no region, or a region without nodes. A node
-// that joins takes no key from another region.
+// If a key names no region, or a region without nodes, a global partitioner places it on any node.
+// A node that joins never takes a key that belongs to another region with nodes.
 
 #include <cstddef>
 #include <functional>
@@ -37,7 +37,8 @@ class GeographicPartitioner {
     for (Node& node : nodes) join(std::move(node));
   }
 
-  /// Throws std::invalid_argument if the node has no region or one with a colon, and as Inner does.
+  /// Throws std::invalid_argument if the node's region is empty or contains a colon. Also throws
+  /// whatever Inner::join() throws.
   void join(Node node) {
     if (node.region.empty() || node.region.find(separator) != std::string::npos) {
       throw_invalid_argument("a node needs a region, whose name has no colon");
@@ -46,7 +47,7 @@ class GeographicPartitioner {
     regions_.try_emplace(node.region, empty_).first->second.join(node);
   }
 
-  /// These two throw the same exceptions as Inner's.
+  /// leave() and reweight() throw the same exceptions as in `Inner`.
   void leave(NodeId id) {
     const auto region = regions_.find(nodes().at(id).region);
     everywhere_.leave(id);

@@ -1,10 +1,11 @@
 #pragma once
-// Hash modulo N: simple, even, and nearly every key moves when N changes.
+// Hash modulo N: simple and evenly balanced, but nearly every key moves when N changes.
 //
 //   HashModPartitioner cluster{{{.id = 1, .name = "a"}, {.id = 2, .name = "b"}}};
 //   cluster.owner("alice");
 //
-//   N -> N + 1: of the hashes 0 ... N(N+1) - 1 exactly N keep their node, a share of 1/(N+1).
+// When N grows to N + 1, exactly N of the hashes 0 ... N(N+1) - 1 keep their node, so only 1/(N+1)
+// of the keys stay in place.
 //
 // A node gets as many slots as its weight, which must be an integer. Slots are ordered by node id.
 
@@ -18,7 +19,7 @@ namespace distributed {
 
 class HashModPartitioner {
  public:
-  /// Throws std::invalid_argument as Nodes does, and for a weight that is not whole.
+  /// Throws std::invalid_argument as Nodes does, and for a non-integer weight.
   explicit HashModPartitioner(std::vector<Node> nodes = {});
 
   /// These three throw std::invalid_argument wherever Nodes does and for a non-integer weight, and
@@ -27,7 +28,8 @@ class HashModPartitioner {
   void leave(NodeId id);
   void reweight(NodeId id, double weight);
 
-  /// The node in slot XXH64(key) mod N. Throws std::out_of_range if there are no nodes.
+  /// The node in slot XXH64(key) mod N, where N is the number of slots. Throws std::out_of_range if
+  /// there are no nodes.
   NodeId owner(std::string_view key) const;
   NodeId owner_of_hash(std::uint64_t hash) const;
 

@@ -15,7 +15,7 @@ std::int32_t jump_hash(std::uint64_t key, std::int32_t buckets) {
   while (jump < buckets) {
     bucket = jump;
     key = key * 2862933555777941757 + 1;
-    // 2^31 over the key's upper 31 bits plus one: at least 1.
+    // 2^31 / (the key's upper 31 bits + 1), which is at least 1.
     const double stretch = 2147483648.0 / static_cast<double>((key >> 33) + 1);
     jump = static_cast<std::int64_t>(static_cast<double>(bucket + 1) * stretch);
   }

@@ -4,8 +4,8 @@
 //
 //   jump_hash(key, 100);                      // 0 ... 99
 //
-//   key's bucket as buckets are added:  0 0 0 3 3 3 3 7 7 ...     it jumps, ever more rarely, and
-//                                       always to the newest
+//   number of buckets   1 2 3 4 5 6 7 8 9      as buckets are added, a key jumps less and less
+//   one key's bucket    0 0 0 3 3 3 3 7 7      often, and always to the newest bucket
 //
 // Buckets are numbered, and only the last one can be removed. So JumpPartitioner keeps a list with
 // the node of each bucket. When a node leaves, the node of the last bucket takes its place, and the
@@ -28,8 +28,8 @@ std::int32_t jump_hash(std::uint64_t key, std::int32_t buckets);
 
 class JumpPartitioner {
  public:
-  /// Nodes have as many buckets as their weight, in the order given. Throws std::invalid_argument
-  /// as Nodes does, and for a weight that is not whole.
+  /// Each node gets as many buckets as its weight, in the order given. Throws std::invalid_argument
+  /// as Nodes does, and for a non-integer weight.
   explicit JumpPartitioner(std::vector<Node> nodes = {});
 
   /// These three throw std::invalid_argument wherever Nodes does and for a non-integer weight, and

@@ -14,7 +14,7 @@ void check_same_rows(std::size_t before, std::size_t after) {
   throw_invalid_argument("least moves: there are ", before, " rows before and ", after, " after");
 }
 
-// The largest sum of gain[row * size + column] with one column for each row, all different.
+// The largest sum of gain[row * size + column] over all one-to-one matchings of rows to columns.
 // Kuhn's method on the costs -gain: rows join one by one, each along the cheapest augmenting path.
 std::int64_t best_assignment(const std::vector<std::int64_t>& gain, std::size_t size) {
   constexpr std::int64_t far = std::numeric_limits<std::int64_t>::max() / 2;
@@ -103,7 +103,7 @@ std::size_t least_moves_to_even(std::span<const std::size_t> staying, std::size_
     throw_invalid_argument("least moves: ", staying.size(), " shards with ", placed,
                            " rows cannot stay among ", shards, " with ", rows);
   }
-  // As many of the fullest shards as the remainder allows keep one more row.
+  // Up to rows % shards of the shards that are above the even share can keep one extra row.
   std::size_t stay = 0, one_more = rows % shards;
   for (const std::size_t has : staying) {
     stay += std::min(has, rows / shards);

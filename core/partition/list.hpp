@@ -1,11 +1,12 @@
 #pragma once
-// List partitioning: each value of a column has its node. It suits columns with few values, such as
-// the country.
+// List partitioning: each value of a column is assigned to a node. It suits columns with few
+// values, such as the country.
 //
-//   ListPartitioner cluster{{"at", "de", "fr"}, {{.id = 1, .name = "vie"}, {.id = 2, .name = "par"}}};
+//   ListPartitioner cluster{{"at", "de", "fr"},
+//                           {{.id = 1, .name = "vie"}, {.id = 2, .name = "par"}}};
 //   cluster.assign("fr", 2);
-//   cluster.owner("fr");                // 2; asking for one country asks one node
-//   cluster.owner("jp");                // the node of "all other values"
+//   cluster.owner("fr");                // 2: a query for one country goes to one node
+//   cluster.owner("jp");                // the node that holds all unlisted values
 //
 // All rows with the same value are on one node. An extra node therefore helps only if there is a
 // value to give it, and a frequent value cannot be split (low cardinality). Values move between
@@ -36,7 +37,7 @@ class ListPartitioner {
   /// std::out_of_range if there is no node.
   NodeId owner(std::string_view value) const { return lists_.owner(place_of(value)); }
 
-  /// Gives a value to a node; a value that is not listed stands for all other values. Throws
+  /// Assigns a value to a node. Passing an unlisted value moves all unlisted values. Throws
   /// std::out_of_range if there is no such node.
   void assign(std::string_view value, NodeId to) { lists_.move(place_of(value), to); }
 

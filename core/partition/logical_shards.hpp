@@ -5,12 +5,12 @@
 //   LogicalShards cluster{1024, {{.id = 1, .name = "a"}, {.id = 2, .name = "b"}}};
 //   cluster.owner("alice");
 //   cluster.move(cluster.shard_of("alice"), 2);
-//   RedisCluster slots{redis_slots, nodes};         // 16384 of them, by CRC16 (redis_slots.hpp)
+//   RedisCluster slots{redis_slots, nodes};         // 16384 slots, by CRC16 (redis_slots.hpp)
 //
 // Redis Cluster's slots, Elasticsearch's shards and Riak's partitions work like this. The map is
-// small enough for every client, and a shard can be moved by hand. The first nodes get neighboring
-// shards: Pinterest's 4096 shards on 8 machines are 0 to 511, 512 to 1023 and so on ("Sharding
-// Pinterest: How we scaled our MySQL fleet", 2015).
+// small enough for every client, and a shard can be moved by hand. Nodes passed to the
+// constructor get contiguous blocks of shards, as at Pinterest, whose 4096 shards on 8 machines are
+// 0 to 511, 512 to 1023 and so on ("Sharding Pinterest: How we scaled our MySQL fleet", 2015).
 
 #include <cstddef>
 #include <cstdint>

@@ -10,8 +10,8 @@
 // a few entries between nodes that stay.
 //
 // Sources: D. Eisenbud et al., "Maglev", NSDI 2016, 3.4; hashes and weights as in Envoy,
-// maglev_lb.cc: offset and skip from XXH64 with seeds 0 and 1, and a node of
-// half the greatest weight takes every second turn.
+// maglev_lb.cc: offset and skip from XXH64 with seeds 0 and 1, and a node with half the largest
+// weight takes every second turn.
 
 #include <cstdint>
 #include <span>
@@ -42,12 +42,13 @@ class MaglevPartitioner {
   /// Throws std::invalid_argument wherever Nodes does, and for a size that maglev_table() rejects.
   explicit MaglevPartitioner(std::vector<Node> nodes = {}, std::uint32_t size = small_size);
 
-  /// These three rebuild the whole table, and throw the same exceptions as Nodes.
+  /// These three rebuild the whole table, and throw the same exceptions as Nodes. join() also
+  /// throws std::invalid_argument if there would be more nodes than table entries.
   void join(Node node);
   void leave(NodeId id);
   void reweight(NodeId id, double weight);
 
-  /// The node that has entry XXH64(key) mod size. Throws std::out_of_range if there is none.
+  /// The node that has entry XXH64(key) mod size. Throws std::out_of_range if there are no nodes.
   NodeId owner(std::string_view key) const;
   NodeId owner_of_hash(std::uint64_t hash) const;
 

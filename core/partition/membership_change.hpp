@@ -1,5 +1,6 @@
 #pragma once
-// A node joins a ring or leaves it: what share of the keys must move, and how many move by other methods.
+// Compares how many keys move when a node joins or leaves: the minimum, the number on a ring, and
+// the number under other partitioning methods.
 //
 //   const MembershipChange change(ring, {.id = 6, .name = "node-6"}, true);
 //   change.least();                            // with five nodes before: a sixth of the keys
@@ -17,17 +18,20 @@ namespace distributed {
 
 struct MembershipChange {
   MembershipChange() = default;
-  /// Throws as the ring does.
+  /// Adds `changed` to a copy of `ring` if `joins`, and otherwise removes it. Throws as
+  /// Ring::join() or Ring::leave() does.
   MembershipChange(const Ring& ring, const Node& changed, bool joins);
 
   Ring before, after;
   Node node;  ///< the node that joined or left
 
   bool joined() const { return after.nodes().size() > before.nodes().size(); }
-  /// The smallest share of keys that must move if all nodes have equal shares: that of one node.
+  /// The smallest fraction of keys that must move to keep all nodes' shares equal: 1/N, where N is
+  /// the larger of the node counts before and after.
   double least() const;
-  /// The exact fraction of keys that hash mod N moves, and how many of the given keys it moves.
+  /// The expected fraction of keys that hash mod N moves, if all weights are 1.
   double hash_mod_law() const { return hash_mod_moves(before.nodes(), after.nodes()); }
+  /// How many of `keys` hash mod N actually moves.
   std::size_t moved_by_hash_mod(std::span<const std::string> keys) const;
   /// How many nodes took over arcs from the node that left.
   std::size_t heirs() const;
@@ -35,11 +39,12 @@ struct MembershipChange {
 
 struct MethodMoves {
   const char* name;      ///< short enough for an axis label
-  std::size_t moved;     ///< keys that have another owner after the change
+  std::size_t moved;     ///< how many keys changed owner
   double max_over_mean;  ///< the load of the fullest node after the change; 1 is the mean
 };
 
-/// The ring itself first, then rendezvous, Maglev and jump hash, hash mod N last.
+/// Applies the change to five methods and returns the results in this order: the ring, rendezvous,
+/// Maglev, jump hash and hash mod N.
 std::vector<MethodMoves> compare_methods(const MembershipChange& change,
                                          std::span<const std::string> keys);
 

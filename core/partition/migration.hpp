@@ -4,8 +4,8 @@
 //   Ring before = ring;
 //   ring.join({.id = 9, .name = "node-9"});
 //   Migration moved = migration(before, ring, keys);
-//   moved.moves.size();                        // how many keys
-//   for (const Flow& flow : moved.flows()) ... // from which node to which
+//   moved.moves.size();                        // how many keys moved
+//   for (const Flow& flow : moved.flows()) ... // how many moved between each pair of nodes
 
 #include <cstddef>
 #include <map>
@@ -34,7 +34,7 @@ struct Flow {
 };
 
 struct Migration {
-  std::size_t keys = 0;     ///< all keys
+  std::size_t keys = 0;     ///< how many keys were compared
   std::vector<Move> moves;  ///< in the order of the keys
 
   /// The share of the keys that move, 0 ... 1; 0 without keys.
@@ -42,7 +42,7 @@ struct Migration {
     return keys == 0 ? 0 : static_cast<double>(moves.size()) / static_cast<double>(keys);
   }
 
-  /// The moves summed up, in the order of `from`, then `to`.
+  /// The number of keys moved between each pair of nodes, sorted by `from`, then `to`.
   std::vector<Flow> flows() const {
     std::map<std::pair<NodeId, NodeId>, std::size_t> counts;
     for (const Move& move : moves) ++counts[{move.from, move.to}];

@@ -9,9 +9,9 @@
 // The id is the caller's number for a node, and lookups return it. The name is hashed.
 //
 // Weights are relative to each other, in any unit (relative_weights.hpp). The exceptions give a
-// node a fixed number of points or slots per unit of weight, so that other nodes keep theirs when
-// it joins: PlainPoints and CassandraTokens (points), and HashModPartitioner and JumpPartitioner
-// (slots, so weights must be integers).
+// node a fixed number of points or slots per unit of weight, so that a join leaves the other nodes'
+// counts unchanged. They are PlainPoints and CassandraTokens (points), and HashModPartitioner and
+// JumpPartitioner (slots, so weights must be integers).
 
 #include <cstddef>
 #include <cstdint>

@@ -3,17 +3,18 @@
 // then deleted at the old one.
 //
 //   OnlineMove move(owners_before, owners_after);
-//   move.copy(1000);                        // the next 1000 rows that move are in both places
-//   move.readers(row);                      // the nodes that a read asks, in turn, until one has it
+//   move.copy(1000);                        // copies the next 1000 rows to their new nodes
+//   move.readers(row);                      // the nodes that a read tries, in order
 //   move.writers(row);                      // the nodes that a write must go to
-//   move.delete_old(500);                   // of the rows copied, in the same order
+//   move.delete_old(500);                   // deletes the old copies of the first 500
 //
 //   row     stays      waits        copied          done
-//   read    owner      new, old     new             new           a row that waits costs two requests
+//   read    owner      new, old     new             new
 //   write   owner      old          old and new     new
 //
-// A read asks the new owner first, and the old one if the new one does not have the row. A write to
-// a copied row goes to both until the old copy is deleted: until then the move can be undone.
+// A read asks the new owner first, and the old one if the new one does not have the row, so reading
+// a row that is waiting to be copied costs two requests. A write to a copied row goes to both
+// owners until the old copy is deleted, so until then the move can be undone.
 //
 // If a share f of the rows moves, a share x of these is copied, and all rows are read equally
 // often, a read costs 1 + f (1 - x) requests on average.
@@ -33,7 +34,8 @@ class OnlineMove {
  public:
   enum class Place : std::uint8_t { stays, waits, copied, done };
 
-  /// Owners of each row. Throws std::invalid_argument if the lists differ in length.
+  /// `before` and `after` hold each row's old and new owner. Throws std::invalid_argument if they
+  /// differ in length.
   OnlineMove(std::vector<NodeId> before, std::vector<NodeId> after);
 
   /// Copies the next `rows` rows, or all that are left.
@@ -56,7 +58,7 @@ class OnlineMove {
   /// How many rows a node holds, copies included.
   std::size_t held(NodeId node) const;
 
-  /// The mean number of requests of a read, if all rows are read equally often; 1 without rows.
+  /// The mean number of requests per read, if all rows are read equally often; 1 without rows.
   double requests_per_read() const;
 
  private:

@@ -11,8 +11,8 @@
 //   }
 //
 // A partitioner is a value: copy it before a change and compare the two (migration.hpp). The owner
-// of a key depends on the nodes there are, not on the order in which they came, unless a header
-// says otherwise.
+// of a key depends on the current set of nodes, not on the order in which they joined, unless the
+// partitioner's header says otherwise.
 
 #include <concepts>
 #include <string_view>

@@ -1,15 +1,17 @@
 #pragma once
 // How nodes and keys become points on a ring: four schemes for HashRing (ring.hpp).
 //
-//   scheme            point i of a node            key                    as in
-//   PlainPoints       XXH64 of "name#i", upper 32  XXH64, upper 32 bits   this project
-//   KetamaPoints      four of MD5 of "name-i/4"    MD5, first 32 bits     libketama
-//   EnvoyPoints       XXH64 of "name_i"            XXH64                  Envoy's ring hash
-//   CassandraTokens   token of "name-i"            token                  Cassandra
+//   scheme            point i of a node                  point of a key         as in
+//   PlainPoints       XXH64 of "name#i", upper 32 bits   XXH64, upper 32 bits   this project
+//   KetamaPoints      word i % 4 of MD5 of "name-j"      MD5, first 32 bits     libketama
+//                     with j = i / 4
+//   EnvoyPoints       XXH64 of "name_i"                  XXH64                  Envoy's ring hash
+//   CassandraTokens   token of "name-i"                  token                  Cassandra
 //
-// A scheme has a type Point; of_key and of_keys, which hash keys; counts, the number of points of
-// every node; and append, which hashes points first ... last - 1 of a node. A point depends only on
-// the node's name and on i, so a node keeps its points when its weight changes.
+// A scheme defines the type Point and four functions. of_key() and of_keys() hash keys, counts()
+// returns each node's number of points, and append() hashes a node's points first ... last - 1. A
+// point depends only on the node's name and on i, so a change of weight adds or removes points but
+// never moves one.
 
 #include <cstddef>
 #include <cstdint>
@@ -28,7 +30,7 @@ namespace distributed {
 struct PlainPoints {
   using Point = std::uint32_t;
 
-  std::uint32_t vnodes = 150;  ///< points of a node of weight 1; others have weight times as many
+  std::uint32_t vnodes = 150;  ///< points (virtual nodes) per unit of weight
 
   Point of_key(std::string_view key) const { return static_cast<Point>(xxh64(key) >> 32); }
   void of_keys(std::span<const std::string_view> keys, std::span<Point> points) const;
@@ -77,8 +79,8 @@ struct EnvoyPoints {
 };
 
 /// Tokens on Cassandra's ring. Cassandra chooses a node's tokens to even out the load (the default
-/// since 4.0) or at random; here they follow from its name, or are given (HashRing::join with
-/// points).
+/// since 4.0) or at random; here they are hashed from the node's name, or passed to
+/// HashRing::join().
 struct CassandraTokens {
   using Point = std::uint64_t;
 

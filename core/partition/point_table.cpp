@@ -43,7 +43,7 @@ void PointTable<Point>::assign(std::span<const Point> points, std::span<const Ru
   auto point = points.begin();
   for (const Run& each : runs) {
     for (const auto end = point + each.points; point != end; ++point) {
-      // Now ends[i] is where bucket i begins; it grows to where it ends.
+      // ends[i] starts at the beginning of bucket i, and advances to its end as the bucket fills.
       const std::size_t place = ends[static_cast<std::size_t>(*point >> shift)]++;
       points_[place] = *point;
       owners_[place] = each.owner;

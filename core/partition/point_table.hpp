@@ -7,12 +7,12 @@
 //
 //   hash  0110 1011...        index_    ...  17  20  22  ...
 //         ^^^^ bucket 6                       |
-//                             points_   ... [17] [18] [19] ...    first one >= hash
+//                             points_   ... [17] [18] [19] ...    finds the first point >= hash
 //                             owners_   ...   3    1    8
 //
-// Each point takes its own size, four bytes for its owner, and one to two bytes of index. Unevenly
-// distributed points (assigned by hand) are slower but still correct, because a crowded bucket
-// falls back to binary search.
+// Each point takes sizeof(Point) bytes, plus four for its owner and one to two for the index.
+// Lookups among unevenly distributed points (assigned by hand) are slower but still correct,
+// because a crowded bucket falls back to binary search.
 
 #include <cstddef>
 #include <cstdint>

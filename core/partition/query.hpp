@@ -1,11 +1,11 @@
 #pragma once
-// The shards that a query must ask. Only the partitioner's rule counts, not which rows happen to
-// match.
+// The shards that a query must ask. The answer depends only on the partitioning rule, not on which
+// rows happen to match.
 //
 //   shards_asked(cluster, {Query::one_key, "alice"});              // 1
-//   shards_asked(cluster, {Query::key_range, "a", "c"});           // ranges: neighbors; else all
+//   shards_asked(cluster, {Query::key_range, "a", "c"});           // all, unless sharded by range
 //   shards_asked(cluster, {Query::other_column});                  // all (scatter and gather)
-//   shards_asked(cluster, {Query::join_on_key});                   // all, each without the others
+//   shards_asked(cluster, {Query::join_on_key});                   // all, and each joins locally
 //   expected_shards(8, 10);                                        // 5.9: for 10 keys on 8 shards
 //
 // The keys here are values of the shard key, the column by which rows are placed. A query for
@@ -40,8 +40,8 @@ struct Query {
   std::string_view low{}, high{};
 };
 
-/// The nodes that a query must ask, each once. Throws std::out_of_range if there is no node and the
-/// query is for a key.
+/// The nodes that a query must ask, each once. Throws std::out_of_range if there are no nodes and
+/// the query needs to look up a key's owner.
 template <Partitioner P>
 std::vector<NodeId> shards_asked(const P& cluster, const Query& query) {
   if (query.kind == Query::one_key) return {cluster.owner(query.low)};

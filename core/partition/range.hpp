@@ -3,14 +3,14 @@
 //
 //   RangePartitioner cluster{{"g", "p"}, {{.id = 1, .name = "a"}, {.id = 2, .name = "b"}}};
 //   cluster.owner("mango");          // the node with the range from "g" to before "p"
-//   cluster.split("k");              // makes two ranges of one; no key moves
+//   cluster.split("k");              // splits that range at "k"; no key moves
 //   cluster.move(2, 1);
 //   cluster.merge(0);                // ranges 0 and 1 become one, on the node of range 0
 //   cluster.owners_between("b", "h");            // the nodes that a scan of these keys must ask
 //   RangePartitioner even{even_splits(keys, 3), nodes};
 //
-//   ... f | g ... k ... o | p ...    keys that lie together stay together, so scans are cheap and
-//     0   |       1       |   2      hot spots likely
+//   ... f | g ... k ... o | p ...    adjacent keys stay together, which makes scans cheap but
+//     0   |       1       |   2      hot spots more likely
 //
 // Ranges move between nodes as shards do (shard_map.hpp): the number of a node's ranges is in
 // proportion to its weight.

@@ -2,7 +2,7 @@
 // The slot of a key in Redis Cluster: one of 16384, by the CRC16 of the key or of its hash tag.
 //
 //   redis_slot("somekey");                    // 11058
-//   redis_slot("foo{hash_tag}");              // 2515, as that of "bar{hash_tag}"
+//   redis_slot("foo{hash_tag}");              // 2515, the same as for "bar{hash_tag}"
 //   redis_key_tag("{user1000}.following");    // "user1000"
 //
 // Keys with the same tag have the same slot, so that one command can use several of them.

@@ -3,11 +3,11 @@
 //
 //   RendezvousPartitioner cluster{{{.id = 1, .name = "a"}, {.id = 2, .name = "b", .weight = 2}}};
 //   cluster.owner("alice");
-//   cluster.preference_list("alice", 3);        // the three highest bids
+//   cluster.preference_list("alice", 3);        // up to three nodes, highest bid first
 //
-// A bid does not depend on other nodes. So for any weights a key moves only to a node that joins or
-// grows, and only from one that leaves or shrinks. A lookup takes time proportional to the number
-// of nodes.
+// A bid does not depend on other nodes. So with any weights, a key moves only if its new node has
+// joined or gained weight, or its old node has left or lost weight. A lookup takes time
+// proportional to the number of nodes.
 //
 // Sources: D. Thaler and C. Ravishankar, IEEE/ACM ToN 6(1), 1998; the bid -w / ln(u) that makes a
 // node win with a probability proportional to its weight: C. Schindelhauer and G. Schomaker, SPAA
@@ -36,8 +36,7 @@ class RendezvousPartitioner {
   NodeId owner(std::string_view key) const;
   NodeId owner_of_hash(std::uint64_t hash) const;
 
-  /// The nodes with the highest bids, the highest first; all nodes if there are fewer than
-  /// replicas.
+  /// The `replicas` nodes with the highest bids, highest first, or all nodes if there are fewer.
   std::vector<NodeId> preference_list(std::string_view key, std::size_t replicas) const;
 
   const Nodes& nodes() const { return nodes_; }

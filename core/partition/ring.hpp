@@ -11,12 +11,12 @@
 //          . A  .            keys between C and A, clockwise, belong to A;
 //        .        .          if A leaves they go to B, nothing else moves
 //       C         B
-//        .  key  .           a node has many points (vnodes), so that what it takes
-//          .   .             or leaves spreads over all others
+//        .  key  .           a node has many points (vnodes), so the keys that it gains
+//          .   .             or gives up are spread over all other nodes
 //
 // When a node joins, leaves or changes its weight, only its own points are hashed, and merged into
-// the others. In schemes in which the shares depend on all nodes (Ketama and Envoy with weights),
-// the other nodes hash only the points that they gain or lose.
+// the sorted table. In schemes where a node's point count depends on all nodes (Ketama and Envoy),
+// only the points that the other nodes gain or lose are hashed in addition.
 //
 // Sources: D. Karger et al., "Consistent Hashing and Random Trees", STOC 1997; preference list:
 // G. DeCandia et al., "Dynamo", SOSP 2007, 4.3.
@@ -57,8 +57,8 @@ class HashRing {
     settle();
   }
 
-  /// Joins with points that the caller chose instead of the scheme; its weight then has no effect
-  /// on its own points. Throws as the other join does.
+  /// Adds a node at the given points instead of hashed ones. The node's weight then has no effect
+  /// on its own points. Throws as join(Node) does.
   void join(Node node, std::span<const Point> points) {
     const NodeId id = node.id;
     nodes_.add(std::move(node));
@@ -217,7 +217,7 @@ class HashRing {
 
   Scheme scheme_;
   Nodes nodes_;
-  std::vector<std::uint32_t> counts_;  // points of each node, in the order of nodes_
+  std::vector<std::uint32_t> counts_;  // each node's point count or `given`, in the order of nodes_
   PointTable<Point> table_;
 };
 

@@ -5,16 +5,19 @@
 //   const std::uint64_t number = pack(id);
 //   instagram_id(number).shard;              // 5: no lookup needed
 //
-//   Instagram   | 41 bits milliseconds | 13 bits shard | 10 bits sequence |     ids rise with time
-//   Pinterest   | 2 reserved | 16 bits shard | 10 bits type | 36 bits row |     as shards fill
+//   Instagram   | 41 bits milliseconds | 13 bits shard | 10 bits sequence |
+//   Pinterest   | 2 reserved | 16 bits shard | 10 bits type | 36 bits row |
+//
+// Instagram's ids increase with time. Pinterest's increase with the row number within a shard.
 //
 //   InstagramSequence ids;                   // one for each shard
-//   ids.next(now_ms, 5);                     // none once 1024 were made in this millisecond
+//   ids.next(now_ms, 5);                     // nullopt after 1024 ids in the same millisecond
 //
-// Sources: M. Krieger, "Sharding & IDs at Instagram", 2012 (at most 8192 shards, 1024 ids per shard
-// and millisecond; the article takes the sequence mod 1024 and relies on fewer ids, while next()
-// refuses; it says that 41 bits last 41 years, but 2^41 ms are 69); M. Weiner, "Sharding Pinterest:
-// How we scaled our MySQL fleet", 2015. Schemes of this kind are named after Twitter's Snowflake.
+// Sources: M. Krieger, "Sharding & IDs at Instagram", 2012 (at most 8192 shards, and 1024 ids per
+// shard per millisecond); M. Weiner, "Sharding Pinterest: How we scaled our MySQL fleet", 2015.
+// Krieger takes the sequence mod 1024 and assumes that this limit is never reached, whereas next()
+// returns no id. He says that 41 bits last 41 years, but 2^41 ms is 69 years. Ids of this kind are
+// called Snowflake ids, after Twitter's.
 
 #include <cstdint>
 #include <optional>
@@ -34,8 +37,8 @@ struct InstagramId {
 
 struct PinterestId {
   std::uint32_t shard = 0;  ///< below 2^16
-  std::uint32_t type = 0;   ///< what the row is, below 2^10
-  std::uint64_t row = 0;    ///< in the shard's table, below 2^36
+  std::uint32_t type = 0;   ///< the kind of object in the row, below 2^10
+  std::uint64_t row = 0;    ///< the row number in the shard's table, below 2^36
 
   friend bool operator==(const PinterestId&, const PinterestId&) = default;
 };

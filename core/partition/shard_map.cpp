@@ -62,8 +62,8 @@ void ShardMap::merge(std::size_t shard) {
   if (!owners_.empty()) owners_.erase(owners_.begin() + static_cast<long>(shard) + 1);
 }
 
-// How many shards each node is due: they are dealt one by one to the node with the highest
-// weight / (2 shards + 1), or to the first of several such nodes.
+// How many shards each node should have. Shards are dealt one by one, each to the node with the
+// highest weight / (2 * its shards so far + 1). Ties go to the lowest id.
 std::vector<std::size_t> ShardMap::shares() const {
   const std::vector<double> weights = relative_weights(nodes_);
   std::vector<double> claims = weights;

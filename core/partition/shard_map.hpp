@@ -2,12 +2,12 @@
 // Which node has which shard: a fixed number of shards is spread over nodes by weight. When nodes
 // change, as few shards move as possible.
 //
-//   ShardMap map{16, {{.id = 1, .name = "a"}, {.id = 2, .name = "b"}}};    // 8 and 8
+//   ShardMap map{16, {{.id = 1, .name = "a"}, {.id = 2, .name = "b"}}};    // 8 and 8 shards
 //   map.join({.id = 3, .name = "c"});                                      // 6, 5 and 5
-//   map.move(0, 2);                                                        // by hand
+//   map.move(0, 2);                                                        // shard 0 to node 2
 //
-//   shards  0 1 2 3 4 5 6 7      range, directory and logical sharding share it: a key stays in its
-//   nodes   a a c a b b c b      shard for good, and shards move between nodes
+//   shards  0 1 2 3 4 5 6 7      range, list and logical sharding all use this map: when nodes
+//   nodes   a a c a b b c b      change, keys stay in their shards, and whole shards move
 //
 // Shards are apportioned by the Webster/Sainte-Lague divisor method, so no existing node gains
 // shards when another joins. How many shards a node has depends only on the nodes and their

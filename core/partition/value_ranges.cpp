@@ -46,7 +46,8 @@ std::vector<NodeId> even_runs(std::span<const std::size_t> rows, NodeId nodes) {
   std::vector<NodeId> owners;
   NodeId node = 1;
   for (const std::size_t count : rows) {
-    // The next node begins here if that is closer to its even place than after this value.
+    // Start the next node's run before this value if that is closer to the ideal boundary than
+    // starting it after this value.
     while (node < nodes && before > 0 && (2 * before + count) * nodes > 2 * all * node) ++node;
     owners.push_back(node);
     before += count;

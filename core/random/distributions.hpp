@@ -1,11 +1,11 @@
 #pragma once
-// Distributions over a Generator, the same on every machine and in every library.
+// Random distributions that give the same results on every machine and with every standard library.
 //
 //   Generator rng{seed};
 //   uniform_below(rng, 6);            // 0 ... 5
 //   uniform_unit(rng);                // [0, 1)
 //   exponential(rng, 2.0);            // mean 1/2
-//   sample(rng, 5, 3);                // three different numbers of 0 ... 4
+//   sample(rng, 5, 3);                // three distinct numbers from 0 ... 4
 //
 // Only functions that say so check their arguments. The others are called very often and trust
 // their caller.

@@ -2,9 +2,9 @@
 // log and exp that give the same bits on every machine.
 //
 // The libm of one platform sometimes rounds differently from another's (and may use fused
-// multiply-adds). That is enough to change the course of a simulation. These use only IEEE 754
-// additions, multiplications and divisions in a fixed order; the error is below 2 units in the last
-// place (tested against libm).
+// multiply-adds). That is enough to change the course of a simulation. These functions use only
+// IEEE 754 additions, multiplications and divisions in a fixed order; the error is below 2 units in
+// the last place (tested against libm).
 //
 // portable_log1p and portable_expm1 stay accurate near 0, where the plain functions lose precision:
 // portable_log1p(1e-20) is 1e-20, but portable_log(1 + 1e-20) is 0.

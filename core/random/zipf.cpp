@@ -72,7 +72,8 @@ std::uint32_t Zipf::draw(Generator& rng) const {
   }
 }
 
-// The hat x^-s, its integral from 1, and that integral's inverse.
+// height() is the sampler's hat (envelope) function x^-s, area() is its integral from 1 to x, and
+// area_inverse() is the inverse of area().
 double Zipf::height(double x) const {
   return portable_exp(-exponent_ * portable_log(x));
 }

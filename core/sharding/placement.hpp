@@ -4,12 +4,12 @@
 //
 //   Placement placement(users, {Strategy::range}, 4);
 //   placement.owner(value);                    // the shard of a value of the shard key: 1 to 4
-//   placement.add_shard(users);                // the new shard is number 5, and the first to leave
+//   placement.add_shard(users);                // adds shard 5, which remove_shard() would remove
 //   placement.law(users, true);                // how many rows would move if a sixth joined
 //
 //   hash         mod N, the consistent ring (100 points per shard) or 4096 logical shards
 //   range        neighboring values together; a new shard takes half of the fullest one, or all
-//                ranges are cut anew
+//                ranges are redrawn evenly
 //   directory    a table that can place each value on any shard
 //   geographic   a table that places countries, whatever the shard key is
 //
@@ -41,7 +41,7 @@ struct Scheme {
   /// The column that rows are placed by.
   Column column() const { return strategy == Strategy::geographic ? Column::country : key; }
 
-  /// Whether both place rows by the same method, whatever the key.
+  /// Whether this scheme and `other` place rows by the same method, ignoring the shard key.
   bool same_method(const Scheme& other) const {
     return strategy == other.strategy && (strategy != Strategy::hash || hash_by == other.hash_by) &&
            (strategy != Strategy::range || growth == other.growth);
@@ -66,10 +66,10 @@ class Placement {
   static std::size_t logical_shard_of(std::string_view key);
 
   void add_shard(const Users& users);
-  /// Whether rows are placed by range, and a range has both this value and the one before it.
+  /// Whether rows are placed by range, and `value` is in the same range as `value` - 1.
   bool can_split_at(std::uint32_t value) const;
-  /// Adds a shard, which takes over a range from this value on. Throws std::invalid_argument unless
-  /// can_split_at(value).
+  /// Adds a shard, which takes over the range that contains `value`, from `value` upward. Throws
+  /// std::invalid_argument unless can_split_at(value).
   void split_at(std::uint32_t value);
   /// Removes the last shard. Throws std::invalid_argument if it is the only one.
   void remove_shard(const Users& users);
@@ -78,21 +78,24 @@ class Placement {
   void take_in(const Users& users);
 
   /// Moves one nonempty logical shard from the fullest shard to the emptiest, and returns its
-  /// number. Does nothing unless rows are placed by logical shards.
+  /// number. Does nothing and returns none if rows are not placed by logical shards, or if all
+  /// shards have the same number of rows.
   std::optional<std::size_t> move_logical(const Users& users);
 
-  /// Moves all rows with one value to a shard. Throws std::invalid_argument unless a table places the
-  /// rows (directory or geographic), and both the value and the shard exist.
+  /// Moves all rows with one value to a shard. Throws std::invalid_argument unless the strategy is
+  /// directory or geographic, and both the value and the shard exist.
   void move_value(std::uint32_t value, NodeId shard);
 
-  /// The shard of a value that some user has or may have.
+  /// The shard that holds a value of Scheme::column(). `value` must be below owners().size() (not
+  /// checked).
   NodeId owner(std::uint32_t value) const { return owners_[value]; }
-  /// The shard of each value, and of each row.
+  /// The shard of each value of Scheme::column().
   const std::vector<NodeId>& owners() const { return owners_; }
+  /// The shard of each row of `users`.
   std::vector<NodeId> owners_of_rows(const Users& users) const;
   /// owners_of_rows() with one byte per row. Throws std::out_of_range for more than 255 shards.
   std::vector<std::uint8_t> owners(const Users& users) const;
-  /// How many rows each shard has, by its number, from 1; [0] is unused.
+  /// How many rows each shard has, indexed by shard number. Index 0 is unused.
   std::vector<std::size_t> counts(const Users& users) const;
 
   /// The shards that a query must ask for shard key values in [low, high).

@@ -2,12 +2,13 @@
 // A router: finds the shards of a query, by the placement's rule or by a directory whose answers it
 // caches.
 //
-//   Router router(placement, 0.5, false);        // with a directory it caches half of the values
+//   Router router(placement, 0.5, false);        // if there is a directory, caches half of it
 //   Router::Route route = router.find(query, placement);
-//   route.shards;                                // the shards to ask; none if the directory is down
-//   router.follow(placement);                    // rows have moved: the cache does not change
+//   route.shards;                                // the shards to ask; empty if the lookup failed
+//   router.follow(placement);                    // after a move: updates only the directory
 //
-// Only a query for one value of the shard key uses the directory; all others ask every shard.
+// There is a directory only with Strategy::directory, and only a query for one value of the shard
+// key uses it. All other queries go to the shards that UserQuery::asked() returns.
 
 #include "../partition/cached_directory.hpp"
 #include "user_query.hpp"
@@ -18,13 +19,13 @@ class Router {
  public:
   struct Route {
     std::vector<NodeId> shards{};
-    std::optional<Lookup> lookup{};  ///< if the query used the directory or the cache
+    std::optional<Lookup> lookup{};  ///< set if the query used the directory or the cache
     NodeId believed = 0;             ///< the row's shard according to the cache; 0 if not cached
   };
 
   Router() = default;
-  /// The router caches the share `cache_share` of the values. Throws std::out_of_range unless it is
-  /// at least 0.
+  /// The cache holds the fraction `cache_share` of the shard key's values, or all of them if it is
+  /// above 1. Throws std::out_of_range unless `cache_share` is at least 0.
   Router(const Placement& placement, double cache_share, bool shards_redirect);
 
   Route find(const UserQuery& query, const Placement& placement);
@@ -33,8 +34,10 @@ class Router {
   void follow(const Placement& placement);
 
   /// Looks up `times` values drawn from a Zipf distribution with exponent 1, as a realistic load.
+  /// Requires has_directory() (not checked).
   void look_up(int times, Generator& rng);
-  /// The expected cache hit rate for that load, by Che's approximation (cached_directory.hpp).
+  /// The expected cache hit rate under the load of look_up(), by Che's approximation
+  /// (cached_directory.hpp). Requires has_directory() (not checked).
   double hit_law() const;
 
   bool has_directory() const { return directory_.has_value(); }

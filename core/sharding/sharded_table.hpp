@@ -2,8 +2,8 @@
 // A table of users on shards, and what the last change moved.
 //
 //   ShardedTable table(Users{42, 60, 1}, {Strategy::hash}, 4);
-//   table.change_shards(true);                  // a fifth shard
-//   table.change().rows;                        // how many rows have another shard now
+//   table.change_shards(true);                  // adds a fifth shard
+//   table.change().rows;                        // how many rows moved
 //   table.before()[row], table.owners()[row];   // the row's old and new shard
 //   table.next_hundred()[3];                    // how many of the next 100 users shard 3 will get
 //
@@ -34,7 +34,7 @@ class ShardedTable {
   void change_shards(bool joins);
   /// Throws as Placement::split_at does.
   void split_at(std::uint32_t value);
-  /// False if there is no logical shard to be moved (Placement::move_logical).
+  /// Moves a logical shard as Placement::move_logical does. Returns false if none was moved.
   bool move_logical();
   /// Throws as Placement::move_value does.
   void move_value(std::uint32_t value, NodeId shard);
@@ -46,12 +46,14 @@ class ShardedTable {
   int shards() const { return static_cast<int>(placement_->shards()); }
   const Change& change() const { return change_; }
 
-  /// The shard of each row, now and before the last change; 0 if the row came with that change.
+  /// The shard of each row, now and before the last change. before() is 0 for a row that the last
+  /// change inserted.
   const std::vector<std::uint8_t>& owners() const { return owners_; }
   const std::vector<std::uint8_t>& before() const { return before_; }
   bool moved(std::uint32_t row) const { return before_[row] != 0 && before_[row] != owners_[row]; }
 
-  /// How many rows each shard has, by its number, and how many it will get of the next 100.
+  /// How many rows each shard has, and how many of the next 100 inserted rows it will get. Both are
+  /// indexed by shard number.
   std::vector<std::size_t> counts() const { return placement_->counts(*users_); }
   const std::vector<std::size_t>& next_hundred() const { return next_hundred_; }
 

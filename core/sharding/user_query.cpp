@@ -15,7 +15,7 @@ const char* name_of(Column column) {
 std::string UserQuery::condition() const {
   if (kind == QueryKind::join) return "users join orders by user id";
   if (kind != QueryKind::range) return phrase({name_of(column), " = ", Users::text(column, low)});
-  if (column == Column::country) {  // they are in the order of their regions, not of their names
+  if (column == Column::country) {  // countries sort by region, not by name, so list each one
     std::string words = phrase({name_of(column), " = ", Users::text(column, low)});
     for (std::uint32_t value = low + 1; value < high; ++value) {
       append(words, {" or ", Users::text(column, value)});

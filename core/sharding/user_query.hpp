@@ -26,12 +26,12 @@ struct UserQuery {
   /// How many rows the query finds.
   std::uint32_t rows(const Users& users) const;
 
-  /// Whether it is a co-located join, which moves no rows between shards.
+  /// Whether the query is a co-located join, which moves no rows between shards.
   bool joins_by_itself(const Placement& placement) const {
     return kind == QueryKind::join && placement.scheme().column() == Column::user_id;
   }
 
-  /// Whether it asks for one value of the column by which rows are placed.
+  /// Whether the query asks for one value of the column by which rows are placed.
   bool of_one_value(const Placement& placement) const {
     return high == low + 1 && column == placement.scheme().column();
   }
@@ -42,7 +42,8 @@ struct UserQuery {
 /// The column's display name, such as "user id".
 const char* name_of(Column column);
 
-/// A query of that kind: for the shard key or the country of `row`, or for a random range.
+/// Makes a query of the given kind. A one_key or country query asks for the shard key or country of
+/// `row`, and a range query for a random range of the shard key.
 UserQuery any_query(QueryKind kind, const Users& users, Column shard_key, std::uint32_t row,
                     Generator& rng);
 

@@ -4,11 +4,11 @@
 //
 //   user id   unique and increasing                      u0000017
 //   name      one of 200, with Zipf frequencies          Zipf: core/random/zipf.hpp
-//   country   one of nine, unequal                       am/us
+//   country   one of nine, with unequal frequencies      am/us
 //   sign-up   rises with the user id                     2025-03-14
 //
-// Partitioners hash and compare the key, which is a string. The values of a column are numbered
-// from 0 in the order of their keys, so that work on many rows needs only numbers.
+// Each value of a column has a key, the string that partitioners hash and compare. A column's
+// values are numbered from 0 in the order of their keys, so bulk operations can work on numbers.
 
 #include <cstdint>
 #include <string>
@@ -25,11 +25,11 @@ class Users {
  public:
   static constexpr std::uint32_t names = 200, countries = 9, days = 730;
 
-  /// `exponent` is that of Zipf's law for the names. Throws std::out_of_range as Zipf does.
+  /// `exponent` is the Zipf exponent of the names. Throws std::out_of_range as Zipf does.
   Users(std::uint64_t seed, std::uint32_t rows, double exponent);
 
-  /// Adds users, whose ids and sign-up days follow those of the last. The first `rows` users signed
-  /// up over two years.
+  /// Appends `rows` users, continuing the ids and sign-up days. The table's first batch of users is
+  /// spread over two years, and later users sign up at the same rate.
   void add(std::uint32_t rows);
 
   std::uint32_t size() const { return static_cast<std::uint32_t>(names_.size()); }
@@ -43,7 +43,7 @@ class Users {
   static std::string key(Column column, std::uint32_t value);
   /// The value for people to read: "17", "US".
   static std::string text(Column column, std::uint32_t value);
-  /// The value of the rank-th most frequent name, from 1.
+  /// The value of the rank-th most frequent name. Ranks start at 1.
   static std::uint32_t name_of_rank(std::uint32_t rank) { return (rank * 73 + 39) % names; }
 
  private:

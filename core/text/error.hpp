@@ -28,13 +28,13 @@ template <typename... Pieces>
   __builtin_trap();
 }
 #else
-/// Whether code checks its own indices and keys: everywhere except in the module that pages load.
+/// Whether internal checks of indexes and keys are on. They are off only in release Wasm builds.
 constexpr bool assertions = true;
 
 template <typename Error>
 [[noreturn]] void throw_error(const std::string& text) {
 #ifdef __EMSCRIPTEN__
-  // The module has no exceptions. This becomes a JavaScript error with the text.
+  // Wasm builds have no C++ exceptions. This becomes a JavaScript error that contains `text`.
   __assert_fail(text.c_str(), __FILE__, __LINE__, __func__);
 #else
   throw Error(text);

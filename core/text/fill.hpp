@@ -1,5 +1,5 @@
 #pragma once
-// Fills the placeholders of a sentence by name, so that the sentence decides their order.
+// Fills the placeholders of a sentence by name, so that a translation can reorder them.
 //
 //   fill("{up} of {all} nodes {up|is|are} up", {{"all", 5}, {"up", 1}});   // "1 of 5 nodes is up"
 
@@ -18,16 +18,19 @@ struct NamedValue {
 };
 using NamedValues = std::initializer_list<NamedValue>;
 
-/// A sentence and the key by which a translation names it.
+/// An English sentence and the key used to look up its translations.
 struct KeyedSentence {
   const char *key, *english;
 };
 
-/// Chooses among the forms of "{count|is|are}", counted from 0, for a number as it is written.
+/// A plural rule. Given a formatted number, returns the zero-based index of the form to use in a
+/// placeholder such as "{count|is|are}".
 using PluralForm = std::size_t (*)(std::string_view number);
 
-/// Without `plural` the first form is for 1 and the second for all other numbers. If a placeholder
-/// has too few forms, its last one is used. Throws std::invalid_argument if one has no value.
+/// Replaces each placeholder in `sentence` with its value or a plural form. Without `plural`, the
+/// first form is for 1 and the second for all other numbers. If a placeholder has too few forms,
+/// its last one is used. A placeholder without a value throws std::invalid_argument, or is dropped
+/// if `assertions` (error.hpp) is false.
 std::string fill(std::string_view sentence, NamedValues values, PluralForm plural = nullptr);
 
 /// Removes the text up to the first `separator` from `text`, and returns it without the separator.

@@ -44,7 +44,7 @@ std::string significant_text(double value) {
   const double size = std::fabs(value);
   int exponent = static_cast<int>(std::floor(std::log10(size)));
   const int shift = significant - 1 - exponent;
-  // Powers of ten are exact up to 22; beyond, in two steps, so that none overflows.
+  // Powers of ten are exact up to 10^22. From 10^300 on, scale in two steps to avoid overflow.
   double scaled = shift < 0     ? size / power_of_ten(-shift)
                   : shift < 300 ? size * power_of_ten(shift)
                                 : size * 1e300 * power_of_ten(shift - 300);

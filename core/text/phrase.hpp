@@ -4,8 +4,8 @@
 //   phrase({"node ", 3, " of ", nodes, ": load ", 1.5});      // "node 3 of 5: load 1.5"
 //   append(text, {", ", name});
 //
-// One call makes the whole sentence. A chain of std::string additions would compile to the code of
-// a temporary string for every part.
+// One call makes the whole sentence. A chain of std::string additions would generate code for a
+// temporary string at every step.
 
 #include <concepts>
 #include <cstdint>
