@@ -10,8 +10,8 @@
 //   leader's log   1 2 3 4 5 6 7 8             committed() = 8
 //   follower       1 2 3 4 5                   applied() = 5, backlog() = 3, version 5 is visible
 //
-// Time passes only through advance(). Smaller steps give the same order of writes and, up to
-// rounding, the same times.
+// Time passes only through advance(). Splitting a step into smaller ones gives the same order of
+// writes and, up to rounding, the same times.
 
 #include <cstddef>
 #include <cstdint>
@@ -53,7 +53,8 @@ class ApplyQueue {
   /// How many writes the follower is behind.
   std::size_t backlog() const { return waiting_.size(); }
 
-  /// How many seconds the follower is behind: the age of the oldest write not yet applied, else 0.
+  /// How many seconds the follower is behind: the age of the oldest write not yet applied, or 0 if
+  /// it has applied every write.
   double lag() const { return waiting_.empty() ? 0.0 : now_ - waiting_.front().committed_at; }
 
  private:

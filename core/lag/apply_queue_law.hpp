@@ -24,16 +24,17 @@ struct ApplyLoad {
 };
 
 /// Returns the load if 0 <= commit_rate and 0 < apply_rate, both finite; throws std::out_of_range
-/// otherwise. The functions below throw the same.
+/// otherwise. The functions below validate their load in the same way.
 const ApplyLoad& validate(const ApplyLoad& load);
 
-/// The share of time in which the follower is busy: lambda/mu, above 1 if it cannot keep up.
+/// The utilization lambda/mu: the fraction of time that the follower is busy. It is above 1 if
+/// writes are committed faster than the follower can apply them.
 double utilisation(const ApplyLoad& load);
 
-/// Probability that a write becomes visible more than `seconds` after its commit: e^(-(mu - lambda)
-/// t); 1 if lambda >= mu or seconds <= 0. It is also the probability that a read from this
-/// follower, `seconds` after the commit, misses the write. Also throws std::out_of_range for a time
-/// that is not a number.
+/// The probability that a write becomes visible more than t = `seconds` after its commit:
+/// e^(-(mu - lambda) t), or 1 if lambda >= mu or t <= 0. It is also the probability that a read
+/// from this follower, t seconds after the commit, misses the write. Throws std::out_of_range if
+/// `seconds` is NaN.
 double lag_exceeds_probability(const ApplyLoad& load, double seconds);
 
 /// Seconds from a commit to its visibility on average: 1/(mu - lambda); infinite if lambda >= mu.
@@ -43,12 +44,13 @@ double mean_lag(const ApplyLoad& load);
 /// infinite if lambda >= mu or share = 1. Throws std::out_of_range unless 0 <= share <= 1.
 double lag_quantile(const ApplyLoad& load, double share);
 
-/// Committed writes that are not yet applied, on average: lambda/(mu - lambda), by Little's law;
-/// infinite if lambda >= mu.
+/// The mean number of writes that are committed but not yet applied: lambda/(mu - lambda), by
+/// Little's law; infinite if lambda >= mu.
 double mean_backlog(const ApplyLoad& load);
 
-/// Seconds to work off a backlog while writes go on: backlog/(mu - lambda), the fluid limit;
-/// infinite if lambda >= mu. Throws std::out_of_range unless backlog >= 0.
+/// Seconds to clear `backlog` writes while new ones keep arriving: backlog/(mu - lambda), which
+/// treats both rates as steady flows (the fluid limit); infinite if lambda >= mu. Throws
+/// std::out_of_range unless backlog >= 0.
 double drain_time(const ApplyLoad& load, double backlog);
 
 }  // namespace distributed

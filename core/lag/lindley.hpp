@@ -4,7 +4,8 @@
 //
 //   lindley_waits({1.0, 0.5, 2.0}, {1.2, 0.3, 0.4});      // 0, 0.7, 0
 //
-// A write waits until its predecessor has been served:
+// A write waits until its predecessor has been served. For write k, W_k is the wait, S_k the
+// service time, and T_k the time since the previous arrival:
 //
 //   W_1 = 0,   W_{k+1} = max(0, W_k + S_k - T_{k+1})
 //
@@ -23,8 +24,8 @@ namespace distributed {
 
 /// The wait of each arrival before its service. gaps[k] is the time since the previous arrival
 /// (gaps[0] has no effect), services[k] the service time, all in the same unit. Throws
-/// std::invalid_argument if there are not as many gaps as services, or one is negative or not a
-/// number.
+/// std::invalid_argument if there are not as many gaps as services, if a time other than gaps[0] is
+/// negative or NaN, or if an infinite gap comes after an infinite service.
 std::vector<double> lindley_waits(const std::vector<double>& gaps,
                                   const std::vector<double>& services);
 

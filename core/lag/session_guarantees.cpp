@@ -6,7 +6,8 @@
 namespace distributed {
 namespace {
 
-// Reads that are older than the newest earlier operation of that kind in their session and key.
+// Finds the reads that returned an older version than an earlier operation of type `kind` in the
+// same session and on the same key.
 std::vector<Violation> reads_behind(const History& history, Operation::Kind kind) {
   std::map<std::pair<std::uint32_t, std::string>, std::size_t> newest;
   std::vector<Violation> violations;

@@ -1,14 +1,15 @@
 #pragma once
-// Session guarantees: what one client may expect of replicas that lag, checked over a history of
-// what it saw.
+// Session guarantees: what one client may expect from replicas that lag. These functions find
+// violations in a history of reads and writes.
 //
 //   History history{{Operation::write, ann, "post", 7},      // Ann writes version 7
 //                   {Operation::read, ann, "post", 6}};      // and reads an older one elsewhere
-//   read_your_writes_violations(history);                    // {1 contradicts 0}
+//   read_your_writes_violations(history);                    // {1 contradicts 0}: history indexes
 //   monotonic_reads_violations(history);                     // none
 //
-// Versions of a key are numbered in the order of the leader's log; 0 is "not there yet". The
-// operations of a session are in order. There are no guarantees between sessions.
+// Versions of a key are numbered in the order of the leader's log; 0 means that the key doesn't
+// exist yet. A history must list each session's operations in the order they happened. There are no
+// guarantees between sessions.
 //
 // Source: D. B. Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS
 // 1994.
@@ -27,13 +28,14 @@ struct Operation {
   Kind kind = read;
   std::uint32_t session = 0;
   std::string key;
-  std::uint64_t version = 0;  // read or written
+  std::uint64_t version = 0;  // the version that was read or written
 };
 
 using History = std::vector<Operation>;
 
-/// The history indexes of a stale read and of the earlier operation, in the same session and on the
-/// same key, that read or wrote the newest version.
+/// A stale read, as two indexes into the history. `contradicts` is the earlier operation, in the
+/// same session and on the same key, that read or wrote a newer version than `read` returned. If
+/// there are several, it is the one with the newest version.
 struct Violation {
   std::size_t read = 0, contradicts = 0;
   friend constexpr bool operator==(const Violation&, const Violation&) = default;

@@ -2,9 +2,9 @@
 // When a replica's readers see each entry of its log: entries are applied in order, one at a time.
 //
 //   ApplySchedule applied;
-//   applied.append(now, milliseconds(2));        // takes 2 ms to apply, once its turn has come
+//   applied.append(now, milliseconds(2));        // takes 2 ms to apply, after earlier entries
 //   applied.visible(now);                        // how many entries readers see
-//   applied.append(now, seconds(5));             // a long transaction: what follows waits for it
+//   applied.append(now, seconds(5));             // a long transaction: later entries wait for it
 //
 //   received  | 1 | 2 |     3 | 4 |
 //   visible     --1-- --2-- ------3------ --4--
@@ -30,14 +30,15 @@ class ApplySchedule {
   /// Forgets all entries but the first `length`.
   void truncate(std::size_t length);
 
-  /// Stops and resumes applying. An entry that was half applied begins again.
+  /// Stops and resumes applying entries. An entry that was partly applied starts over on resume.
   void stop(Time now);
   void resume(Time now);
 
-  /// How many entries are applied at `now`, which must not be before the last change.
+  /// How many entries are applied at `now`, which must not be before the last call that changed the
+  /// schedule.
   std::size_t visible(Time now) const;
 
-  /// When the entry is applied; `never` if applying has stopped before that.
+  /// When the entry at index `entry` becomes visible; `never` while it is held up by stop().
   Time visible_at(std::size_t entry) const { return entries_[entry].at; }
 
   std::size_t size() const { return entries_.size(); }

@@ -14,14 +14,16 @@ using simulation::Latency, simulation::milliseconds;
 constexpr Time inning = milliseconds(40);
 constexpr NodeId scorekeeper = 3, somebody = 4;
 
-// A run: when it was scored, in tenths of an inning, and whether by the home team.
+// The runs of the game. `at` is when one was scored, in tenths of an inning. `home` is 1 for the
+// home team and 0 for the visitors.
 constexpr struct {
   int at;
   std::uint32_t home;
 } runs[] = {{9, 1}, {24, 0}, {29, 1}, {39, 1}, {44, 0}, {57, 1}, {59, 1}};
 
 std::size_t play(BaseballReader reader, Generator rng) {
-  // In some games all runs reach the other nodes soon, in some only after the game.
+  // Vary the maximum latency, so that runs replicate quickly in some games and only after the final
+  // read in others.
   const Time longest = uniform_below(rng, 12 * inning);
   simulation::Network network(5, Latency::uniform(0, longest));
   for (const NodeId client : {scorekeeper, somebody}) {

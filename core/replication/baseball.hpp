@@ -5,9 +5,9 @@
 //   const ScoresRead seen = read_scores(BaseballReader::consistent_prefix, 1000, Generator{42});
 //   seen[score_index(1, 3)];                 // how many of 1000 readers saw 1-3
 //
-//   inning     1  2  3  4  5  6  7           It is the middle of the seventh. The scorekeeper writes
-//   visitors   0  0  1  0  1  0  0   2       each run to one node of a TunableStore; readers ask
-//   home       1  0  1  1  0  2      5       another one for both numbers at once.
+//   inning     1  2  3  4  5  6  7           It's the middle of the seventh. The scorekeeper writes
+//   visitors   0  0  1  0  1  0  0   2       each run to one node of a TunableStore. Readers ask
+//   home       1  0  1  1  0  2      5       another node for both teams' totals at once.
 //
 // Source: D. Terry, "Replicated Data Consistency Explained Through Baseball", CACM 56(12), 2013.
 
@@ -24,11 +24,12 @@ enum class BaseballReader : std::uint8_t {
   eventual,
   consistent_prefix,
   bounded_staleness,  ///< at most one inning out of date
-  monotonic_reads,    ///< after having read 1-3
-  read_my_writes      ///< the scorekeeper
+  monotonic_reads,    ///< a reader who has already seen the score 1-3
+  read_my_writes      ///< the scorekeeper, who wrote every run
 };
 
-/// How often each score was read: visitors 0 to 2, home 0 to 5.
+/// How often each score was read, indexed by score_index(). The visitors have 0 to 2 runs, and the
+/// home team has 0 to 5.
 using ScoresRead = std::array<int, 18>;
 constexpr std::size_t score_index(std::size_t visitors, std::size_t home) {
   return 6 * visitors + home;

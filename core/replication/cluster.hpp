@@ -19,14 +19,16 @@
 
 namespace distributed::replication {
 
-/// `nodes` nodes, and after them the clients. Throws std::invalid_argument unless both losses
-/// (probabilities that a message is lost) are 0 to 1.
+/// Builds a network of `nodes` database nodes, followed by `clients` clients. `link` and `loss`
+/// apply between nodes, and `client_link` and `client_loss` between a client and a node. Throws
+/// std::invalid_argument unless both losses (probabilities that a message is lost) are 0 to 1.
 simulation::Network network_with_clients(std::size_t nodes, const simulation::Latency& link,
                                          double loss, const simulation::Latency& client_link,
                                          double client_loss, std::size_t clients = 1);
 
-/// What a message is for. A client sends `write` and `read` and gets `answer` and `reply`; nodes send
-/// each other `data`, `ack` and `anti_entropy`.
+/// What a message is for. A client sends `write` and gets `answer`, or sends `read` and gets
+/// `reply`. Nodes send each other `data`, `ack` and `anti_entropy`. In Leaderless, the client
+/// instead gets `ack` for a write and `answer` for a read, and sends `data` for read repair.
 enum class DatabaseMessageKind : std::uint8_t {
   write,
   data,
@@ -40,7 +42,8 @@ enum class DatabaseMessageKind : std::uint8_t {
 /// "write", "data", "ack", "answer", "anti-entropy", "read" or "reply".
 std::string_view name_of(DatabaseMessageKind kind);
 
-/// Before 0.1.0 a kind was a word: "append", "state" and "repair" are all `data` now.
+/// Compares a kind with a string, for code written before 0.1.0, when kinds were strings. The old
+/// names "append", "state" and "repair" all match `data`.
 [[deprecated("it is a DatabaseMessageKind")]] bool operator==(DatabaseMessageKind kind,
                                                               std::string_view word);
 
@@ -70,7 +73,7 @@ class Database {
   /// The number of database nodes, without clients.
   std::size_t size() const { return network().size() - clients_; }
 
-  /// The number of a client as the sender or receiver of messages: clients come after the nodes.
+  /// The network id of client `which`, counted from 0. Clients are numbered after the nodes.
   NodeId client(std::size_t which = 0) const { return static_cast<NodeId>(size() + which); }
 
   virtual Role role(NodeId node) const = 0;
@@ -78,7 +81,8 @@ class Database {
   /// The number of the latest write that the node has; 0 for none.
   virtual std::uint32_t version(NodeId node) const = 0;
 
-  /// The value that a read of the node returns; 0 before the first write.
+  /// The node's current value; 0 before the first write. In SingleLeader this is the last value
+  /// received, which reads see only once it is applied (see visible_value()).
   virtual std::int64_t value(NodeId node) const = 0;
 
   /// Whether no message is in flight and every reachable node is up to date. Timers may still be
@@ -87,23 +91,24 @@ class Database {
 
   const std::vector<WriteRecord>& writes() const { return writes_; }
 
-  /// Whether the node has the last write and acknowledges it.
+  /// Whether the node has received the last write, and that write has not been lost. Leaderless
+  /// also requires that the client sent the write to this node.
   virtual bool acked(NodeId node) const;
 
-  /// Nodes that are up.
+  /// The number of nodes that are up.
   std::size_t live() const;
 
-  /// What the last write costs; none before the first.
+  /// The measured latency and staleness of the last write; empty before the first write.
   std::optional<Figures> figures() const;
 
  protected:
-  /// The record of a write that a client sends now.
+  /// Adds and returns the record of a write that a client sends now.
   WriteRecord& begin_write(std::int64_t value);
 
   /// Records that the client received the write's acknowledgment. Duplicates are ignored.
   void tell_client(std::size_t write);
 
-  /// Whether both are up, and messages get from each to the other.
+  /// Whether both nodes are up, and messages get from each to the other.
   bool reachable(NodeId from, NodeId to) const;
 
   /// The mean one-way latency between two nodes; 0 from a node to itself.
@@ -119,6 +124,6 @@ class Database {
 template <class Message>
 using Cluster = simulation::Cluster<Message, Database>;
 
-using Errand = DatabaseMessageKind;  // its name up to 0.3.0
+using Errand = DatabaseMessageKind;  // the name of this type up to 0.3.0
 
 }  // namespace distributed::replication

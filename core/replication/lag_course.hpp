@@ -1,7 +1,7 @@
 #pragma once
 // The lag of a replica over time, as its monitoring would show it.
 //
-//   lag_course(cluster, 2, from, cluster.now(), 100);     // 101 instants, in seconds
+//   lag_course(cluster, 2, from, cluster.now(), 100);     // 101 samples of the lag, in seconds
 //
 //   lag  ./|  /|        The age of the oldest write that the replica's readers do not see yet. It
 //        / | / |        rises with time and falls when writes are applied.
@@ -12,9 +12,9 @@
 
 namespace distributed::replication {
 
-/// The lag in seconds at `steps` + 1 evenly spaced instants; `to` must not be after now. It counts
-/// only writes in the present leader's log, not those that a failover threw away. Throws
-/// std::invalid_argument for less than one step.
+/// The node's lag in seconds at `steps` + 1 evenly spaced instants, from `from` to `to`. `to` must
+/// not be after cluster.now(). Only writes in the current leader's log count, not those that a
+/// failover discarded. Throws std::invalid_argument if `steps` is less than 1.
 std::vector<double> lag_course(const SingleLeader& cluster, NodeId node, Time from, Time to,
                                int steps);
 

@@ -7,7 +7,7 @@
 //   cluster.advance_to(seconds(1));
 //   cluster.read();
 //   cluster.advance_to(seconds(2));
-//   cluster.reads().back().value;            // 500: 3 + 3 > 5
+//   cluster.reads().back().value;            // 500, because W + R > N
 //
 //              .--> replica  ack        The write is done after W acks; a read takes the first R
 //   client ---+---> replica  ack        answers and the latest version among them. W + R > N: the
@@ -33,8 +33,8 @@ struct LeaderlessOptions {
   std::size_t clients = 1;
   std::size_t write_quorum = 3;  ///< W
   std::size_t read_quorum = 3;   ///< R
-  /// To how many replicas, chosen at random, the client sends a write or a read; 0: to all, as
-  /// Dynamo does.
+  /// How many randomly chosen replicas the client sends each write or read to. 0 means all of them,
+  /// as in Dynamo.
   std::size_t write_targets = 0;
   std::size_t read_targets = 0;
   bool read_repair = true;
@@ -43,14 +43,14 @@ struct LeaderlessOptions {
   Time anti_entropy_interval = simulation::seconds(1);
   simulation::Latency client_link = simulation::Latency::constant(simulation::milliseconds(20));
   simulation::Latency link = simulation::Latency::constant(simulation::milliseconds(40));
-  double loss = 0;  ///< probability that a message is lost, the client's too
+  double loss = 0;  ///< probability that a message is lost, including to or from a client
 };
 
 /// The client that sends a write or a read, the replicas that it asks, and how many answers are
 /// enough.
 struct LeaderlessRequest {
   std::size_t client = 0;            ///< counted from 0
-  std::size_t quorum = 0;            ///< 0: W or R
+  std::size_t quorum = 0;            ///< answers to wait for; 0 uses W or R from the options
   std::vector<NodeId> targets = {};  ///< if empty, chosen according to the options
 };
 
@@ -59,9 +59,9 @@ struct ReadRecord {
   std::uint32_t number = 0;
   Time sent_at = 0;
   Time answered_at = simulation::never;  ///< when the R-th answer arrived
-  std::uint32_t version = 0;             ///< latest among the first R answers
+  std::uint32_t version = 0;             ///< the newest version among the first R answers
   std::int64_t value = 0;
-  std::size_t holders = 0;        ///< how many of them had that version
+  std::size_t holders = 0;        ///< how many of those answers had `version`
   std::uint32_t expected = 0;     ///< latest write that was acknowledged when the read began
   std::vector<NodeId> consulted;  ///< the replicas whose answers counted
 
@@ -70,7 +70,7 @@ struct ReadRecord {
 };
 
 struct LeaderlessMessage {
-  using Kind = DatabaseMessageKind;  // data: read repair
+  using Kind = DatabaseMessageKind;  // `data` messages are read repair
   Kind kind = Kind::write;
   std::uint32_t operation = 0;  // number of the write or read
   std::uint32_t version = 0;
@@ -83,13 +83,14 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
   /// 0 <= loss <= 1 and anti_entropy_interval > 0.
   Leaderless(const LeaderlessOptions& options, Generator rng);
 
-  /// A client sends a write now; returns its number, which is its version too.
+  /// A client sends a write now; returns the write's number, which is also its version.
   std::uint32_t write(std::int64_t value, const LeaderlessRequest& by = {});
 
   /// The client sends the write again to the replicas that have not acknowledged it.
   void repeat(std::uint32_t write);
 
-  /// A client sends a read now; returns its number. It ends only with the R-th answer.
+  /// A client sends a read now; returns the read's number. The read completes when R replicas have
+  /// answered, and never times out.
   std::uint32_t read(const LeaderlessRequest& by = {});
 
   void advance_to(Time time) override { simulation_.advance_to(time, *this); }
@@ -97,7 +98,8 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
   void crash(NodeId node) override;
   void restart(NodeId node) override;
 
-  /// Cuts the links between groups of replicas (see simulation::Network); the client reaches all.
+  /// Cuts the links between groups of replicas (see simulation::Network); clients still reach every
+  /// replica.
   void partition(const std::vector<std::vector<NodeId>>& groups);
   void heal();
 
@@ -110,7 +112,7 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
 
   Role role(NodeId) const override { return Role::peer; }
 
-  /// Every version that the replica took, in order; empty at the start.
+  /// Every version that the replica has stored, oldest first; empty at the start.
   const std::vector<Version>& log(NodeId node) const { return nodes_.at(node).log; }
 
   std::uint32_t version(NodeId node) const override;
@@ -122,17 +124,18 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
   /// an unknown number.
   const std::vector<NodeId>& targets(std::uint32_t write) const;
 
-  /// The same for the last write; none before the first.
+  /// The replicas to which the client sent the last write; empty before the first write.
   std::vector<NodeId> targets() const;
 
   bool acked(NodeId node) const override;
 
-  /// Whether anti-entropy finds no two replicas that differ, and no message is in flight.
+  /// Whether no message is in flight and, unless anti-entropy is disabled, all replicas that can
+  /// reach each other have the same version.
   bool settled() const override;
 
   /// The expected cost of the last write while all nodes are up. Times are exact if latencies are
-  /// constant. If the write went to only some nodes, there is no time at which all have it. The
-  /// fraction of reads that miss it is an upper bound, C(N - W, R) / C(N, R).
+  /// constant. If the write went to only some nodes, `everywhere_ms` is empty. `stale_share` is an
+  /// upper bound, C(N - W, R) / C(N, R).
   Figures law() const;
 
   // Called by the engine.
@@ -150,7 +153,7 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
     NodeId client;
     std::size_t quorum;
     std::vector<NodeId> targets;
-    std::vector<NodeId> answered{};         // acknowledged the write, or answered the read
+    std::vector<NodeId> answered{};         // replicas that have responded
     std::vector<std::uint32_t> versions{};  // for a read, the version in each answer
 
     bool first_answer_of(NodeId node) const;
@@ -163,7 +166,7 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
   void acknowledge(NodeId from, std::uint32_t write);
   void answer(NodeId from, const LeaderlessMessage& message);
   void repair(ReadRecord& record, Progress& progress);
-  /// A replica that the node reaches and that has another version; the node itself if there is none.
+  /// A reachable replica whose version differs from the node's; the node itself if there is none.
   NodeId other_view(NodeId node) const;
   void compare_soon(NodeId node);
   void compare_all_soon();

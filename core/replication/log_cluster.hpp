@@ -6,29 +6,31 @@
 //   options.promotion = Promotion::timeout_only;
 //   LogCluster cluster(options, Generator{42});
 //   cluster.partition({{0}, {1, 2}});
-//   cluster.advance_to(seconds(10));                    // the heartbeat timeout: node 1 leads too
+//   cluster.advance_to(seconds(10));                    // node 1 times out and also leads
 //   cluster.write(0, 500);
 //   cluster.write(1, 750);
 //   cluster.advance_to(seconds(12));                    // both logged their write
 //   cluster.heal();
 //   cluster.advance_to(seconds(13));                    // both leaders have compared their logs
-//   cluster.contradiction();                            // {0, 1}
-//   cluster.keep_last_write();                          // or keep(600)
+//   cluster.contradiction();                            // {0, 1}: these leaders' logs conflict
+//   cluster.keep_last_write();                          // or pick a value, as in keep(600)
 //
 // Which replica may promote itself when its leader falls silent:
 //
-//   timeout only   the first to time out                               two leaders
-//   majority       the one that gets the votes of more than half of all nodes;
-//                  a leader that reaches no majority stands down       one leader, or none
-//   Bully          the one with the highest number that answers        two leaders
-//   fencing        the first to time out, once it has had every node      one leader
-//                  that it cannot reach powered off (STONITH)
+//   rule           who takes over                                       leaders in a partition
+//   timeout only   the first replica to time out                        two
+//   majority       the one that gets votes from more than half of all   one, or none
+//                  nodes; a leader without a majority steps down
+//   Bully          the highest-numbered node that answers               two
+//   fencing        the first to time out, after powering off every      one
+//                  node that it cannot reach (STONITH)
 //
 // Ballot decides votes, and BullyProcess decides Bully elections. Heartbeats are not simulated as
 // messages. Instead, a replica counts its leader as silent from the moment the leader goes down or
 // the link is cut, so an idle cluster has no events. Under the majority rule, a write is
 // acknowledged once a majority holds it; under the other rules, immediately. Duplicate messages
-// have no effect, and a lost log is resent. The cluster is a value, so a copy behaves identically.
+// have no effect, and a lost log is resent. A LogCluster can be copied, and the copy behaves
+// identically.
 //
 // Source: M. Kleppmann, "Designing Data-Intensive Applications", O'Reilly, 2017, chapters 5 and 8.
 
@@ -86,8 +88,8 @@ struct LogClusterOptions {
   std::size_t nodes = 3;  ///< node 0 leads at first
   Promotion promotion = Promotion::timeout_only;
   Time heartbeat_timeout = simulation::seconds(10);
-  /// How much longer each additional replica on the same side waits, so that they do not all become
-  /// candidates at once. It must be longer than the one-way latency.
+  /// Each replica waits this much longer than the previous one on its side of the partition, so
+  /// that they do not all become candidates at once. It must be longer than the one-way latency.
   Time stagger = simulation::seconds(1);
   /// How long a candidate in a Bully election waits for an answer. It must be longer than a round
   /// trip.
@@ -112,13 +114,14 @@ class LogCluster : public simulation::Cluster<LogClusterMessage> {
     std::uint32_t number = 0;
     NodeId at = 0;
     std::int64_t value = 0;
-    bool arrived = false;    ///< the node has it, and ignores a second copy
+    bool arrived = false;    ///< the node received it and will ignore duplicates
     bool confirmed = false;  ///< the node acknowledged it to the client
-    bool refused = false;    ///< the node does not lead
-    bool lost = false;       ///< it was logged, and is now in no log, or overruled
+    bool refused = false;    ///< the node was not a leader, or a log conflict was unresolved
+    /// It was logged, but then dropped from every log or overruled in a conflict.
+    bool lost = false;
   };
 
-  /// A node being powered off.
+  /// A fencing operation in progress: node `by` is powering off the nodes that it cannot reach.
   struct Fencing {
     NodeId by = 0;
     Time begun_at = 0;
@@ -133,22 +136,24 @@ class LogCluster : public simulation::Cluster<LogClusterMessage> {
   /// Whether no message is in flight.
   bool quiet() const { return simulation_.quiet(); }
 
-  /// Whether no reachable node lacks its leader's log and, unless there is a partition, there is
-  /// a settled leader. Also true while conflicting logs wait for a decision.
+  /// Whether every leader has replicated its log to the nodes that it can reach. Without a
+  /// partition there must also be a leader, and if one was promoted during the last partition,
+  /// settled() must hold. Also true while conflicting logs wait for a decision.
   bool caught_up() const;
 
   /// The number of database nodes, without the client.
   std::size_t size() const { return nodes_.size(); }
 
-  /// The client's number as the sender or receiver of messages: it comes after the nodes.
+  /// The client's network id, which comes after those of the nodes.
   NodeId client() const { return static_cast<NodeId>(nodes_.size()); }
 
   /// Cuts the links between groups of nodes. Clients still reach every node. Returns false, and
   /// changes nothing, if the network is already partitioned or the logs conflict.
   bool partition(const std::vector<std::vector<NodeId>>& groups);
 
-  /// Heals the partition and powers fenced nodes back on. Leaders then send each other "sync".
-  /// Returns false if there is no partition.
+  /// Heals the partition and powers fenced nodes back on. If there are several leaders, they then
+  /// compare logs with `sync` messages, except under the majority rule. Returns false if there is
+  /// no partition.
   bool heal();
 
   /// A client sends a value to a node; returns the number of the write. Throws std::out_of_range
@@ -164,7 +169,8 @@ class LogCluster : public simulation::Cluster<LogClusterMessage> {
 
   /// Last write wins, by the leaders' clocks. Ties go to the higher node.
   bool keep_last_write();
-  /// `value` survives, and with it the log that ends with it, if there is one.
+  /// Resolves the conflict in favor of `value`. If a leader's log ends with that value, the writes
+  /// in that log survive too.
   bool keep(std::int64_t value);
 
   bool split() const { return split_; }
@@ -180,10 +186,11 @@ class LogCluster : public simulation::Cluster<LogClusterMessage> {
 
   bool connected(NodeId a, NodeId b) const { return network().connected(a, b); }
 
-  /// How long the node has not heard from its leader; 0 if it hears from it, or leads itself.
+  /// The time since the node lost contact with its leader; 0 if it is in contact or is a leader.
   Time silence(NodeId node) const;
 
-  /// The node that promoted itself last since the latest split of the network, and when.
+  /// The node most recently promoted since the latest partition began, and when. Empty and `never`
+  /// if there is none.
   std::optional<NodeId> elected() const { return elected_; }
   Time elected_at() const { return elected_at_; }
 
@@ -218,7 +225,7 @@ class LogCluster : public simulation::Cluster<LogClusterMessage> {
     NodeId follows = 0;
     Log log;
     Time silent_since = simulation::never;
-    std::vector<std::size_t> held;  // leader: entries that each node has confirmed
+    std::vector<std::size_t> held;  // on a leader, how many entries each node has acknowledged
     std::array<std::uint64_t, timers> timer_set{};
   };
 
@@ -245,7 +252,7 @@ class LogCluster : public simulation::Cluster<LogClusterMessage> {
   void power_off_unreachable(NodeId node);
   void promote(NodeId node, std::uint32_t epoch);
 
-  // What the logs say: log_cluster_logs.cpp.
+  // Replicating and reconciling logs: log_cluster_logs.cpp.
   void send_log(NodeId from, NodeId to, LogClusterMessage::Kind kind, std::uint32_t epoch);
   void broadcast(NodeId node);
   bool lacks(NodeId leader, NodeId node) const;

@@ -47,7 +47,8 @@ void LogCluster::timer(NodeId node, std::uint64_t token) {
   }
 }
 
-// Heartbeats come from the leader that it follows, and from a later one whose log has not come yet.
+// A node gets heartbeats from the leader that it follows, and from any leader of a later epoch,
+// even before that leader's log arrives.
 bool LogCluster::hears_leader(NodeId node) const {
   const Node& self = nodes_[node];
   if (self.leads) return true;
@@ -78,7 +79,7 @@ void LogCluster::network_changed() {
   }
 }
 
-// Begins to wait for a leader's heartbeat, goes on waiting, or stops.
+// Restarts the node's heartbeat timeout, or cancels it if the node hears a leader.
 void LogCluster::listen(NodeId node) {
   Node& self = nodes_[node];
   for (const Timer timer : {Timer::silence, Timer::answer, Timer::fence}) stop_timer(node, timer);

@@ -69,8 +69,8 @@ void LogCluster::take_append(NodeId from, NodeId to, const LogClusterMessage& me
   } else if (message.epoch >= std::max(self.epoch, self.ballot.term)) {
     follow(to, from, message);
   } else {
-    // The node leads itself, or has voted for a later leader, which may not know the entries of
-    // this one.
+    // Reject the append: this node has seen a later term, whose leader may not have the sender's
+    // entries. The ack tells the sender about that term.
     send(to, from, Kind::append_ack, self.ballot.term);
   }
 }
@@ -98,7 +98,8 @@ void LogCluster::confirm_what_is_safe(NodeId node) {
   for (std::size_t index = 0; index < self.log.size(); ++index) {
     std::size_t copies = 1;
     for (const std::size_t held : self.held) copies += held > index;
-    // As in Raft, an entry of an earlier leader is safe only with one of this leader's after it.
+    // As in Raft, an entry from an earlier epoch commits only when a later entry from this leader's
+    // epoch is on a majority.
     const bool settled = copies >= majority_of(size()) && self.log[index].epoch == self.epoch;
     if (!counts || settled) safe = index + 1;
   }
@@ -167,7 +168,7 @@ void LogCluster::compare_leaders() {
     if (contradict(log(leader), log(longest))) contradiction_ = leading;
   }
   if (!contradiction_.empty()) return;
-  // One log holds all the others: its entries survive under the latest leader.
+  // Every log is a prefix of the longest, so the leader with the latest epoch adopts that log.
   NodeId latest = leading.front();
   for (const NodeId leader : leading) {
     if (nodes_[leader].epoch >= nodes_[latest].epoch) latest = leader;

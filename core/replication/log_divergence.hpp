@@ -3,9 +3,9 @@
 //
 //   std::vector<int> a{1, 2, 3}, b{1, 2}, c{1, 4};
 //   common_length(a, b);     // 2
-//   contradict(a, b);        // false: a continues b
-//   contradict(a, c);        // true: after 1 they disagree
-//   merged<int>({&a, &c}, std::less{});     // 1, 2, 3, 4: what is common, then in order
+//   contradict(a, b);        // false: b is a prefix of a
+//   contradict(a, c);        // true: they differ after the first entry
+//   merged<int>({&a, &c}, std::less{});     // 1, 2, 3, 4: the common prefix, then the rest sorted
 //
 // A replica whose log only lags behind catches up by itself; logs that contradict each other need a
 // decision about what survives (M. Kleppmann, "Designing Data-Intensive Applications", O'Reilly,

@@ -15,7 +15,8 @@ void check(const char* name, double value) {
   throw_out_of_range("lost writes: the ", name, " is ", value, ", must be at least 0 and finite");
 }
 
-// Begins with e^-mean, which does not underflow: the mean is below 700.
+// The Poisson probability of `count`, built up from P(0) = e^-mean. The mean must be below 700, so
+// that P(0) does not underflow.
 double poisson_from_none(double mean, std::size_t count) {
   double probability = portable_exp(-mean);
   for (std::size_t k = 1; k <= count && probability > 0; ++k) {
@@ -24,10 +25,11 @@ double poisson_from_none(double mean, std::size_t count) {
   return probability;
 }
 
-// By Stirling's series and the deviance. Neither is a difference of large numbers, so no digits are
-// lost: C. Loader, "Fast and Accurate Computation of Binomial Probabilities", 2000.
+// The Poisson probability of `count` for a large mean, from Stirling's series and the deviance.
+// Neither is a difference of large numbers, so no digits are lost: C. Loader, "Fast and Accurate
+// Computation of Binomial Probabilities", 2000.
 double poisson_near_mean(double mean, std::size_t count) {
-  constexpr std::size_t least = 16;  // for the series to be exact
+  constexpr std::size_t least = 16;  // the smallest count for which the series is accurate
   if (count < least) {
     return poisson_near_mean(mean, count + 1) * static_cast<double>(count + 1) / mean;
   }

@@ -41,7 +41,7 @@ bool later(const Sibling& a, const Sibling& b) {
   return a.written_at != b.written_at ? a.written_at > b.written_at : a.leader > b.leader;
 }
 
-// Whether the first knows everything that the second knows.
+// Whether `first` includes every write that `second` does.
 bool covers(const VersionVector& first, const VersionVector& second) {
   const Order order = compare(first, second);
   return order == Order::after || order == Order::equal;
@@ -225,7 +225,8 @@ void MultiLeader::add_sibling(NodeId node, const Sibling& incoming) {
     const Order order = compare(held.clock, merged.clock);
     if (order == Order::before) continue;
     if (order != Order::concurrent) return;
-    // One write that has beaten different ones at different leaders does not conflict with itself.
+    // A write can have concurrent clocks if it won different conflicts at different leaders. That
+    // is not a conflict with itself.
     if (held.write != merged.write) found_conflict(node, held, merged);
     if (options_.policy == ConflictPolicy::application) {
       kept.push_back(held);

@@ -5,20 +5,20 @@
 //   MultiLeaderOptions options;              // five nodes, nodes 0 and 2 lead
 //   MultiLeader cluster(options, Generator{42});
 //   cluster.write(0, 500);
-//   cluster.write(2, 750);                   // before the first has traveled
+//   cluster.write(2, 750);                   // before the first write reaches node 2
 //   cluster.advance_to(seconds(1));
 //   cluster.conflicts().size();              // 1
 //   cluster.value(4);                        // 750: the last write won, the other is lost
 //
 //   client -> leader 0 <====== data, acks =======> leader 2 <- client
-//                |                                  |    |        a follower follows the leader of
-//                v                                  v    v        its region: the last one with a
-//             node 1                             node 3  node 4   lower number
+//                |                                  |    |        A follower follows the nearest
+//                v                                  v    v        leader with a lower number, or
+//             node 1                             node 3  node 4   else the first leader.
 //
 // What happens to a conflict:
 //
-//   last_write_wins   the later write survives (if equal, that of the higher leader); one is lost
-//   crdt              writes are amounts added to a PN-counter: there are no conflicts, all count
+//   last_write_wins   the later write survives and the other is lost; ties go to the higher leader
+//   crdt              writes are amounts added to a PN-counter, so concurrent writes all count
 //   application       both values stay side by side until resolve() replaces them
 //
 // Source: M. Kleppmann, "Designing Data-Intensive Applications", O'Reilly, 2017, chapter 5; version
@@ -40,7 +40,7 @@ enum class ConflictPolicy : std::uint8_t { last_write_wins, crdt, application };
 
 struct MultiLeaderOptions {
   std::size_t nodes = 5;
-  std::vector<NodeId> leaders = {0, 2};  ///< ascending
+  std::vector<NodeId> leaders = {0, 2};  ///< node ids, in ascending order
   ConflictPolicy policy = ConflictPolicy::last_write_wins;
   simulation::Latency client_link = simulation::Latency::constant(simulation::milliseconds(5));
   /// Between a leader and its followers.
@@ -48,11 +48,12 @@ struct MultiLeaderOptions {
   /// Between leaders, which are in different regions.
   simulation::Latency remote_link = simulation::Latency::constant(simulation::milliseconds(80));
   double loss = 0;  ///< probability that a message between nodes is lost
-  /// The time after which a leader sends again what was not acknowledged.
+  /// How long a leader waits for an acknowledgment before it resends its data.
   Time retry_interval = simulation::milliseconds(500);
 };
 
-/// A value, and the version vector of all that its leader knew when it was written.
+/// A stored value. Its version vector, `clock`, covers the write itself and every write that it
+/// supersedes.
 struct Sibling {
   std::uint32_t write = 0;  ///< number of the write
   std::int64_t value = 0;
@@ -67,7 +68,7 @@ struct Conflict {
   std::uint32_t second = 0;
   NodeId found_by = 0;  ///< the first node that held both
   Time found_at = 0;
-  std::optional<std::uint32_t> winner;  ///< with last_write_wins
+  std::optional<std::uint32_t> winner;  ///< the surviving write; only with last_write_wins
 
   std::uint32_t loser() const { return winner == first ? second : first; }
 };
@@ -75,15 +76,15 @@ struct Conflict {
 struct MultiLeaderMessage {
   using Kind = DatabaseMessageKind;
   Kind kind = Kind::write;
-  std::uint32_t write = 0;  // write and answer: its number
+  std::uint32_t write = 0;  // in `write` and `answer`: the number of the write
   std::vector<Sibling> siblings;
   PnCounter counter;
-  VersionVector clock;  // data and ack: all that the sender has
+  VersionVector clock;  // in `data` and `ack`: covers every write that the sender has
 };
 
 class MultiLeader final : public Cluster<MultiLeaderMessage> {
  public:
-  /// Throws std::invalid_argument unless there is a leader, leaders ascend and are nodes,
+  /// Throws std::invalid_argument unless `leaders` is a nonempty, strictly ascending list of nodes,
   /// 0 <= loss <= 1 and retry_interval > 0.
   MultiLeader(const MultiLeaderOptions& options, Generator rng);
 
@@ -115,26 +116,27 @@ class MultiLeader final : public Cluster<MultiLeaderMessage> {
   /// to resolve; none before the first write.
   const std::vector<Sibling>& siblings(NodeId node) const { return nodes_.at(node).siblings; }
 
-  /// The latest of the siblings, or the counter.
+  /// The value of the node's most recently written sibling, or 0 if it has none. With
+  /// ConflictPolicy::crdt, the value of the node's PN-counter.
   std::int64_t value(NodeId node) const override;
   std::uint32_t version(NodeId node) const override;
 
   /// The version vector of all writes that the node has.
   const VersionVector& clock(NodeId node) const { return nodes_.at(node).clock; }
 
-  /// The values that the node's readers got over time, in order.
+  /// The history of the node's value, oldest first, with an entry each time it received new writes.
   const std::vector<Version>& log(NodeId node) const { return nodes_.at(node).log; }
 
   /// All conflicts in the order in which they were found, each pair once.
   const std::vector<Conflict>& conflicts() const { return conflicts_; }
 
-  /// The leader that took each write.
+  /// The leader that each write was sent to, indexed by write number - 1.
   const std::vector<NodeId>& takers() const { return takers_; }
 
   bool settled() const override;
 
-  /// What a write to the leader `taker` costs while all nodes are up; exact if latencies are
-  /// constant.
+  /// The expected latency and staleness of a write to the leader `taker` while all nodes are up;
+  /// exact if latencies are constant.
   Figures law(NodeId taker) const;
 
   // Called by the engine.
@@ -144,8 +146,8 @@ class MultiLeader final : public Cluster<MultiLeaderMessage> {
  private:
   // What a leader knows of another node.
   struct Peer {
-    VersionVector has;   // according to its acknowledgments
-    VersionVector sent;  // may be in flight or lost
+    VersionVector has;   // writes that the peer is known to have
+    VersionVector sent;  // writes sent to the peer, which may be in flight or lost
     Time waiting_since = 0;
   };
 

@@ -5,7 +5,7 @@
 //   const NodeRead& read = cluster.reads().back();
 //   read.version;                        // the write that it read, 0 for none
 //   read.latency();                      // how long the client waited
-//   read.waited();                       // how much of that was spent waiting for the write it needed
+//   read.waited();                       // how long the node waited for the write the read needs
 
 #include <cstdint>
 
@@ -19,12 +19,12 @@ using simulation::Time;
 struct NodeRead {
   std::uint32_t number = 0;  ///< 1, 2, ... in the order of reading
   NodeId node = 0;
-  std::uint32_t needs = 0;            ///< the node waits until it has this write; 0: it does not
-  Time patience = simulation::never;  ///< how long the node waits at most
+  std::uint32_t needs = 0;  ///< the write that the node must apply before answering; 0 for none
+  Time patience = simulation::never;  ///< the longest that the node waits for `needs`
   Time sent_at = 0;
   Time arrived_at = simulation::never;
   Time served_at = simulation::never;
-  Time answered_at = simulation::never;  ///< when the client had the answer
+  Time answered_at = simulation::never;  ///< when the client received the answer
   std::uint32_t version = 0;             ///< the last write that the node had applied; 0: none
   std::int64_t value = 0;
   bool satisfied = false;  ///< whether the node had the write that the read needs

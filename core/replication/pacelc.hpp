@@ -6,8 +6,8 @@
 //   study.pacelc();              // "PA/EL"
 //   study.latency_ms, study.stale;
 //
-//   if there is a Partition:  Availability or Consistency?     every request is answered: PA
-//   Else:                     Latency or Consistency?          the history is linearizable: EC
+//   if there is a Partition:  Availability or Consistency?     PA if every request is answered
+//   Else:                     Latency or Consistency?          EC if the history is linearizable
 //
 // Source: D. Abadi, "Consistency Tradeoffs in Modern Distributed Database System Design", Computer
 // 45(2), 2012. PC does not say that reads are fresh, only that a partition adds no staleness.
@@ -19,27 +19,29 @@
 namespace distributed::replication {
 
 struct SiteStudy {
-  /// What happens to a read whose client is cut off from a write that was answered before.
+  /// What happens to a read when a partition separates its client from the site of an earlier
+  /// write.
   enum class Fate : std::uint8_t { error, waits, old_value, fresh };
 
-  /// Measures these rules; `link` is the time of a message between the sites. The last results are
-  /// cached.
+  /// Measures `rules` by simulation. `link` is the one-way latency between the sites.
   static SiteStudy of(const SiteRules& rules, Time link);
 
   const char* pacelc() const;
 
   // On a healthy network.
-  double latency_ms = 0;      ///< mean request latency
-  double stale = 0;           ///< share of the reads that missed an answered write
-  bool linearizable = false;  ///< holds for the traffic and for hand_over() from either site
+  double latency_ms = 0;  ///< mean request latency
+  double stale = 0;       ///< share of the reads that missed an answered write
+  /// Whether random traffic was linearizable and a handover (see below) from either site was fresh.
+  bool linearizable = false;
   // During a partition.
   double answered = 0;  ///< availability: the fraction of requests answered
   Fate cut_off = Fate::fresh;
 };
 
-/// A write at the larger site, and as soon as it is answered, a read at the other one. `waited` is
-/// the sum of both latencies. If it is less than the time of a message between the sites, the read
-/// misses the write (R. J. Lipton and J. S. Sandberg, "PRAM: A Scalable Shared Memory", Princeton
+/// The result of a write at the larger site followed, as soon as it is acknowledged, by a read at
+/// the other site. `fresh` says whether the read saw the write. `waited` is the sum of both
+/// latencies. If that sum is less than the one-way latency between the sites, the read misses the
+/// write (R. J. Lipton and J. S. Sandberg, "PRAM: A Scalable Shared Memory", Princeton
 /// CS-TR-180-88, 1988; H. Attiya and J. L. Welch, "Sequential Consistency versus Linearizability",
 /// ACM TOCS 12(2), 1994).
 struct Handover {

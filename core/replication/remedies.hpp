@@ -7,8 +7,8 @@
 //   cluster.read(plan.node, plan.needs);
 //   ann.saw(cluster.reads().back().version);
 //
-//   remedy               reads its    never reads       price
-//                        own writes   backwards
+//   remedy               read your    monotonic         cost
+//                        writes       reads
 //   none                 no           no                none
 //   leader               yes          yes               the leader serves every read
 //   leader after write   for a while  no                the leader serves reads soon after a write
@@ -23,8 +23,8 @@
 //
 // Sources: D. B. Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS
 // 1994; M. Kleppmann, "Designing Data-Intensive Applications", O'Reilly, 2017, chapter 5, "Problems
-// with replication lag"; MySQL's WAIT_FOR_EXECUTED_GTID_SET for the wait. The formulas are for the
-// M/M/1 apply queue (lag/apply_queue_law.hpp) and of a Poisson process.
+// with replication lag"; MySQL's WAIT_FOR_EXECUTED_GTID_SET for the wait. The formulas assume that
+// writes are a Poisson process and that replicas are M/M/1 apply queues (lag/apply_queue_law.hpp).
 
 #include <cstdint>
 #include <span>
@@ -56,15 +56,15 @@ class Session {
     std::uint32_t needs = 0;
   };
 
-  /// `number` chooses the replica of a session that always reads from the same one; `window` is for
-  /// leader_after_write.
+  /// With Remedy::one_replica, `number` is hashed to choose the replica. With
+  /// Remedy::leader_after_write, `window` is how long reads go to the leader after a write.
   explicit Session(Remedy remedy, std::uint32_t number = 0, Time window = simulation::seconds(60))
       : remedy_(remedy), number_(number), window_(window) {}
 
   /// Records that the client's write was acknowledged.
   void wrote(std::uint32_t write, Time now);
 
-  /// A read returned this write.
+  /// Records that a read returned the write with this number.
   void saw(std::uint32_t write);
 
   /// Plans a read from one of `candidates`. Throws std::invalid_argument if there are none.
@@ -73,10 +73,11 @@ class Session {
   void set_remedy(Remedy remedy) { remedy_ = remedy; }
   Remedy remedy() const { return remedy_; }
 
-  /// The newest write that it made or read; 0 for none.
+  /// The newest write that the client has made or read; 0 for none.
   std::uint32_t newest() const { return written_ > read_ ? written_ : read_; }
 
-  /// Whether a read that returned `write` missed a newer one that the client had made, or had read.
+  /// Whether a read that returned `write` is older than the client's own newest write
+  /// (misses_own_write), or older than one of its earlier reads (goes_back).
   bool misses_own_write(std::uint32_t write) const { return write < written_; }
   bool goes_back(std::uint32_t write) const { return write < read_; }
 

@@ -44,7 +44,8 @@ ReplicaSet::ReplicaSet(std::uint64_t seed)
 }
 
 void ReplicaSet::change(const Settings& settings) {
-  Settings same = settings;  // except for options that no waiting write depends on
+  // Ignore changes to apply_ms and rate, which don't affect the latency of a pending write.
+  Settings same = settings;
   same.apply_ms = settings_.apply_ms;
   same.rate = settings_.rate;
   if (same != settings_) disturbed();

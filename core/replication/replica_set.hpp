@@ -1,19 +1,24 @@
 #pragma once
-// A leader and three replicas with automatic failover. The set follows one client's writes, reads
-// and responses, while other clients add background writes. take_events() reports what happens.
+// A leader and three replicas with automatic failover. The set tracks the writes, reads and
+// responses of one client (the "tracked client"), while other clients add background writes.
+// take_events() reports what happens.
 //
 //   ReplicaSet set(42);
-//   set.write();                                     // by the client that is followed
+//   set.write();                                     // a write by the tracked client
 //   set.advance_to(set.now() + milliseconds(12));
 //   set.read(2);                                     // too early: stale
 //   set.advance_to(set.now() + milliseconds(10));
 //   set.outcome(set.cluster().reads().back()).stale; // true
 //   set.crash_or_restart(0, false);                  // the replica with the least lag takes over
-//   set.take_events();                               // committed, answered, stale read, promoted, ...
+//   set.take_events();                               // committed, answered, read, promoted, ...
 //
-//   client ─5 ms─ leader ── link/2 ── replica 1      Between two replicas messages take as long as
-//                   ├────── link ──── replica 2      from the leader to the farther one. Replica 3
-//                   └────── 3/2 link  replica 3      may be far away: four links. The set begins
+//   client ─5 ms─ leader ── link/2 ── replica 1
+//                   ├────── link ──── replica 2
+//                   └────── 3/2 link  replica 3
+//
+// The labels are one-way latencies, where link is `link_ms`. With `far` set, replica 3's is
+// 4 * link. The latency between two replicas is the larger of their latencies to node 0. The set
+// begins with two writes, already applied everywhere.
 //                                                    with two writes, applied everywhere.
 //
 // A leader that is cut off from its replicas, but not from its clients, keeps acknowledging writes.
@@ -36,11 +41,11 @@ struct ReplicaSetSettings {
   int acks = 1;
   int ack_timeout_ms = mysql_ack_timeout / 1000;
   int link_ms = 40;
-  bool far = false;   ///< whether replica 3 is four links away
-  int apply_ms = 10;  ///< mean time to apply a write, exponential
-  int rate = 60;      ///< writes a second of the other clients, while they write
+  bool far = false;   ///< whether the latency to replica 3 is 4 (not 1.5) times `link_ms`
+  int apply_ms = 10;  ///< mean of the exponentially distributed time to apply a write
+  int rate = 60;      ///< background writes per second during others_write()
 
-  /// Seconds between two nodes, one way.
+  /// The one-way latency between two nodes, in seconds.
   double way(NodeId a, NodeId b) const;
   void set_ways(SingleLeader& cluster) const;
   ApplyLoad load() const { return {double(rate), 1000.0 / apply_ms}; }
@@ -48,15 +53,15 @@ struct ReplicaSetSettings {
   friend bool operator==(const ReplicaSetSettings&, const ReplicaSetSettings&) = default;
 };
 
-/// What happened. The first four kinds are about writes of the followed client only, the others
-/// about all clients.
+/// An event reported by take_events(). `committed`, `received`, `applied`, `answered` and `read`
+/// concern only the tracked client. The other kinds concern all clients.
 struct ReplicaSetEvent {
   enum Kind : std::uint8_t {
-    committed,  ///< by a leader
+    committed,  ///< the leader added `write` to its log
     received,
     applied,
     answered,  ///< the client received the acknowledgment
-    read,      ///< the client has the answer; `write` is the number of the read
+    read,      ///< the client received a read's answer; `write` is the number of the read
     promoted,  ///< `node` leads now
     lost,      ///< `writes` were acknowledged and are lost
     gone,      ///< `writes` were never acknowledged and are lost
@@ -74,7 +79,7 @@ class ReplicaSet {
  public:
   using Settings = ReplicaSetSettings;
 
-  /// How long after a cut another node is promoted.
+  /// How long after the leader is cut off a replica is promoted.
   static constexpr Time missed_after = simulation::milliseconds(40);
   /// How long a replica takes to apply a long transaction.
   static constexpr Time long_work = simulation::milliseconds(200);
@@ -96,14 +101,14 @@ class ReplicaSet {
   void change(const Settings& settings);
   void set_remedy(Remedy remedy) { client_.set_remedy(remedy); }
 
-  /// The followed client writes. write_long() makes a long transaction, which takes a replica
+  /// The tracked client writes. write_long() makes a long transaction, which takes a replica
   /// `long_work` to apply.
   void write();
   void write_long();
-  /// The followed client reads from `node`, or from any node that is up, unless its remedy says
-  /// otherwise.
+  /// The tracked client reads from `node`, or if that is empty from a random node that is up,
+  /// unless its remedy says otherwise.
   void read(std::optional<NodeId> node);
-  /// Other clients write at random for half a second, at the rate of the settings.
+  /// Other clients write at random for half a second, at `Settings::rate`.
   void others_write();
   /// Other clients make ten writes, one each millisecond.
   void burst();
@@ -118,14 +123,14 @@ class ReplicaSet {
 
   bool others_are_writing() const { return !coming_.empty(); }
   bool is_own(std::uint32_t write) const;
-  /// The last write of the followed client; null before the first.
+  /// The last write of the tracked client; null before the first.
   const WriteRecord* last_own() const;
-  /// The followed client's newest acknowledged write; 0 for none.
+  /// The tracked client's newest acknowledged write; 0 for none.
   std::uint32_t told() const { return acknowledged_; }
-  /// The expected latency, in milliseconds, of the followed client's last write with all nodes up;
+  /// The expected latency, in milliseconds, of the tracked client's last write with all nodes up;
   /// none if a fault interfered.
   std::optional<double> latency_by_law() const { return expected_latency_; }
-  /// How much of an entry of a node's log is applied, 0 to 1.
+  /// The fraction, 0 to 1, of the log entry at index `entry` that the node has applied.
   double applied_share(NodeId node, std::size_t entry) const;
   std::size_t longest_log() const;
 
@@ -135,10 +140,10 @@ class ReplicaSet {
     bool backwards = false;  ///< it saw an older write than an earlier read
     bool early = false;      ///< it missed a write that was sent but not yet acknowledged
     // Writes that the client knew of when it sent the read.
-    std::uint32_t own = 0;   ///< its newest acknowledged write
-    std::uint32_t seen = 0;  ///< the newest that it had read
-    std::uint32_t sent = 0;  ///< the newest that it had sent
-    bool sees_last = false;  ///< whether the read returned the newest write that it had sent
+    std::uint32_t own = 0;   ///< the newest that had been acknowledged to the client
+    std::uint32_t seen = 0;  ///< the newest that the client had read
+    std::uint32_t sent = 0;  ///< the newest that the client had sent
+    bool sees_last = false;  ///< whether the node had applied `sent` when it served the read
     bool bad() const { return stale || backwards || early; }
   };
   Outcome outcome(const NodeRead& read) const;
@@ -149,15 +154,19 @@ class ReplicaSet {
   /// How many answered reads have the given flag set in their Outcome.
   int reads_that_are(bool Outcome::*bad) const;
 
-  /// The acknowledged writes lost in all failovers, how many the last failover lost, and its
-  /// expected loss if other clients were writing (their rate times the new leader's lag).
+  /// lost() lists the acknowledged writes lost in all failovers, and lost_last() counts those of
+  /// the last failover. lost_by_law() is the expected value of that count: the background write
+  /// rate times the new leader's lag, or 0 if the old leader waited for acknowledgments. It is
+  /// empty unless other clients were writing at a steady rate.
   const std::vector<std::uint32_t>& lost() const { return lost_; }
   std::size_t lost_last() const { return lost_last_; }
   std::optional<double> lost_by_law() const { return expected_lost_; }
-  /// Call after dropping, delaying or duplicating a message, which invalidates expected values.
+  /// Call after dropping, delaying or duplicating a message, because the expected latency then no
+  /// longer applies.
   void disturbed();
   std::size_t failovers() const { return failovers_; }
-  /// The writes of an earlier leader that nodes have dropped; each once, in order.
+  /// The writes of an earlier leader that nodes have dropped, in ascending order and without
+  /// duplicates.
   std::vector<std::uint32_t> diverged() const;
   /// The longest lag_time of the nodes that are up.
   Time furthest_behind() const;
@@ -204,17 +213,18 @@ class ReplicaSet {
   std::optional<Time> promotion_;  // when the failover is due
   std::optional<NodeId> cut_;
   std::vector<Own> own_;
-  std::vector<Asked> asked_;           // by read
+  std::vector<Asked> asked_;           // indexed by read number - 1
   std::vector<std::uint32_t> unread_;  // reads whose answer has not come
   std::vector<std::uint32_t> lost_;
   std::vector<ReplicaSetEvent> events_;
   std::optional<double> expected_lost_, expected_latency_;
-  std::uint32_t acknowledged_ = 0, read_ = 0;  // the newest write acknowledged, and read
-  std::size_t finished_ = 0;                   // length of the finished prefix of own_
+  // The newest write acknowledged to the tracked client, and the newest that it has read.
+  std::uint32_t acknowledged_ = 0, read_ = 0;
+  std::size_t finished_ = 0;  // length of the finished prefix of own_
   std::size_t dropped_ = 0, lost_last_ = 0, failovers_ = 0;
   bool degraded_ = false;
   bool uneven_ = false;  // a model assumption was violated since the cluster last settled
-  Time steady_since_ = simulation::never;  // since when others write at a constant rate
+  Time steady_since_ = simulation::never;  // when steady background writes began
 };
 
 }  // namespace distributed::replication

@@ -53,7 +53,7 @@ class Replicas {
     }
     return static_cast<std::uint32_t>(applied_[0].size());
   }
-  // Nodes are counted as in a cluster: 0 leads.
+  // How many writes the node's readers see at time `at`. Node 0 is the leader.
   std::uint32_t seen(NodeId node, Time at) const {
     const std::size_t all = applied_[0].size();
     return static_cast<std::uint32_t>(node == 0 ? all : applied_[node - 1].visible(at));
@@ -82,7 +82,7 @@ SessionTrial try_session(const SessionLoad& load, Remedy remedy, int writes, Gen
 
   SessionTrial trial;
   Time now = seconds(1), next = gap();
-  // The log as it is at an instant: what others have written by then.
+  // Advances to `at`, committing the other clients' writes up to then.
   const auto go_to = [&](Time at) {
     for (; next <= at; next += gap()) replicas.commit(next, rng);
     now = at;

@@ -216,9 +216,9 @@ Figures SingleLeader::law() const {
 void SingleLeader::receive(NodeId from, NodeId to, const SingleLeaderMessage& message) {
   switch (message.kind) {
     case Kind::write: {
-      if (to != leader_) break;  // it led when the client sent this
-      // A duplicate of a write that it took before, even if a failover has thrown that write away
-      // since.
+      if (to != leader_) break;  // `to` was replaced as leader after the client sent this
+      // Ignore a duplicate of a write that the leader already received, even if a failover has
+      // since discarded that write.
       if (writes_[message.entries.front().write - 1].had(leader_)) break;
       LogEntry entry = message.entries.front();
       entry.epoch = epoch_;
@@ -372,7 +372,7 @@ void SingleLeader::leave_degraded() {
 void SingleLeader::take(NodeId node, const SingleLeaderMessage& message) {
   Node& self = nodes_[node];
   if (message.epoch > self.epoch) {
-    // A new leader first sends its whole log. Entries that it lacks are dropped here too.
+    // A new leader first sends its whole log. The replica drops any entries that are not in it.
     if (message.position != 0) return;
     self.epoch = message.epoch;
     self.early.clear();

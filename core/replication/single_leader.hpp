@@ -10,9 +10,13 @@
 //   cluster.crash(0);
 //   cluster.fail_over();                     // promotes the replica with the least lag
 //
-//   client --write--> leader ---data---> replica        asynchronous      answer at once
-//      ^                |  ^---- ack ------+            semi-synchronous  after `acks` replicas have it
-//      +---- answer ----+                               synchronous       after all have it
+//   client --write--> leader ---data---> replica
+//      ^                |  ^---- ack ------+
+//      +---- answer ----+
+//
+//   asynchronous       the leader answers the client at once
+//   semi-synchronous   it answers after `acks` replicas have the write
+//   synchronous        it answers after all replicas have the write
 //
 // Replicas take the log in order, and lost messages are sent again. A leader that crashed and comes
 // back follows the new one, and drops the writes that the new one never had.
@@ -21,7 +25,7 @@
 // applied, one after the other (apply_schedule.hpp). Clients send their reads by message:
 //
 //   cluster.read(2);                               // node 2 answers with what it has applied
-//   cluster.read(2, 7, milliseconds(500));         // it waits for write 7, but half a second at most
+//   cluster.read(2, 7, milliseconds(500));         // node 2 waits up to 500 ms for write 7
 //   cluster.reads().back().version;                // the write that was read
 //
 // If acknowledgements of a write time out, a semi-synchronous leader answers all waiting clients
@@ -57,7 +61,7 @@ struct SingleLeaderOptions {
   /// The time after which the leader resends what a replica has not acknowledged.
   Time retry_interval = simulation::milliseconds(500);
   std::size_t acks = 1;  ///< replicas that a semi-synchronous leader waits for
-  /// How long it waits for acknowledgements before it turns asynchronous.
+  /// How long a semi-synchronous leader waits for acknowledgments before it turns asynchronous.
   Time ack_timeout = simulation::never;
   /// How long a replica takes to apply a write, unless write() gave a time of its own.
   simulation::Latency apply = simulation::Latency::constant(0);
@@ -67,12 +71,12 @@ struct SingleLeaderOptions {
 inline constexpr Time mysql_ack_timeout = simulation::seconds(10);
 
 struct LogEntry {
-  std::uint32_t epoch = 0;  ///< which leader wrote it, counted from 1
+  std::uint32_t epoch = 0;  ///< the epoch of the leader that wrote it, counted from 1
   std::uint32_t write = 0;  ///< number of the write
   std::int64_t value = 0;
   Time written_at = 0;
-  Time apply =
-      simulation::never;  ///< how long replicas take to apply it; `never`: as the options say
+  /// How long a replica takes to apply the entry; `never` means use SingleLeaderOptions::apply.
+  Time apply = simulation::never;
 
   friend bool operator==(const LogEntry&, const LogEntry&) = default;
 };
@@ -81,18 +85,19 @@ struct SingleLeaderMessage {
   using Kind = DatabaseMessageKind;
   Kind kind = Kind::write;
   std::uint32_t epoch = 0;
-  // In data: the index of the first entry. In ack: how many entries the replica holds. In answer: the
-  // number of the write. In read and reply: the number of the read.
+  // In `data`: the index of the first entry. In `ack`: how many entries the replica holds. In
+  // `answer`: the number of the write. In `read` and `reply`: the number of the read.
   std::size_t position = 0;
-  std::vector<LogEntry> entries;  // in write: one, whose epoch has no meaning
+  // A `write` message has exactly one entry, whose epoch is unused.
+  std::vector<LogEntry> entries;
 };
 
 /// What a failover did.
 struct Failover {
   NodeId old_leader = 0;
   NodeId new_leader = 0;
-  std::vector<std::uint32_t> lost_confirmed;    ///< writes that had been acknowledged to clients
-  std::vector<std::uint32_t> lost_unconfirmed;  ///< writes that had not
+  std::vector<std::uint32_t> lost_confirmed;    ///< lost writes already acknowledged to clients
+  std::vector<std::uint32_t> lost_unconfirmed;  ///< lost writes not yet acknowledged
 };
 
 /// The writes that a node dropped from its log because its new leader never had them.
@@ -110,7 +115,7 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
 
   /// The client sends a write to the leader now; returns its number. A leader that is down never
   /// answers. `apply` is how long each replica takes to apply it, as for a long transaction;
-  /// `never`: as long as the options say.
+  /// `never` means use SingleLeaderOptions::apply.
   std::uint32_t write(std::int64_t value, Time apply = simulation::never);
 
   /// A client sends a read to a node now; returns its number, 1, 2, ... If the node has not applied
@@ -137,21 +142,21 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
   void partition(const std::vector<std::vector<NodeId>>& groups);
   void heal();
 
-  /// Promotes the live replica with the longest log, or the one with the lowest number if there are
-  /// several. Nothing happens while the leader is up (that would be split brain) or if no replica is
-  /// up.
+  /// Promotes the most up-to-date live replica: the one with the latest epoch, then the longest
+  /// log, then the lowest number. Does nothing and returns nullopt while the leader is up (that
+  /// would be split brain) or if no replica is up.
   std::optional<Failover> fail_over();
 
-  /// The same for a leader that is up, but cut off from all other nodes that are up. Clients turn
-  /// to the new leader at once. When the old one can be reached again, it follows the new one and
-  /// drops what it wrote meanwhile.
+  /// Like fail_over(), but for a leader that is up and cut off from all other live nodes. Returns
+  /// nullopt if any of them can reach it. Clients turn to the new leader at once. When the old
+  /// leader can be reached again, it follows the new leader and drops what it wrote meanwhile.
   std::optional<Failover> depose();
 
   /// The writes that nodes have dropped so far, in order of time.
   const std::vector<Dropped>& dropped() const { return dropped_; }
 
-  /// The writes in a node's log that contradict the leader's log: all after the part that both
-  /// share. None if the node only lags.
+  /// The writes in a node's log that contradict the leader's log: everything after their common
+  /// prefix. Empty if the node only lags.
   std::vector<std::uint32_t> diverged(NodeId node) const;
 
   /// Whether a semi-synchronous leader has turned asynchronous because acknowledgements timed out.
@@ -164,26 +169,30 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
   std::uint32_t version(NodeId node) const override;
   std::int64_t value(NodeId node) const override;
 
-  /// By how many entries the node is behind the leader.
+  /// How many entries shorter the node's log is than the leader's, or 0 if it is not shorter.
+  /// Entries count once received, even if they are not yet applied.
   std::size_t lag(NodeId node) const;
 
   bool settled() const override;
 
-  /// What a write costs while all nodes are up; exact if latencies are constant.
+  /// The expected latency and staleness of a write while all nodes are up; exact if latencies are
+  /// constant.
   Figures law() const;
 
   /// How many entries of its log a node's readers see.
   std::size_t applied(NodeId node) const { return nodes_.at(node).applied.visible(now()); }
 
-  /// The number and value of the last of them; 0 for none.
+  /// The number and value of the last write that the node has applied; 0 for none.
   std::uint32_t visible_version(NodeId node) const;
   std::int64_t visible_value(NodeId node) const;
 
-  /// When the node's readers see a write; `never` if it has not received it or dropped it.
+  /// When `write` becomes visible to the node's readers. `never` if the write is not in the node's
+  /// log (not yet received, or dropped), or if the node crashed before applying it and is still
+  /// down.
   Time visible_at(NodeId node, std::uint32_t write) const;
 
   /// The age of the oldest entry of the leader's log that the node's readers do not see; 0 if they
-  /// see all.
+  /// see every entry.
   Time lag_time(NodeId node) const;
 
   /// How many entries of the leader's log the node's readers do not see.
@@ -207,8 +216,8 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
     std::vector<Early> early;            // entries that arrived out of order
     // What the leader knows of this node as its replica.
     std::size_t confirmed = 0;
-    bool greeted = true;     // follows this leader's log
-    Time waiting_since = 0;  // when it last made progress or was sent something again
+    bool greeted = true;     // it has acknowledged the current leader's epoch
+    Time waiting_since = 0;  // when it last acknowledged new entries, or its retry wait began
   };
 
   void append(NodeId node, const LogEntry& entry);
@@ -236,7 +245,7 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
   NodeId leader_ = 0;
   std::uint32_t epoch_ = 1;
   std::uint32_t terms_ = 1;   // incremented on a leader or mode change, to cancel old timeouts
-  std::size_t answered_ = 0;  // entries of the leader's log that need no more answer
+  std::size_t answered_ = 0;  // length of the log prefix already acknowledged to clients
   std::uint64_t retry_set_ = 0;
   bool retry_armed_ = false;
   bool degraded_ = false;

@@ -11,8 +11,8 @@ using history::Operation;
 
 namespace {
 
-constexpr Time resend_timeout =
-    simulation::milliseconds(400);  // then unanswered messages are resent
+// How long a sender waits for an answer before it resends a message.
+constexpr Time resend_timeout = simulation::milliseconds(400);
 
 constexpr unsigned bit(NodeId node) {
   return 1u << node;
@@ -100,8 +100,8 @@ void TunableStore::cut_off(NodeId node, bool cut) {
 }
 
 void TunableStore::receive(NodeId from, NodeId to, const LeaderlessMessage& message) {
-  const std::size_t place =
-      message.operation - 1;  // of the call that the message belongs to, if any
+  // The index in calls_ of the call that the message belongs to, if any.
+  const std::size_t place = message.operation - 1;
   if (to >= nodes()) {
     StoreCall& call = calls_[place];
     if (call.answered()) return;
@@ -136,7 +136,8 @@ void TunableStore::receive(NodeId from, NodeId to, const LeaderlessMessage& mess
   }
 }
 
-// The timer of a write, or of a stage of a call that may be over.
+// A timer either replicates a write or resends the messages of one stage of a call. It does nothing
+// if the call has since left that stage.
 void TunableStore::timer(NodeId, std::uint64_t token) {
   const std::uint64_t stage = token >> 32;
   const auto number = static_cast<std::uint32_t>(token);
@@ -149,7 +150,7 @@ void TunableStore::enter(std::size_t place, Progress::Stage stage) {
   send_for(place);
 }
 
-// Sends the messages whose answers the call waits for, again and again until they come.
+// Sends the messages for the call's current stage, and sets a timer to resend them.
 void TunableStore::send_for(std::size_t place) {
   const StoreCall& call = calls_[place];
   const Progress& progress = progress_[place];
@@ -217,13 +218,13 @@ bool TunableStore::is_ready(const StoreCall& call) const {
   return has_all(call.node, old);
 }
 
-// Continues a call: its request has arrived, or its node has got a write that it may have waited
-// for.
+// Serves a call that is not strong, if its node is ready. Runs when the request arrives, and again
+// whenever the node receives a write that the call may be waiting for.
 void TunableStore::serve(std::size_t place) {
   StoreCall& call = calls_[place];
   if (progress_[place].stage != Progress::arrived || !is_ready(call)) return;
-  progress_[place].stage =
-      Progress::served;  // set first, because its own write resumes waiting calls
+  // Set the stage first, because make() resumes waiting calls and would serve this one again.
+  progress_[place].stage = Progress::served;
   if (call.kind == Operation::write) {
     make(call, 0);
     writes_[call.write].sent_on_at = now() + lag;

@@ -2,25 +2,25 @@
 // Registers on a few nodes with tunable consistency: the client chooses the level of each
 // operation.
 //
-//   TunableStore store(network, 3, milliseconds(100), Generator{42});  // nodes 0 to 2, then clients
+//   TunableStore store(network, 3, milliseconds(100), Generator{42});  // nodes 0-2, then clients
 //   store.call({.client = 3, .node = 0, .kind = Operation::write, .service = Service::session});
 //   store.advance_to(seconds(1));
 //   store.history();                       // for the checkers of history/levels.hpp
 //
-//   strong     the node asks a majority for the newest write, and answers when a majority has it (H.
-//              Attiya, A. Bar-Noy and D. Dolev, "Sharing Memory Robustly in Message-Passing Systems",
-//              JACM 42(1), 1995)
+//   strong     the node asks a majority for the newest write, and answers when a majority has it
+//              (H. Attiya, A. Bar-Noy and D. Dolev, "Sharing Memory Robustly in Message-Passing
+//              Systems", JACM 42(1), 1995)
 //   session    the node answers once it has all writes that the client has made or read; all nodes
-//              apply the client's writes in its order
-//   causal     the same, and nodes apply a write only after all writes that its client had seen
+//              apply the client's writes in the order it made them
+//   causal     like session, and nodes apply a write only after all that its client had seen
 //   bounded    the node answers once it has all writes that are older than `staleness`
 //   eventual   the node answers at once with what it has
 //
 // Histories of strong operations are linearizable. Session and causal histories are sequentially
 // consistent on a single register. Across registers, a session may see an effect without its cause,
 // such as a reply without the question. Conflicts are resolved by last write wins. Causal memory
-// does not require that, and can be violated by it when a concurrent write loses even though it
-// arrived later (A. Bouajjani et al., "On Verifying Causal Consistency", POPL 2017).
+// does not require that rule, and the rule can violate causal memory when a concurrent write loses
+// even though it arrived later (A. Bouajjani et al., "On Verifying Causal Consistency", POPL 2017).
 //
 // All writes except strong ones are acknowledged immediately. They are sent to the other nodes
 // after `lag`, and retried until they arrive. Of two writes to the same register, the higher
@@ -47,7 +47,8 @@ struct StoreCall {
   Service service = Service::eventual;
   Time staleness = 0;  ///< the bound for Service::bounded
 
-  std::uint32_t write = 0;  ///< the number of the write that it made or read, from 1; 0: none
+  /// The number of the write that the call made or read, counted from 1; 0 for none.
+  std::uint32_t write = 0;
   Time sent_at = 0, answered_at = simulation::never;
 
   bool answered() const { return answered_at != simulation::never; }
@@ -64,8 +65,8 @@ class TunableStore final : public simulation::Cluster<LeaderlessMessage> {
   /// Sends a call and returns its index in calls(). The client's previous call must have been
   /// answered, unless it is reading several registers at once (not checked).
   std::size_t call(StoreCall call);
-  /// Whether the node would answer the call if it were cut off from all other nodes now. Simulated
-  /// on a copy.
+  /// Whether the node would answer the call if it were cut off from all other nodes now. This runs
+  /// on a copy of the store, so it changes nothing.
   bool answers_alone(const StoreCall& call) const;
 
   const std::vector<StoreCall>& calls() const { return calls_; }
@@ -77,14 +78,15 @@ class TunableStore final : public simulation::Cluster<LeaderlessMessage> {
   std::uint32_t latest(NodeId node, std::uint32_t key = 0) const;
   /// Whether a write is still waiting at its node to be replicated.
   bool is_held_back(std::uint32_t write) const { return now() < writes_[write].sent_on_at; }
-  /// Whether one write wins over another to the same register.
+  /// Whether write `a` wins over write `b` to the same register.
   bool is_newer(std::uint32_t a, std::uint32_t b) const;
-  /// Whether all nodes have all writes, and all calls are answered.
+  /// agrees() says whether all nodes have all writes. settled() also requires that every call has
+  /// been answered.
   bool agrees() const;
   bool settled() const;
 
-  /// Cuts a node off from the other nodes, not from clients, or restores its links. Messages that
-  /// did not arrive are sent again.
+  /// Cuts a node off from the other nodes (but not from clients), or restores its links if `cut` is
+  /// false. On restoring, messages that did not arrive are sent again.
   void cut_off(NodeId node, bool cut);
 
   void advance_to(Time time) { simulation_.advance_to(time, *this); }
@@ -104,15 +106,15 @@ class TunableStore final : public simulation::Cluster<LeaderlessMessage> {
     Time clock = 0;
     NodeId origin = 0;
     Time made_at = simulation::never, sent_on_at = 0;
-    std::vector<std::uint32_t> needs{};  // applied only after these
-    unsigned stored = 0;                 // a bit for each node that its origin knows to have it
+    std::vector<std::uint32_t> needs{};  // writes that must be applied before this one
+    unsigned stored = 0;  // bitmask of the nodes that `origin` knows to have this write
   };
-  // How far the nodes are with a call. Only strong calls use the last members.
+  // The progress of a call. Only strong calls use `newest`, `asked` and `holders`.
   struct Progress {
     enum Stage : std::uint8_t { sent, arrived, decided, served } stage = sent;
     std::uint32_t newest = 0;
-    unsigned asked = 0,
-             holders = 0;  // a bit for each node that has answered, and that has the newest
+    // Bitmasks of the nodes that have answered the query, and of those that have `newest`.
+    unsigned asked = 0, holders = 0;
   };
 
   bool is_majority(unsigned nodes) const;

@@ -11,7 +11,7 @@ using simulation::Latency, simulation::milliseconds, simulation::never;
 
 namespace {
 
-// Writes from before the measured period that a history keeps.
+// How many acknowledged writes from before the measured period a history keeps.
 constexpr std::size_t writes_before = 50;
 constexpr NodeId first_of[] = {0, TwoSites::larger, TwoSites::nodes};
 
@@ -101,7 +101,7 @@ TwoSites::Both TwoSites::both(std::uint32_t value) const {
   return {};
 }
 
-// Whether the writer of a version knew of another, older one.
+// Whether `version` is `other` or descends from it, so that its writer knew of `other`.
 bool TwoSites::knows(std::uint32_t version, std::uint32_t other) const {
   while (version > other) {
     const Origin& origin = origins_[version - 1];
@@ -205,7 +205,7 @@ bool TwoSites::go_on(Round& round) {
   return true;
 }
 
-// The same for a request that has waited too long.
+// Handles a request that has timed out. Returns whether the request has ended.
 bool TwoSites::time_out(Round& round) {
   SiteRequest& request = requests_[round.request];
   if (round.needs == Needs::majority && round.otherwise == Otherwise::error) {
@@ -331,14 +331,15 @@ void TwoSites::note() {
   events_.push_back({SiteEvent::agreed, now()});
 }
 
-// Whether a write has replaced another that it did not know of.
+// Detects that a concurrent write has overwritten the site's value, and then either reports the
+// lost write or merges the two values.
 void TwoSites::note_site(std::uint32_t site) {
   const std::uint32_t before = seen_[site], after = version(site);
   seen_[site] = after;
   if (after == before || knows(after, before)) return;
   const SiteRequest &older = requests_[origins_[before - 1].request],
                     &newer = requests_[origins_[after - 1].request];
-  // Either the old write was never answered, or a majority has ordered both.
+  // Nothing is lost if the old write was never acknowledged, or if a majority ordered both writes.
   if (older.outcome != SiteRequest::ok || !(older.alone || newer.alone)) return;
   const Both parts{older.value, newer.value};
   if (!keeps_both_) {

@@ -10,17 +10,19 @@
 //   sites.requests()[1].outcome;                  // error: client 1 reaches no majority
 //   sites.measured().linearizable;                // true
 //
-//   client 0 ─ 1 2 3 ═══════ link ═══════ 4 5 ─ client 1
+//   client 0 ─ 0 1 2 ═══════ link ═══════ 3 4 ─ client 1
 //
-// A request needs the answer of a majority or of its site:
+// A request needs answers either from a majority of the five nodes or only from its own site:
 //
 //   majority   A read asks all nodes, takes the newest version, and returns it once a majority has
 //              it. A write asks first too, so that it stores nothing if no majority answers. So
 //              answers never contradict each other: this is the register of H. Attiya, A. Bar-Noy
-//              and D. Dolev, "Sharing Memory Robustly in Message-Passing Systems", JACM 42(1), 1995.
-//   site       The first answer of the client's own site is enough. The other site gets the write as
-//              soon as the network lets it through. If two writes did not know of each other, the
-//              later one wins, or both are kept: the client whose write would be lost writes both.
+//              and D. Dolev, "Sharing Memory Robustly in Message-Passing Systems",
+//              JACM 42(1), 1995.
+//   site       The first answer from the client's own site is enough. The other site gets the write
+//              as soon as the network lets it through. Of two concurrent writes, the later one
+//              wins. With keep_both(), the client whose write would be lost instead writes a merged
+//              value that holds both.
 //
 // The replicas are those of leaderless.hpp. A write that is stored later is newer, as if all clocks
 // agreed (see commit_wait.hpp).
@@ -54,8 +56,8 @@ struct SiteRules {
 enum class Cut : std::uint8_t {
   none,
   whole,
-  one_way,  ///< those from the smaller site
-  partial   ///< all but those of node 2, which stays linked to all nodes
+  one_way,  ///< messages from the smaller site to the larger
+  partial   ///< all except those to or from node 2, which stays linked to all nodes
 };
 
 struct SiteRequest {
@@ -64,15 +66,15 @@ struct SiteRequest {
   std::uint32_t client = 0;
   bool writes = false;
   Outcome outcome = waiting;
-  bool alone = false;         ///< its site answers without the other one
-  bool overdue = false;       ///< it has waited longer than TwoSites::patience()
-  std::uint32_t missed = 0;   ///< for a read, an acknowledged value that it missed
-  std::uint32_t value = 0;    ///< written, or read
-  std::uint32_t version = 0;  ///< in the cluster; 0 for a write that was never stored
+  bool alone = false;         ///< it is a site write, or fell back to its own site
+  bool overdue = false;       ///< it timed out but kept waiting (Otherwise::waits)
+  std::uint32_t missed = 0;   ///< for a stale read, the acknowledged value that it missed; else 0
+  std::uint32_t value = 0;    ///< the value written or read
+  std::uint32_t version = 0;  ///< the value's version in cluster(); 0 for a write never stored
   Time called = 0, ended = simulation::never;
 };
 
-/// An event; a new request is not one.
+/// An event reported by take_events(). Sending a request does not produce one.
 struct SiteEvent {
   enum Kind : std::uint8_t {
     answered,
@@ -92,7 +94,8 @@ class TwoSites {
  public:
   static constexpr NodeId nodes = 5, larger = 3, majority = 3;
   static constexpr Time beside = simulation::milliseconds(5);  ///< one way within a site
-  /// A verdict covers at most this many requests, the last ones.
+  /// The linearizability check covers at most this many of the most recent requests, plus earlier
+  /// writes that they may have read.
   static constexpr std::size_t most_judged = 200;
 
   explicit TwoSites(std::uint64_t seed);
@@ -137,21 +140,22 @@ class TwoSites {
   /// Measured over the requests since the last change of the network or the rules.
   struct Measured {
     bool linearizable = true;
-    int requests = 0;  ///< those that have ended or are overdue
-    int answered = 0;  ///< those of them that ended without an error
+    int requests = 0;  ///< requests that have ended or are overdue
+    int answered = 0;  ///< requests that ended without an error
     double answered_share() const { return requests > 0 ? double(answered) / requests : 1; }
   };
   const Measured& measured() const { return measured_; }
   /// The index in requests() of the first measured request, or of the next request if none has been
   /// measured yet.
   std::size_t first_measured() const { return first_; }
-  /// The requests that the verdict is about: the measured ones, and earlier writes that they may have
-  /// read.
+  /// The indexes in requests() of the requests that are checked for linearizability: the measured
+  /// ones (up to `most_judged`), and earlier writes that they may have read. Reads without a result
+  /// and writes that were never stored are left out.
   std::vector<std::size_t> judged() const;
   history::History history() const;
 
-  /// Whether anything more will happen without further calls, and when the next event is due; `never` if
-  /// there is none.
+  /// Whether anything more will happen without further calls, and when the next event is due
+  /// (`never` if there is none).
   bool moves() const;
   Time next_happening() const;
   /// Simulates up to `time`, in steps of any size.
@@ -167,8 +171,8 @@ class TwoSites {
     Needs needs;
     Otherwise otherwise;
     bool stores = false;
-    std::uint32_t number = 0;    // of the cluster's read or write
-    std::uint32_t expected = 0;  // the newest version that had been answered when it was made
+    std::uint32_t number = 0;    // the number of the read or write in cluster_
+    std::uint32_t expected = 0;  // the newest version acknowledged when the request began
     Time until = 0;
   };
   struct Coming {
@@ -176,7 +180,8 @@ class TwoSites {
     std::uint32_t client;
     bool writes;
   };
-  // The request that wrote a version, and the version that it replaced; if it keeps two, also the other.
+  // Where a version came from: the request that wrote it, and the version that it replaced
+  // (`before`). For a merged value, `also` is the second version that it replaced; otherwise 0.
   struct Origin {
     std::size_t request;
     std::uint32_t before, also;
@@ -208,7 +213,7 @@ class TwoSites {
   std::vector<SiteRequest> requests_;
   std::vector<Round> rounds_;
   std::vector<Coming> coming_;
-  std::vector<Origin> origins_;          // of each version
+  std::vector<Origin> origins_;          // indexed by version - 1
   std::array<std::uint32_t, 2> seen_{};  // each site's version at the last note()
   std::vector<std::pair<std::uint32_t, Both>> both_;
   std::uint32_t written_ = 0;

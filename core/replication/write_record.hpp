@@ -25,28 +25,29 @@ using simulation::Time;
 /// The role of a node: it takes the writes, follows a leader, or is one of several equals.
 enum class Role : std::uint8_t { leader, replica, peer };
 
-/// A value that a node took: one entry of its log.
+/// A value that a node stored: one entry of its log.
 struct Version {
   std::uint32_t number = 0;  ///< the write's number
   std::int64_t value = 0;
-  Time had_at = 0;  ///< when the node took it
+  Time had_at = 0;  ///< when the node stored it
 };
 
-/// Probability that a read that asks `read_quorum` different nodes finds none of the copies:
-/// C(nodes - copies, r) / C(nodes, r). Throws std::invalid_argument unless 1 <= r <= nodes and
-/// copies <= nodes.
+/// The probability that a read of r = `read_quorum` different random nodes misses a write that is
+/// on `copies` of the nodes: C(nodes - copies, r) / C(nodes, r). Throws std::invalid_argument
+/// unless 1 <= r <= nodes and copies <= nodes.
 double missed_probability(std::size_t nodes, std::size_t copies, std::size_t read_quorum);
 
 /// The share of the reads between two instants that miss a write. Reads are evenly spread over
 /// time, and each asks `read_quorum` different nodes at random. `had_at` says when each node got
-/// the write (`never`: not at all). 0 if no time passes. Throws as missed_probability() does.
+/// the write (`never`: not at all). Returns 0 unless `until` is after `from`. Throws as
+/// missed_probability() does.
 double missed_share(std::vector<Time> had_at, Time from, Time until, std::size_t read_quorum = 1);
 
 struct WriteRecord {
   std::uint32_t number = 0;  ///< 1, 2, ... in the order of writing
   std::int64_t value = 0;
   Time sent_at = 0;
-  Time acknowledged_at = simulation::never;  ///< when the client had the answer
+  Time acknowledged_at = simulation::never;  ///< when the client received the acknowledgment
   bool confirmed = false;                    ///< the answer was sent; it may not have arrived yet
   bool lost = false;                         ///< thrown away by a failover or a later write
   std::vector<Time> had_at;                  ///< per node: when it got this or a later write
@@ -54,10 +55,10 @@ struct WriteRecord {
   /// How long the client waited; `never` if it is still waiting.
   Time latency() const;
 
-  /// When every node had it; `never` if one does not.
+  /// When the last node received the write; `never` if some node has not received it.
   Time everywhere_at() const;
 
-  /// How many nodes had it at an instant.
+  /// How many nodes had received the write by time `at`.
   std::size_t copies(Time at) const;
 
   /// Probability that a read that asks `read_quorum` different nodes at an instant misses the
@@ -69,10 +70,10 @@ struct WriteRecord {
   /// as stale_probability, and std::invalid_argument if the rate is negative.
   double stale_reads(double reads_per_second, Time until, std::size_t read_quorum = 1) const;
 
-  /// Whether the node ever had it.
+  /// Whether the node ever received the write.
   bool had(NodeId node) const { return had_at[node] != simulation::never; }
 
-  /// Notes that a node has it now, unless it was noted before.
+  /// Records that the node received the write at `now`, unless an earlier arrival is recorded.
   void arrived(NodeId node, Time now) {
     if (had_at[node] == simulation::never) had_at[node] = now;
   }
@@ -80,12 +81,14 @@ struct WriteRecord {
 
 /// The measured or expected cost of a write.
 struct Figures {
-  std::optional<double> latency_ms;     ///< none: the client still waits
-  std::optional<double> everywhere_ms;  ///< from sending until all nodes have it; none: not yet
-  /// The fraction of reads that miss the write, averaged from its acknowledgment until every node
-  /// has it. Until then, it is the current fraction. None before the acknowledgment.
+  std::optional<double> latency_ms;  ///< empty while the client is still waiting
+  /// The time from sending the write until all live nodes have it; empty until they do.
+  std::optional<double> everywhere_ms;
+  /// The fraction of reads that miss the write, averaged from its acknowledgment until every live
+  /// node has it. While some live node lacks it, this is the current fraction. Empty before the
+  /// acknowledgment, if the write is lost, or if no node is up.
   std::optional<double> stale_share;
-  int copies = 0, alive = 0;  ///< nodes that have it, and nodes that are up
+  int copies = 0, alive = 0;  ///< live nodes that have the write, and all live nodes
 };
 
 /// The figures of a write at the instant `now`. Only nodes that are `up` count. Each read asks
