@@ -2,12 +2,12 @@
 // A grow-only counter (G-Counter). Replicas increment it without coordination.
 //
 //   GCounter likes;
-//   likes.increment(replica);          // each replica under its own id
+//   likes.increment(replica);          // each replica passes its own id
 //   likes.merge(received);             // in any order, any number of times
 //   likes.value();
 //
-// Every replica has its own count. The value is the sum, and merging takes the larger count of
-// each.
+// Every replica has its own count. The value is the sum of the counts, and a merge keeps the larger
+// count for each replica.
 //
 // Source: M. Shapiro et al., "A Comprehensive Study of Convergent and Commutative Replicated Data
 // Types", INRIA RR-7506, 2011, specification 6.

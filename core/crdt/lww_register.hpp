@@ -1,10 +1,10 @@
 #pragma once
-// A value for which the last write wins; all replicas agree which write was last.
+// A last-write-wins (LWW) register. All replicas agree on which write was last.
 //
 //   LwwRegister<int> balance;
 //   balance.assign(500, now, replica);
 //   balance.merge(received);
-//   balance.value();     // the one with the latest timestamp; if equal, that of the higher replica
+//   balance.value();     // the write with the latest timestamp; the higher replica id breaks ties
 //
 // Simple and convergent, but it loses data: of two concurrent writes one disappears, and which one
 // depends on how far apart the clocks are.
@@ -25,11 +25,12 @@ class LwwRegister {
  public:
   LwwRegister() = default;
 
-  /// Holds `initial` until the first assignment or merge, whatever its timestamp.
+  /// Holds `initial` until the first write, whether assigned or merged in. That write replaces
+  /// `initial` whatever its timestamp.
   explicit LwwRegister(T initial) : value_(std::move(initial)) {}
 
-  /// Writes the value unless the register holds a later one, and returns whether it did. A replica
-  /// must not reuse a timestamp, or its second write is ignored.
+  /// Writes the value unless the register holds a later one, and returns whether it was written. A
+  /// replica must not reuse a timestamp, or its second write is ignored.
   bool assign(T value, std::uint64_t timestamp, ReplicaId replica) {
     if (assigned_ && std::tie(timestamp, replica) <= std::tie(timestamp_, replica_)) return false;
     value_ = std::move(value);
@@ -46,7 +47,7 @@ class LwwRegister {
 
   const T& value() const { return value_; }
 
-  /// When the value was written; 0 before the first assignment.
+  /// The timestamp of the current value; 0 before the first assignment.
   std::uint64_t timestamp() const { return timestamp_; }
 
   /// The replica that wrote the value; 0 before the first assignment.

@@ -6,14 +6,17 @@
 //   cart.add("book", replica);
 //   cart.remove("book");
 //   cart.merge(received);
-//   cart.contains("book");             // true if the other added it without knowing of the remove
+//   cart.contains("book");             // true if `received` has an add that the remove didn't see
 //
-// Each addition gets a dot, a number that its replica never uses again. An element is in the set
-// while one of its dots is. A dot that only one side has is either new to the other or removed by
-// it: the version vector of all dots ever seen tells which, so no tombstones are kept.
+// Each add is tagged with a dot: the replica's id and a sequence number that it never reuses. An
+// element is in the set as long as it has at least one dot. In a merge, a dot that only one side
+// has is either new to the other side or was removed there. A version vector of all the dots ever
+// seen tells these cases apart, so no tombstones are needed.
 //
-//   A { book: a1 }  seen a1         add again at B           B { book: b1 }  seen a1 b1
-//   A { }           seen a1   <--- remove at A, merge --->   { book: b1 }    seen a1 b1
+//                                   replica A                   replica B
+//   A adds, B merges                {book: a1}  seen a1         {book: a1}  seen a1
+//   A removes while B adds again    {}          seen a1         {book: b1}  seen a1 b1
+//   both merge                      {book: b1}  seen a1 b1      {book: b1}  seen a1 b1
 //
 // Source: A. Bieniusa et al., "An Optimized Conflict-free Replicated Set", INRIA RR-8083, 2012; the
 // set with tombstones is specification 15 of M. Shapiro et al., INRIA RR-7506, 2011.
@@ -35,7 +38,7 @@ class OrSet {
  public:
   /// Adds the element on behalf of the replica.
   void add(const T& element, ReplicaId replica) {
-    // The new dot replaces all that were seen before it.
+    // The new dot replaces all the dots that the element had.
     elements_[element] = {Dot{replica, seen_.increment(replica)}};
   }
 
@@ -69,7 +72,8 @@ class OrSet {
  private:
   using Dot = std::pair<ReplicaId, std::uint64_t>;
 
-  // Collects the dots of `from` that `other` has as well or has never seen.
+  // Adds to `merged` each dot of `from` that `other` hasn't removed, meaning that `other` either
+  // still has the dot or has never seen it.
   static void keep_living(const OrSet& from, const OrSet& other,
                           std::map<T, std::set<Dot>>& merged) {
     for (const auto& [element, dots] : from.elements_) {

@@ -2,9 +2,9 @@
 // One count for each replica of an object. Version vectors and counters are built on it.
 //
 //   ReplicaCounts counts;
-//   ++counts[7];                        // begins at 0
-//   counts.at(3);                       // 0: not there yet
-//   counts.merge(received);             // the larger of each
+//   ++counts[7];                        // a new count starts at 0
+//   counts.at(3);                       // 0: replica 3 has no entry
+//   counts.merge(received);             // keeps the larger count for each replica
 //
 // Stored as a sorted vector, because an object has few replicas and is copied with every message.
 
@@ -25,12 +25,13 @@ class ReplicaCounts {
     friend bool operator==(const Entry&, const Entry&) = default;
   };
 
-  /// The count of the replica. If the replica is new, the caller must set it above 0 at once.
+  /// The replica's count. A new replica gets an entry of 0, which the caller must raise right away,
+  /// because entries() and operator== assume that no count is 0.
   std::uint64_t& operator[](ReplicaId replica);
 
   std::uint64_t at(ReplicaId replica) const;
 
-  /// Takes the larger of each pair of counts.
+  /// Merges in `other`, keeping the larger count for each replica.
   void merge(const ReplicaCounts& other);
 
   /// The entries, sorted by replica id. No count is 0.

@@ -26,7 +26,7 @@ enum class Order { equal, before, after, concurrent };
 
 class VersionVector {
  public:
-  /// Counts one more write of the replica; returns its number, 1 for the first.
+  /// Records a write by the replica and returns the write's sequence number, starting at 1.
   std::uint64_t increment(ReplicaId replica) { return ++counters_[replica]; }
 
   /// How many writes of the replica are known.
@@ -44,7 +44,8 @@ class VersionVector {
   ReplicaCounts counters_;
 };
 
-/// Order::before if b has seen all of a's writes and more; concurrent if each has one of its own.
+/// Order::before if `b` has seen all of `a`'s writes and more, and Order::after for the reverse.
+/// Order::concurrent if each has seen a write that the other hasn't.
 Order compare(const VersionVector& a, const VersionVector& b);
 
 }  // namespace distributed

@@ -21,7 +21,8 @@ bool is_certain(const CasOperation& operation) {
   return !operation.optional && operation.answer != CasOperation::unanswered;
 }
 
-// A depth-first search through states: which operations are placed, and what the register holds.
+// A depth-first search for a linearization. A state consists of the operations placed in the order
+// so far and the register's value.
 class CasSearch {
  public:
   explicit CasSearch(const CasHistory& history) {
@@ -64,7 +65,8 @@ class CasSearch {
     std::vector<std::size_t> stored_by, needed_by;
   };
 
-  // Values that no operation looks for cannot be told apart: all of them become number 0.
+  // Renumbers the values from 1. Values that no read returns and no cas expects are
+  // indistinguishable, so they all become 0.
   void number_values() {
     std::map<std::int64_t, std::int64_t> numbers;
     for (const CasOperation& operation : operations_) {
@@ -101,7 +103,8 @@ class CasSearch {
     return (operation.from == held()) == needs_from(operation);
   }
 
-  // The operations that may come next: called no later than the first answer that is not placed.
+  // Finds the operations that may come next: the unplaced ones called no later than `deadline_`,
+  // which is the earliest answer of any unplaced operation.
   void find_ready() {
     ready_.clear();
     deadline_ = CasOperation::unanswered;
@@ -115,7 +118,7 @@ class CasSearch {
     }
   }
 
-  // Whether an operation that is ready waits for the register to change to this value.
+  // Whether a ready operation is waiting for the register to change to `value`.
   bool awaited(std::int64_t value) const {
     return value != held() && std::any_of(ready_.begin(), ready_.end(), [&](std::size_t i) {
              const CasOperation& waiting = operations_[i];
@@ -143,7 +146,7 @@ class CasSearch {
     for (const std::size_t i : ready_) {
       if (!stores(operations_[i]) && fits(operations_[i])) return push(i, held());
     }
-    // The stack tries the last one first, and the earliest answer is the best guess.
+    // The operation with the earliest answer is the best guess. Push it last, so it is tried first.
     stable_sort(ready_, [&](std::size_t a, std::size_t b) {
       return operations_[a].answer > operations_[b].answer;
     });
@@ -151,13 +154,13 @@ class CasSearch {
     for (const std::size_t i : ready_) {
       const CasOperation& operation = operations_[i];
       if (!stores(operation)) continue;
-      // An optional operation can wait until another needs it, or until its time is up.
+      // An optional operation can wait until another needs it, or until its answer is the deadline.
       if (operation.optional && operation.answer == deadline_) {
         push(i, held());
       } else if (operation.optional && !awaited(operation.value)) {
         continue;
       }
-      // Unanswered writes of values that nobody looks for are all alike: one stands for them.
+      // Unanswered writes of values numbered 0 are interchangeable, so try only one of them.
       if (operation.answer == CasOperation::unanswered && operation.kind == CasOperation::write &&
           operation.value == 0 && std::exchange(unanswered_other, true)) {
         continue;
@@ -166,11 +169,11 @@ class CasSearch {
     }
   }
 
-  CasHistory operations_;  // by their calls, with values numbered
+  CasHistory operations_;  // sorted by call time, with values renumbered
   std::vector<Value> values_;
   std::size_t initial_ = 0;
-  std::vector<std::size_t> stack_;  // states, one after the other
-  std::vector<std::size_t> state_;  // a bit for each operation, then the register
+  std::vector<std::size_t> stack_;  // the states still to visit, concatenated
+  std::vector<std::size_t> state_;  // a "placed" bit per operation, then the register's value
   std::vector<std::size_t> ready_;
   std::int64_t deadline_ = 0;
 };
@@ -216,7 +219,7 @@ std::vector<std::size_t> contradicting(const CasHistory& history, std::size_t li
       too_few = middle;
     }
   }
-  // Leaves out ever smaller blocks, the oldest first.
+  // Try removing blocks of operations, oldest first, and halve the block size after each pass.
   for (std::size_t block = std::bit_floor(kept.size()); block > 0; block /= 2) {
     for (std::size_t begin = 0; begin + 1 < kept.size();) {
       const std::size_t end = std::min(begin + block, kept.size() - 1);

@@ -2,13 +2,14 @@
 // Linearizability of one register with read, write and compare-and-set, where operations may have
 // an unknown outcome.
 //
-//   const CasHistory history{{.kind = CasOperation::write, .value = 1, .call = 0, .answer = 1},
-//                            {.kind = CasOperation::cas, .from = 1, .value = 2, .call = 2, .answer = 3},
-//                            {.kind = CasOperation::cas, .from = 1, .value = 3, .call = 4, .answer = 5}};
+//   const CasHistory history{
+//       {.kind = CasOperation::write, .value = 1, .call = 0, .answer = 1},
+//       {.kind = CasOperation::cas, .from = 1, .value = 2, .call = 2, .answer = 3},
+//       {.kind = CasOperation::cas, .from = 1, .value = 3, .call = 4, .answer = 5}};
 //   if (decide_linearizable(history).answer == Verdict::no) show(contradicting(history));
 //
-// The register holds 0 at first. One operation comes before another only if it was answered at an
-// earlier instant than the other was called.
+// The register holds 0 at first. One operation comes before another only if it was answered
+// strictly before the other was called.
 //
 // Source: the search of J. Wing and C. Gong, "Testing and Verifying Concurrent Objects", JPDC 17,
 // 1993, with the visited states of G. Lowe, "Testing for Linearizability", CCPE 29(4), 2017.
@@ -41,17 +42,18 @@ struct CasOperation {
 };
 using CasHistory = std::vector<CasOperation>;
 
-/// The default limit: a fraction of a second, and 30 MB for a thousand operations.
+/// The default limit on the states that a search visits. Reaching it takes a fraction of a second,
+/// and 30 MB for a history of a thousand operations.
 constexpr std::size_t most_cas_states = 200'000;
 
-/// Whether the history is linearizable. Gives up after `limit` states. Throws std::invalid_argument
-/// if an operation is answered before its call.
+/// Whether the history is linearizable. Answers `undecided` after visiting `limit` states. Throws
+/// std::invalid_argument if an operation is answered before its call.
 Verdict decide_linearizable(const CasHistory& history, std::size_t limit = most_cas_states);
 
 /// The indexes, in ascending order, of operations whose results contradict each other whether or
 /// not the other writes and cas operations took effect. The set is minimal, and no other such set
-/// completes earlier. If the searches together reach `limit`, it may be larger and later. Empty
-/// unless the history is found not to be linearizable.
+/// has an earlier last answer. Finding it takes several searches; if together they reach `limit`
+/// states, the set may be larger or end later. Empty if the history is linearizable or undecided.
 std::vector<std::size_t> contradicting(const CasHistory& history,
                                        std::size_t limit = most_cas_states);
 

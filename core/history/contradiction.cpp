@@ -5,13 +5,14 @@
 namespace distributed::history {
 namespace {
 
-// Leaves out `count` of the places from `at` on, and the reads whose write is then missing.
+// Returns `places` without the `count` entries that start at index `at`, and without any read whose
+// write was among them.
 std::vector<std::size_t> without(const History& history, const std::vector<std::size_t>& places,
                                  std::size_t at, std::size_t count) {
   History some = part_of(history, places);
   const std::vector<std::size_t> before = sources_of(some);
   const std::size_t none = some.size(), end = std::min(at + count, none);
-  for (std::size_t i = at; i < end; ++i) some[i].kind = Operation::read;  // so it is no source
+  for (std::size_t i = at; i < end; ++i) some[i].kind = Operation::read;  // hides a write
   const std::vector<std::size_t> after = sources_of(some);
   std::vector<std::size_t> left;
   for (std::size_t i = 0; i < places.size(); ++i) {

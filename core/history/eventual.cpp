@@ -7,8 +7,8 @@ namespace {
 
 using Places = std::vector<std::size_t>;
 
-// The write to a register that was answered last, and the last one of any other client. A read
-// that comes after both comes after all.
+// Up to two writes to a register: the one answered last, and the one answered last among the other
+// clients' writes. A read that comes after both comes after every write to the register.
 Places last_writes(const History& history, const Places& places) {
   Places last;
   for (std::size_t rank = 0; rank < 2; ++rank) {
@@ -23,7 +23,8 @@ Places last_writes(const History& history, const Places& places) {
   return last;
 }
 
-// The reads of a register after all copies have every write, and all writes to it were answered.
+// The answered reads of a register that began at or after `quiet`, and after all writes to the
+// register were answered.
 Places reads_at_rest(const History& history, Places places, std::int64_t quiet) {
   const Places last = last_writes(history, places);
   std::erase_if(places, [&](std::size_t read) {
@@ -34,7 +35,8 @@ Places reads_at_rest(const History& history, Places places, std::int64_t quiet) 
   return places;
 }
 
-// What contradicts the first read at rest. If nothing does, all reads at rest agree with it.
+// The first read at rest together with the operations that contradict it. Empty if there are none,
+// in which case all reads at rest agree.
 Places against_first(const History& history, const Places& places, const Places& at_rest,
                      std::size_t source) {
   const std::size_t read = at_rest[0];
@@ -61,7 +63,7 @@ std::vector<std::size_t> what_is_unsettled(const History& history, std::int64_t 
   check_history(history);
   const Places sources = sources_of(history);
   Places found;
-  std::size_t first = history.size();  // the first read that breaks it
+  std::size_t first = history.size();  // the first read that violates eventual consistency
   for (std::size_t read = 0; read < first; ++read) {
     if (history[read].answered() && history[read].value != 0 && sources[read] == history.size()) {
       first = read;

@@ -2,11 +2,11 @@
 // Eventual consistency: a read sees only values that were written, and once writes have stopped,
 // all reads see the last value.
 //
-//   is_eventually_consistent(history);           // checks only the first half
-//   is_eventually_consistent(history, quiet);    // from `quiet` on all copies have every write
-//   what_is_unsettled(history, quiet);           // if not, what breaks it
+//   is_eventually_consistent(history);           // checks only that every value read was written
+//   is_eventually_consistent(history, quiet);    // from time `quiet`, replicas have every write
+//   what_is_unsettled(history, quiet);           // the operations that violate it, if any
 //
-// A register is at rest when all its writes have been answered and have reached every copy. Its
+// A register is at rest when all its writes have been answered and have reached every replica. Its
 // last value is one that no later write replaced. Any of several concurrent writes may be the last,
 // but all reads must see the same one.
 //

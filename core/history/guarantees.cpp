@@ -14,9 +14,11 @@ constexpr std::size_t nowhere = static_cast<std::size_t>(-1);
 
 struct Judged {
   const History& history;
-  std::vector<std::size_t> sources;                // of each read
-  std::vector<std::vector<std::uint64_t>> rivals;  // a bit for each other write to its register
-  std::size_t none;                                // the index that means "no operation"
+  // For each read, the index of the write that it saw.
+  std::vector<std::size_t> sources;
+  // For each read, a bitset of the writes to its register other than the one that it saw.
+  std::vector<std::vector<std::uint64_t>> rivals;
+  std::size_t none;  // the index that means "no operation"
 
   // The next or the previous operation of this kind by the same client.
   std::size_t neighbor(std::size_t place, Operation::Kind kind, bool after) const {
@@ -53,9 +55,10 @@ Precedence order_of_writes(const Judged& judged, bool in_order, bool after_reads
 // The order in which one client sees writes.
 struct View {
   Precedence order;
-  std::vector<std::size_t> line;  // what the client did, each read where it fits
+  std::vector<std::size_t> line;  // the client's operations, each read placed where it fits
 
-  // Whether each read can see its write as the last one.
+  // Extends `trial` so that no other write comes between a read and the write that it saw. Returns
+  // false if that is impossible.
   bool settle(const Judged& judged, Precedence& trial) const {
     for (bool more = true; more && !trial.contradictory();) {
       more = false;
@@ -73,7 +76,8 @@ struct View {
     return !trial.contradictory();
   }
 
-  // How many operations of the line come after the read, where it fits as late as it can.
+  // Inserts the read into `line` as late as it fits. Returns how many operations come after it, or
+  // `nowhere` if it doesn't fit.
   std::size_t put(const Judged& judged, std::size_t read) {
     const std::size_t source = judged.sources[read];
     const bool nobody_wrote_it = source == judged.none && judged.history[read].value != 0;
@@ -97,8 +101,9 @@ struct View {
   }
 };
 
-// Adds how many operations each read of the client must move past if writes are in that order.
-// Returns the guarantees that are broken because a read moves past the client's own operations.
+// For each of the client's reads, appends to `passed` how many operations the read must move back
+// past when the writes are ordered by `writes`. Returns the guarantees that are broken because a
+// read moves past the client's own operations.
 unsigned judge(const Judged& judged, std::uint32_t client, const Precedence& writes,
                std::vector<std::size_t>& passed) {
   const History& history = judged.history;
@@ -138,7 +143,8 @@ unsigned broken_by_pairs(const History& history) {
     judged.rivals.push_back(std::move(writes));
   }
   const auto clients = group_by(history, &Operation::client);
-  // Writes may come in any order; in their clients' order; after what their clients had read; both.
+  // Each `world` orders the writes differently. 0: no constraint. 1: each client's writes stay in
+  // order. 2: a write follows what its client had read. 3: both constraints.
   std::vector<std::size_t> passed[4];
   unsigned broken = 0;
   for (const unsigned world : {0u, 1u, 2u, 3u}) {

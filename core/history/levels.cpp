@@ -20,11 +20,11 @@ constexpr std::size_t eventual = 8;
 constexpr const char* examples[] = {
     "Aw1Br0",           // a write that another client does not see yet
     "Aw1Bw2Ar2Br1",     // two writes seen in opposite orders
-    "Aw1Br1Bw2Cr2Cr1",  // an answer seen before the question
-    "Aw1Ar0",           // one's own write is not there
+    "Aw1Br1Bw2Cr2Cr1",  // a write seen before the write that it depends on
+    "Aw1Ar0",           // a client misses its own write
     "Aw1Br1Br0",        // a value that was read is gone
-    "Aw1AW2BR2Br0",     // the second write of a client without the first
-    "Aw1|Br0",          // an old value though all copies have the new one
+    "Aw1AW2BR2Br0",     // a client's second write seen without its first
+    "Aw1|Br0",          // a stale read although all replicas have the new value
 };
 
 History parse(const char* text, std::int64_t& quiet) {

@@ -4,14 +4,15 @@
 //
 //   judge(history) >> 2 & 1;                          // does levels[2], causal consistency, hold?
 //   contradiction(history, levels[2].holds);          // if not, the operations that break it
-//   example(7, 0);                                    // has writes-follow-reads, is not linearizable
+//   example(7, 0);                                    // writes follow reads, but not linearizable
 //
-//   linearizable => sequential => causal => PRAM => read your writes, monotonic reads, monotonic writes
+//   linearizable => sequential => causal => PRAM
+//   PRAM => read your writes, monotonic reads, monotonic writes
 //   linearizable => eventual      causal => writes follow reads
 //
-// No other level implies another. On one register monotonic reads imply monotonic writes. Until
-// writes have stopped, eventual consistency only demands that every value read was written, and all
-// levels imply that.
+// In general, there are no other implications. With a single register, monotonic reads imply
+// monotonic writes. Until writes have stopped, eventual consistency only demands that every value
+// read was written, and all levels imply that.
 
 #include <array>
 #include <optional>
@@ -36,7 +37,8 @@ unsigned judge(const History& history, std::int64_t quiet = Operation::none);
 std::vector<std::size_t> what_breaks(const History& history, std::size_t level,
                                      std::int64_t quiet = Operation::none);
 
-/// Short histories that tell all levels apart, each with its `quiet` for judge().
+/// An example history, with the `quiet` to pass to judge(). Together, the short histories from
+/// level_examples() tell all the levels apart.
 struct LevelExample {
   History history;
   std::int64_t quiet = Operation::none;

@@ -7,8 +7,8 @@
 namespace distributed::history {
 namespace {
 
-// Whether the times alone show the order of each client's operations. If not, that order, or a read
-// of several registers, ties registers together.
+// Whether the registers can be checked separately. They can't if a client reads several at once, or
+// if the timestamps alone don't order a client's operations on different registers.
 bool are_independent(const History& history) {
   for (const auto& places : group_by(history, &Operation::client)) {
     for (std::size_t i = 1; i < places.size(); ++i) {
@@ -46,7 +46,8 @@ Verdict find_order(const History& history, std::int64_t staleness, std::vector<s
     for (std::size_t i = begin; i < order.size(); ++i) order[i] = places[order[i]];
     all.states += one.states;
     if (one.answer != Verdict::yes) all.answer = one.answer;
-    if (one.answer == Verdict::no) break;  // an undecided one may still be followed by a no
+    // Keep going after an undecided register, because a later one may still give a definite no.
+    if (one.answer == Verdict::no) break;
   }
   return all;
 }

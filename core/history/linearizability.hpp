@@ -1,6 +1,6 @@
 #pragma once
-// Whether a history of registers is linearizable: each operation seems to take effect at one instant
-// between its call and its answer.
+// Whether a history of registers is linearizable: each operation seems to take effect at one
+// instant between its call and its answer.
 //
 //   linearization(history);                        // a possible order of the effects, or none
 //   is_linearizable(history);
@@ -9,9 +9,10 @@
 //   decide_linearizable(history, 100'000);         // yes, no, or undecided after 100,000 states
 //
 // Locality: a history is linearizable if and only if the history of each register is, so each
-// register is checked by itself. This needs clocks that show the order of each client's operations:
-// if a client called again at the instant of its last answer, or read several registers at once,
-// all registers are checked together. Both ways search for an order (serial_order.hpp).
+// register is checked by itself. This requires timestamps that show the order of each client's
+// operations. If a client called an operation on another register at the instant of its last
+// answer, or read several registers at once, all registers are checked together. Either way, the
+// check searches for an order (serial_order.hpp).
 //
 // Sources: M. P. Herlihy and J. M. Wing, "Linearizability: A Correctness Condition for Concurrent
 // Objects", ACM TOPLAS 12(3), 1990; J. M. Wing and C. Gong, "Testing and Verifying Concurrent
@@ -28,8 +29,9 @@ namespace distributed::history {
 
 /// The indexes of the operations in an order in which they could have taken effect, or none if
 /// there is no such order. Unanswered operations may be omitted. If registers were checked
-/// separately, the result is grouped by register. Throws as check_history() does. This and the next
-/// two functions also throw std::runtime_error if they are undecided after `most_states` states.
+/// separately, the result is grouped by register. Throws as check_history() does. This function,
+/// is_linearizable() and has_bounded_staleness() also throw std::runtime_error if they are
+/// undecided after `most_states` states.
 std::optional<std::vector<std::size_t>> linearization(const History& history);
 
 bool is_linearizable(const History& history);
@@ -39,7 +41,8 @@ bool is_linearizable(const History& history);
 /// had begun `staleness` earlier.
 bool has_bounded_staleness(const History& history, std::int64_t staleness);
 
-/// The same, but they give up after `most` states.
+/// Like is_linearizable() and has_bounded_staleness(), but these answer `undecided` after `most`
+/// states instead of throwing.
 Verdict decide_linearizable(const History& history, std::size_t most);
 Verdict decide_bounded_staleness(const History& history, std::int64_t staleness, std::size_t most);
 

@@ -7,7 +7,8 @@ namespace distributed::history {
 
 void check_history(const History& history) {
   Visited clients(1), parts(2);
-  std::vector<std::size_t> last;  // each client's last operation, or the first part of it
+  // Each client's last operation. For a multi-register read, its first part.
+  std::vector<std::size_t> last;
   for (std::size_t i = 0; i < history.size(); ++i) {
     if (history[i].answer < history[i].call) {
       throw_invalid_argument("history: an answer must not come before its call");

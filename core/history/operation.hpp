@@ -7,7 +7,7 @@
 //   is_linearizable(history);             // false: the read should have seen 1
 //
 //   client 0   |--w1--|
-//   client 1            |--r0--|          only one thing about times counts: whether one operation
+//   client 1            |--r0--|          times matter only in showing whether one operation
 //                                         ended before another began
 //
 // Log timestamps are coarse, so an operation may be called and answered at the same instant. An
@@ -16,7 +16,7 @@
 //
 // A register holds 0 at first. An operation without an answer may have taken effect at any time
 // after its call, or never. Reads of several registers by one client are one operation if they have
-// the same call and the same, later answer.
+// the same call time and the same answer time, and the answer is later than the call.
 
 #include <cstddef>
 #include <cstdint>
@@ -32,13 +32,13 @@ struct Operation {
   std::uint32_t client = 0;
   Kind kind = read;
   std::uint32_t key = 0;    ///< which register
-  std::uint32_t value = 0;  ///< written, or read
+  std::uint32_t value = 0;  ///< the value written, or the value that the read returned
   std::int64_t call = 0;
   std::int64_t answer = none;
 
   bool answered() const { return answer != none; }
 
-  /// Whether both are parts of one read of several registers.
+  /// Whether this operation and `other` are parts of one read of several registers.
   bool together_with(const Operation& other) const {
     // Reads with call == answer are treated as separate, which is the weaker assumption.
     return kind == read && other.kind == read && client == other.client && call == other.call &&
@@ -48,22 +48,24 @@ struct Operation {
 
 using History = std::vector<Operation>;
 
-/// Throws std::invalid_argument if an answer precedes its call, or if a client makes a call before
-/// its previous one is answered. Each client's operations must be listed in order.
+/// Checks that the history is well formed. Throws std::invalid_argument if an operation is answered
+/// before it is called, or if a client calls an operation before its previous operation is answered
+/// (the parts of a multi-register read count as one operation). Each client's operations must be
+/// listed in the order in which it called them.
 void check_history(const History& history);
 
 /// Whether the operation at index `one` ended before the one at index `other` began.
 bool comes_before(const History& history, std::size_t one, std::size_t other);
 
-/// Throws as check_history does, and if two writes to a register have the same value or one writes
-/// 0: then it would be unclear which write a read saw.
+/// Calls check_history(), and also throws std::invalid_argument if two writes to a register have
+/// the same value or a write stores 0. Either would make it unclear which write a read saw.
 void check_distinct_writes(const History& history);
 
 /// The index of the write that a read saw, or history.size() if there is none. Written values must
 /// be distinct.
 std::size_t source_of(const History& history, const Operation& read);
 
-/// The same for every operation, in linear time.
+/// source_of() for every operation in the history, in linear time.
 std::vector<std::size_t> sources_of(const History& history);
 
 /// The indexes of the operations, grouped by client (&Operation::client) or by register

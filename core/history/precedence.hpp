@@ -24,15 +24,15 @@ class Precedence {
   }
   bool contradictory() const { return contradictory_; }
 
-  /// The highest element in the bitset `some` that is before `a` but not before `b`, or the size if
-  /// there is none. Pass the size as `b` to drop the second condition.
+  /// The highest element in the bitset `some` that is before `a` but not before `b`, or `size` (the
+  /// number of elements) if there is none. Pass `size` as `b` to drop the condition on `b`.
   std::size_t between(const std::vector<std::uint64_t>& some, std::size_t b, std::size_t a) const;
 
   /// Records that `a` comes before `b`. Takes time quadratic in the size, unless the pair is
   /// already known.
   void put(std::size_t a, std::size_t b);
 
-  /// Removes `a` from the order. Relations between other elements that it implied remain.
+  /// Removes `a` from the order. If x was before `a` and `a` was before y, x stays before y.
   void forget(std::size_t a);
 
  private:

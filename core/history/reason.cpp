@@ -31,7 +31,8 @@ class Inquiry {
   }
 
  private:
-  // If there is an order when times are ignored, only the times can contradict it.
+  // Real time orders different clients' operations only if the set is sequentially consistent,
+  // because then only the times can explain the violation.
   bool comes_before(std::size_t a, std::size_t b) const {
     if (some_[a].client != some_[b].client && !timed_) return false;
     return history::comes_before(some_, a, b);
@@ -44,11 +45,11 @@ class Inquiry {
     return true;
   }
 
-  // Why a read should have seen a value that its client, or another one, knew before; no_order if
-  // that does not explain the contradiction.
+  // Explains why `read` should have seen the value that the earlier operation `newer` wrote or
+  // read. Returns no_order if that doesn't explain the violation.
   Reason too_old(std::size_t read, std::size_t newer) const {
     const std::size_t old = source_of(some_, some_[read]), source = source_of(some_, some_[newer]);
-    if (source == some_.size()) return {};  // it is the initial value 0
+    if (source == some_.size()) return {};  // `newer` read the initial value, 0
     const auto because = [&](Reason::Kind kind) { return Reason{kind, read, newer, source}; };
     if (old == some_.size()) {
       return are_all({read, newer, source}) ? because(Reason::missed) : Reason{};

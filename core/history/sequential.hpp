@@ -1,9 +1,9 @@
 #pragma once
 // Sequential consistency and consistent prefix. Both demand one order of all operations in which
-// every read sees the last write before it; the order need not agree with the clock.
+// every read sees the last write before it; the order need not agree with real time.
 //
 //   is_sequentially_consistent(history);   // the order keeps each client's operations in order
-//   has_consistent_prefix(history);        // it keeps each client's writes in order: every read
+//   has_consistent_prefix(history);        // it keeps only each client's writes in order: a read
 //                                          // sees a state that existed, perhaps an old one
 //
 // Sources: L. Lamport, "How to Make a Multiprocessor Computer That Correctly Executes Multiprocess
@@ -20,7 +20,8 @@ namespace distributed::history {
 bool is_sequentially_consistent(const History& history);
 bool has_consistent_prefix(const History& history);
 
-/// The same, but they give up after `most` states.
+/// Like the two functions above, but these answer `undecided` after `most` states instead of
+/// throwing.
 Verdict decide_sequentially_consistent(const History& history, std::size_t most);
 Verdict decide_consistent_prefix(const History& history, std::size_t most);
 

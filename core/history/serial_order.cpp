@@ -26,7 +26,8 @@ class Search {
         const std::size_t key = keys.number({operation.key});
         if (key == held_.size()) held_.push_back(values.number({key, 0}));
         items_.push_back({&operation, place, line_end, key, values.number({key, operation.value})});
-        items_.back().waits = place == line[0] ? 1 : 2;  // for its call, and for its predecessor
+        // An item waits for its call time and, unless it is first in its line, for its predecessor.
+        items_.back().waits = place == line[0] ? 1 : 2;
         unplaced_ += operation.answered();
       }
     }
@@ -68,24 +69,25 @@ class Search {
   static constexpr std::size_t none = SIZE_MAX;
   using Hash = std::array<std::size_t, 16 / sizeof(std::size_t)>;
 
-  // An operation. Items are numbered line after line; registers and values from 0.
+  // An operation in the search. Items are numbered consecutively, one line after another. `key` and
+  // `value` are renumbered from 0.
   struct Item {
     const Operation* operation;
     std::size_t place, line_end, key, value;
     std::size_t turn = 0;           // writes are tried in this order
-    std::size_t next_write = none;  // of its client
+    std::size_t next_write = none;  // the next write by the same client
     std::size_t waits = 0, taken = 0;
-    std::size_t next_reader = none;  // that waits for the same value
+    std::size_t next_reader = none;  // the next read that is waiting for the same value
   };
   struct Value {
-    std::size_t left[2] = {};   // writes and reads that are still to come
-    std::size_t reader = none;  // the first that is ready, but waits for this value
+    std::size_t left[2] = {};   // how many writes and reads of this value are unplaced
+    std::size_t reader = none;  // first in the list of ready reads waiting for this value
   };
   struct Change {
-    std::size_t* cell;  // null: the turn `old` entered or left writes_
+    std::size_t* cell;  // if null, `old` is a turn that was added to or removed from writes_
     std::size_t old;
   };
-  // A state to come back to, and the turn to try next in it.
+  // A state to backtrack to, and the turn of the next write to try there.
   struct Choice {
     std::size_t changes, ordered;
     Hash hash;
@@ -212,7 +214,7 @@ class Search {
     return true;
   }
 
-  // Goes back to the last choice that has an untried write, and takes it.
+  // Backtracks to the last choice that has an untried write, and takes that write.
   bool take_next_write(std::vector<Choice>& choices) {
     for (; !choices.empty(); choices.pop_back()) {
       Choice& choice = choices.back();
@@ -237,10 +239,11 @@ class Search {
   std::vector<Value> values_;
   std::vector<std::size_t> held_;  // the value of each register
   std::vector<std::size_t> by_call_, by_answer_;
-  std::size_t begun_ = 0, ended_ = 0;  // how far pass_time() is in these two
-  std::size_t unplaced_ = 0;  // excludes operations without an answer: they may be left out
+  std::size_t begun_ = 0, ended_ = 0;  // pass_time()'s positions in by_call_ and by_answer_
+  // Operations still to place. Unanswered ones don't count, because they may be left out.
+  std::size_t unplaced_ = 0;
   std::set<std::size_t> reads_, writes_;  // the ready reads (by item) and writes (by turn)
-  Hash hash_{};                           // of the items taken and the values held
+  Hash hash_{};                           // hash of the items taken and the values held
   std::vector<Change> trail_;
 };
 
@@ -248,8 +251,9 @@ class Search {
 
 Lines lines_of(const History& history, std::uint32_t key, bool wander) {
   Lines lines;
-  Visited owners(2);              // a client, or its reads that wander
-  std::vector<std::size_t> last;  // the line of each
+  // Numbers the owners of lines. Each client is one owner, and its wandering reads are another.
+  Visited owners(2);
+  std::vector<std::size_t> last;  // each owner's latest line
   for (std::size_t place = 0; place < history.size(); ++place) {
     const Operation& operation = history[place];
     const bool reads = operation.kind == Operation::read, alone = wander && reads;

@@ -1,23 +1,25 @@
 #pragma once
 // Searches for one order of operations in which every read sees the last write before it. Several
-// levels of consistency demand such an order; they differ in what it must keep:
+// levels of consistency demand such an order; they differ in what the order must preserve:
 //
-//   serial_order(history, lines_of(history, 0), true, order);       // the first register is linearizable
-//   seek_order(history, lines_of(history, 0), true, order, 1000);   // the same, or undecided after 1000 states
+//   // Is register 0 linearizable?
+//   serial_order(history, lines_of(history, 0), true, order);
+//   // The same question, but undecided after 1000 states.
+//   seek_order(history, lines_of(history, 0), true, order, 1000);
 //
-//   level                clock time    a read's place among the operations of its client
+//   level                real time     a read's place among the operations of its client
 //   linearizable         yes           yes
-//   bounded staleness    yes           no: each may be older by the bound
+//   bounded staleness    yes           no: each read may be stale by up to the bound
 //   sequential           no            yes
 //   consistent prefix    no            no
 //
-// The search takes a read as soon as it fits, because a read changes nothing. Then it tries one
-// write after the other, but none that would overwrite a value that is still to be read. It visits
-// no state twice: there are up to (operations of a client + 1)^clients. It is quick for histories
-// of real stores, but may take exponential time in the number of clients: the problem is
-// NP-complete (Gibbons and Korach 1997).
+// The search places a read as soon as it fits, because a read changes nothing. Then it tries each
+// write in turn, skipping any that would overwrite a value that is still to be read. It never
+// visits a state twice, and there are up to (operations per client + 1)^clients states. It is quick
+// for histories of real stores, but may take exponential time in the number of clients: the problem
+// is NP-complete (Gibbons and Korach 1997).
 //
-// Preparing n operations takes n log n steps, and so does a search that never turns back, with any
+// Preparing n operations takes n log n steps, and so does a search that never backtracks, with any
 // number of clients and registers. States are compared by a hash of 128 bits.
 
 #include "operation.hpp"
@@ -30,17 +32,20 @@ using Lines = std::vector<std::vector<std::size_t>>;
 
 constexpr std::uint32_t every_key = 0xffffffff;
 
-/// One list per client. With `wander`, reads may leave their client's order, so each read (or
-/// multi-register read) gets its own list. Unanswered reads carry no information and are omitted.
+/// One list per client, with its operations on register `key`. With `wander`, reads need not keep
+/// their place in their client's order, so each read (or multi-register read) gets its own list.
+/// Unanswered reads carry no information and are omitted.
 Lines lines_of(const History& history, std::uint32_t key = every_key, bool wander = false);
 
-/// Searches for such an order and appends it to `order`. Unanswered operations may be omitted. If
-/// `timed` is set, an operation that ended before another began must come first. Gives up after
-/// `most` states.
+/// Searches for an order of the operations in `lines` in which every read sees the last write
+/// before it. If there is one, appends it to `order`. Unanswered operations may be omitted. If
+/// `timed` is set, an operation that ended before another began must come first. Answers
+/// `undecided` after `most` states.
 Verdict seek_order(const History& history, const Lines& lines, bool timed,
                    std::vector<std::size_t>& order, std::size_t most = most_states);
 
-/// The same. Throws std::runtime_error if it is undecided.
+/// Like seek_order(), but returns whether there is an order. Throws std::runtime_error if that is
+/// undecided after `most_states` states.
 bool serial_order(const History& history, const Lines& lines, bool timed,
                   std::vector<std::size_t>& order);
 

@@ -1,10 +1,10 @@
 #pragma once
 // The result of a search for an order of operations. A search may take exponential time in the
-// number of clients, so it gives up after some states and says so.
+// number of clients, so it stops at a limit on the states visited and answers `undecided`.
 //
 //   const Verdict verdict = decide_linearizable(history, 100'000);
 //   verdict.answer == Verdict::undecided;      // neither yes nor no
-//   verdict.text();                            // says so, and after how many states
+//   verdict.text();                            // "undecided after 100000 states"
 
 #include <cstddef>
 #include <cstdint>
@@ -12,18 +12,19 @@
 
 namespace distributed::history {
 
-/// The default limit of a search: a few seconds, and about 100 MB of memory.
+/// The default limit on the states that a search visits. Reaching it takes a few seconds and about
+/// 100 MB of memory.
 constexpr std::size_t most_states = 2'000'000;
 
 struct Verdict {
   enum Answer : std::uint8_t { no, yes, undecided };
 
   Answer answer = undecided;
-  std::size_t states = 0;  ///< how many the search visited
+  std::size_t states = 0;  ///< how many states the search visited
 
   /// Whether the answer is yes. Throws std::runtime_error with text() if it is undecided.
   bool is_yes() const;
-  /// "yes", "no", "undecided after 2000000 states"
+  /// The answer in words: "yes", "no" or, for example, "undecided after 2000000 states".
   std::string text() const;
 };
 

@@ -2,7 +2,7 @@
 // The states that a search has visited, each `width` words long.
 //
 //   Visited visited(3);
-//   visited.insert(words);      // false: it was there before
+//   visited.insert(words);      // true if the state is new, false if it was already visited
 
 #include <cstddef>
 #include <cstdint>

@@ -15,8 +15,8 @@
 
 namespace distributed::simulation {
 
-/// For a protocol without a base class of its own. Protocols of one family share one: see Database
-/// in replication/cluster.hpp.
+/// The default `Base` of Cluster, for a protocol that needs no base class. Related protocols can
+/// share a base class instead: see Database in replication/cluster.hpp.
 struct NoBase {};
 
 template <typename Message, typename Base = NoBase>
@@ -27,13 +27,13 @@ class Cluster : public Base {
   Time now() const { return simulation_.now(); }
 
   /// The links, which callers may cut, restore, slow down or make lossy. Crash and restart nodes
-  /// through the protocol instead, because it has to react.
+  /// through the protocol instead, because the protocol has to react.
   Network& network() { return simulation_.network(); }
   const Network& network() const { return simulation_.network(); }
 
   bool up(NodeId node) const { return network().up(node); }
 
-  /// simulation/simulation.hpp explains these.
+  /// These forward to Simulation and are documented in simulation/simulation.hpp.
   std::vector<Pulse<Kind>> in_flight() const { return simulation_.in_flight(); }
   std::uint64_t messages_sent() const { return simulation_.sent(); }
   Time next_event() const { return simulation_.next_event(); }
@@ -53,6 +53,6 @@ class Cluster : public Base {
   Simulation<Message> simulation_;
 };
 
-using Alone = NoBase;  // its name up to 0.3.0
+using Alone = NoBase;  // the name of NoBase up to version 0.3.0
 
 }  // namespace distributed::simulation

@@ -14,7 +14,7 @@ constexpr auto later = [](const EventHeap::Key& a, const EventHeap::Key& b) {
 }  // namespace
 
 std::uint32_t EventHeap::push(Time at) {
-  // Every slot is either waiting or free.
+  // If no slot is free, the slots in use are exactly 0 to size() - 1.
   auto slot = static_cast<std::uint32_t>(keys_.size());
   if (!free_.empty()) {
     slot = free_.back();

@@ -5,7 +5,7 @@
 //   EventHeap heap;
 //   heap.push(seconds(2));                 // 0: the slot where the caller keeps the event
 //   heap.push(seconds(1));                 // 1
-//   heap.pop();                            // 1, free again
+//   heap.pop();                            // 1: the earliest event's slot, which is now free
 //   heap.push(seconds(3));                 // 1
 //
 // A binary heap of small keys: sifting never moves an event.
@@ -22,7 +22,7 @@ class EventHeap {
  public:
   struct Key {
     Time at;
-    std::uint64_t order;  ///< events of the same instant come in the order they were added
+    std::uint64_t order;  ///< insertion order, which breaks ties between equal times
     std::uint32_t slot;
   };
 
@@ -35,11 +35,11 @@ class EventHeap {
   /// Adds an event due at `at` and returns its slot, reusing a free one if possible.
   std::uint32_t push(Time at);
 
-  /// Takes the next event out and returns its slot; there must be one (not checked).
+  /// Removes the next event and returns its slot. The heap must not be empty (not checked).
   std::uint32_t pop();
 
-  /// Moves the event in a slot to another instant; the slot must have one (not checked). Events of
-  /// the same instant come in the order in which they were added.
+  /// Reschedules the event in `slot`, which must be occupied (not checked). Among events due at the
+  /// same time, it keeps its original insertion order.
   void move(std::uint32_t slot, Time at);
 
   /// Removes the event in a slot and frees the slot, which must be occupied (not checked).

@@ -1,10 +1,10 @@
 #pragma once
-// A queue of future events, in order of time; events of the same instant in the order they were
-// added.
+// A priority queue of future events, ordered by time. Events due at the same time come out in the
+// order they were added.
 //
 //   EventQueue<Event> queue;
 //   queue.push(seconds(2), event);
-//   while (!queue.empty()) handle(queue.pop());     // by value: handling may push
+//   while (!queue.empty()) handle(queue.pop());     // pop() returns a value, so handle() may push
 //
 // A heap of due times (simulation/event_heap.hpp) over a pool of slots for the events.
 
@@ -59,8 +59,8 @@ class EventQueue {
     return false;
   }
 
-  /// Moves an event that find() returned to another instant. Events of the same instant come in the
-  /// order in which they were added.
+  /// Reschedules an event that find() returned. Among events due at the same time, it keeps its
+  /// original insertion order.
   void move(const Event* event, Time at) {
     heap_.move(static_cast<std::uint32_t>(event - slots_.data()), at);
   }

@@ -16,7 +16,7 @@
 
 namespace distributed::simulation {
 
-/// Messages are numbered in the order of sending, from 1, lost ones included; 0 is none.
+/// Messages are numbered in the order of sending, from 1, lost ones included; 0 means no message.
 using MessageId = std::uint64_t;
 
 /// Why a message was lost.
@@ -33,7 +33,7 @@ enum class Disturbance : std::uint8_t {
   done,
   unknown,  ///< no message has this number
   arrived,  ///< it has arrived already
-  lost,     ///< it is lost already, or will not arrive
+  lost,     ///< it has been lost, or is going to be
 };
 
 struct Flight {
@@ -44,11 +44,12 @@ struct Flight {
   Time sent_at = 0;
   Time arrives_at = 0;  ///< for a lost message, when it would have arrived
   /// When the message was lost: when its link was cut, when it was dropped, or when it was sent
-  /// over a cut link; `arrives_at` if lost by chance; `never` if not lost.
+  /// over a cut link; `arrives_at` if it was lost at random or its receiver was down; `never` if
+  /// not lost.
   Time lost_at = never;
-  Loss loss = Loss::none;  ///< restoring the link does not change it back
+  Loss loss = Loss::none;  ///< why it was lost; restoring the link doesn't undo a loss
 
-  // The time and progress at which it was last delayed.
+  // When the message was last delayed, and its progress() at that time. Both 0 if it never was.
   Time slow_since = 0;
   double slow_from = 0;
 
@@ -56,7 +57,7 @@ struct Flight {
   bool lost() const { return loss != Loss::none; }
 
   /// The fraction of the trip completed at `now`: 0 at the sender, 1 at the receiver. It keeps
-  /// growing for a lost message, so use progress(lost_at) for where that one was lost.
+  /// growing for a lost message, so use progress(lost_at) to find where it was lost.
   double progress(Time now) const;
 
   // Called by the engine.

@@ -25,15 +25,15 @@ class Latency {
   /// 0 <= low <= high.
   static Latency uniform(Time low, Time high);
 
-  /// `minimum` plus an exponential of mean `mean_wait`. Throws std::invalid_argument if either is
-  /// negative.
+  /// `minimum` plus an exponentially distributed wait with mean `mean_wait`. Throws
+  /// std::invalid_argument if either is negative.
   static Latency exponential(Time minimum, Time mean_wait);
 
   /// Pareto with the given minimum and shape. Throws std::invalid_argument unless minimum >= 0 and
   /// shape > 0.
   static Latency pareto(Time minimum, double shape);
 
-  /// One delay, at least 0.
+  /// Draws one delay, which is never negative.
   Time draw(Generator& rng) const { return kind_ == Kind::constant ? first_ : draw_random(rng); }
 
   /// The expected delay in microseconds; infinite for a Pareto of shape <= 1.

@@ -46,9 +46,9 @@ class Network {
   void restore(NodeId a, NodeId b);
 
   /// Cuts every link between different groups and restores the links within each group. Unlisted
-  /// nodes form one more group. Only nodes below `among` take part, so clients, which are numbered
-  /// after the nodes, can stay connected to all. Throws std::invalid_argument if a node is in two
-  /// groups, and std::out_of_range if a listed node is not below `among`.
+  /// nodes form one more group. Only nodes numbered below `among` take part, so clients, which are
+  /// numbered after the servers, can stay connected to every server. Throws std::invalid_argument
+  /// if a node is listed twice, and std::out_of_range if a listed node is not below `among`.
   void partition(const std::vector<std::vector<NodeId>>& groups, std::size_t among);
   void partition(const std::vector<std::vector<NodeId>>& groups) { partition(groups, size()); }
 
@@ -67,13 +67,14 @@ class Network {
 
   bool up(NodeId node) const { return at(node).up; }
 
-  /// How often the node has crashed: a timer that was set before a crash must not fire.
+  /// How many times the node has crashed. The engine uses this to discard timers set before a
+  /// crash.
   std::uint32_t crashes(NodeId node) const { return at(node).crashes; }
 
-  /// How often the link was cut: a message that was sent before a cut must not arrive.
+  /// How many times the link has been cut. The engine uses this to drop messages sent before a cut.
   std::uint32_t cuts(NodeId from, NodeId to) const { return link(from, to).cuts; }
 
-  /// How often any link was cut: if it has changed, messages may have been lost.
+  /// The total number of cuts on all links. When it grows, messages in flight may have been lost.
   std::uint64_t cuts() const { return cuts_; }
 
   /// Whether a message sent now is lost at random. Draws from `rng` only if the link is lossy.

@@ -3,7 +3,7 @@
 // network, timers.
 //
 //   struct Ping {                                      // a protocol's message
-//     enum class Kind : std::uint8_t { ping, pong };   // kinds of messages, for pictures and traces
+//     enum class Kind : std::uint8_t { ping, pong };   // reported by in_flight() and in traces
 //     Kind kind = Kind::ping;
 //   };
 //
@@ -42,8 +42,8 @@
 
 namespace distributed::simulation {
 
-/// The kind of a message. Message types from before 0.1.0 may have no Kind: for them it is the
-/// result of kind_of(message).
+/// The kind of a message. This is `message.kind`, or kind_of(message) for a type with no nested
+/// Kind, as was allowed before version 0.1.0.
 template <typename Message>
 auto kind_in(const Message& message) {
   if constexpr (requires { typename Message::Kind; }) {
@@ -65,10 +65,11 @@ class Simulation {
   const Network& network() const { return network_; }
   Generator& chance() { return rng_; }
 
-  /// Messages sent so far, lost ones and duplicates included: the number of the last one.
+  /// How many messages have been sent, including lost ones and duplicates. This is also the id of
+  /// the latest message.
   std::uint64_t sent() const { return sent_; }
 
-  /// Events handled so far, messages that did not arrive included.
+  /// How many events have been handled, including those for lost messages.
   std::uint64_t handled() const { return handled_; }
 
   /// Sends a message now; a node that is down sends nothing.
@@ -94,7 +95,7 @@ class Simulation {
     queue_.push(flight.arrives_at, std::move(event));
   }
 
-  /// Calls timer(node, token) after `delay` (immediately if negative), unless the node crashes
+  /// Calls timer(node, token) after `delay` (a negative delay counts as 0), unless the node crashes
   /// first or the timer is canceled.
   void set_timer(NodeId node, Time delay, std::uint64_t token) {
     Flight flight;
@@ -106,7 +107,7 @@ class Simulation {
   void cancel_timer(NodeId node, std::uint64_t token) {
     cancel([&](const Event& event) { return event.flight.to == node && event.token == token; });
   }
-  /// The same for all timers of the node.
+  /// Cancels all of the node's timers.
   void cancel_timers(NodeId node) {
     cancel([&](const Event& event) { return event.flight.to == node; });
   }
@@ -138,8 +139,8 @@ class Simulation {
     return true;
   }
 
-  /// Handles every event up to and including `time` and sets the clock there. An instant that has
-  /// passed changes nothing; the clock stops at `end_of_time`.
+  /// Handles every event up to and including `time` and sets the clock to `time`. Does nothing if
+  /// `time` is in the past. The clock never goes beyond `end_of_time`.
   template <typename Protocol>
   void advance_to(Time time, Protocol& protocol) {
     if (time > end_of_time) time = end_of_time;
@@ -166,7 +167,7 @@ class Simulation {
     return !queue_.contains([](const Event& event) { return !event.is_timer(); });
   }
 
-  // Faults on a single message in flight. They draw nothing from the generator.
+  // Faults on a single message in flight. They draw no random numbers.
 
   /// Drops the message now.
   Disturbance drop(MessageId message) {
@@ -186,8 +187,8 @@ class Simulation {
     return found;
   }
 
-  /// Duplicates the message. The copy gets the id sent() and arrives `behind` after the original. A
-  /// negative value counts as 0.
+  /// Duplicates the message. The copy gets the next id, which sent() then returns, and arrives
+  /// `behind` later than the original. A negative `behind` counts as 0.
   Disturbance duplicate(MessageId message, Time behind = 0) {
     const auto [event, found] = find(message);
     if (!event) return found;
@@ -208,7 +209,7 @@ class Simulation {
     return found;
   }
 
-  /// Lets a held message arrive `after` from now. Does nothing to any other message.
+  /// Schedules a held message to arrive at now() + `after`. Does nothing if the message isn't held.
   void release(MessageId message, Time after = 0) {
     notice_cuts();
     Event* const event = queue_.find([&](const Event& waiting) {
@@ -225,7 +226,7 @@ class Simulation {
     records_ = on;
   }
 
-  /// What was recorded since the last call, in order of time.
+  /// Returns the events recorded since the previous take_trace(), in order of time.
   std::vector<TraceEvent<Kind>> take_trace() {
     notice_cuts();
     return std::exchange(trace_, {});
@@ -270,14 +271,14 @@ class Simulation {
     note(What::lost, event);
   }
 
-  // Whether the link was cut while the message was travelling, and this has not been recorded yet.
+  // Whether the link was cut while the message was in flight, and this has not been recorded yet.
   bool cut_off(const Event& event) const {
     const Flight& flight = event.flight;
     return !flight.lost() && network_.cuts(flight.from, flight.to) != event.epoch;
   }
 
-  // The owner may cut links at any time. Before the clock moves on, this finds the messages that
-  // were lost, so that the trace has the instant of the cut.
+  // Callers may cut links through network() at any time. This marks the affected messages as lost
+  // before the clock moves on, so that the trace shows each loss at the time of the cut.
   void notice_cuts() {
     if (cuts_seen_ == network_.cuts()) return;
     cuts_seen_ = network_.cuts();

@@ -13,7 +13,7 @@
 
 namespace distributed::simulation {
 
-/// Microseconds, both instants (since the start) and durations.
+/// A duration, or an instant measured from the start of the simulation, in microseconds.
 using Time = std::int64_t;
 
 /// An instant that is never reached.

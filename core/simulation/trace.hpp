@@ -1,18 +1,19 @@
 #pragma once
 // What happened to the messages, in order of time: the data of a space-time diagram.
 //
-//   simulation.record(true);                              // off at first
+//   simulation.record(true);                              // tracing is off by default
 //   simulation.advance_to(seconds(1), protocol);
-//   for (const auto& event : simulation.take_trace()) {   // and the trace is empty again
+//   for (const auto& event : simulation.take_trace()) {   // also clears the trace
 //     if (event.what == Happening::lost) mark(event.message.id, event.message.loss);
 //   }
 //
-// Each message begins with `sent` (or `duplicated`) and ends with `arrived` or `lost`; in between
-// comes one `delayed` each time that it is delayed.
+// A message's events begin with `sent` (or `duplicated`, for a copy) and end with `arrived` or
+// `lost`. In between, there is one `delayed` for each time it is delayed.
 //
 // A loss is recorded when it happens: at sending if the link is already cut, or in flight when the
 // link is cut or the message is dropped. A message that is lost at random, or whose receiver is
-// down, is recorded when it would have arrived. A random loss has Loss::chance from the start.
+// down, is recorded when it would have arrived. A message that will be lost at random already has
+// Loss::chance in its `sent` event.
 
 #include <cstdint>
 #include <vector>
@@ -29,10 +30,11 @@ struct TraceEvent {
   using What = Happening;
   What what = What::sent;
   Time at = 0;
-  Pulse<Kind> message;  ///< right after the event: `delayed` has the new arrival
+  /// The message just after the event. For `delayed`, it has the new arrival time.
+  Pulse<Kind> message;
 };
 
-/// Which of the messages so far were lost: one bit each.
+/// The ids of the messages lost so far, stored as a bitset.
 class LostMessages {
  public:
   void add(MessageId message);

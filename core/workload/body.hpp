@@ -7,7 +7,7 @@
 //   if (body.number("in_reply_to") == 7) use(*json_items(body.member("messages")));
 //
 // The value of a member is canonical JSON: no spaces, and the members of objects sorted by name. So
-// two values are equal exactly if their texts are.
+// two values are equal if and only if their texts are equal.
 //
 // Source: jepsen-io/maelstrom, doc/protocol.md and resources/errors.edn.
 
@@ -27,7 +27,8 @@ struct Body {
   };
 
   std::string json = "{}";
-  /// All members if a client or a service sends or gets it. Between nodes `type` is enough.
+  /// The parsed members. A message to or from a client or a service must list all of its members. A
+  /// message between nodes needs only `type`.
   std::vector<Member> members{};
 
   static Body of(std::string_view type);
@@ -48,7 +49,7 @@ struct Body {
 /// Parses an integer of at most 18 digits; nullopt for anything else.
 std::optional<std::int64_t> whole_number(std::string_view text);
 
-/// The JSON list of these JSON texts.
+/// Joins the items, each of them JSON text, into a JSON array.
 std::string json_list(const std::vector<std::string>& items);
 /// The items of a canonical JSON array, as views into it; nullopt if it is not an array.
 std::optional<std::vector<std::string_view>> json_items(std::string_view list);

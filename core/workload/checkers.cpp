@@ -52,10 +52,11 @@ Verdict check_ids(const Run& run) {
 struct Spread {
   struct OfMessage {
     std::size_t broadcast = 0;
-    Time known_at = simulation::never;  // confirmed, or read for the first time
-    Time last_absent = -1;              // call times of the last reads without and with it
+    Time known_at = simulation::never;  // when it was acknowledged or first read
+    // When the last read that lacked the message, and the last read that returned it, were called.
+    Time last_absent = -1;
     Time last_present = -1;
-    std::size_t last_miss = 0;                // the read of `last_absent`
+    std::size_t last_miss = 0;                // index of the read called at `last_absent`
     std::optional<std::size_t> final_miss{};  // the first final read that lacks it
 
     // Only the read that was called last counts, whichever node it asked.
@@ -103,7 +104,8 @@ Spread spread_of(const Run& run) {
   return spread;
 }
 
-// The earliest read that lacks a message which is lost, or else one which only some node lacks.
+// With `lost`, reports the earliest read that lacks a lost message. Without it, reports the
+// earliest final read that lacks a message that the last read returned.
 Verdict first_miss(const Run& run, const Spread& spread, bool lost) {
   Verdict first;
   for (const Spread::OfMessage& message : spread.messages) {
@@ -132,7 +134,7 @@ Findings check_broadcast(const Run& run) {
 Verdict check_counter(const Run& run) {
   Verdict verdict{.kind = Verdict::wrong_sum, .operations = {0}};
   std::int64_t certain = 0;
-  std::set<std::int64_t> possible{0};  // the sums of some of the unknown adds
+  std::set<std::int64_t> possible{0};  // the sum of each subset of the unknown adds
   for (std::size_t i = 0; i < run.operations.size(); ++i) {
     const Operation& add = run.operations[i];
     if (add.kind != Operation::add || add.outcome == Operation::failed) continue;

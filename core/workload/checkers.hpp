@@ -12,19 +12,22 @@
 namespace distributed::workload {
 
 struct Findings {
-  Verdict failure{};  ///< by Maelstrom's checker of the workload
-  Verdict remark{};   ///< what is wrong although that checker lets it pass
+  Verdict failure{};  ///< what Maelstrom's checker for the workload would report
+  Verdict remark{};   ///< a problem that Maelstrom's checker lets pass
 };
 
 Findings check_answers(const Run& run);
 
-/// In a broadcast run that has lost nothing so far: a node whose final read lacked a message.
+/// A node whose final read lacked a message that the last read returned. nullopt if there is no
+/// such node, if a message already counts as lost, or if the workload is not broadcast.
 std::optional<NodeId> lagging_node(const Run& run);
 
-/// For each broadcast that became stable, the time from when it was known to the last read that lacked it.
+/// For each stable message (one that the last read returned), the time from when it was
+/// acknowledged or first read to the call of the last read that lacked it. Never negative.
 std::vector<Time> stable_latencies(const Run& run);
 
-/// Returns the verdict with its time and node set to those of the operation's end.
+/// Returns `verdict` with `at` set to the operation's end, `node` to its node, and `message` to its
+/// answer (or to its request if it got no answer).
 Verdict shown_by(const Operation& operation, Verdict verdict);
 
 }  // namespace distributed::workload

@@ -130,15 +130,15 @@ struct OwnCopyNode {
   }
 };
 
-// A set on disk that only grows. Its node repeats each new item until every other has confirmed it.
-// The counter's items are [node, serial number, delta].
+// A grow-only set on disk. A node resends each item that it adds until every other node has
+// acknowledged it. With `counter`, the items are [node, serial number, delta].
 template <bool counter>
 struct GrowingSetNode {
   struct Disk {
     Items items{};
     std::map<std::string, Items> owed{};  // unacknowledged items, by peer
   } disk{};
-  bool waits = true;  // for its timer
+  bool waits = true;  // whether the resend timer is set
 
   static void start(Context& context) { context.effects.set = {{0, simulation::seconds(0.5)}}; }
 
@@ -183,11 +183,12 @@ struct GrowingSetNode {
   }
 };
 
-// Node 1 has the only copy, on disk. The others pass requests on to it, and its answers back.
+// Node "n1" has the only copy, on disk. The other nodes forward requests and relay its answers.
 struct OneCopyNode {
   struct Disk {
     Store store{};
-    std::map<std::string, std::int64_t> done{};  // each client's last request: none is done twice
+    // The `msg_id` of each client's last forwarded request, so that none is applied twice.
+    std::map<std::string, std::int64_t> done{};
   } disk{};
 
   void receive(Context& context) {

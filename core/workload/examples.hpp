@@ -10,12 +10,13 @@
 
 namespace distributed::workload {
 
-/// Echo is right. Unique IDs counts in memory, and fails after a restart. Broadcast tells each node
-/// once, and fails under any fault. The counter sends its total, and fails if two nodes add at once.
-/// The register sends each write to the others without waiting, and reads its own copy.
+/// The beginner's program. For echo, it is correct. For unique-ids, it counts in memory, so it
+/// repeats ids after a restart. For broadcast, it sends each message once, so any kind of fault can
+/// lose one. For g-counter, it sends its total, so it loses an update if two nodes add at once. For
+/// lin-kv, it replicates writes asynchronously and reads locally, so reads can be stale.
 std::unique_ptr<Program> naive_program(Workload workload);
 
-/// Passes under every mix of faults.
+/// The correct program. It passes under every combination of faults.
 std::unique_ptr<Program> right_program(Workload workload);
 
 }  // namespace distributed::workload

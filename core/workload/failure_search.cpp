@@ -9,7 +9,8 @@ namespace {
 
 // A run of only two operations needs about thirty seeds to hit a race between them.
 constexpr std::uint32_t seeds_for_each_length = 60;
-// About one message flood's worth, so that shortening takes no longer than the longest run.
+// The budget of program calls for finding a shorter run. It equals the default Limits::calls, so
+// shortening takes about as long as one run that floods the network.
 constexpr std::uint64_t most_short_calls = 70'000;
 
 }  // namespace

@@ -29,7 +29,7 @@ double messages_per_request(const Run& run) {
   const auto requests = std::count_if(run.operations.begin(), run.operations.end(),
                                       [](const Operation& operation) { return !operation.final; });
   if (requests == 0) return 0;
-  // A message counts if the one at the start of its chain of causes does.
+  // A message counts if the first message in its chain of causes was sent by 1.5 * duration.
   std::vector<bool> counts;
   std::uint32_t messages = 0;
   for (const Message& message : run.messages) {

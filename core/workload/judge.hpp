@@ -4,21 +4,24 @@
 //   judge(run);
 //   run.figures = measure(run);
 //
-// A run passes if Maelstrom would call its history valid; what it calls unknown does not pass.
+// A run passes if Maelstrom would call its history valid. A history that Maelstrom would call
+// unknown does not pass. The rules, by workload:
 //
 //   all         each kind of request succeeds at least once; a malformed answer is no success
 //   echo        each request is answered with what was sent
 //   unique-ids  no two answers have the same id
-//   broadcast   the read that is called last has each message that was confirmed or read before,
-//               and has at least one
-//   g-counter   each final read is the sum of the confirmed adds and of any of the unknown ones
-//   lin-kv      the operations are linearizable (history/compare_and_set.hpp), leaving out those that
-//               failed and reads of null
+//   broadcast   the last read to be called returns at least one message, and every message that
+//               was acknowledged or read before
+//   g-counter   each final read is the sum of the acknowledged adds plus any subset of the adds
+//               whose outcome is unknown
+//   lin-kv      the operations are linearizable (history/compare_and_set.hpp), leaving out failed
+//               operations and reads of null
 //
-// Behavior that Maelstrom accepts but that is still wrong becomes a remark: a malformed answer; a
-// message that nobody broadcast, or that an earlier final read lacks; an error 20 or 22, or a null,
-// that contradicts the register's state; a node that serves no request after the faults; and, in a
-// run without faults, a request that is never answered (except by the register, which may be
+// Behavior that Maelstrom accepts but that is still wrong becomes a remark (Run::remarks): a
+// malformed answer; a message that nobody broadcast, or that is missing from a final read other
+// than the last; an error 20 (key does not exist), an error 22 (precondition failed) or a null that
+// contradicts the register's state; a node that serves no request after the faults; and, in a run
+// without faults, a request that is never answered (except in lin-kv, where the nodes may be
 // electing a leader).
 //
 // Source: jepsen-io/maelstrom, src/maelstrom/{core,client}.clj and workload/; the checkers `stats`,
@@ -28,13 +31,14 @@
 
 namespace distributed::workload {
 
-/// Sets the verdict, unless one has ended the run early, and completes the remarks.
+/// Sets `run.verdict` and completes `run.remarks`. A run that ended early keeps its verdict and has
+/// its remarks cleared.
 void judge(Run& run);
 
-/// The verdict that the operation at index `place` got an error or no answer.
+/// The verdict for `run.operations[place]`: only_errors if it got an error, otherwise no_answer.
 Verdict unserved(const Run& run, std::size_t place);
 
-/// The run's figures, completed by those that follow from its operations.
+/// A copy of `run.figures` with the outcome counts, message ratios and latencies filled in.
 Figures measure(const Run& run);
 
 }  // namespace distributed::workload

@@ -18,7 +18,7 @@ std::string shortened(std::string_view text) {
   return std::string(text.substr(0, size));
 }
 
-// The number in a name such as "n3"; -1 if it is another name.
+// The number in a name such as "n3"; -1 unless the name is `letter` followed by a number.
 std::int64_t number_after(char letter, std::string_view name) {
   if (!name.starts_with(letter)) return -1;
   const std::int64_t number = whole_number(name.substr(1)).value_or(-1);
@@ -41,7 +41,7 @@ Machines::Machines(Program& program, Run& run, Generator rng)
       simulation_({2 * settings_.nodes + 1, Latency::constant(rounded_up(settings_.delay))}, rng),
       tokens_(settings_.nodes) {
   simulation_.record(true);
-  // No node is running yet, so only a failure can be its effect.
+  // No node is running yet, so every effect of `begin` except a failure is ignored.
   const Call begin{.kind = Call::begin, .nodes = settings_.nodes, .observe = settings_.observe};
   apply(0, {.failure = program_.handle(begin).failure});
 }

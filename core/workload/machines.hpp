@@ -29,7 +29,7 @@ class Machines {
   bool up(NodeId node) const { return simulation_.network().up(node); }
   /// Whether no message is in flight and no timer is set.
   bool idle() const;
-  /// When the last disturbance so far is over; 0 if there was none.
+  /// The latest arrival time of any message disturbed so far; 0 if there is none.
   Time disturbed_until() const { return disturbed_until_; }
 
   /// Handles the next event.
@@ -43,10 +43,11 @@ class Machines {
   /// Applies the disturbance now, or as soon as its message is sent.
   void disturb(const Disturbance& disturbance);
 
-  /// Delivers a client's message at once, and returns its number. Client 0 sets nodes up; each
-  /// other number belongs to the node that it asks first.
+  /// Delivers a client's message at once, and returns its number. Client 0 sends `init` and
+  /// `topology` to every node. Any other client should use only one node, because its answers are
+  /// recorded at the node that it asked last.
   MessageId request(NodeId node, std::uint32_t client, Body body);
-  /// The messages to clients since the last call.
+  /// The messages sent to clients since the previous take_answers().
   std::vector<MessageId> take_answers() { return std::exchange(answers_, {}); }
 
   /// Ends the run now, unless it has a verdict already.
@@ -57,7 +58,8 @@ class Machines {
   struct Parcel {
     enum class Kind : std::uint8_t { any };
     Kind kind = Kind::any;
-    MessageId number = 0;  // in the run, which also counts the messages of clients
+    // The message's number in the run. Unlike the simulation, the run also numbers client messages.
+    MessageId number = 0;
   };
   friend class simulation::Simulation<Parcel>;
   void receive(NodeId from, NodeId to, const Parcel& parcel);
@@ -78,9 +80,9 @@ class Machines {
   simulation::Simulation<Parcel> simulation_;
   Store store_;
   std::vector<MessageId> numbers_;  // each flight's message number in the run
-  // A cleared timer stays in the queue, where finding it would take long, and is ignored when due.
+  // A cleared timer stays in the event queue, because finding it is slow, and is ignored when due.
   std::vector<std::map<std::uint64_t, std::uint64_t>> tokens_;  // per node: timer id to token
-  std::vector<std::uint64_t> timer_ids_;                        // by token
+  std::vector<std::uint64_t> timer_ids_;  // the program's timer id for each token
   std::vector<NodeId> node_of_client_{0};
   std::vector<MessageId> answers_;
   std::vector<Disturbance> waiting_;

@@ -6,7 +6,8 @@
 namespace distributed::workload {
 namespace {
 
-// The first operation changes something, so that even the shortest run has something to judge.
+// The first operation is never a read or a cas, so that even the shortest run has something to
+// judge.
 Operation::Kind draw_kind(Workload workload, bool first, Generator& rng) {
   const std::uint32_t sixth = first ? 0 : uniform_below(rng, 6);
   if (workload == Workload::echo) return Operation::echo;

@@ -17,12 +17,13 @@ constexpr Time millisecond = 1000;
 /// The probability that a message between nodes is lost during a Fault::lose.
 constexpr double loss_rate = 0.25;
 
-/// Up to the next whole millisecond.
+/// Rounds up to a whole number of milliseconds.
 constexpr Time rounded_up(Time time) {
   return (time + millisecond - 1) / millisecond * millisecond;
 }
 
-/// Uniform over the whole milliseconds from `low` to `high`, both rounded down.
+/// Draws a time uniformly from the whole milliseconds between `low` and `high`, inclusive. Both
+/// bounds are rounded down first.
 Time time_between(Generator& rng, Time low, Time high);
 
 struct PlannedOperation {
@@ -31,11 +32,13 @@ struct PlannedOperation {
   Operation::Kind kind = Operation::echo;
 };
 
-/// In order of time. The nodes take turns, so that a few operations reach all of them.
+/// The clients' operations, in order of time. The nodes take turns in random order, so that even a
+/// short run reaches all of them.
 std::vector<PlannedOperation> plan_operations(const Settings& settings, Generator rng);
 
-/// In the order in which they begin; all end within the duration. Switching one kind on or off does
-/// not move the others. A single node has no network to cut, and no message to lose.
+/// The faults, in order of start time. All of them end within `settings.duration`. Turning one kind
+/// on or off doesn't change the others. A run with a single node gets no partition and no message
+/// loss.
 std::vector<Fault> plan_faults(const Settings& settings, Generator rng);
 
 /// Maelstrom's default topology as JSON: each node's neighbors in a square grid, filled row by row.

@@ -1,5 +1,6 @@
 #pragma once
-// The code of all nodes of a run, as the engine sees it: a call goes in, its effects come out.
+// The interface to the code that the nodes run. The engine passes a Call to the Program, which
+// returns the call's Effects. One Program handles all the nodes of a run.
 //
 //   struct Echo : Program {
 //     Effects handle(const Call& call) override {
@@ -11,9 +12,9 @@
 //     }
 //   };
 //
-// A run calls `begin` once. Then it starts each node, and sends it `init`, and in the broadcast
-// workload `topology`, before anything else. It does the same after each restart. Nodes are named
-// "n1", "n2", ..., clients "c0", "c1", ..., and the service "lin-kv".
+// A run calls `begin` once. Then it starts each node and, before any other message, sends it `init`
+// (followed by `topology` in the broadcast workload). It does the same after each restart. Nodes
+// are named "n1", "n2", ..., clients "c0", "c1", ..., and the service "lin-kv".
 //
 // A program must depend on nothing but its calls since `begin`. It counts its own steps and memory,
 // for each call and for the whole run.
@@ -30,11 +31,12 @@
 //                                          unsupported  TEXT
 //                                          fail  error|steps|memory|internal  LINE  TEXT
 //
-// The options are `observe`, and `rules=N` (from 2) followed by `meter`, which asks for `steps` lines.
-// MS, SEED, TIMER and LINE are whole numbers, not negative. TEXT is the rest of its line. Empty
-// lines are ignored. The TEXT of `fail steps` is `run` if the limit was that of the whole run.
-// After the body, `send` lists members with their canonical JSON (body.hpp):
-// only `type` if DEST is a node, otherwise all. In JavaScript:
+// The options are `observe` and, if Call::rules is 2 or more, `rules=N` followed by `meter`.
+// `meter` asks the interpreter for `steps` lines. MS, SEED, TIMER and LINE are whole numbers, not
+// negative. TEXT is the rest of its line. Empty lines are ignored. The TEXT of `fail steps` is
+// `run` if the program exceeded the limit for the whole run. After the body, `send` lists members
+// with their canonical JSON (body.hpp): only `type` if DEST is a node, otherwise all. In
+// JavaScript:
 //
 //   'send\tc1\t{"type":"add_ok","in_reply_to":4}\ttype\t"add_ok"\tin_reply_to\t4\n'
 
@@ -63,15 +65,17 @@ struct Call {
   };
 
   Kind kind = begin;
-  std::uint32_t nodes = 0;  ///< how many the run has
-  std::uint32_t node = 0;   ///< from 0, which is "n1"
+  std::uint32_t nodes = 0;  ///< number of nodes in the run
+  std::uint32_t node = 0;   ///< the node being called; 0 is "n1"
   Time now = 0;             ///< always whole milliseconds
-  std::uint32_t seed = 0;   ///< for the random numbers of this call
+  std::uint32_t seed = 0;   ///< seed for any random numbers drawn in this call
   std::string_view src{};
   const Body* body = nullptr;
   std::uint64_t timer_id = 0;
-  bool observe = false;     ///< with `begin`: report Effects::state during this run
-  std::uint32_t rules = 1;  ///< with `begin`: stored runs keep the interpreter of their rules
+  bool observe = false;  ///< for `begin`: whether to report Effects::state in this run
+  /// For `begin`: the version of the rules. It lets a stored run replay with the interpreter
+  /// behavior that it was recorded with.
+  std::uint32_t rules = 1;
 };
 
 /// Why a program cannot go on. It ends the run.
@@ -80,7 +84,7 @@ struct Failure {
   enum Kind : std::uint8_t { error, steps, memory, internal };
 
   Kind kind = error;
-  std::uint32_t line = 0;  ///< from 1; 0 if it is not known
+  std::uint32_t line = 0;  ///< source line, starting at 1; 0 if unknown
   std::string text{};      ///< the interpreter's error message
   bool operator==(const Failure&) const = default;
 };
@@ -91,22 +95,24 @@ struct Effects {
     Body body;
     bool operator==(const Send&) const = default;
   };
-  /// The node chooses the id. Setting it again replaces the timer.
+  /// A timer to set. The node chooses the id; reusing the id of a pending timer replaces that
+  /// timer.
   struct Timer {
     std::uint64_t id = 0;
-    Time after = 0;  ///< rounded up to whole milliseconds, at least one
+    Time after = 0;  ///< delay, rounded up to whole milliseconds; at least 1 ms
     bool operator==(const Timer&) const = default;
   };
 
   std::vector<Send> sent{};
   std::vector<Timer> set{};
-  std::vector<std::uint64_t> cleared{};  ///< applied after `set`
+  std::vector<std::uint64_t> cleared{};  ///< ids of timers to cancel; applied after `set`
   std::vector<std::string> log{};
   std::optional<Failure> failure{};
-  std::string state{};      ///< JSON that describes the node, if it is observed and has changed
+  /// The node's state as JSON, if the run has Call::observe and the state has changed.
+  std::string state{};
   std::uint64_t steps = 0;  ///< interpreter steps, if the call was unusually expensive
-  std::string
-      unsupported{};  ///< explains something that the program needs and the interpreter lacks
+  /// Describes a feature that the program needs but the interpreter lacks. Empty if there is none.
+  std::string unsupported{};
   bool operator==(const Effects&) const = default;
 };
 
@@ -122,7 +128,8 @@ std::string node_name(std::uint32_t node);
 /// The call as a line of text, without a trailing newline.
 std::string call_text(const Call& call);
 std::string effects_text(const Effects& effects);
-/// A line that cannot be read becomes a Failure::error with that line as its text.
+/// Parses the text format above. A malformed line becomes a Failure::error with that line as its
+/// text.
 Effects parse_effects(std::string_view text);
 
 class TextProgram : public Program {

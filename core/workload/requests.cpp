@@ -52,7 +52,7 @@ Verdict Requests::take_answer(Operation& operation, const Body& answer) {
                            : workload_ == Workload::broadcast      ? "messages"
                                                                    : "value";
   std::string_view result = name.empty() ? "" : answer.member(name);
-  // Maelstrom's schema of a list also takes null.
+  // Maelstrom's schema accepts null in place of a list.
   if (workload_ == Workload::broadcast && result == "null") result = "[]";
   if (!name.empty() &&
       (result.empty() || (workload_ == Workload::broadcast && !result.starts_with('[')) ||

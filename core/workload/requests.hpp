@@ -32,7 +32,8 @@ class Requests {
   std::string last_seen_ = "0";  // the last register value that any client saw
 };
 
-/// Whether the error reveals the register's state: that it is empty, or holds a different value.
+/// Whether the operation's error code reveals the register's state: that it is empty, or that it
+/// doesn't hold the value that a cas expected.
 bool tells_of_register(const Operation& operation);
 
 }  // namespace distributed::workload

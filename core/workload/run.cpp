@@ -15,8 +15,8 @@ namespace distributed::workload {
 namespace {
 
 constexpr Time second = 1000 * millisecond;
-constexpr Time setup_timeout = 10 * second;   // Maelstrom's, for init
-constexpr Time breather = 100 * millisecond;  // between checks for idle nodes
+constexpr Time setup_timeout = 10 * second;   // Maelstrom's timeout for `init`
+constexpr Time breather = 100 * millisecond;  // pause between checks for idle nodes
 constexpr std::uint32_t final_tries = 3;
 
 void check_settings(const Settings& settings) {
@@ -93,7 +93,7 @@ class Director {
   struct Event {
     enum Kind : std::uint8_t { proceed, start, fault_begins, fault_ends, timeout, setup_late };
     Kind kind;
-    std::size_t which = 0;  // node, fault, operation or message
+    std::size_t which = 0;  // a node, fault, operation or message, depending on `kind`
   };
 
   struct Task : PlannedOperation {
@@ -105,13 +105,13 @@ class Director {
     std::int64_t sent = 0;
     std::optional<std::size_t> operation;  // the operation that it is waiting on
     std::uint32_t tries = 0;
-    MessageId setup = 0;  // the request of client 0 that its node has not answered yet
+    MessageId setup = 0;  // the `init` or `topology` that the node has yet to answer, or 0
   };
 
   Time now() const { return machines_.now(); }
   const Message& message(MessageId number) const { return run_.message(number); }
 
-  // Keeps one such event in the queue for each instant, however many operations wait.
+  // Schedules a call of proceed(), unless the last one scheduled is for the same instant.
   void proceed_at(Time time) {
     if (std::exchange(last_wake_, time) != time) events_.push(time, {Event::proceed});
   }
@@ -202,7 +202,7 @@ class Director {
     if (now() <= last_activity_) return proceed_at(now() + millisecond);
     for (auto task = tasks_.begin(); task != tasks_.end(); ++task) {
       if (task->at > now()) continue;
-      // A planned operation goes to the next free client; a final one waits for its own.
+      // A planned operation goes to the next free client; a final one waits for its node's client.
       for (NodeId step = 0; step < (task->tries > 0 ? 1 : settings_.nodes); ++step) {
         Task chosen = *task;
         chosen.node = (chosen.node + step) % settings_.nodes;
@@ -231,8 +231,8 @@ class Director {
     proceed_at(now() + millisecond);
   }
 
-  // Faults excuse any single operation. So each kind that never worked gets a second chance after
-  // them, and then each node is asked once.
+  // Any single operation may fail because of a fault. So after the faults, each kind of operation
+  // that never succeeded gets a second chance. Then each node gets one final operation.
   void enqueue_final_tasks() {
     const Operation::Kind last = settings_.workload == Workload::echo         ? Operation::echo
                                  : settings_.workload == Workload::unique_ids ? Operation::generate
@@ -267,7 +267,7 @@ class Director {
       excused_[operation.kind] = true;
       return;
     }
-    // A retry would not fix these.
+    // A retry would not fix a malformed answer, or a read of an empty register.
     const bool malformed = operation.answer != 0 && !operation.code;
     const bool no_value = settings_.workload == Workload::lin_kv &&
                           operation.kind == Operation::read && tells_of_register(operation);
@@ -343,13 +343,13 @@ class Director {
   Machines machines_;
   simulation::EventQueue<Event> events_;
   std::vector<Task> tasks_;
-  std::vector<Client> clients_;  // of each node
+  std::vector<Client> clients_;  // indexed by node
   std::uint32_t next_client_;
   std::int64_t setups_ = 0;
   std::array<bool, Operation::cas + 1> excused_{};  // kinds that need no second chance
   Stage stage_ = Stage::planned;
   Time faults_until_ = 0;
-  Time last_activity_ = 0;  // of a client
+  Time last_activity_ = 0;  // when a client last began or finished an operation
   Time last_wake_ = -1;
 };
 

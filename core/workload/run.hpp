@@ -8,21 +8,23 @@
 //   0                          duration               at most `recovery` later
 //   |-- operations and faults --|-- the nodes catch up --|-- a final operation at each node --|
 //
-// Maelstrom judges a broadcast by the last read alone. So a node whose final read lacks a message is read
-// once more, after all others.
+// Maelstrom judges a broadcast by the last read alone. So if a node's final read lacks a message,
+// that node is read once more, after all the other final reads.
 //
-// The same program and settings give the same run on every machine. All times are whole
-// milliseconds, in units of Time.
+// The same program and settings give the same run on every machine. All times are Time values
+// (microseconds) that are multiples of one millisecond.
 //
 // Each node has one client at a time, which waits for an answer before it sends again. A client
 // that times out is replaced by one with a new number. Clients skip a node while it is down.
 //
 // Messages from and to clients take no time and are never lost, as in Maelstrom: a delay would make
-// operations overlap, and so hide wrong answers. A picture can still show them: let a request
-// travel for a fixed time before `sent_at`, and an answer for as long after it.
+// operations overlap, and so hide wrong answers. A visualization can still animate these messages:
+// draw a request for a fixed time before its `sent_at`, and an answer for the same time after its
+// `sent_at`.
 //
-// Nodes may ask the service "lin-kv": read, write and cas, with `create_if_not_exists`. Its messages
-// take as long as those between nodes, and no fault touches them.
+// Nodes may use the key-value service "lin-kv", which supports read, write and cas
+// (compare-and-set, with `create_if_not_exists`). Its messages take as long as those between nodes,
+// and are not affected by message loss or partitions.
 //
 // Source: jepsen-io/maelstrom, doc/workloads.md and doc/services.md.
 
@@ -56,38 +58,46 @@ struct Disturbance {
 
   Kind kind = drop;
   MessageId message = 0;
-  Time at = 0;  ///< after other events at this time, or when the message is sent if later
-  Time by = 0;  ///< how much later the message, or its copy, arrives; at most a minute
+  /// When to inject the fault, after all other events at that time. If the message hasn't been sent
+  /// by then, the fault is injected when it is sent.
+  Time at = 0;
+  /// How much later the delayed message, or the duplicate, arrives. At most a minute.
+  Time by = 0;
   bool operator==(const Disturbance&) const = default;
 };
 
-/// A run that goes beyond one of these ends there.
+/// Resource limits. A run ends early when it exceeds any of them except `log_lines`.
 struct Limits {
   std::uint32_t messages = 60'000;
   std::uint32_t timers = 60'000;     ///< timers set
   std::uint32_t calls = 70'000;      ///< messages delivered and timers fired
-  std::uint32_t bytes = 12'000'000;  ///< of all bodies
-  std::uint32_t log_lines = 1000;    ///< further lines are only counted, and the run continues
+  std::uint32_t bytes = 12'000'000;  ///< total size of all message bodies
+  std::uint32_t log_lines = 1000;    ///< log lines kept; further lines are only counted
   bool operator==(const Limits&) const = default;
 };
 
 struct Settings {
   Workload workload = Workload::echo;
-  std::uint32_t nodes = 3;                     ///< 1 to most_nodes
-  std::uint32_t operations = 12;               ///< 1 to most_operations, without the final ones
-  Time delay = simulation::milliseconds(100);  ///< of a message between nodes: 1 ms to 10 s
-  Time jitter = 0;                             ///< maximum extra delay: 0 to 10 s
-  bool lose = false;                           ///< drop a quarter of the messages between nodes
-  bool cut = false;                            ///< partition the network in two for a while
-  bool restart = false;                        ///< crash and restart one or two nodes
+  std::uint32_t nodes = 3;  ///< 1 to most_nodes
+  /// How many operations to plan, from 1 to most_operations. Final operations are extra.
+  std::uint32_t operations = 12;
+  /// One-way latency of a message between nodes: 1 ms to 10 s.
+  Time delay = simulation::milliseconds(100);
+  Time jitter = 0;       ///< maximum random extra delay: 0 to 10 s
+  bool lose = false;     ///< drop a quarter of the messages between nodes
+  bool cut = false;      ///< partition the network in two for a while
+  bool restart = false;  ///< crash and restart one or two nodes
   std::uint64_t seed = 1;
   std::vector<Disturbance> disturbances{};
-  Time duration = simulation::seconds(3);  ///< 1 s to 10 min
-  Time recovery = simulation::seconds(5);  ///< 0 to 10 min; less once no message or timer is left
+  /// Length of the phase with operations and faults: 1 s to 10 min.
+  Time duration = simulation::seconds(3);
+  /// How long the nodes get to catch up before the final operations: 0 to 10 min. The wait ends
+  /// early once no message is in flight and no timer is set.
+  Time recovery = simulation::seconds(5);
   Limits limits{};
   bool observe = false;  ///< whether to record Run::states; it doesn't change the run
 
-  /// How long a client waits: ten delays, and at least a second.
+  /// How long a client waits for an answer: 10 * (delay + jitter), but at least a second.
   Time timeout() const;
   bool operator==(const Settings&) const = default;
 };
@@ -96,31 +106,39 @@ struct Settings {
 /// nodes. The Flight fields hold their final values, including `lost_at` and `slow_since`.
 struct Message : simulation::Flight {
   Body body{};
-  std::uint32_t client = 0;  ///< the number of the client that sends or gets it
-  bool setup = false;        ///< `init`, `topology` or the answer to one: from or to client 0
-  Time copied_at = 0;        ///< if it is a copy; `sent_at` is that of the original
-  MessageId cause = 0;       ///< the message whose handler sent it, or 0; run_workload leaves it 0
-  bool sequential = false;   ///< to or from the service, addressed as "seq-kv" instead of "lin-kv"
+  std::uint32_t client = 0;  ///< number of the client that sends or receives it, if any
+  /// Whether this is `init`, `topology` or an answer to either. Client 0 sends these requests.
+  bool setup = false;
+  /// For a duplicate, when it was made; its `sent_at` is the original's. Otherwise 0.
+  Time copied_at = 0;
+  /// The message whose handler sent this one, or 0 if there is none. run_workload leaves it 0.
+  MessageId cause = 0;
+  /// For a message to or from the service, whether it was addressed as "seq-kv", not "lin-kv".
+  bool sequential = false;
 };
 
 struct Fault {
-  /// run_workload injects only the first three.
+  /// run_workload injects only `lose`, `cut` and `restart` (see Settings).
   enum Kind : std::uint8_t {
     lose,
     cut,
     restart,
     link,  ///< the link between two `nodes` is cut
-    late,  ///< messages take up to `amount` longer: all from `nodes`, or if it is empty, some of all
+    /// Messages take up to `amount` longer. This affects every message sent by `nodes` or, if
+    /// `nodes` is empty, some of the messages from any node.
+    late,
     skew,   ///< one node's clock is `amount` ahead, from the start of the run to its end
     crash,  ///< one node goes down and stays down
   };
 
   Kind kind = lose;
-  Time from = 0;                ///< when the fault starts
-  Time until = 0;               ///< when it ends, or the node restarts
-  std::vector<NodeId> nodes{};  ///< the smaller side of the cut, or the node that restarts
+  Time from = 0;   ///< when the fault starts
+  Time until = 0;  ///< when it ends, or the node restarts
+  /// The nodes affected, such as the smaller side of a partition or the node that restarts.
+  std::vector<NodeId> nodes{};
   Time amount = 0;
-  bool one_way = false;  ///< a cut link loses only the messages from its first node to its second
+  /// For `link`, whether only the messages from nodes[0] to nodes[1] are lost.
+  bool one_way = false;
   bool operator==(const Fault&) const = default;
 };
 
@@ -134,22 +152,25 @@ struct Operation {
 
   Kind kind = echo;
   Outcome outcome = unknown;
-  bool final = false;        ///< asked after faults and recovery
-  std::uint32_t client = 0;  ///< from 1
+  bool final = false;        ///< whether it was called after the faults and the recovery
+  std::uint32_t client = 0;  ///< the client's number, starting at 1
   NodeId node = 0;
   Time called_at = 0;
-  Time ended_at = 0;       ///< at the answer, the timeout or the end of the run
-  MessageId request = 0;   ///< its message, which has the full body
-  MessageId answer = 0;    ///< 0 if none came in time
-  std::string argument{};  ///< as JSON: `echo`, `message`, `delta`, `value`, or `to` of a cas
-  std::string from{};      ///< the value that a cas expects
-  std::string result{};    ///< as JSON: `echo`, `id`, `messages` or `value`, if the outcome is ok
-  std::optional<std::int64_t> code{};  ///< if the answer is an error
+  Time ended_at = 0;      ///< time of the answer, the timeout or the end of the run
+  MessageId request = 0;  ///< the request message, which has the full body
+  MessageId answer = 0;   ///< the answer message; 0 if none came in time
+  /// The request's `echo`, `message`, `delta`, `value` or (for a cas) `to` member, as JSON.
+  std::string argument{};
+  std::string from{};  ///< the value that a cas expects
+  /// The answer's `echo`, `id`, `messages` or `value` member, as JSON. Set only if `outcome` is ok.
+  std::string result{};
+  std::optional<std::int64_t> code{};  ///< the error code, if the answer is an error
   std::uint32_t key = 0;               ///< each key of lin-kv is a register of its own
-  bool excused = false;                ///< an echo that may fail, because a fault overlapped it
+  /// Whether this is an echo that is allowed to fail because it overlapped a fault.
+  bool excused = false;
 };
 
-/// The type of its request: "echo", "generate", ...
+/// The `type` member of the request for this kind of operation: "echo", "generate", ...
 std::string_view name_of(Operation::Kind kind);
 
 struct LogLine {
@@ -158,7 +179,7 @@ struct LogLine {
   std::string text{};  ///< at most 500 bytes
 };
 
-/// A node's state from `at` until its next NodeState.
+/// A node's state, valid from `at` until the next NodeState of the same node.
 struct NodeState {
   Time at = 0;
   NodeId node = 0;
@@ -167,17 +188,18 @@ struct NodeState {
 };
 
 struct Verdict {
-  /// Each comment lists what `operations` holds, in order, and which other members are set.
+  /// The comment on each kind says what `operations` holds, in order, and which other members of
+  /// the Verdict are set. "The operation" is the one whose answer was wrong or missing.
   enum Kind : std::uint8_t {
     ok,
     // The run ended early.
-    program_error,      ///< `line`; `value` is the interpreter's text
+    program_error,      ///< sets `line`; `value` is the interpreter's error message
     too_many_steps,     ///< `line`
     too_much_memory,    ///< `line`
-    too_many_messages,  ///< `value` is the type of the last one
+    too_many_messages,  ///< `value` is the type of the last message
     too_many_timers,
     too_many_bytes,
-    unknown_receiver,  ///< `value` is the name to which the node sent
+    unknown_receiver,  ///< `value` is the unknown destination
     no_setup,          ///< `value` is "init" or "topology", which got no answer or the wrong one
     // A malformed answer.
     not_a_reply,   ///< `message` went to a client without `in_reply_to`
@@ -186,70 +208,82 @@ struct Verdict {
     extra_member,  ///< the operation; `value` names a member that its answer must not have
     // A missing or wrong answer.
     no_answer,         ///< the operation
-    only_errors,       ///< the last of the tries; `value` is its code
-    refused_echo,      ///< the operation; `value` is its code
+    only_errors,       ///< the last attempt; `value` is its error code
+    refused_echo,      ///< the operation; `value` is its error code
     wrong_echo,        ///< the operation; `value` came back, `expected` was sent
-    duplicate_id,      ///< the two that got the id `value`
+    duplicate_id,      ///< the two operations that got the same id, `value`
     lost_message,      ///< the broadcast of `value`, and a read without it
-    invented_message,  ///< a read with `value`, which nobody had broadcast
-    wrong_sum,  ///< a final read of `value`, then the adds that count or may; `least`, `most`
-    not_linearizable,  ///< in call order: a minimal set that no order explains
-    // Maelstrom's "unknown".
-    never_read,  ///< no broadcast was lost, but the last read has none
-    undecided,   ///< the search for an order gave up
-    // Of these, run_workload reports only internal_error.
-    no_recovery,  ///< the last final read; no node answered one within `recovery` after the faults
-    too_much_work,   ///< the run as a whole used up its steps, although no single call did
-    service_is_off,  ///< `value` is the service to which the node sent, in a run without services
-    internal_error,  ///< the interpreter broke down, which says nothing about the program; `value`
+    invented_message,  ///< a read that returned `value`, which nobody had broadcast
+    /// A final read that returned `value`, then every add that took effect or may have. Sets
+    /// `least` and `most`.
+    wrong_sum,
+    not_linearizable,  ///< a minimal set of contradictory operations, in call order
+    // Maelstrom would call the result "unknown".
+    never_read,  ///< no broadcast was lost, but the last read returned none of them
+    undecided,   ///< the linearizability check reached its limit
+    // Of the remaining kinds, run_workload reports only internal_error.
+    /// The last of the final reads. No node answered a final read within Settings::recovery after
+    /// the faults ended.
+    no_recovery,
+    too_much_work,  ///< the run as a whole used up its steps, although no single call did
+    /// A node sent to a service in a run without services. `value` is the service's name.
+    service_is_off,
+    /// The interpreter itself failed, which says nothing about the program. Sets `value`.
+    internal_error,
   };
 
   Kind kind = ok;
-  Time at = 0;                            ///< when it was detected; the run's end if it passed
+  Time at = 0;                            ///< when it was detected; for `ok`, the run's end
   NodeId node = 0;                        ///< the node at which it was detected
   MessageId message = 0;                  ///< the message that revealed it, or 0
   std::vector<std::size_t> operations{};  ///< indexes into Run::operations
-  /// Indexes into Run::faults: the restarts between the first of these operations and `at`. For
-  /// duplicate_id only those of the two nodes.
+  /// Indexes into Run::faults: the restarts between the earliest call in `operations` and `at`. For
+  /// duplicate_id, only restarts of the nodes that returned the id.
   std::vector<std::size_t> restarts{};
   std::string value{};
   std::string expected{};
-  std::int64_t least = 0;  ///< the sum of the adds that were confirmed
-  std::int64_t most = 0;   ///< with those whose outcome is unknown
+  std::int64_t least = 0;  ///< for wrong_sum, the sum of the acknowledged adds
+  std::int64_t most = 0;   ///< `least` plus the adds whose outcome is unknown
   std::uint32_t line = 0;
 
   bool passed() const { return kind == ok; }
 };
 
 struct Figures {
-  std::uint32_t between_nodes = 0;  ///< messages, with those of the service
-  double per_operation = 0;         ///< between_nodes per operation, including final ones
+  /// Messages between nodes, including those to and from the service.
+  std::uint32_t between_nodes = 0;
+  /// `between_nodes` divided by the number of operations, including the final ones.
+  double per_operation = 0;
   std::uint32_t ok = 0, failed = 0, unknown = 0;  ///< operations
-  /// How long answers took. For broadcast, Maelstrom's stable latencies: from the moment at which a
-  /// message was confirmed or first read to the last read that lacked it.
+  /// Median and maximum latency of the answered operations. For broadcast, these are Maelstrom's
+  /// stable latencies instead: the time from when a message was acknowledged or first read to the
+  /// last read that lacked it.
   Time median = 0, slowest = 0;
   std::uint32_t calls = 0;      ///< calls into the program
-  std::uint32_t log_lines = 0;  ///< including those that were not kept
-  /// Messages per operation as Maelstrom would count them. Its runs are so long that final operations
-  /// hardly matter, and its wait for them lasts half as long as its load. So this leaves out final
-  /// operations, and what timers send after one and a half times the duration.
+  std::uint32_t log_lines = 0;  ///< lines logged, including those beyond Limits::log_lines
+  /// Messages per operation as Maelstrom would count them. Maelstrom's runs are so long that final
+  /// operations hardly matter, and it waits half the load's duration before calling them. So this
+  /// leaves out final operations, and any chain of messages (see Message::cause) that starts after
+  /// 1.5 * Settings::duration.
   double per_request = 0;
   std::uint64_t steps = 0;  ///< the sum of Effects::steps; run_workload leaves it 0
 };
 
 struct Run {
   Settings settings{};
-  std::vector<Message> messages{};      ///< message number n is at n - 1
-  std::vector<Fault> faults{};          ///< those that began, in that order
+  std::vector<Message> messages{};      ///< message number n is at index n - 1
+  std::vector<Fault> faults{};          ///< the faults that began, in order of start time
   std::vector<Operation> operations{};  ///< in the order of their calls
   std::vector<LogLine> log{};
-  Time ended_at = 0;  ///< if it ended early, messages and faults may still be active
+  /// When the run ended. After an early end, messages may be in flight and faults still active.
+  Time ended_at = 0;
   Figures figures{};
   Verdict verdict{};
-  std::vector<Verdict> remarks{};   ///< what is wrong but fails no run (judge.hpp), earliest first
+  /// Problems that don't fail the run (see judge.hpp), earliest first.
+  std::vector<Verdict> remarks{};
   std::vector<NodeState> states{};  ///< in order of time; empty without Settings::observe
-  /// The first Effects::unsupported. A failure may then be no fault of the program. run_workload leaves
-  /// it empty.
+  /// The first Effects::unsupported that the program reported. If it is set, a failure may be the
+  /// interpreter's fault rather than the program's. run_workload leaves it empty.
   std::string unsupported{};
 
   const Message& message(MessageId number) const {
@@ -263,9 +297,10 @@ struct Run {
 /// Throws std::invalid_argument if a setting is outside its range.
 Run run_workload(Program& program, const Settings& settings);
 
-/// Looks for a run that fails, one run at a time: first through seeds, from that of the settings on,
-/// then for the fewest operations with which one of the next seeds fails in the same way. It leaves
-/// the faults as they are set, and uses no disturbances.
+/// Searches for a failing run, one run per step(). It tries up to `seeds` consecutive seeds,
+/// starting at `settings.seed`. Once a run fails, it tries further seeds with fewer operations,
+/// looking for a shorter run with the same kind of verdict. It keeps the fault settings and ignores
+/// `settings.disturbances`.
 ///
 ///   FailureSearch search(settings);
 ///   while (!search.done()) search.step(program);
@@ -289,8 +324,8 @@ class FailureSearch {
   Settings next_;
   std::uint32_t seeds_;
   std::uint32_t runs_ = 0;
-  std::uint32_t tries_ = 0;        // with this number of operations
-  std::uint64_t short_calls_ = 0;  // spent on finding a shorter run
+  std::uint32_t tries_ = 0;        // runs with the current number of operations
+  std::uint64_t short_calls_ = 0;  // program calls spent on finding a shorter run
   std::optional<Run> found_;
   std::optional<Settings> remarked_;
   bool done_ = false;

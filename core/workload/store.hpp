@@ -1,5 +1,5 @@
 #pragma once
-// Maelstrom's service "lin-kv": one copy of some keys and their values.
+// Maelstrom's service "lin-kv": a linearizable key-value store with a single replica.
 //
 //   Store store;
 //   const Body answer = store.answer(Body::of("write").with("key", 0).with("value", 5));
