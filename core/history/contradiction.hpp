@@ -3,8 +3,7 @@
 // the rest satisfy it.
 //
 //   const auto places = contradiction(history, is_linearizable);   // indexes; empty if it holds
-//   witness(history, places);
-//   // "Client B read 1 after Client A had read 2, which was written later"
+//   witness(history, places);     // "Client B read 1 after Client A had read 2, which was written later"
 //
 // The search removes operations as long as the level is still violated. It removes a write together
 // with all reads of its value, because a read of a value that was never written would be a new

@@ -4,7 +4,7 @@
 //
 //   const Verdict verdict = decide_linearizable(history, 100'000);
 //   verdict.answer == Verdict::undecided;      // neither yes nor no
-//   verdict.text();                            // "undecided after 100000 states"
+//   verdict.text();                            // the answer in words, with the number of states
 
 #include <cstddef>
 #include <cstdint>

@@ -2,7 +2,7 @@
 // The states that a search has visited, each `width` words long.
 //
 //   Visited visited(3);
-//   visited.insert(words);      // true if the state is new, false if it was already visited
+//   visited.insert(words);      // false: this state had already been visited
 
 #include <cstddef>
 #include <cstdint>
