@@ -42,6 +42,9 @@ std::vector<NodeId> dealt(std::span<const std::size_t> rows, NodeId nodes) {
 
 void deal_rest(std::vector<NodeId>& owners, std::span<const std::size_t> rows, NodeId nodes) {
   if (nodes == 0) throw_invalid_argument("whole values: there must be at least one node");
+  if (owners.size() > rows.size()) {
+    throw_invalid_argument("whole values: there must not be more owners than values");
+  }
   Counts counts = rows_of_nodes(owners, rows, nodes);
   while (owners.size() < rows.size()) {
     const NodeId owner = emptiest(counts, nodes);

@@ -26,6 +26,7 @@ namespace distributed {
 std::vector<NodeId> dealt(std::span<const std::size_t> rows, NodeId nodes);
 
 /// Like dealt(), but only for the values at the end of `rows` that have no entry in `owners` yet.
+/// Also throws std::invalid_argument if `owners` is longer than `rows`.
 void deal_rest(std::vector<NodeId>& owners, std::span<const std::size_t> rows, NodeId nodes);
 
 /// Moves values to `newcomer` one at a time, each from the node with the most rows. Stops once

@@ -6,6 +6,14 @@
 #include "text/error.hpp"
 
 namespace distributed {
+namespace {
+
+auto& checked(auto& directory) {
+  if (!directory) throw_invalid_argument("router: only Strategy::directory has a directory");
+  return *directory;
+}
+
+}  // namespace
 
 Router::Router(const Placement& placement, double cache_share, bool shards_redirect) {
   if (!(cache_share >= 0)) {
@@ -39,18 +47,26 @@ void Router::follow(const Placement& placement) {
 }
 
 void Router::look_up(int times, Generator& rng) {
-  const Zipf zipf{static_cast<std::uint32_t>(directory_->rows()), 1};
+  const Zipf zipf{static_cast<std::uint32_t>(directory().rows()), 1};
   for (int i = 0; i < times; ++i) directory_->look_up(zipf.draw(rng) - 1);
 }
 
 double Router::hit_law() const {
-  const auto values = static_cast<std::uint32_t>(directory_->rows());
+  const auto values = static_cast<std::uint32_t>(directory().rows());
   const Zipf zipf{values, 1};
   std::vector<double> probabilities;
   for (std::uint32_t rank = 1; rank <= values; ++rank) {
     probabilities.push_back(zipf.probability(rank));
   }
   return lru_hit_share(probabilities, directory_->capacity());
+}
+
+CachedDirectory& Router::directory() {
+  return checked(directory_);
+}
+
+const CachedDirectory& Router::directory() const {
+  return checked(directory_);
 }
 
 }  // namespace distributed

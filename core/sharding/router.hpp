@@ -34,16 +34,16 @@ class Router {
   void follow(const Placement& placement);
 
   /// Looks up `times` values drawn from a Zipf distribution with exponent 1, as a realistic load.
-  /// Requires has_directory() (not checked).
+  /// Throws as directory() does.
   void look_up(int times, Generator& rng);
   /// The expected cache hit rate under the load of look_up(), by Che's approximation
-  /// (cached_directory.hpp). Requires has_directory() (not checked).
+  /// (cached_directory.hpp). Throws as directory() does.
   double hit_law() const;
 
   bool has_directory() const { return directory_.has_value(); }
-  /// Requires has_directory() (not checked).
-  CachedDirectory& directory() { return *directory_; }
-  const CachedDirectory& directory() const { return *directory_; }
+  /// Throws std::invalid_argument unless has_directory().
+  CachedDirectory& directory();
+  const CachedDirectory& directory() const;
 
  private:
   std::optional<CachedDirectory> directory_;  // by value of the shard key

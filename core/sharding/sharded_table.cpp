@@ -53,8 +53,8 @@ void ShardedTable::insert(std::uint32_t rows) {
 }
 
 void ShardedTable::take(const Placement& next, Change change) {
+  before_ = std::exchange(owners_, next.owners(*users_));  // first, because owners() may throw
   placement_ = std::make_shared<const Placement>(next);
-  before_ = std::exchange(owners_, next.owners(*users_));
   if (change.kind == Change::Kind::none) before_ = owners_;
   before_.resize(owners_.size());
   for (std::uint32_t row = 0; row < owners_.size(); ++row) {

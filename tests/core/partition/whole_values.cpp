@@ -81,6 +81,7 @@ TEST_CASE("New values go to the emptiest nodes, and lists must have the same len
   std::vector<NodeId> owners{1, 1, 2};
   deal_rest(owners, Rows{3, 3, 1, 1, 9, 1}, 2);
   CHECK(owners == std::vector<NodeId>{1, 1, 2, 2, 2, 1});
+  CHECK_THROWS_AS(deal_rest(owners, Rows{1}, 2), std::invalid_argument);
   CHECK_THROWS_AS(relieve(owners, Rows{1}, 3), std::invalid_argument);
   CHECK_THROWS_AS(hand_over(owners, Rows{1}, 2, 1), std::invalid_argument);
   CHECK_THROWS_AS(hand_over(owners, Rows(6, 1), 1, 0), std::invalid_argument);

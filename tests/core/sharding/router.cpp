@@ -89,3 +89,11 @@ TEST_CASE("A router caches a share of the values, and refuses any other number",
   CHECK_THROWS_AS(Router(placement, NAN, false), std::out_of_range);
   CHECK_THROWS_AS(Router(placement, -0.5, false), std::out_of_range);
 }
+
+TEST_CASE("A router without a directory refuses to use one", "[sharding]") {
+  Router router{Placement{Users{1, 60, 1}, {Strategy::hash}, 4}, 0.5, false};
+  Generator rng{1};
+  CHECK_THROWS_AS(router.directory(), std::invalid_argument);
+  CHECK_THROWS_AS(router.look_up(1, rng), std::invalid_argument);
+  CHECK_THROWS_AS(router.hit_law(), std::invalid_argument);
+}

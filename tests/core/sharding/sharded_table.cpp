@@ -81,3 +81,12 @@ TEST_CASE("A split gives a new shard the rest of one range", "[sharding]") {
     CHECK_THROWS_AS(table.split_at(boundary), std::invalid_argument);
   CHECK_THROWS_AS(ShardedTable(users, {Strategy::hash}, 1).split_at(5), std::invalid_argument);
 }
+
+TEST_CASE("A table that refuses its 256th shard stays as it was", "[sharding]") {
+  ShardedTable table(Users{1, 600, 1}, {Strategy::hash}, 255);
+  const ShardedTable before = table;
+  CHECK_THROWS_AS(table.change_shards(true), std::out_of_range);
+  CHECK(table.shards() == 255);
+  CHECK(table.owners() == before.owners());
+  CHECK(table.counts() == before.counts());
+}
