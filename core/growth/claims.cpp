@@ -8,8 +8,8 @@
 
 namespace distributed::growth {
 
-// Alone, a machine spends r on reads and w on writes; with replicas, r/(1 + replicas) and w. The first sum
-// must be `times` the second.
+// A single machine spends time r on reads and w on writes. With replicas, each machine spends r/(1
+// + replicas) and w. Solve r + w = times (r/(1 + replicas) + w) for the fraction of writes.
 double most_writes(std::uint32_t replicas, double times, const Setup& setup, const Demand& demand,
                    const Costs& costs) {
   const double machines = 1. + replicas;

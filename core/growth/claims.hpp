@@ -3,7 +3,7 @@
 // holds, computed from the same costs as the analytic model in shop.hpp.
 //
 //   const double writes = most_writes(5, 3, {.index = true}, demand);
-//   if (demand.write_share <= writes) ...          // then five replicas do make it three times as fast
+//   if (demand.write_share <= writes) ...     // then five replicas triple the throughput
 
 #include <cstdint>
 
@@ -17,14 +17,15 @@ namespace distributed::growth {
 double most_writes(std::uint32_t replicas, double times, const Setup& setup, const Demand& demand,
                    const Costs& costs = {});
 
-/// "One server can take ten thousand writes a second": true if a write takes at most this many microseconds
-/// of one core. costs_of() says how many it takes with a small pool of connections.
-/// Throws std::out_of_range unless writes are above 0.
+/// "One server can take ten thousand writes a second": true for `writes` writes per second if a
+/// write takes at most the returned number of microseconds on one core. Compare it with the cost of
+/// a write from costs_of(), for a small connection pool. Throws std::out_of_range unless writes >
+/// 0.
 double longest_write(double writes, std::uint32_t cores, const Costs& costs = {});
 
-/// "Two connections for each core and one for each disk are enough": true if a request waits for disks or for
-/// its client at most this many times as long as it works, by Little's law. Throws std::out_of_range unless
-/// cores >= 1.
+/// "Two connections for each core and one for each disk are enough": by Little's law, true if the
+/// time that a request waits for disks or its client, divided by its CPU time, is at most the
+/// returned ratio. Throws std::out_of_range unless cores >= 1.
 double longest_wait(std::uint32_t cores, std::uint32_t disks);
 
 /// "A bigger machine costs more than it gives": true above this many cores, where doubling the

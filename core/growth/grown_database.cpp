@@ -97,7 +97,7 @@ Time GrownDatabase::time_of(double work) const {
   return simulation::microseconds(std::min(work / power_, 1e10));
 }
 
-// When the request is done; `never` if it is refused.
+// Queues `work` on the machine. Returns when it will finish, or `never` if the machine rejects it.
 Time GrownDatabase::serve(std::uint32_t machine, double work, bool can_refuse) {
   Machine& self = machines_[machine];
   ++self.asked;
@@ -119,7 +119,8 @@ void GrownDatabase::scan(std::uint32_t machine) {
   self.reports_until = self.free_at;
 }
 
-// The machine itself, or the next one of its shard that is not busy with a report.
+// The first machine of the same shard, starting at `machine`, that is up and not running a report.
+// Returns `machine` if there is none.
 std::uint32_t GrownDatabase::without_report(std::uint32_t machine) const {
   const std::uint32_t first = first_of(shard_of(machine)), count = 1 + setup_.replicas;
   for (std::uint32_t i = 0; i < count; ++i) {
@@ -129,8 +130,8 @@ std::uint32_t GrownDatabase::without_report(std::uint32_t machine) const {
   return machine;
 }
 
-// A read by a customer who has just written: a replica may not have the write yet. The write has deleted the
-// row from the cache.
+// Counts a read by a customer who has just written the row, and draws whether `machine` still lacks
+// that write. Such a read is never a cache hit, because the write deleted the row from the cache.
 void GrownDatabase::look_again(std::uint32_t machine) {
   ++looks_;
   if (is_leader(machine) || setup_.quorum().consistent()) return;
@@ -139,8 +140,8 @@ void GrownDatabase::look_again(std::uint32_t machine) {
   old_looks_ += exponential(rng_, 1 / costs_.second_look_ms) < behind;
 }
 
-// Any machine that is up answers, all equally likely. If a majority must answer, a machine near the leader
-// asks the nearest others.
+// A read goes to a random machine that is up. With majority quorums, it goes to a random machine in
+// the leader's region, which asks the nearest others until it has a majority.
 GrownDatabase::Answer GrownDatabase::read(std::uint32_t shard, const WorkTimes& times) {
   const std::uint32_t first = first_of(shard), count = 1 + setup_.replicas;
   if (!answers(shard)) return {simulation::never, first};
@@ -166,7 +167,7 @@ GrownDatabase::Answer GrownDatabase::read(std::uint32_t shard, const WorkTimes& 
   return answer;
 }
 
-// The answer comes when the leader has the write, and as many others as must confirm it.
+// A write is acknowledged once the leader and enough replicas for a quorum have applied it.
 GrownDatabase::Answer GrownDatabase::write(std::uint32_t shard) {
   const std::uint32_t first = first_of(shard), leader = shards_[shard].leader;
   if (!answers(shard)) return {simulation::never, first};
@@ -185,7 +186,7 @@ GrownDatabase::Answer GrownDatabase::write(std::uint32_t shard) {
   return answer;
 }
 
-// The answer of the slowest shard.
+// A search goes to every shard and completes when the slowest one answers.
 GrownDatabase::Answer GrownDatabase::search() {
   Answer slowest{0, 0};
   for (std::uint32_t shard = 0; shard < setup_.shards; ++shard) {

@@ -7,8 +7,8 @@
 //   database.busy(0);                          // the utilization of machine 0
 //
 //   request ──► shard ──► [ | | | machine ]    each machine has one queue and runs one request on
-//                                              all its cores; a request that would wait for more than
-//                                              a second is refused
+//                                              all its cores; a request that would wait more
+//                                              than a second is refused
 //
 // Machines are numbered shard by shard, leader first. If a leader goes down, a replica takes over
 // immediately, and a shard with no replica left is unavailable. With majority quorums, a shard is
@@ -29,8 +29,9 @@ namespace distributed::growth {
 /// A request sampled for display.
 struct SampledRequest {
   simulation::Time at = 0;
-  std::uint32_t machine = 0;  ///< who answers; the shard's first if the cache or nobody does
-  Work work = Work::lookup;   ///< lookup, search or write
+  /// The machine that answers. For a cache hit or an unavailable shard, the shard's first machine.
+  std::uint32_t machine = 0;
+  Work work = Work::lookup;  ///< lookup, search or write
   bool refused = false, cached = false;
   simulation::Time answered_at = 0;  ///< when it was answered or rejected
 };
@@ -71,14 +72,14 @@ class GrownDatabase {
   /// A sample of up to about 40 requests from the last four seconds, oldest first.
   const std::deque<SampledRequest>& recent() const { return recent_; }
 
-  // The measurements below cover the time since the last change.
+  // The measurements below cover the time since the last change() or measure_anew().
 
   Gauges gauges() const;
   /// A machine's utilization, 0 to 1.
   double busy(std::uint32_t machine) const;
   /// The requests that a machine rejects per second.
   double refusals(std::uint32_t machine) const;
-  /// How many of its requests a machine has refused.
+  /// How many requests a machine has rejected, and how many it has received in all.
   std::uint64_t refused(std::uint32_t machine) const { return machines_.at(machine).refused; }
   std::uint64_t asked(std::uint32_t machine) const { return machines_.at(machine).asked; }
 
@@ -90,7 +91,7 @@ class GrownDatabase {
   };
 
   struct Shard {
-    std::uint32_t leader = 0;  // the first of its machines that is up, if there is one
+    std::uint32_t leader = 0;  // the shard's first machine that is up, if any
     Copies up;
     double slowdown = 1;
   };

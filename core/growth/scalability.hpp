@@ -7,10 +7,10 @@
 //   best_size(cores);                       // 140: beyond that each further core slows it down
 //
 //   C(n) = n / (1 + a (n - 1) + b n (n - 1))       a: work that has to wait for others (contention)
-//                                                  b: what all must agree on (coherency)
+//                                                  b: cost of keeping data in sync (coherency)
 //
-// Source: N. J. Gunther, "Guerrilla Capacity Planning", Springer, 2007, chapter 4. The coefficients of a
-// real system have to be measured.
+// Source: N. J. Gunther, "Guerrilla Capacity Planning", Springer, 2007, chapter 4. The coefficients
+// of a real system have to be measured.
 
 namespace distributed::growth {
 
@@ -19,9 +19,11 @@ struct Scalability {
   friend bool operator==(const Scalability&, const Scalability&) = default;
 };
 
-/// Both throw std::out_of_range for coefficients outside of their range; capacity() also unless n >= 1.
+/// C(n): the throughput of n cores as a multiple of one core's. Throws std::out_of_range unless
+/// both coefficients are 0 to 1 and n is at least 1 and finite.
 double capacity(const Scalability& law, double n);
-/// The size at which capacity peaks; infinite if `coherency` is 0.
+/// The size at which capacity() peaks; infinite if `coherency` is 0. Throws std::out_of_range
+/// unless both coefficients are 0 to 1.
 double best_size(const Scalability& law);
 
 }  // namespace distributed::growth

@@ -90,9 +90,8 @@ double harmonic(double n) {
 
 }  // namespace
 
-// Rows are read and written by Zipf's law. A read finds its row in the cache if the row is one of the most
-// popular, and has not been written since it was last read, that is, if the previous request for the row was
-// not a write.
+// Reads and writes follow Zipf's law. A read is a cache hit if its row is one of the most popular
+// and the previous request for that row was not a write.
 CacheHits cache_hits(const Setup& setup, const Demand& demand, const Costs& costs) {
   check(setup, demand, costs);
   if (!setup.cache) return {};
@@ -211,11 +210,13 @@ class AnalyticModel {
   struct Shard {
     double reads = 0, writes = 0;
     Copies up{};
-    double asked = 0;  // the share of the reads for which a machine near the leader is asked
-    double busy = 0, answers = 0;  // of a machine near the leader, which may refuse requests
-    double reads_answered = 0;     // by all that are asked
-    double wait_ms = 0;            // of a request that has to wait
-    double slowdown = 1;           // above 1 only under overload, so it never affects a latency
+    // The fraction of the shard's reads that each machine in the leader's region is asked to serve.
+    double asked = 0;
+    // The utilization of such a machine, and the fraction of its requests that it answers.
+    double busy = 0, answers = 0;
+    double reads_answered = 0;  // fraction of reads answered by every machine they ask
+    double wait_ms = 0;         // mean wait of the requests that have to wait
+    double slowdown = 1;        // above 1 only under overload, so it never affects a latency
   };
 
   double searches_answered() const {
@@ -274,7 +275,8 @@ class AnalyticModel {
            all_of(needed_ - near, done_within(ms - costs_.far_ms, shard, times));
   }
 
-  // The leader has the write, and so have the fastest of the others.
+  // The fraction of writes that complete within `ms`. A write needs the leader, plus enough of the
+  // fastest replicas to make a quorum.
   double write_within(double ms, const Shard& shard) const {
     if (shard.answers == 0) return 0;
     const double one = done_within(ms, shard, of_.write);
@@ -294,7 +296,7 @@ class AnalyticModel {
   const Costs& costs_;
   std::uint32_t needed_;
   RequestCosts of_;
-  double power_;  // microseconds of one core, per second
+  double power_;  // a machine's capacity, in core-microseconds per second
   double searches_ = 0, cached_ = 0;
   Shard first_, other_;
 };
@@ -400,7 +402,8 @@ double most_requests(const Setup& setup, const Demand& demand, const Goals& goal
 
 namespace {
 
-// What is up in a shard after a failure, seen from its leader, which may now be a far machine.
+// The machines of a shard that are still up after a failure. `here` refers to the current leader's
+// region, which is the second region if nothing is left in the first.
 Copies left_of(Copies copies, Failure failure) {
   if (failure == Failure::region) copies.here = 0;
   if (failure == Failure::machine) --copies.here;

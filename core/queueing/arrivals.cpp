@@ -16,8 +16,9 @@ Arrivals::Arrivals(const Bursts& pattern, Generator rng, Time now) : rng_(rng) {
 
 void Arrivals::change(const Bursts& pattern, Time now) {
   rate_ = rate_in_burst(pattern);
-  // With a higher rate all requests would fall into one microsecond, and the loop would never end;
-  // with a lower one it would take too long to find the next.
+  // Above the upper limit, practically all requests would fall into one microsecond, and the
+  // caller's loop would never end. Below the lower limit, draw() would skip too many empty bursts
+  // to find the next request.
   const double each = pattern.seconds_off > 0 ? rate_ * pattern.seconds_on : 1;
   if (rate_ > 1e9 || (rate_ > 0 && each < 1e-6)) {
     throw_out_of_range("arrivals: ", rate_, " a second in bursts of ", pattern.seconds_on,

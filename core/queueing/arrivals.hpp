@@ -1,12 +1,13 @@
 #pragma once
 // Request arrival times: a Poisson process, or bursts with the same mean rate.
 //
-//   Arrivals arrivals({200}, Generator{42});           // 200 a second at random
-//   Arrivals bursty({200, 1, 4}, Generator{42});       // 1000 a second for 1 s, then 4 s nothing
+//   Arrivals arrivals({200}, Generator{42});           // Poisson arrivals, 200 a second
+//   Arrivals bursty({200, 1, 4}, Generator{42});       // 1000 a second during a burst
 //   while (arrivals.next() <= until) arrivals.pop();
 //
-// Bursts make queues much longer than Poisson arrivals at the same rate (burst_law.hpp has formulas
-// for both). Arrival times are real numbers, and next() is the microsecond in which one falls.
+// In `bursty`, bursts and pauses have random durations, with means of 1 s and 4 s. Bursts make
+// queues much longer than Poisson arrivals at the same rate (burst_law.hpp has formulas for both).
+// Arrival times are real numbers, and next() rounds them down to a whole microsecond.
 
 #include "../random/generator.hpp"
 #include "../simulation/time.hpp"
@@ -23,10 +24,10 @@ class Arrivals {
   /// bursts.
   Arrivals(const Bursts& pattern, Generator rng, Time now = 0);
 
-  /// When the next request comes; `never` if none does.
+  /// When the next request arrives; `never` if there are no more.
   Time next() const { return next_; }
 
-  /// Moves on to the request after it.
+  /// Consumes the next arrival, so that next() returns the one after it.
   void pop() { draw(); }
 
   /// Switches to another pattern at `now`, starting in a burst. Throws as the constructor does.

@@ -41,9 +41,9 @@ double mean_time_of_bursts(const Bursts& bursts, double service_rate) {
   }
   const double spare = service_rate - bursts.mean_rate;
   if (spare <= 0) return infinity;
-  // With x = mu (1 - s) the root 1 divides out of s = A(x), and t x^2 + b x = spare is left, where t
-  // is the mean time between changes, each kind at its rate. It has no difference of nearly equal
-  // numbers.
+  // Substituting x = mu (1 - s) in s = A(x) and dividing out the root s = 1 leaves t x^2 + b x =
+  // spare, where 1/t = 1/seconds_on + 1/seconds_off. The result is 1/x, in whichever form avoids
+  // subtracting nearly equal numbers.
   const double t = bursts.seconds_off / (1 + bursts.seconds_off / bursts.seconds_on);
   const double b = 1 + bursts.mean_rate * bursts.seconds_off - service_rate * t;
   const double root = std::sqrt(b * b + 4 * t * spare);

@@ -18,12 +18,14 @@ void check_time(double seconds) {
   if (seconds != seconds) throw_out_of_range("servers: the time is ", seconds);
 }
 
-// For a request that must wait with probability `waits`, if there is a steady state.
+// The probability that the response time exceeds `seconds`, in a steady state. `waits` is the
+// probability of having to wait, and `spare` is c mu - lambda.
 double time_exceeds(double seconds, double waits, double spare, double mu) {
   if (seconds <= 0) return 1;
   if (seconds == infinity) return 0;
-  // Requests whose service alone takes longer, and requests that wait and are then served: mu
-  // (e^(-spare t) - e^(-mu t))/(mu - spare), from the slower of the two on.
+  // The first term is the probability that service alone takes too long. The second covers requests
+  // that are late only because they waited: waits * mu (e^(-spare t) - e^(-mu t))/(mu - spare). The
+  // exponential with the lower rate is factored out to avoid cancellation.
   const double slower = spare < mu ? spare : mu, apart = (spare < mu ? mu - spare : spare - mu);
   const double between = apart * seconds > 0 ? -portable_expm1(-apart * seconds) / apart : seconds;
   return portable_exp(-mu * seconds) + waits * mu * portable_exp(-slower * seconds) * between;

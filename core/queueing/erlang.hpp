@@ -1,7 +1,7 @@
 #pragma once
 // Response times when several identical servers share one queue: the M/M/c model.
 //
-//   const ServerPool pool{4, 1, 5};            // 4 arrive a second, 1 is served a second, 5 servers
+//   const ServerPool pool{4, 1, 5};            // 4 requests/s; 5 servers that each serve 1/s
 //   utilisation(pool);                         // 0.8
 //   wait_probability(pool);                    // 0.5541 (Erlang C)
 //   mean_time(pool);                           // 1.5541 s, waiting and service
@@ -29,12 +29,13 @@ struct ServerPool {
   std::uint32_t servers = 1;  // c
 };
 
-/// Returns the pool if arrival_rate >= 0, service_rate > 0 and servers >= 1, and if arrival_rate
-/// and the service rate are finite; throws std::out_of_range otherwise. The
-/// functions below throw the same, also for a time that is not a number.
+/// Returns the pool if arrival_rate >= 0, service_rate > 0, servers >= 1 and both rates are finite.
+/// Otherwise throws std::out_of_range. The functions below throw it too, for an invalid pool or if
+/// `seconds` is NaN.
 const ServerPool& validate(const ServerPool& pool);
 
-/// The share of time in which a server is busy: lambda/(c mu), above 1 if they cannot keep up.
+/// The fraction of time that each server is busy: lambda/(c mu). Above 1 if the servers can't keep
+/// up.
 double utilisation(const ServerPool& pool);
 
 /// Erlang B: the probability that a request finds all servers busy in a system with no queue.
@@ -43,23 +44,24 @@ double loss_probability(const ServerPool& pool);
 /// Probability that a request must wait: Erlang C; 1 if lambda >= c mu.
 double wait_probability(const ServerPool& pool);
 
-/// Seconds that a request waits on average: C/(c mu - lambda); infinite if lambda >= c mu.
+/// The mean time in the queue, in seconds: C/(c mu - lambda), where C is wait_probability().
+/// Infinite if lambda >= c mu.
 double mean_wait(const ServerPool& pool);
 
 /// The mean response time in seconds: the mean wait plus the mean service time 1/mu.
 double mean_time(const ServerPool& pool);
 
-/// Requests that wait or are served, on average: lambda times the mean time (Little's law).
+/// The mean number of requests waiting or in service: lambda times mean_time() (Little's law).
 double mean_requests(const ServerPool& pool);
 
 /// Probability that a request waits for more than `seconds`: C e^(-(c mu - lambda) t).
 double wait_exceeds_probability(const ServerPool& pool, double seconds);
 
-/// Probability that a request takes more than `seconds`, waiting and service; 1 if lambda >= c mu.
+/// Probability that the response time (wait plus service) exceeds `seconds`; 1 if lambda >= c mu.
 double time_exceeds_probability(const ServerPool& pool, double seconds);
 
-/// The time in seconds that the given share of requests does not exceed; infinite if lambda >= c mu
-/// or share = 1. Throws std::out_of_range unless 0 <= share <= 1.
+/// The response time in seconds that the given share of requests does not exceed; infinite if
+/// lambda >= c mu or share = 1. Throws std::out_of_range unless 0 <= share <= 1.
 double time_quantile(const ServerPool& pool, double share);
 
 }  // namespace distributed

@@ -94,8 +94,8 @@ void LoadTest::begin_anew() {
   look();
 }
 
-// Whether the queues are far longer than this load would make them, and there is spare capacity to
-// drain them. With bursts or retries this cannot be determined, so it returns false.
+// Whether some node's queue is far longer than the current load would make it, and that node has
+// spare capacity to drain it. Returns false with bursts or retries, where this can't be determined.
 bool LoadTest::old_lines_stand() const {
   if (options_.retries.attempts > 1 || options_.traffic.seconds_off > 0) return false;
   for (std::uint32_t node = 0; node < database_.nodes(); ++node) {

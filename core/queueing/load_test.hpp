@@ -5,17 +5,18 @@
 //   LoadTest test(options, Generator{42});
 //   test.start();
 //   test.advance(milliseconds(250));
-//   test.change(options);                  // another load: the minute starts over
+//   test.change(options);                  // a new load restarts the measurement
 //   test.advance(test.left());
 //   test.tally(), test.figures(1), test.seconds();
 //
 //   start                    1 s                                               61 s
-//   |--- warm-up ------------|--- measured -- -- -- -- -- -- -- -- -- -- -- --|  no load any more
+//   |--- warm-up ------------|--- measured -- -- -- -- -- -- -- -- -- -- -- --|  the load ends
 //
-// If a manageable load follows an overload, measurement starts only after the backlog has drained,
-// so that it does not distort the results.
+// If a manageable load follows an overload, the warm-up is extended (to 10 s at most) until the
+// backlog has drained, so that the backlog does not distort the results.
 //
-// Results do not depend on the step size. The object is cheap to copy if the queues are bounded.
+// Results do not depend on the step size passed to advance(). The object is cheap to copy if the
+// queues are bounded.
 
 #include <cstdint>
 #include <vector>
@@ -28,7 +29,7 @@ class LoadTest {
  public:
   static constexpr Time settling = simulation::seconds(1), measuring = simulation::seconds(60);
 
-  /// Throws as ReadReplicas does.
+  /// Throws the same exceptions as the ReadReplicas constructor.
   LoadTest(const ReadReplicasOptions& options, Generator rng);
 
   const ReadReplicas& database() const { return database_; }
@@ -39,25 +40,29 @@ class LoadTest {
   /// The time until the load ends.
   Time left() const { return under_load_ ? settled_at_ + measuring - elapsed_ : 0; }
 
-  /// Advances by `by`, but no further than the next whole second, where trouble() may change and
-  /// the load may end. Returns the time that actually passed.
+  /// Advances by `by`, but no further than the next whole second of elapsed(), where trouble() may
+  /// change and the load may end. Returns the time that actually passed, which is 0 unless
+  /// under_load().
   Time advance(Time by);
 
-  /// Changes the load; measuring starts over.
+  /// change() switches to new options, and burst() makes `requests` requests arrive at once. Both
+  /// restart the warm-up and the measurement.
   void change(const ReadReplicasOptions& options);
   void burst(std::uint32_t requests);
 
-  /// The time since the last change of the load, and how much of it has been measured.
+  /// The time since the last start(), change() or burst(), and how much of that time came after the
+  /// warm-up.
   Time elapsed() const { return elapsed_; }
   Time measured() const { return elapsed_ > settled_at_ ? elapsed_ - settled_at_ : 0; }
   /// Whether the backlog from the previous load is still draining.
   bool drains() const { return drains_; }
 
-  /// Client results for the minute so far or, during warm-up, since the load changed.
+  /// Client results for the part of the minute measured so far. During warm-up, the results for the
+  /// current second only.
   Tally tally() const;
 
-  /// One node's results over the same period: the fractions of its time spent on reads and writes,
-  /// and how many of each it completed.
+  /// One node's results over the same period as tally(): the fractions of its time spent on reads
+  /// and on writes, and how many of each it completed. Applying a log entry counts as a write.
   struct Figures {
     double reading = 0, writing = 0;
     std::uint64_t reads = 0, writes = 0;
@@ -65,14 +70,15 @@ class LoadTest {
   };
   Figures figures(std::uint32_t node) const;
 
-  /// How many jobs waited or were being served at the last sample; there are four samples a second.
+  /// A node's jobs at the last sample, which is taken four times a second. `log` counts the waiting
+  /// log entries, and `requests` counts the waiting client requests plus any job in service.
   struct Waiting {
     std::uint32_t requests = 0, log = 0;
     std::uint32_t all() const { return requests + log; }
   };
   const Waiting& waiting(std::uint32_t node) const { return waiting_.at(node); }
 
-  /// The attempts and answers of each of the last 120 seconds.
+  /// The number of attempts and of answered requests in each of the last 120 seconds, oldest first.
   struct Second {
     float attempts, answers;
   };

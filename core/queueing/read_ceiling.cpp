@@ -29,10 +29,11 @@ double read_ceiling(std::uint32_t nodes, double capacity, double writes) {
 double request_ceiling(const ReadScaling& load, std::uint32_t replicas) {
   check(load);
   const double reads = load.read_share, writes = 1 - reads;
-  // For x requests a second: n (mu - w x) = r x at the readers' limit, w x = mu at the leader's.
+  // With x requests per second, read fraction r and write fraction w, the n reading nodes saturate
+  // at n (mu - w x) = r x, and the leader at w x = mu.
   const double readers = replicas + (load.leader_reads || replicas == 0 ? 1.0 : 0.0);
   const double bound_by_readers = readers * load.capacity / (reads + readers * writes);
-  // Without reads the readers have only the writes to apply, as many as the leader.
+  // With no reads, the replicas only apply the leader's writes, so the two limits are equal.
   return writes > 0 ? std::min(bound_by_readers, load.capacity / writes) : bound_by_readers;
 }
 

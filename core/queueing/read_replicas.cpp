@@ -72,8 +72,8 @@ void ReadReplicas::change(const ReadReplicasOptions& options) {
 
 void ReadReplicas::advance_to(Time time) {
   for (;;) {
-    // Events of the same instant happen in this order: service, the log, clients that give up,
-    // clients that try again, new requests.
+    // Simultaneous events are handled in this order: finished jobs, log entries reaching the
+    // replicas, timeouts, retries, new requests.
     std::uint32_t next_node = 0;
     Time served = never;
     for (std::uint32_t node = 0; node < nodes(); ++node) {

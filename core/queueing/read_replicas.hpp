@@ -16,19 +16,19 @@
 // Every replica applies all writes, and applying competes with reads (server.hpp says how). A write
 // is committed and answered when the leader has served it: replication is asynchronous. A read is
 // stale if the node, when it answers, has not applied a write of the same key that was committed
-// when the client sent the read.
+// before the client sent the read.
 //
-// If replicated writes share a queue with reads, a read sees every write that reached the node
-// before it. It is stale only if its key was written within the replication delay d. With w writes
-// per second, that has probability 1 - e^(-w d / keys), however long the queues are. If the log is
-// instead applied as one client among many, more reads mean staler reads, and above the ceiling n
-// (mu - w) the replica falls behind without bound.
+// If replicated writes share a queue with reads (Applying::in_line), a read sees every write that
+// reached the node before it. The read is stale only if its key was written within the replication
+// delay d. With w writes per second, that has probability 1 - e^(-w d / keys), however long the
+// queues are. With Applying::as_one_client, more reads mean staler reads. If n replicas with
+// service rate mu get more than n (mu - w) reads per second, they then fall behind without bound.
 //
-// The work of requests and of applying writes is exponential with mean 1/service_rate; arrivals are
-// Poisson or in bursts. Times are in whole microseconds: that makes a mean service time of 10
-// microseconds 0.04 % too short, and one of 2 microseconds 1 %. The run does not depend on the size
-// of the steps. Arrivals, requests, applying and routing have separate random streams, so that two
-// routings can be compared under the same load.
+// The service times of requests and of replicated writes are exponential with mean 1/service_rate.
+// Arrivals are Poisson or bursty. Times are rounded to whole microseconds, which makes a mean
+// service time of 10 microseconds 0.04% too short, and one of 2 microseconds 1% too short. Results
+// do not depend on the step size passed to advance_to(). Arrivals, requests, applying and routing
+// have separate random streams, so that two routing policies can be compared under the same load.
 //
 // For the analytic results, see read_replicas_law.hpp, two_choices.hpp and read_ceiling.hpp.
 
@@ -50,36 +50,40 @@ namespace distributed::queueing {
 enum class Readers : std::uint8_t { leader, replicas, all };
 
 struct ReadReplicasOptions {
-  Bursts traffic{1000};     ///< requests a second, of both kinds
-  double read_share = 0.9;  ///< of the requests, 0 to 1
+  Bursts traffic{1000};     ///< reads plus writes per second
+  double read_share = 0.9;  ///< the fraction of requests that are reads, 0 to 1
   std::uint32_t replicas = 3;
   Readers readers = Readers::replicas;
   Routing routing = Routing::round_robin;
   double service_rate = 1000;  ///< requests a second that a node serves at speed 1, above 0
   Applying applying = Applying::in_line;
-  Time replication_delay = 1000;  ///< from a commit to the replicas' queues, in microseconds
-  std::uint32_t keys = 1000;      ///< each read or write is for one of them, all equally likely
-  std::uint32_t sessions = 1000;  ///< each request is from one of these clients, all equally likely
+  /// The time from a write's commit until it joins the replicas' queues, in microseconds.
+  Time replication_delay = 1000;
+  std::uint32_t keys = 1000;      ///< the number of keys; each request picks one uniformly
+  std::uint32_t sessions = 1000;  ///< the number of clients; each request picks one uniformly
   /// The most requests that a node may hold, including the one in service. It rejects further ones
   /// immediately, and clients retry as after a timeout. Replicated writes are never rejected.
   /// Without a limit, an overloaded node's queue keeps growing, and so does the cost of copying the
   /// simulation.
   std::size_t line_limit = (std::numeric_limits<std::size_t>::max)();
-  /// How many writes may wait at a replica to be applied. While one has that many, the leader
-  /// refuses writes. The flow control of Galera and of MySQL's Group Replication delays them instead.
+  /// The most writes that may wait at a replica to be applied. While any replica has that many, the
+  /// leader rejects writes. (Flow control in Galera and MySQL Group Replication delays them
+  /// instead.)
   std::size_t log_limit = (std::numeric_limits<std::size_t>::max)();
   Retries retries{};
   /// How fast replica 1 works, if there is one; all others work at speed 1.
   double first_replica_speed = 1;
 };
 
-/// Returns the options. Throws std::out_of_range if traffic, a share or a speed is outside the
-/// range above, std::invalid_argument if another option is.
+/// Returns the options. Throws std::out_of_range if `traffic` is invalid (see rate_in_burst()),
+/// `read_share` is not 0 to 1, or `first_replica_speed` is negative or not finite. Throws
+/// std::invalid_argument for an invalid `service_rate`, a negative `replication_delay`, or zero
+/// `keys` or `sessions`.
 const ReadReplicasOptions& validate(const ReadReplicasOptions& options);
 
 class ReadReplicas {
  public:
-  /// Throws as validate() does, and as Arrivals and Retries do.
+  /// Throws what validate(options), validate(options.retries) and the Arrivals constructor throw.
   ReadReplicas(const ReadReplicasOptions& options, Generator rng);
 
   Time now() const { return now_; }
@@ -87,7 +91,7 @@ class ReadReplicas {
   /// Simulates up to and including `time`. No effect if that instant has passed.
   void advance_to(Time time);
 
-  /// When something happens next; `never` if nothing does.
+  /// The time of the next event; `never` if there is none.
   Time next_event() const;
 
   // These change options from now on and throw as the constructor does. Requests in flight are not
@@ -98,15 +102,17 @@ class ReadReplicas {
   void set_readers(Readers readers);
   void set_applying(Applying applying);
   void set_retries(const Retries& retries) { requests_.set_retries(retries); }
-  /// Applies all of the options above, plus first_replica_speed. Other options are ignored.
+  /// Applies the six options that have setters above, plus `replicas` and `first_replica_speed`.
+  /// Other options are ignored.
   void change(const ReadReplicasOptions& options);
 
-  /// A new replica begins with all writes that the others were sent. Requests that wait at a
-  /// replica that is removed are lost; clients try again, if their retries allow it.
+  /// Adds or removes replicas. A new replica starts with every write that has reached the other
+  /// replicas already applied. Requests at a removed replica are lost, and their clients retry if
+  /// they have attempts left.
   void set_replicas(std::uint32_t replicas);
 
-  /// How fast a node works from its next request on; the others work at speed 1. Throws
-  /// std::out_of_range if there is no such node, or unless speed is at least 0 and finite.
+  /// Sets a node's speed, starting with its next job. The normal speed is 1. Throws
+  /// std::out_of_range if there is no such node, or unless `speed` is at least 0 and finite.
   void set_speed(std::uint32_t node, double speed) {
     nodes_.at(node).server.set_speed(speed, now_);
   }
@@ -122,7 +128,8 @@ class ReadReplicas {
   /// The number of reads waiting in the shared queue of Routing::one_queue.
   std::size_t waiting() const { return waiting_.size(); }
 
-  /// How many writes are committed, and how many of these, in their order, a node has applied.
+  /// The number of committed writes, and how many of them a node has applied. Nodes apply writes in
+  /// commit order.
   std::uint64_t committed() const { return nodes_.front().applied; }
   std::uint64_t applied(std::uint32_t node) const { return nodes_.at(node).applied; }
 
@@ -167,8 +174,10 @@ class ReadReplicas {
   std::uint32_t end_of_readers() const;
 
   Arrivals arrivals_;
-  Generator traits_;      // for a request's kind, session, key and work
-  Generator apply_work_;  // shared by replicas, independent of the leader's, to keep nodes M/M/1
+  Generator traits_;  // for a request's kind, session, key and work
+  // Draws the time to apply a write. All replicas use the same draw, which is independent of the
+  // leader's service time so that each node remains an M/M/1 queue.
+  Generator apply_work_;
   Router router_;
   Requests requests_;
   double read_share_, service_rate_;
@@ -182,7 +191,7 @@ class ReadReplicas {
   Line<Job> waiting_;
   Line<Shipment> shipments_;           // writes in flight to the replicas
   std::uint64_t shipped_ = 0;          // writes that have reached the replicas
-  std::vector<std::uint64_t> newest_;  // the last committed write of each key
+  std::vector<std::uint64_t> newest_;  // per key, the number of its last committed write
   std::vector<std::size_t> lengths_;   // scratch space for the readers' queue lengths
   Time now_ = 0;
   Tally tally_;

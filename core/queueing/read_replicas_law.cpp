@@ -12,7 +12,8 @@
 namespace distributed::queueing {
 namespace {
 
-// Validates less strictly than the simulation: keys, sessions and bursts are optional.
+// Validates less strictly than the simulation: `keys`, `sessions`, `seconds_on` and `service_rate`
+// may be 0, and speeds may be infinite.
 void check_load(ReadReplicasOptions options) {
   options.keys = options.sessions = 1;
   if (options.traffic.seconds_on == 0) options.traffic.seconds_on = 1;
@@ -45,8 +46,8 @@ bool has_slow_reader(const ReadReplicasOptions& options) {
          options.readers != Readers::leader;
 }
 
-// While a queue is full of reads, writes wait among them in proportion to their share. If that is
-// more than the log may hold, the leader rejects writes.
+// Whether an overloaded replica's log reaches `log_limit`, so that the leader rejects writes. While
+// the replica's queue is full of reads, writes wait among them in proportion to their rate.
 bool log_fills(const ReadReplicasOptions& options) {
   if (options.log_limit == std::numeric_limits<std::size_t>::max()) return false;
   const double writes = writes_of(options), left = std::max(0.0, options.service_rate - writes);
@@ -81,7 +82,8 @@ std::optional<double> mean_time_at(const ReadReplicasOptions& options, std::uint
   return mean_time_of_bursts(here, options.service_rate);
 }
 
-// Reads and writes, each with their share and the mean of their exponential times.
+// The fraction of requests that are reads, and the mean response times of reads and of writes. Both
+// response times are exponential.
 struct Times {
   double read_share, read_mean, write_mean;
 };
@@ -162,7 +164,8 @@ std::optional<double> throughput_law(const ReadReplicasOptions& options) {
   const double writes = writes_of(options), reads = options.traffic.mean_rate - writes;
   const bool leader_keeps_up = load_of(options, 0).all() <= options.service_rate;
   const double most = read_capacity(options);
-  // Routing that does not notice a slow reader gives it too much.
+  // Routing that spreads reads evenly can overload a slow replica even if the total capacity is
+  // enough.
   const bool blind_to_slow = has_slow_reader(options) && utilisation_law(options, 1) > 1;
   if (leader_keeps_up && reads <= most && !blind_to_slow) return writes + reads;
   if (options.traffic.seconds_off > 0 || !log_in_line(options) || has_slow_reader(options)) {

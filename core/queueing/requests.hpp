@@ -3,11 +3,11 @@
 //
 //   const std::uint32_t request = requests.open(...);
 //   requests.attempt(request, now);                 // its timeout runs from now
-//   requests.is_current(request, attempt);          // does the client still wait for this answer?
+//   requests.is_current(request, attempt);          // is the client still waiting for it?
 //   requests.close(request);
 //
 //   sent ---- timeout -----| pause | sent again ---- timeout -----| given up
-//            ^ an answer after this is wasted: the server worked, the client no longer listens
+//                          ^ a later answer is wasted work: the client has stopped waiting
 //
 // Servers keep working on requests whose clients have timed out. This can sustain an overload after
 // its cause is gone (N. Bronson et al., "Metastable Failures in Distributed Systems", HotOS 2021).
@@ -24,8 +24,8 @@ using simulation::Time;
 
 struct Retries {
   Time timeout = simulation::never;  ///< how long the client waits per attempt; above 0
-  std::uint32_t attempts = 1;        ///< the maximum, including the first
-  Time pause = 0;                    ///< between a timeout and the next attempt
+  std::uint32_t attempts = 1;        ///< the maximum number of attempts, including the first
+  Time pause = 0;                    ///< the wait between a failed attempt and the next one
 };
 
 /// Returns the argument. Throws std::invalid_argument unless timeout > 0, attempts >= 1 and pause
@@ -35,9 +35,9 @@ const Retries& validate(const Retries& retries);
 struct Request {
   bool is_read = true;
   std::uint32_t session = 0, key = 0;
-  double work = 0;  ///< microseconds at speed 1, the same for each attempt
+  double work = 0;  ///< service time at speed 1, in microseconds; the same for every attempt
   Time first_sent_at = 0;
-  std::uint64_t needs = 0;     ///< the version that an answer must have to be fresh
+  std::uint64_t needs = 0;     ///< the oldest version that is not stale for this read
   std::uint32_t attempt = 0;   ///< id of the current attempt; keeps rising if the slot is reused
   std::uint32_t attempts = 0;  ///< attempts made for this request
 };
@@ -55,20 +55,21 @@ class Requests {
   /// Starts an attempt, whose timeout runs from `now`.
   void attempt(std::uint32_t place, Time now);
 
-  /// Whether this attempt is the one that the client waits for.
+  /// Whether the client of the request in slot `place` is still waiting for this attempt.
   bool is_current(std::uint32_t place, std::uint32_t attempt) const {
     return requests_[place].attempt == attempt;
   }
 
-  /// The current attempt has failed. Returns whether there will be another one, after the pause; if
-  /// not, the request is closed.
+  /// Marks the current attempt as failed. Returns true if the client will retry after the pause.
+  /// Otherwise closes the request and returns false.
   bool give_up_attempt(std::uint32_t place, Time now);
 
   /// Closes the request and frees its slot.
   void close(std::uint32_t place);
 
-  /// When the next attempt times out, and when the next retry is due; `never` if there is none.
-  /// Attempts that have since been answered stay in these queues, but are marked as not counting.
+  /// When the next attempt times out, and when the next retry is due; `never` if there is none. The
+  /// timeout of an attempt that has already ended stays queued, and is popped with Due::counts set
+  /// to false.
   Time next_timeout() const { return timeouts_.empty() ? simulation::never : timeouts_.front().at; }
   Time next_retry() const {
     return retries_due_.empty() ? simulation::never : retries_due_.front().at;

@@ -4,14 +4,14 @@
 //   Router router(Routing::two_choices, Generator{42});
 //   router.pick(lengths, session);                    // an index into `lengths`
 //
-//   round robin        in turn; does not notice a slow server
-//   random             uniformly at random; also ignores a slow server, and is less even
-//   least connections  the one with the fewest requests in flight; round robin among ties
-//   two choices        picks two at random, and takes the one with fewer: nearly as good, and it
-//                      asks only two servers (two_choices.hpp)
-//   sticky             always the same one for the same session
-//   one queue          requests wait in one shared queue, and the next free server takes the first:
-//                      the best possible (erlang.hpp); pick() gives a free server, if there is one
+//   round robin        each server in turn, even if one of them is slow
+//   random             a random server, even a slow one; spreads load less evenly than round robin
+//   least connections  the server with the fewest requests in flight; round robin among ties
+//   two choices        the less loaded of two random servers; nearly as good as least connections,
+//                      but checks only two servers (two_choices.hpp)
+//   sticky             always the same server for the same session
+//   one queue          requests wait in one shared queue, and the next free server takes the first.
+//                      This is optimal (erlang.hpp). pick() returns a free server, if there is one.
 
 #include <cstddef>
 #include <cstdint>

@@ -4,14 +4,14 @@
 //   Server server;
 //   server.add({.request = 7, .work = 250}, now);     // 250 microseconds at speed 1
 //   server.done_at();                                 // when the job in service is done
-//   const Job job = server.finish();                  // called at that instant; starts the next
+//   const Job job = server.finish();                  // call at done_at(); starts the next job
 //
-// Client requests wait in one queue. A replica must also apply the leader's log, in order. Applying
-// decides which of the two goes next:
+// Client requests wait in one queue. A replica must also apply the leader's log, in order, and log
+// entries wait in a second queue. The Applying option decides which queue is served next:
 //
-//   in line          the one that came first. Reads wait for all writes that came before them.
-//   as one client    the log takes turns with the waiting clients, as one of them: as if it had one
-//                    thread, and each client another. The more clients, the slower it is applied.
+//   in line          the job that arrived first goes next, so a read waits for all earlier writes.
+//   as one client    the log takes turns with the waiting clients, as if the log and each client
+//                    had one thread. The more clients wait, the more slowly the log is applied.
 //
 // The caller supplies the time as `now`, which must never decrease.
 
@@ -31,10 +31,10 @@ enum class Applying : std::uint8_t { in_line, as_one_client };
 struct Job {
   enum Kind : std::uint8_t { read, write, apply };
   Kind kind = read;
-  std::uint32_t request = 0;  ///< for a read or write: the client's request
+  std::uint32_t request = 0;  ///< for a read or write, the request's slot in Requests
   std::uint32_t attempt = 0;  ///< the attempt's id (Request::attempt)
-  std::uint32_t key = 0;      ///< for a read or write
-  double work = 0;            ///< microseconds at speed 1
+  std::uint32_t key = 0;      ///< for a read or write, the key that it accesses
+  double work = 0;            ///< service time at speed 1, in microseconds
   Time entered = 0;           ///< when it joined the queue
 };
 
@@ -45,25 +45,25 @@ class Server {
   /// Enqueues the job and sets its `entered` to `now`.
   void add(Job job, Time now);
 
-  /// When the job in service is done; `never` if none is.
+  /// When the job in service will finish; `never` if no job is in service.
   Time done_at() const { return done_at_; }
   bool serving() const { return done_at_ != simulation::never; }
 
   /// The job in service, if serving().
   const Job& current() const { return current_; }
 
-  /// Takes out the job in service, at done_at(), and starts the next one. There must be a job in
-  /// service.
+  /// Removes and returns the job in service, and starts the next job. Call it at done_at(), and
+  /// only if serving() is true.
   Job finish();
 
-  /// The speed from the next job on; at 0 no job begins. Throws std::out_of_range unless it is at
-  /// least 0 and finite.
+  /// Sets the speed for jobs that start from now on. At speed 0, no job starts. Throws
+  /// std::out_of_range unless `speed` is at least 0 and finite.
   void set_speed(double speed, Time now);
   double speed() const { return speed_; }
 
   void set_applying(Applying applying) { applying_ = applying; }
 
-  /// The jobs that wait, without the one in service.
+  /// The waiting client requests and the waiting log entries. Neither includes the job in service.
   const Line<Job>& requests() const { return requests_; }
   const Line<Job>& log() const { return log_; }
 
@@ -72,7 +72,7 @@ class Server {
     return requests_.size() + (serving() && current_.kind != Job::apply ? 1 : 0);
   }
 
-  /// All jobs, waiting and in service.
+  /// The number of jobs that are waiting or in service, including log entries.
   std::size_t length() const { return requests_.size() + log_.size() + (serving() ? 1 : 0); }
 
   /// Microseconds spent serving up to `now`, in total or on one kind of job.

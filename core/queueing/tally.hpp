@@ -5,7 +5,7 @@
 //   tally.mean_ms();
 //   tally.latencies.quantile(0.99);            // ms
 //   tally.stale_share();
-//   minute.add(second);                        // two stretches of time as one
+//   minute.add(second);                        // merges in the tally of a later interval
 
 #include <cstdint>
 
@@ -19,10 +19,10 @@ using simulation::Time;
 struct Tally {
   Time from = 0, until = 0;
 
-  std::uint64_t sent = 0;      ///< requests; each counts once, however often it was tried
-  std::uint64_t reads = 0;     ///< answered in time
-  std::uint64_t writes = 0;    ///< answered in time
-  std::uint64_t stale = 0;     ///< reads among them that missed a write of their key
+  std::uint64_t sent = 0;      ///< requests sent, not counting retries
+  std::uint64_t reads = 0;     ///< reads answered in time
+  std::uint64_t writes = 0;    ///< writes answered in time
+  std::uint64_t stale = 0;     ///< answered reads that missed a committed write of their key
   std::uint64_t failed = 0;    ///< requests given up after the last attempt
   std::uint64_t attempts = 0;  ///< first attempts and retries
   std::uint64_t timeouts = 0;  ///< attempts that were not answered in time
@@ -51,7 +51,7 @@ struct Tally {
   std::uint64_t answered() const { return reads + writes; }
   double throughput() const { return per_second(answered()); }
   double read_throughput() const { return per_second(reads); }
-  /// 0 if nothing was answered.
+  /// The mean latency of the answered requests, in ms; 0 if there were none.
   double mean_ms() const {
     return answered() == 0 ? 0 : static_cast<double>(microseconds) / 1e3 / double(answered());
   }

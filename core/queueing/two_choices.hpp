@@ -4,11 +4,11 @@
 //
 //   mean_time_of_choices(0.9, 1);              // 10 service times
 //   mean_time_of_choices(0.9, 2);              // 2.6141
-//   queue_at_least_probability(0.9, 2, 5);     // 0.038: queues of 5 or more; with d = 1 0.59
+//   queue_at_least_probability(0.9, 2, 5);     // 0.038 of queues hold 5 or more (0.59 if d = 1)
 //
 // The supermarket model: very many equal servers, Poisson arrivals of lambda per server, service
 // exponential with mean 1. The share of queues with at least i requests is
-// lambda^((d^i - 1)/(d - 1)): it falls doubly exponentially for d = 2, where d = 1 gives lambda^i.
+// lambda^((d^i - 1)/(d - 1)): doubly exponential decay for d = 2, but only lambda^i for d = 1.
 //
 // Source: M. Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing", IEEE TPDS
 // 12(10), 2001.

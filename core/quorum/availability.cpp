@@ -20,8 +20,9 @@ double at_least_up_probability(int nodes, int count, double node_availability) {
   if (count > nodes) return 0.0;
   if (node_availability == 1) return 1.0;
 
-  // Walk outwards from the likeliest number of nodes, in multiples of its probability: powers of a
-  // small probability would underflow for large clusters, these ratios do not.
+  // Start at the most likely number of live nodes and work outward, keeping each probability
+  // relative to that of the mode. The probabilities themselves would underflow for large clusters,
+  // but these ratios don't.
   const double odds = node_availability / (1 - node_availability);
   const double top = static_cast<double>(nodes);
   const auto mode =

@@ -1,11 +1,11 @@
 #pragma once
-// A client's writes and reads, message by message: each is a round trip to every replica that it
-// asks.
+// Simulates a quorum client message by message. Each write or read makes one round trip to every
+// replica that it asks.
 //
 //   QuorumClient client{5};
 //   client.write(3, {{.node = 0, .sent = 0, .arrived = 700, .answered = 1500}, ...});
-//   client.run(900);                              // node 0 has version 2, the client does not know
-//   client.decided().last_write()->succeeded;     // how it will end
+//   client.run(900);                              // node 0 has version 2; its ack is in flight
+//   client.decided().last_write()->succeeded;     // whether the write will succeed
 //
 //      client ──write──► replica ──acknowledgement──► client     stored when the write arrives,
 //      client ──read───► replica ──answer───────────► client     answered with what is stored then
@@ -15,11 +15,11 @@
 // that arrives twice is stored once, and its replica counts once. An older version that arrives
 // late never overwrites a newer one. A read returns the newest of the answers that made it succeed.
 //
-// Messages are numbered, can be followed, and can be dropped, delayed or duplicated, as in the
-// engine (simulation/cluster.hpp).
+// Each message has an id, by which it can be traced, dropped, delayed or duplicated, as in the
+// simulation engine (simulation/cluster.hpp).
 //
 // Source: the coordinator of G. DeCandia et al., "Dynamo: Amazon's Highly Available Key-value
-// Store", SOSP 2007, section 4.5, without retries; stale as in replica_group.hpp.
+// Store", SOSP 2007, section 4.5, without retries. Stale reads are defined as in replica_group.hpp.
 
 #include <cstdint>
 #include <optional>
@@ -37,13 +37,14 @@ struct Trip {
   int node = 0;
   simulation::Time sent = 0, arrived = 0, answered = 0;
   Leg leg = Leg::waiting;
-  bool unhurried = false;             // see QuorumClient::hurry
+  bool unhurried = false;             // delayed or a duplicate, so hurry() skips it
   bool twin = false;                  // it was duplicated, or is the duplicate
-  int version = 0;                    // the replica's, once the request has arrived
-  simulation::MessageId message = 0;  // the current leg's message; 0 before the first
+  int version = 0;                    // the replica's version once the request arrived
+  simulation::MessageId message = 0;  // id of the current leg's message; 0 until sent
 
   bool travels() const { return leg < Leg::done; }
-  /// When its next message leaves or arrives. Valid only while travels() is true.
+  /// When the request leaves or, once it has left, when the message in flight arrives. Valid only
+  /// while travels() is true.
   simulation::Time next() const;
 };
 
@@ -54,14 +55,17 @@ struct Request {
   int confirmed = 0;  // the newest version whose write had succeeded when this was sent
   bool succeeded = false;
   std::vector<Trip> trips{};
-  std::vector<int> counted{};  // the replicas that answered before it was over, in order of arrival
-  bool over = false;           // it has succeeded or failed; later answers change nothing
+  // The replicas that answered before the request was over, in order of arrival.
+  std::vector<int> counted{};
+  bool over = false;  // the request succeeded or failed; later answers change nothing
 
   bool travels() const;
-  /// A read that missed a write which had succeeded before it was sent.
+  /// Whether this is a successful read that missed a write which had succeeded before the read was
+  /// sent.
   bool stale() const { return !is_write && succeeded && version < confirmed; }
-  // The replicas that were asked, that sent a response which was not lost, and whose response has
-  // arrived. Each list is in order and has no duplicates.
+  // Lists of replicas, in ascending order and without duplicates. asked() has every replica that
+  // the request is addressed to, reached() those whose response is in flight or has arrived, and
+  // answered() those whose response has arrived.
   std::vector<int> asked() const;
   std::vector<int> reached() const;
   std::vector<int> answered() const;
@@ -81,7 +85,7 @@ class QuorumClient {
 
   struct Replica {
     int version = 1;
-    bool down = false;  // messages that arrive are lost
+    bool down = false;  // if true, messages that reach this replica are lost
   };
 
   explicit QuorumClient(int replicas);
@@ -92,8 +96,9 @@ class QuorumClient {
   /// Resets all replicas to version 1 and discards the messages in flight.
   void start_over();
 
-  /// Adds a request whose messages leave at the times given in `trips`. Finished requests are
-  /// discarded, except for the last write and the last read after it.
+  /// Adds a request that needs `needed` replicas to answer, with the message times given in
+  /// `trips`. Discards earlier requests that have no messages left to deliver, except that read()
+  /// keeps the last write.
   void write(int needed, std::vector<Trip> trips);
   void read(int needed, std::vector<Trip> trips);
 
@@ -102,20 +107,22 @@ class QuorumClient {
   /// Delivers one message in flight, for callers that choose the order themselves. If a replica
   /// responds to it, the response takes `back` to arrive.
   void deliver(simulation::MessageId message, simulation::Time back);
-  /// Fails the last write or the last read, unless it is over. Its messages stay in flight.
+  /// Fails the last write (if `write` is true) or the last read, unless that request is already
+  /// over. Its messages stay in flight.
   void give_up(bool write);
-  /// When the last message in flight will have arrived.
+  /// When the last unfinished round trip will end; 0 if there is none.
   simulation::Time end() const;
   /// A copy with all messages delivered, which shows the outcome if no more faults occur.
   QuorumClient decided() const;
 
-  /// Delivers all messages by `now`, except those that were delayed on purpose.
+  /// Reschedules all pending messages to arrive by `now`, so that run(now) delivers them. Skips
+  /// trips that delay() held up or duplicate() created.
   void hurry(simulation::Time now);
 
-  /// Begins or ends recording; off at first.
+  /// Turns the recording of trace events and decisions on or off. It is off by default.
   void record(bool on) { records_ = on; }
-  /// What was recorded since the last call, in order of time. The client's number is the one after
-  /// the last replica's.
+  /// Each returns and clears what was recorded since its last call, in time order. In the trace,
+  /// the client's node id is replicas.size().
   std::vector<TraceEvent> take_trace() { return std::exchange(trace_, {}); }
   std::vector<Decision> take_decisions() { return std::exchange(decisions_, {}); }
 
@@ -124,7 +131,8 @@ class QuorumClient {
   /// The newest version whose write has succeeded; 1 before the first.
   int confirmed() const { return confirmed_; }
   simulation::Time now() const { return now_; }
-  /// Null if there is none. last_read() ignores reads sent before the last write.
+  /// The most recent write or read; null if there is none. last_read() ignores reads added before
+  /// the last write.
   const Request* last_write() const;
   const Request* last_read() const;
   const std::vector<Request>& requests() const { return requests_; }
@@ -136,7 +144,7 @@ class QuorumClient {
   // These throw std::out_of_range unless find() finds the message.
   void drop(simulation::MessageId message);
   void delay(simulation::MessageId message, simulation::Time by);
-  /// A second message arrives `behind` later than the first.
+  /// Duplicates the message. The copy arrives `behind` microseconds after the original.
   void duplicate(simulation::MessageId message, simulation::Time behind);
 
  private:

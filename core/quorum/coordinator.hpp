@@ -3,13 +3,14 @@
 // are up.
 //
 //   Coordinator client{7, {5, 2, 2}, {.least = 0.5, .most = 0.9}, Generator{42}};
-//   client.write(0);                                 // to 2 of the 5
+//   client.write(0);                                 // at time 0, to 2 of the 5 replicas
 //   client.read_past(seconds(1), milliseconds(400)); // a write, then a read that misses it
 //   client.replicas[0].down = true;                  // of 7 replicas, the first 5 take part
 //   client.outcome();                                // how the last request will end
 //
-// A new request makes the messages of the last one arrive at once. If too few replicas are up, the
-// request is refused, and nothing is sent.
+// Starting a request first delivers the messages of earlier requests, except those that were
+// delayed on purpose (see QuorumClient::hurry). If too few replicas are up, the request is refused
+// and nothing is sent.
 
 #include <vector>
 
@@ -19,7 +20,7 @@
 
 namespace distributed {
 
-/// How long each message travels, in seconds: uniform between the two.
+/// The range of a message's one-way delay, in seconds. Delays are uniform from `least` to `most`.
 struct TravelTime {
   double least, most;
 };
@@ -29,7 +30,8 @@ class Coordinator : public QuorumClient {
   /// How the last request ended.
   enum class Outcome { none, done, write_refused, read_refused, write_failed, read_failed };
 
-  /// A replica, and whether it is in the sets of the last write and the last read.
+  /// A replica's version, and whether the replica is in the quorums of the last write and the last
+  /// read.
   struct Member {
     int version = 1;
     bool wrote = false;  // it acknowledges the last write
@@ -45,7 +47,7 @@ class Coordinator : public QuorumClient {
   /// Switches to another quorum and resets the replicas, since earlier writes used the old one.
   void change(const Quorum& quorum);
 
-  /// The replicas that take part and are up, counted from 0.
+  /// The indexes of the replicas that are up, among the first quorum().n.
   std::vector<int> up() const;
   int live() const { return static_cast<int>(up().size()); }
 
@@ -60,11 +62,11 @@ class Coordinator : public QuorumClient {
   Outcome outcome() const;
   bool refused() const { return refused_ != Outcome::none; }
   std::vector<Member> members() const;
-  /// The replicas that are in both sets.
+  /// The replicas that both acknowledge the last write and answer the last read.
   std::vector<int> overlap() const;
 
-  // For callers that compose their own requests: `count` of the nodes in random order, and a round
-  // trip with random travel times to each node.
+  // Helpers for callers that build their own requests. some_of() picks `count` of `nodes` at
+  // random, in random order. trips() creates a round trip with random delays to each of `nodes`.
   std::vector<int> some_of(std::vector<int> nodes, int count);
   std::vector<Trip> trips(const std::vector<int>& nodes, simulation::Time sent);
 
@@ -75,7 +77,7 @@ class Coordinator : public QuorumClient {
   Quorum quorum_;
   TravelTime travel_;
   Generator rng_;
-  Outcome refused_ = Outcome::none;  // of the last request; none: it was not refused
+  Outcome refused_ = Outcome::none;  // why the last request was refused; `none` if it wasn't
 };
 
 }  // namespace distributed

@@ -13,8 +13,9 @@ double log_of_power(std::size_t exponent, std::uint64_t count) {
   return static_cast<double>(exponent) * ln2 - portable_log(static_cast<double>(count));
 }
 
-// The cubic in x = m - left that meets f at the four Chebyshev nodes of [left, left + width]:
-// nearly the best cubic, and found without a search. Newton's divided differences, then expanded.
+// The coefficients of the cubic in x = m - left that interpolates f(m) at the four Chebyshev nodes
+// of [left, left + width]. It is close to the best cubic approximation and needs no search.
+// Computes Newton's divided differences, then expands them into powers of x.
 template <typename F>
 std::array<double, 4> fit_cubic(double left, double width, F f) {
   constexpr std::array<double, 4> cosines{-0.92387953251128674, -0.38268343236508977,

@@ -4,16 +4,17 @@
 //   const DelaySampler delay{lnkd_ssd().write};
 //   double milliseconds = delay.draw(rng);        // consumes exactly one number from rng
 //
-// Inversion without a logarithm or a power: one of 2^53 equally likely steps chooses the branch of
-// the mixture and leaves a whole number d, uniform over the steps of that branch, so that u =
-// d/count. Written as d = 2^e * m with 1 <= m < 2,
+// This is inverse transform sampling without calls to log or pow. The random number is one of 2^53
+// equally likely steps, which are divided between the mixture's two branches. If the chosen branch
+// has `count` steps and this is the d-th, then u = d/count is uniform. With d = 2^e * m and 1 <= m
+// < 2, and Pareto shape a, the delay is
 //
 //   exponential   -ln(u)/rate            = -ln(2^e/count)/rate  +  -ln(m)/rate
 //   Pareto         minimum * u^(-1/a)    = minimum * (2^e/count)^(-1/a)  *  m^(-1/a)
 //
-// the first part comes from a table by e, the second is a cubic over each 64th of [1, 2). Only
-// additions, multiplications and exact conversions are left, and no branch to mispredict. The
-// relative error is below 1e-8 for shapes of 0.5 and more.
+// The first part is looked up in a table indexed by e. The second is approximated by one cubic for
+// each 64th of [1, 2). That leaves only additions, multiplications and exact conversions, and no
+// conditional jump to mispredict. The relative error is below 1e-8 for shapes of 0.5 and more.
 //
 // Source of the idea: interpolated inversion, L. Devroye, "Non-Uniform Random Variate Generation",
 // Springer, 1986, sections II.2 and III.3.

@@ -1,15 +1,15 @@
 #pragma once
-// A histogram of latencies: it gives percentiles of millions of them, and takes only a few
-// kilobytes.
+// A latency histogram with logarithmic bins. It gives percentiles of millions of samples in a fixed
+// amount of memory.
 //
 //   LatencyHistogram latencies;
 //   latencies.add(0.31);
 //   latencies.quantile(0.999);               // ms
-//   latencies.probability_within(10);        // the share of at most 10 ms
+//   latencies.probability_within(10);        // the fraction of latencies up to 10 ms
 //
-// There are 128 bins per doubling from 2^-20 ms to 2^36 ms, so each is less than 0.8% wide. A bin's
-// index is just the upper bits of the value, because positive IEEE 754 numbers sort like their
-// bits. Larger values count in the last bin, and smaller ones count as 0.
+// LatencyHistogram has 128 bins per doubling from 2^-20 ms to 2^36 ms, so each is less than 0.8%
+// wide. A bin's index is just the upper bits of the value, because positive IEEE 754 numbers sort
+// like their bits. Values above the range count in the last bin, and values below it count as 0.
 //
 // CoarseLatencyHistogram has 16 bins per doubling from 2^-10 ms (a microsecond) to 2^24 ms (nearly
 // five hours), each at most about 6% wide. It takes 2 KB instead of 56 KB, which suits a simulation
@@ -31,7 +31,7 @@ class LogHistogram {
  public:
   LogHistogram() : bins_(last_bin + 1) {}
 
-  /// Counts one latency in ms; anything below 0 counts as 0. It must be a number (not checked).
+  /// Counts one latency in ms; anything below 0 counts as 0. It must not be NaN (not checked).
   void add(double latency) {
     ++count_;
     ++bins_[bin_of(latency)];
@@ -48,8 +48,8 @@ class LogHistogram {
   /// The share of latencies of at most `latency` ms; 0 if none was counted or latency < 0.
   double probability_within(double latency) const;
 
-  /// The latency in ms that the given share of the counted ones does not exceed, linear within a
-  /// bin; 0 if none was counted. Throws std::out_of_range unless 0 <= share <= 1.
+  /// The latency in ms that the given share of the samples does not exceed, interpolated linearly
+  /// within a bin; 0 if there are no samples. Throws std::out_of_range unless 0 <= share <= 1.
   double quantile(double share) const;
 
  private:
@@ -66,7 +66,7 @@ class LogHistogram {
     return static_cast<std::size_t>(std::clamp<std::int64_t>(bin, 0, last_bin));
   }
 
-  // The smallest latency of a bin other than 0, in ms.
+  // The lower bound of `bin`, in ms. `bin` must not be 0.
   static double lower_edge(std::size_t bin);
 
   std::uint64_t count_ = 0;

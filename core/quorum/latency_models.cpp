@@ -16,7 +16,7 @@ void check(bool allowed, const char* name, double value, const char* rule) {
 }  // namespace
 
 DelayMixture constant_delay(double delay) {
-  // A Pareto of infinite shape never leaves its minimum.
+  // A Pareto distribution with infinite shape always yields its minimum.
   return pareto_delay(delay, infinity);
 }
 

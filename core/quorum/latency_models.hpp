@@ -1,5 +1,5 @@
 #pragma once
-// How long the four messages of a quorum operation travel.
+// Delay distributions for the four messages of a quorum write and read: W, A, R and S.
 //
 //   LatencyModel model = lnkd_disk();
 //   model.read = exponential_delay(0.5);        // or a delay of your own
@@ -7,8 +7,9 @@
 //   writer --- W: write ---> replica            reader --- R: read -----> replica
 //          <-- A: ack ------                           <-- S: respond ---
 //
-// One-way delays in milliseconds. A delay is either from the body (a Pareto with a sharp minimum)
-// or from the tail (an exponential): the published fits to production stores have this form.
+// All delays are one-way and in milliseconds. Each is a mixture of a Pareto distribution with a
+// sharp minimum (the body) and an exponential distribution (the tail), as in the published fits to
+// production stores.
 //
 // Source: P. Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums",
 // PVLDB 5(8), 2012, table 3 and section 5.3.
@@ -47,17 +48,19 @@ struct LatencyModel {
 /// LinkedIn's Voldemort on solid state drives.
 LatencyModel lnkd_ssd();
 
-/// LinkedIn's Voldemort on spinning disks: slow writes, the rest as lnkd_ssd.
+/// LinkedIn's Voldemort on spinning disks. W is slower, while A, R and S are the same as in
+/// lnkd_ssd().
 LatencyModel lnkd_disk();
 
-/// Yammer's Riak: a short body and a very long tail of writes. The shape of W is 3.5, as in the
-/// paper's simulator, from which its results come; its table prints 3.35.
+/// Yammer's Riak, where most writes are fast but the tail is very long. The Pareto shape of W is
+/// 3.5, as in the simulator that produced the paper's results, although the paper's table says
+/// 3.35.
 LatencyModel ymmr();
 
 /// lnkd_disk with 75 ms between data centers.
 LatencyModel wan();
 
-/// The four above.
+/// Names the four published models above. latency_model() returns the named one.
 enum class LatencyProfile { lnkd_ssd, lnkd_disk, ymmr, wan };
 LatencyModel latency_model(LatencyProfile profile);
 

@@ -22,7 +22,7 @@ class MeasuredWars {
     LatencyProfile profile;
     Wars wars;
   };
-  std::vector<Known> known_;  // the last few
+  std::vector<Known> known_;  // the four most recently computed results, oldest first
 };
 
 }  // namespace distributed

@@ -22,7 +22,7 @@ ReplicaGroup::ReplicaGroup(const Quorum& quorum, int nodes, QuorumKind kind)
 ReplicaGroup::WriteOutcome ReplicaGroup::write() {
   WriteOutcome outcome;
   outcome.version = ++written_;
-  int absent = 0;  // the next home node that needs a stand-in, if it is down
+  int absent = 0;  // where to look for the next home replica that is down
   for (const int node : reachable()) {
     if (node < quorum_.n) {
       own_[index(node)] = outcome.version;
@@ -59,8 +59,8 @@ ReplicaGroup::ReadOutcome ReplicaGroup::read(Generator& rng) {
   std::uint64_t newest = 0;
   for (const int node : asked) newest = std::max(newest, version(node));
   for (const int node : asked) {
-    // A stand-in is asked because its answer counts, but it is not repaired: the copy is not its
-    // own.
+    // A fallback node's answer counts toward the quorum, but the node isn't repaired, because it is
+    // not a home replica of the key.
     if (node >= quorum_.n || own_[index(node)] == newest) continue;
     own_[index(node)] = newest;
     outcome.repaired.push_back(node);

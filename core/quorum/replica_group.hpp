@@ -7,13 +7,13 @@
 //   group.write();            // version 1 on nodes 0 and 2, and on node 3 with a hint for node 1
 //   group.recover(1);
 //   group.hand_off();         // node 3 gives version 1 to node 1 and forgets it
-//   group.read(rng);       // two answers; replicas that were out of date are repaired
+//   group.read(rng);          // needs two answers, and repairs out-of-date replicas
 //
 // Nodes are numbered by their position in the key's preference list. Nodes 0 ... n-1 are its home
 // replicas, and the rest are fallbacks, in order. With a sloppy quorum, an operation goes to the
 // first n nodes that are up. A strict quorum uses only the home replicas.
 //
-//        home (n = 3)      stand-ins
+//        home (n = 3)      fallbacks
 //      [ 0 ] [ x ] [ 2 ] | [ 3 ] [ 4 ]
 //        v1          v1  |   v1, meant for 1
 //
@@ -46,18 +46,18 @@ class ReplicaGroup {
   };
 
   struct WriteOutcome {
-    bool succeeded = false;  // w nodes or more have it
+    bool succeeded = false;  // at least w nodes stored the write, counting hints
     std::uint64_t version = 0;
-    std::vector<int> written;  // home nodes
-    std::vector<Hint> hinted;  // stand-ins
+    std::vector<int> written;  // the home replicas that stored the write
+    std::vector<Hint> hinted;  // the hints that fallback nodes stored
   };
 
   struct ReadOutcome {
     bool succeeded = false;     // r nodes or more answered
     std::uint64_t version = 0;  // the newest of the first r answers; 0 if there is none
-    bool stale = false;         // a newer version had been written successfully
-    std::vector<int> answered;  // the nodes of the first r answers, in the order of the list
-    std::vector<int> repaired;  // nodes that were out of date and got the newest version answered
+    bool stale = false;         // a write newer than `version` had already succeeded
+    std::vector<int> answered;  // the first r nodes to answer, in ascending order
+    std::vector<int> repaired;  // home replicas updated to the newest version of any answer
   };
 
   /// Throws std::out_of_range for an invalid quorum or if there are fewer nodes than n.
@@ -66,11 +66,12 @@ class ReplicaGroup {
   /// Writes the next version, 1 for the first.
   WriteOutcome write();
 
-  /// Asks the nodes for the newest version. A random r of the answers come first and decide; the
-  /// later ones still count for read repair. A read that fails repairs nothing.
+  /// Reads the key. The first r answers, from nodes chosen at random, determine the result. The
+  /// later answers are still used for read repair. A read that fails repairs nothing.
   ReadOutcome read(Generator& rng);
 
-  /// Gives every hint whose holder and owner are up to its owner. Returns those hints.
+  /// Delivers each hint to its owner, provided that both its holder and its owner are up. Returns
+  /// the delivered hints.
   std::vector<Hint> hand_off();
 
   /// Throws std::out_of_range for an unknown node.
@@ -82,8 +83,8 @@ class ReplicaGroup {
   /// Throws std::out_of_range for an unknown node.
   bool is_up(int node) const;
 
-  /// The version that the node answers with: its own copy, or the newest that it keeps for another
-  /// node. 0 if it has none. Throws std::out_of_range for an unknown node.
+  /// The version that the node answers with: the newest among its own copy and the hints that it
+  /// holds, or 0 if it has none. Throws std::out_of_range for an unknown node.
   std::uint64_t version(int node) const;
 
   /// The hints that wait for hand_off, sorted by holder, then by owner.

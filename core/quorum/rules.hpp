@@ -3,7 +3,7 @@
 // read.
 //
 //   const Quorum quorum{3, 2, 2};
-//   validate(quorum);               // throws if it makes no sense
+//   validate(quorum);               // throws unless W and R are from 1 to N
 //   quorum.consistent();            // true: 2 + 2 > 3
 //   quorum.write_tolerance();       // 1 node may be down and writes still succeed
 //
@@ -11,21 +11,22 @@
 //    |---------|
 //    o    o    o    o    o            N = 5
 //              |---------|
-//                 R = 3               every read meets every write in W + R - N = 1 node or more
+//                 R = 3               any read and write share at least W + R - N = 1 node
 //
 // Source: D. K. Gifford, "Weighted Voting for Replicated Data", SOSP 1979 (w + r > n, and w > n/2
-// against two writes at once); the letters are Dynamo's (DeCandia et al., SOSP 2007).
+// to exclude concurrent writes). N, W and R are Dynamo's names (DeCandia et al., SOSP 2007).
 
 namespace distributed {
 
-/// Numbers of replicas: n hold the value, w ack a write, r answer a read. It can hold any three
-/// numbers, but the functions below need a valid quorum (validate).
+/// A quorum configuration: n replicas store the value, w must acknowledge a write, and r must
+/// answer a read. The struct can hold any three numbers, but its member functions assume that they
+/// pass validate().
 struct Quorum {
   int n = 3;
   int w = 2;
   int r = 2;
 
-  /// True if every read quorum meets every write quorum: w + r > n.
+  /// True if every read quorum overlaps every write quorum: w + r > n.
   constexpr bool consistent() const { return w > n - r; }
 
   /// How many nodes may be down while writes still succeed: n - w.

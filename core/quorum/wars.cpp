@@ -22,14 +22,14 @@ std::uint64_t all_ones_if(bool condition) {
   return 0 - static_cast<std::uint64_t>(condition);
 }
 
-// Orders two rows column by column.
+// Swaps elements between two rows so that earlier[i] <= later[i] in every column.
 void sort_rows(double* earlier, double* later, std::size_t columns) {
   for (std::size_t i = 0; i < columns; ++i) {
     exchange(earlier[i], later[i], all_ones_if(later[i] < earlier[i]));
   }
 }
 
-// Orders two rows column by column, and two other rows along with them.
+// Like sort_rows(), but also makes the same swaps between `earlier_value` and `later_value`.
 void sort_rows_with(double* earlier, double* later, double* earlier_value, double* later_value,
                     std::size_t columns) {
   for (std::size_t i = 0; i < columns; ++i) {
@@ -64,9 +64,9 @@ Wars::Wars(const Quorum& quorum, const LatencyModel& model)
 }
 
 void Wars::run(Generator& rng, std::uint64_t trials) {
-  // Both functions are large, and each is called from two places, so compilers do not inline them.
-  // WebAssembly engines switch to optimized code only when a function is entered, and would stay in
-  // slow code if all became one loop.
+  // draw() and evaluate() are large, and each is called from two places, so compilers do not inline
+  // them. That matters because WebAssembly engines switch to optimized code only when a function is
+  // entered, so a single inlined loop would keep running unoptimized.
   for (; trials >= batch; trials -= batch) {
     draw(rng, batch);
     evaluate(batch);

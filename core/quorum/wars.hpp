@@ -1,13 +1,14 @@
 #pragma once
-// The WARS model: how stale are the reads of an eventually consistent store? By Monte Carlo.
+// The WARS model: a Monte Carlo estimate of how stale the reads of an eventually consistent store
+// are. The name comes from the four message delays in latency_models.hpp.
 //
 //   Generator rng{42};
 //   Wars wars{{3, 1, 1}, lnkd_disk()};
 //   wars.run(rng, 100000);
-//   wars.fresh_probability(10);          // 0.927: read 10 ms after the write returned
+//   wars.fresh_probability(10);          // 0.927 for a read 10 ms after the write returned
 //   wars.t_visibility(0.999);            // 53 ms until 99.9 % of reads are fresh
 //   wars.read_latency(0.999);            // ms
-//   wars.run(rng, 100000);            // more trials, a smoother curve
+//   wars.run(rng, 100000);               // adds more trials, for a smoother curve
 //
 // One trial: a write goes to all n replicas at once and returns with the w-th acknowledgement. A
 // read starts t later, asks all n and takes the first r answers. It is fresh if one of those
@@ -22,8 +23,8 @@
 // (the paper's text has the inequality the other way round). So in each trial reads are fresh from
 // t = max(0, min(W_i - R_i) - w_t) on, and one run gives the whole curve.
 //
-// Trials are drawn one after the other and compared in batches: running 100 and then 200 is the
-// same as running 300.
+// Trials are evaluated in batches but draw their random numbers one trial at a time, so running 100
+// and then 200 gives the same result as running 300.
 //
 // Source: P. Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums",
 // PVLDB 5(8), 2012, sections 3.3 and 4.
@@ -45,7 +46,8 @@ class Wars {
   /// Throws std::out_of_range for an invalid quorum or latency model.
   Wars(const Quorum& quorum, const LatencyModel& model);
 
-  /// Adds `trials` trials to those before. A trial costs n * (4 draws + about w + r comparisons).
+  /// Runs `trials` more trials and adds them to the results. A trial costs n * (4 draws + about w +
+  /// r comparisons).
   void run(Generator& rng, std::uint64_t trials);
 
   /// How many trials have run.

@@ -14,7 +14,7 @@ int checked(int levels) {
   return levels;
 }
 
-// The hash of two numbers in this order. Unlike xxHash, it needs no bytes in memory.
+// Hashes an ordered pair of numbers. Unlike xxHash, it needs no byte buffer.
 std::uint64_t mix(std::uint64_t a, std::uint64_t b) {
   std::uint64_t state = a;
   state = split_mix_64(state) + b;
@@ -45,7 +45,7 @@ std::uint32_t HashTree::leaf_of(std::uint64_t key) const {
   return levels_ == 0 ? 0 : static_cast<std::uint32_t>(mix(key, 0) >> (64 - levels_));
 }
 
-// The hash of a leaf is the sum of those of its rows, so that their order does not matter.
+// A leaf's hash is the sum of its rows' hashes, so the order of the rows does not matter.
 void HashTree::change(std::uint64_t key, std::uint64_t old_version, std::uint64_t new_version) {
   std::uint32_t node = (1u << levels_) + leaf_of(key);
   if (old_version != 0) nodes_[node] -= mix(key, old_version);

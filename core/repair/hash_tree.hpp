@@ -4,20 +4,20 @@
 //
 //   HashTree a(10), b(10);                     // 1024 leaves each
 //   a.change(key, 0, 1);                       // a has version 1 of the row, b does not
-//   compare(a, b).hashes;                      // 21: down one path of ten levels
-//   compare(a, b).leaves;                      // the leaf of the key: only its rows have to travel
+//   compare(a, b).hashes;                      // 21: the root, plus two on each of ten levels
+//   compare(a, b).leaves;                      // the key's leaf, whose rows must be exchanged
 //   hashes_by_law(10, 1);                      // 21
 //
-//             root            equal roots: nothing differs, and one hash was enough
-//            /    \           else the two children are compared, and so on downwards
+//             root            if the roots are equal, one hash shows that nothing differs;
+//            /    \           otherwise their children are compared, and so on down the tree
 //          =        ≠
-//                  / \        a leaf has the rows whose hashed keys begin with its number
+//                  / \        the top bits of a key's hash select the row's leaf
 //                 =   ≠
 //
-// Dynamo repairs replicas in this way. Cassandra sends whole trees to one node, which compares them.
+// Dynamo repairs replicas this way. Cassandra sends whole trees to one node, which compares them.
 //
-// Sources: R. Merkle, "A Digital Signature Based on a Conventional Encryption Function", CRYPTO 1987;
-// G. DeCandia et al., "Dynamo", SOSP 2007, section 4.7.
+// Sources: R. Merkle, "A Digital Signature Based on a Conventional Encryption Function", CRYPTO
+// 1987; G. DeCandia et al., "Dynamo", SOSP 2007, section 4.7.
 
 #include <cstdint>
 #include <vector>
@@ -26,11 +26,11 @@ namespace distributed {
 
 class HashTree {
  public:
-  /// 2^levels leaves, all without rows. Throws std::out_of_range unless 0 <= levels <= 24.
+  /// Creates a tree with 2^levels empty leaves. Throws std::out_of_range unless 0 <= levels <= 24.
   explicit HashTree(int levels);
 
   int levels() const { return levels_; }
-  /// The leaf of a row.
+  /// The leaf that holds the row with this key, from 0 to 2^levels - 1.
   std::uint32_t leaf_of(std::uint64_t key) const;
 
   /// Updates the tree for a row's new version. Version 0 means that the row is absent.
@@ -42,15 +42,16 @@ class HashTree {
 
  private:
   int levels_;
-  std::vector<std::uint64_t> nodes_;  // 0 is unused
+  std::vector<std::uint64_t> nodes_;  // hashes by node number; index 0 is unused
 };
 
 struct TreeComparison {
-  std::uint64_t hashes = 0;             ///< how many hashes one replica sends to the other
+  std::uint64_t hashes = 0;             ///< hashes sent, one for each tree node compared
   std::vector<std::uint32_t> leaves{};  ///< the leaves that differ, in ascending order
 };
 
-/// Throws std::invalid_argument unless both have the same number of levels.
+/// Compares two trees from the root down, skipping subtrees with equal hashes. Throws
+/// std::invalid_argument unless both trees have the same number of levels.
 TreeComparison compare(const HashTree& a, const HashTree& b);
 
 /// The expected number of hashes sent if `rows` rows differ, each in a random leaf: 1 + 2 Σ m (1 -

@@ -2,10 +2,11 @@
 // How many rows stay stale with read repair alone, which fixes only the rows that are read.
 //
 //   still_old_by_law(1000, 0, 2300);       // 0.1: all rows are read equally often
-//   still_old_by_law(1000, 1, 2300);       // 0.463: some rows are popular, and most are hardly ever read
+//   still_old_by_law(1000, 1, 2300);       // 0.463: a few rows are popular; most are rarely read
 //   reads_until_none_is_old(1000, 0);      // 7598
 //
-// If rows are read with the probabilities p, the share Σ (1 − p)^reads / rows has not been read.
+// All rows start out stale. If each read picks row i with probability p_i, the expected fraction of
+// rows that have never been read is Σ (1 − p_i)^reads / rows.
 
 #include <cstdint>
 

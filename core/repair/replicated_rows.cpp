@@ -37,7 +37,7 @@ ReplicatedRows::ReplicatedRows(const ReplicatedRowsOptions& options, Generator r
       nodes_(options.copies),
       forgotten_(options.rows) {
   for (Node& node : nodes_) node.copies.resize(options.rows);
-  // Each row has the next key that lies in its leaf.
+  // Give each row the next unused key that hashes to the row's leaf.
   const HashTree tree(options.tree_levels);
   std::uint64_t key = 0;
   for (RowId row = 0; row < options.rows; ++row) {
@@ -50,7 +50,7 @@ std::uint32_t ReplicatedRows::leaf_of(RowId row) const {
   return (row << options_.tree_levels) / options_.rows;
 }
 
-// Keeps the newer of the two versions.
+// Stores `row` on `node` if it is newer than the node's own version. Returns whether it was stored.
 bool ReplicatedRows::take(NodeId node, const RowMessage::Row& row) {
   RowCopy& own = nodes_[node].copies[row.row];
   if (row.copy.version <= own.version) return false;
@@ -115,7 +115,8 @@ void ReplicatedRows::read(RowId row) {
   readings_.push_back(std::move(reading));
 }
 
-// Copies that have answered and are older get the newest version.
+// Ends a read. With read repair on, sends the newest version to each replica that answered with an
+// older one.
 void ReplicatedRows::finish_read(std::uint32_t number) {
   const auto found = std::find_if(readings_.begin(), readings_.end(),
                                   [&](const Reading& reading) { return reading.number == number; });
@@ -154,7 +155,8 @@ void ReplicatedRows::compare(NodeId a, NodeId b) {
   simulation_.send(a, b, {Kind::hashes, {}, {{1, root}}});
 }
 
-// Where hashes differ, the next level down is compared; below the leaves are the rows.
+// For each hash that differs from the receiver's, replies with the hashes of that tree node's
+// children or, for a leaf, with the leaf's rows.
 void ReplicatedRows::answer_hashes(NodeId from, NodeId to, const RowMessage& message) {
   const HashTree own = tree(to);
   RowMessage further{Kind::hashes}, rows{Kind::rows, {}, {}, 1};
@@ -178,7 +180,8 @@ void ReplicatedRows::answer_hashes(NodeId from, NodeId to, const RowMessage& mes
   if (!rows.rows.empty()) simulation_.send(to, from, std::move(rows));
 }
 
-// Takes what is newer, and sends back what is newer here.
+// Stores the received rows that are newer than the receiver's. If the sender asked for it, sends
+// back the rows for which the receiver has a newer version.
 void ReplicatedRows::answer_rows(NodeId from, NodeId to, const RowMessage& message) {
   RowMessage newer{Kind::rows};
   for (const RowMessage::Row& row : message.rows) {
@@ -197,7 +200,7 @@ void ReplicatedRows::receive(NodeId from, NodeId to, const RowMessage& message) 
       return;
     case Kind::hint:
       keep({to, message.about, message.rows[0].row, message.rows[0].copy});
-      if (up(message.about)) hand_back();  // it has come back meanwhile
+      if (up(message.about)) hand_back();  // the owner restarted while the hint was in flight
       return;
     case Kind::hand_back:
       for (const RowMessage::Row& row : message.rows) {

@@ -2,31 +2,32 @@
 // Replicated rows, and three ways in which a replica catches up on missed writes: hinted handoff,
 // read repair, and anti-entropy with Merkle trees.
 //
-//   ReplicatedRows rows({}, Generator{1});      // 16 rows on nodes 0, 1 and 2; 3 to 5 stand in for them
+//   ReplicatedRows rows({}, Generator{1});      // 16 rows on nodes 0 to 2; 3 to 5 are fallbacks
 //   rows.crash(1);
 //   rows.write(0);
 //   rows.advance_to(seconds(1));
 //   rows.hints().size();                        // 1: node 3 keeps the write for node 1
 //   rows.restart(1);
 //   rows.advance_to(seconds(2));
-//   rows.differing();                           // 0: it has delivered it
+//   rows.differing();                           // 0: node 3 has handed the write to node 1
 //
-//   hint         a node that stands in keeps the write for the one that is down, if that has been down for
-//                less than `hint_window`; later writes are not kept for it
-//   read         all copies are asked; the newest one is written to those that are older
-//   comparison   two nodes compare their hash trees (hash_tree.hpp) from the root down, message by message,
-//                and exchange the rows of the leaves that differ
+//   hint         a fallback node keeps a write for a replica that is down. Once the replica has
+//                been down for longer than `hint_window`, no more hints are stored for it.
+//   read         asks all live replicas, and writes the newest version to those that are behind
+//   comparison   two nodes compare their hash trees (hash_tree.hpp) from the root down, message by
+//                message, and exchange the rows of the leaves that differ
 //
-// A delete leaves a tombstone, which overrides older versions. A node purges it after `grace`. If a
-// replica missed the delete, its version then becomes the newest, and the row is resurrected.
+// A delete leaves a tombstone, which overrides older versions. Live nodes purge tombstones older
+// than `grace` whenever skip() is called or a node restarts. If a replica missed the delete, its
+// old version then becomes the newest, and the row is resurrected.
 //
 // skip() fast-forwards through idle days. A hint's holder learns of its delivery instantly.
 //
 // Sources: G. DeCandia et al., "Dynamo", SOSP 2007, sections 4.6 and 4.7; Apache Cassandra's
 // documentation, "Hints", "Repair" and "Tombstones": by default hints are written during the first
-// 3 hours that a node is down, and tombstones are kept for at least 10 days. Only these times are
-// Cassandra's. There the coordinator of a write keeps the hint, and since 4.0 a read repairs only
-// the replicas that its level asks for, at ONE none.
+// 3 hours that a node is down, and tombstones are kept for at least 10 days. Only these two
+// durations come from Cassandra. In Cassandra, the coordinator of a write keeps the hint, and since
+// version 4.0 a read repairs only the replicas that its consistency level requires (none at ONE).
 
 #include <cstdint>
 #include <vector>
@@ -37,9 +38,9 @@
 namespace distributed {
 
 struct ReplicatedRowsOptions {
-  std::uint32_t nodes = 6;   ///< from `copies` to 64
+  std::uint32_t nodes = 6;   ///< replicas plus fallback nodes, from `copies` to 64
   std::uint32_t copies = 3;  ///< the replication factor; 1 or more
-  int tree_levels = 4;       ///< 0 ... 8
+  int tree_levels = 4;       ///< Merkle tree levels below the root, 0 to 8
   std::uint32_t rows = 16;   ///< 1 ... 1024, spread about evenly over the leaves
   bool hints = true, read_repair = true;
   simulation::Time hint_window = simulation::seconds(3 * 3600);
@@ -49,8 +50,8 @@ struct ReplicatedRowsOptions {
 
 /// A node's version of a row.
 struct RowCopy {
-  std::uint64_t version = 0;  ///< 0: nothing
-  bool deleted = false;       ///< it is a tombstone
+  std::uint64_t version = 0;  ///< 0 if the node doesn't have the row
+  bool deleted = false;       ///< whether this version is a tombstone
   simulation::Time at = 0;    ///< when it was written
 
   friend bool operator==(const RowCopy&, const RowCopy&) = default;
@@ -63,14 +64,15 @@ struct RowMessage {
     RowCopy copy;
   };
   struct Hash {
-    std::uint32_t node;  ///< of the tree
+    std::uint32_t node;  ///< a node of the Merkle tree, numbered as in HashTree::hash()
     std::uint64_t hash;
   };
   Kind kind = Kind::write;
   std::vector<Row> rows{};
   std::vector<Hash> hashes{};
-  std::uint32_t about =
-      0;  ///< hint: the target node; read: its number; rows: 1 requests newer rows in return
+  /// For `hint`, the replica that the write is meant for. For `read` and `answer`, the read's id.
+  /// For `rows`, 1 asks the receiver to send back any newer versions that it has.
+  std::uint32_t about = 0;
 };
 
 class ReplicatedRows : public simulation::Cluster<RowMessage> {
@@ -85,10 +87,11 @@ class ReplicatedRows : public simulation::Cluster<RowMessage> {
     RowCopy copy;
   };
 
-  /// Statistics of the tree comparison. compare() resets them unless another is in progress.
+  /// Statistics of the tree comparison. compare() resets them unless an earlier comparison is still
+  /// in progress.
   struct Comparison {
     std::uint64_t hashes = 0;  ///< hashes sent
-    std::uint32_t rows = 0;    ///< rows received
+    std::uint32_t rows = 0;    ///< rows updated because the other replica's version was newer
     struct Look {
       NodeId a, b;
       std::uint32_t node;  ///< the tree node that was compared
@@ -97,19 +100,19 @@ class ReplicatedRows : public simulation::Cluster<RowMessage> {
     std::vector<Look> looks{};
   };
 
-  /// Throws std::out_of_range for numbers out of range.
+  /// Throws std::out_of_range if `nodes`, `copies`, `tree_levels` or `rows` is out of range.
   ReplicatedRows(const ReplicatedRowsOptions& options, Generator rng);
 
   /// The client's id, which follows the last node's.
   NodeId client() const { return options_.nodes; }
 
-  // Each throws std::out_of_range if there is no such node or row.
+  // The functions below throw std::out_of_range if there is no such node or row.
 
   void write(RowId row) { put(row, false); }
   void erase(RowId row) { put(row, true); }
-  /// Asks all copies that are up.
+  /// Reads the row from all replicas that are up.
   void read(RowId row);
-  /// Compares two nodes that keep copies. A node that is down takes no part.
+  /// Starts a Merkle tree comparison between replicas `a` and `b`. Does nothing if either is down.
   void compare(NodeId a, NodeId b);
 
   void crash(NodeId node);
@@ -117,7 +120,7 @@ class ReplicatedRows : public simulation::Cluster<RowMessage> {
   /// Skips ahead without simulating any events. No message should be in flight.
   void skip(Time time);
 
-  /// How long one of the nodes that keep the rows has been down; 0 if it is up.
+  /// How long a replica has been down; 0 if it is up. `node` must not be a fallback node.
   Time down_for(NodeId node) const { return up(node) ? 0 : age() - nodes_.at(node).down_since; }
 
   void keep_hints(bool keep) { options_.hints = keep; }
@@ -129,7 +132,8 @@ class ReplicatedRows : public simulation::Cluster<RowMessage> {
   std::uint32_t differing() const;
   /// Whether a deleted row was resurrected: a live node has it, and no node has its tombstone.
   bool is_back(RowId row) const;
-  /// The version of the row's last purged tombstone. Any older version is of a deleted row.
+  /// The version of the row's newest purged tombstone, or 0 if none was purged. Any older version
+  /// predates the delete.
   std::uint64_t forgotten(RowId row) const { return forgotten_.at(row); }
   /// The row's leaf in the trees. Leaves are in row order.
   std::uint32_t leaf_of(RowId row) const;
@@ -137,7 +141,7 @@ class ReplicatedRows : public simulation::Cluster<RowMessage> {
   const ReplicatedRowsOptions& options() const { return options_; }
 
   void advance_to(Time time) { simulation_.advance_to(time, *this); }
-  /// Whether anything more will happen if nobody interferes.
+  /// Whether any events or reads are still pending.
   bool moves() const { return !simulation_.quiet() || !readings_.empty(); }
   Time next_happening() const { return next_event(); }
 
