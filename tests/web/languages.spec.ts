@@ -3,7 +3,7 @@
 import { expect, test, type Frame, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { openDialog, openHelp, openHost, openSim, openStory, QUORUM, SIMS, SITE, takeTurn, untilReady } from './sim';
+import { openDialog, openHelp, openHost, openRecap, openSim, openStory, QUORUM, SIMS, SITE, takeTurn, untilReady } from './sim';
 
 const read = (path: string) => JSON.parse(readFileSync(join(__dirname, '../..', path), 'utf8'));
 const table = (tag: string, name: string): Record<string, string> => read(`dist/sims/shared/languages/${tag}/${name}.json`);
@@ -208,4 +208,13 @@ test('on a phone, sliders in one row line up even if a label wraps', async ({ pa
     const tops = await tracks.evaluateAll((inputs) => inputs.map((input) => input.getBoundingClientRect().top));
     expect(Math.max(...tops) - Math.min(...tops), tag).toBeLessThan(1);
   }
+});
+
+test('the punctuation that the page adds is Chinese in Chinese', async ({ page }) => {
+  await openStory(page, '?lang=zh&task=crash');
+  await takeTurn(page);
+  await takeTurn(page);
+  expect(await page.locator('.verdict').evaluate((verdict) => getComputedStyle(verdict, '::after').content)).toContain('。');
+  await openRecap(page);
+  await expect(page.getByText(shown('zh', 'shared', 'page.recap_terms')).locator('..')).toContainText(/、.+、/);
 });

@@ -1,7 +1,7 @@
 // Narrates a sim's own story, and the Simulation view beside it. The engine decides what is on screen (StoryState), and
 // this adds the page's wording.
 
-import { language, localizedPage } from '../../common/language';
+import { language, locale, localizedPage } from '../../common/language';
 import type { Actions } from '../../controls/widgets';
 import type { Engine, Page, StoryState, View } from '../../module/engine';
 import { embedded, isTeaser } from '../../common/host-page';
@@ -207,6 +207,7 @@ export class StoryNarrator {
       .flatMap((step) => step.terms)
       .filter((term, i, all) => all.findIndex((other) => definitions[other] === definitions[term]) === i)
       .map(withGlossaryCase);
+    const termList = new Intl.ListFormat(locale(), { style: 'narrow' }).format(terms.map((term) => `[[${term}]]`));
     const count = steps.filter(({ answered }) => answered).length;
     const right = steps.filter(({ correct }) => correct).length;
     const lab = { label: say('recap_lab'), href: localizedPage('lab.html') };
@@ -220,9 +221,7 @@ export class StoryNarrator {
       stills: recap.pictures
         .filter(({ isSpoiler }) => !isSpoiler && !document.querySelector('.in-words'))
         .map(({ id, caption }) => ({ caption, draw: (...size) => this.engine.taskPicture(id, ...size) })),
-      topics: terms.length
-        ? [{ heading: say('recap_terms'), text: terms.map((term) => `[[${term}]]`).join(', ') }]
-        : [],
+      topics: terms.length ? [{ heading: say('recap_terms'), text: termList }] : [],
       quiz: { question: recap.question, answer: recap.answer },
       more: [
         { heading: say('recap_trade_off'), text: recap.tradeOff },
