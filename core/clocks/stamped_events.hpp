@@ -9,7 +9,7 @@
 //   events.compare(Stamp::vector, first, later);        // Order::concurrent
 //
 //   node 0  ---W--------s-----------> true time         W: write, s: send, r: receive
-//                        \
+//                        \ message
 //   node 1  -------W------r--------->
 //
 // A message carries the timestamps of its send event. Its receive event happens after every event
