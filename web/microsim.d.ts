@@ -294,7 +294,10 @@ export interface MicroSimEvents {
 export interface MicroSimElement extends HTMLElement {
   /** The last state that the sim sent, or undefined until it is ready. */
   readonly state: State | undefined;
-  /** Sends the sim a message: ask({ op: 'press', control: 'simulate-write' }). */
+  /**
+   * Sends the sim a message: ask({ op: 'press', control: 'simulate-write' }). It takes effect after any attributes that
+   * were set before it. If the sim isn't ready yet, the message waits.
+   */
   ask(message: Omit<HostMessage, 'type' | 'id'> & Record<string, unknown>): void;
   /** Loads the URL of a run, such as one from MicroSim.link(), then fires "ready". */
   play(address: string): void;

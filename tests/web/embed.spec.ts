@@ -25,6 +25,20 @@ test('the script is small, and keeps its name', async ({ request }) => {
   expect(brotliCompressSync(script).length).toBeLessThan(5800);
 });
 
+test('a message to <micro-sim> waits for the sim, and for attributes that were set before it', async ({ page }) => {
+  await openHost(page, `${SCRIPT}<micro-sim name="quorum-calculator" w="2" paused="1"></micro-sim>`);
+  await expect.poll(() => simState(page)).toBeDefined();
+  for (const [attribute, value, commands] of [['w', '3', ['w', 'simulate-write']], ['seed', '2', ['simulate-write']]] as const) {
+    const link = await page.locator('micro-sim').evaluate((sim: SimElement, [attribute, value]) => {
+      sim.setAttribute(attribute!, value!); // a new seed reloads the sim
+      sim.ask({ op: 'press', control: 'simulate-write' });
+      sim.ask({ op: 'link', what: 'moment' });
+      return new Promise<string>((resolve) => sim.addEventListener('reply', ({ detail }) => 'link' in detail && resolve(`${detail.link}`)));
+    }, [attribute, value]);
+    expect(decodeURIComponent(/\bdo=([^&]*)/.exec(link)![1]!).split(',').map((command) => command.split(/[=@]/)[0])).toEqual(commands);
+  }
+});
+
 test('a plain frame gets its height in a book, with borders, before and after the script comes', async ({ page }) => {
   const book = '<style>* { box-sizing: border-box } iframe { border: 2px solid; padding: 3px }</style>';
   for (const html of [`${book}${SCRIPT}${PLAIN}`, `${book}${PLAIN}`]) {

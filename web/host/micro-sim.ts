@@ -89,6 +89,8 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
   /** The settings that the sim was loaded with, or that were last sent to it. */
   #sentSettings = new URLSearchParams();
   #ready = false;
+  /** The messages that wait for the sim to be ready. */
+  readonly #queue: object[] = [];
   /** A token that identifies the current load attempt. Cleared when the sim responds. */
   #loadAttempt: object | undefined;
   #loadTimer = 0;
@@ -124,7 +126,10 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
   }
 
   ask(message: object): void {
-    postToSim(this.#frame, message);
+    // The observer reports a changed attribute only after the current script, which would put it behind this message.
+    if (this.isConnected) this.#syncSettings();
+    if (this.#ready && this.isConnected) postToSim(this.#frame, message);
+    else this.#queue.push(message);
   }
 
   /** Reading `play` gives the method `play(url)`. */
@@ -166,7 +171,8 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
     if (type !== 'microsim-ready') return;
     this.#ready = true;
     this.#syncSettings();
-    this.ask({ op: 'watch' });
+    postToSim(this.#frame, { op: 'watch' });
+    for (const waiting of this.#queue.splice(0)) this.ask(waiting);
   }
 
   /** Fetches the author's guide file and sends it to the sim, whose CSP doesn't let it fetch the file itself. */
@@ -183,7 +189,7 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
     } catch (error) {
       guide.error = `${error}`;
     }
-    if (file === guideFileName(this.#sentSettings)) this.ask(guide);
+    if (file === guideFileName(this.#sentSettings)) postToSim(this.#frame, guide);
   }
 
   /** If the iframe shows no sim, displays the reason. */
@@ -231,7 +237,7 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
     if (!this.#ready || !changed.length) return;
     this.#sentSettings = wanted;
     const texts = changed.map((name) => [name, wanted.get(name) ?? (name === 'only' ? '' : 'false')]);
-    this.ask({ op: 'set', texts: Object.fromEntries(texts) });
+    postToSim(this.#frame, { op: 'set', texts: Object.fromEntries(texts) });
   }
 
   #load(): void {
