@@ -2,7 +2,7 @@
 // no table.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { test } from 'node:test';
 import { PNG } from 'pngjs';
 import { Locale } from '../../../web/generator/i18n/locale.mjs';
@@ -99,4 +99,10 @@ test('bold words and terms are found between Chinese letters', () => {
 
 test('a link that its English sentence lacks is refused, with the file and what is allowed', () => {
   assert.throws(() => new Locale('de').linked('chapter', 'a.1', 'Sieh [hier](2).', { 1: 'x' }), /languages\/de\/chapter\.json: "a\.1" has a link \(2\); allowed: 1/);
+});
+
+test('with the pictures of every language, the folder that authors copy stays under 90 MB', () => {
+  const files = readdirSync('dist/sims', { recursive: true }).map((path) => statSync(`dist/sims/${path}`)).filter((entry) => entry.isFile());
+  const bytes = files.reduce((sum, { size }) => sum + size, 0);
+  assert.ok(bytes < 90e6, `it has ${bytes} bytes`);
 });

@@ -1,10 +1,11 @@
 // Renders a sim's image for its lesson and for link previews, at the moment chosen in its about.json.
 
 import { openLink } from '../engine/engine.mjs';
-import { png } from './png.mjs';
+import { smallPngs } from './png.mjs';
 
 const WIDTH = 700;
 const PIXEL_RATIO = 2;
+const MAX_COLORS = 256;
 
 /** Returns {light, dark} PNG files. They are rendered in print mode, without cues that invite a click. */
 export function pictures(engine, id, { settings, steps }) {
@@ -13,7 +14,7 @@ export function pictures(engine, id, { settings, steps }) {
     const error = engine[op](value);
     if (error) throw new Error(`The picture of ${id}: ${JSON.parse(error).reason}`);
   }
-  const render = (dark) => png(engine.picture(WIDTH, PIXEL_RATIO, dark, true));
+  const render = (dark) => smallPngs([engine.picture(WIDTH, PIXEL_RATIO, dark, true)], MAX_COLORS)[0];
   return { light: render(false), dark: render(true) };
 }
 

@@ -2,29 +2,13 @@
 
 import { deflateSync } from 'node:zlib';
 
-// PNG color types.
-const TRUE_COLOR = 2;
-const INDEXED = 3;
+const INDEXED = 3; // a PNG color type
 
-/** Encodes RGBA pixels as a truecolor PNG, dropping the alpha channel. */
-export function png({ width, height, data }) {
-  const rows = Buffer.alloc(height * (1 + 3 * width));
-  for (let y = 0, to = 0, from = 0; y < height; ++y) {
-    ++to; // filter type 0 (none), since flat colors already compress well
-    for (let x = 0; x < width; ++x, from += 4) {
-      rows[to++] = data[from];
-      rows[to++] = data[from + 1];
-      rows[to++] = data[from + 2];
-    }
-  }
-  return pngFile({ width, height }, TRUE_COLOR, [chunk('IDAT', deflateSync(rows, { level: 9 }))]);
-}
-
-/** Encodes similar images with one shared palette of at most `maxColors`, at about a quarter of the size of png(). */
+/** Encodes similar images with one shared palette of at most `maxColors`. It drops the alpha channel. */
 export function smallPngs(pictures, maxColors = 40) {
   const { paletteChunk, indexed } = quantize(pictures, maxColors);
   return pictures.map((picture, i) =>
-    pngFile(picture, INDEXED, [paletteChunk, chunk('IDAT', compressRows(indexed[i], picture.width))]),
+    pngFile(picture, [paletteChunk, chunk('IDAT', compressRows(indexed[i], picture.width))]),
   );
 }
 
@@ -111,11 +95,11 @@ function nearestColorIndex(palette, color) {
   return best;
 }
 
-function pngFile({ width, height }, colorType, chunks) {
+function pngFile({ width, height }, chunks) {
   const header = Buffer.alloc(13);
   header.writeUInt32BE(width, 0);
   header.writeUInt32BE(height, 4);
-  header.set([8, colorType], 8); // bit depth and color type
+  header.set([8, INDEXED], 8); // bit depth and color type
   return Buffer.concat([
     Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'),
     chunk('IHDR', header),

@@ -11,7 +11,7 @@ const WIDE = { width: 680, top: 76 };
 const HEIGHT = 320;
 
 const PIXEL_RATIO = 2;
-const MAX_COLORS = 96;
+const MAX_COLORS = 72;
 
 /**
  * @typedef {import('../../module/engine').Engine} Engine
