@@ -42,8 +42,8 @@ search:
 
 ${iframeHtml(sim, 'main.html')}
 
-[Run MicroSim in Fullscreen](main.html){ .md-button .md-button--primary }
-[Student page](students.html){ .md-button }
+[Run MicroSim in Fullscreen](main.html){ .md-button .md-button--primary } ·
+[Student page](students.html){ .md-button } ·
 [Worksheet](sheet.html){ .md-button }
 
 ${summaryLine(sim, about, ENGLISH)}
