@@ -4,7 +4,7 @@
 //
 //   const RumorRepair study{rng};
 //   study.rumors[0].course.back();     // the share that a rumor with k = 1 has not reached
-//   study.repairs[1].course.size();    // 1 + the cycles that pull needed to update every node
+//   study.repairs[1].course.size();    // the cycles that pull needed to update every node, plus 1
 //
 //   without |\                      |
 //   the news| \__ k = 1: 20 %       |\ \    push: divided by e

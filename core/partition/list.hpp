@@ -2,8 +2,7 @@
 // List partitioning: each value of a column is assigned to a node. It suits columns with few
 // values, such as the country.
 //
-//   ListPartitioner cluster{{"at", "de", "fr"},
-//                           {{.id = 1, .name = "vie"}, {.id = 2, .name = "par"}}};
+//   ListPartitioner cluster{{"at", "de", "fr"}, {{.id = 1, .name = "vie"}, {.id = 2, .name = "par"}}};
 //   cluster.assign("fr", 2);
 //   cluster.owner("fr");                // 2: a query for one country goes to one node
 //   cluster.owner("jp");                // the node that holds all unlisted values

@@ -329,7 +329,7 @@ void examples_of_election() {
     Example example("election/ballot.hpp");
     LINE(Ballot ballot);
     LINE(ballot.enter(2));
-    CHECK(ballot.grants(2, 1, {1, 5}, {1, 4}));
+    FIGURE(ballot.grants(2, 1, {1, 5}, {1, 4}));
     LINE(ballot.voted_for = 1);
     FIGURE(ballot.grants(2, 0, {1, 9}, {1, 4}));
     LINE(Votes votes);
