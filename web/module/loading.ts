@@ -78,24 +78,27 @@ export interface Loaded {
 
 /**
  * Loads the module for a sim. `onChanged` is called whenever the sim's display may have changed, and `surface` once per
- * frame. This function, `loadMoves` and `loadRest` throw a LoadingError on failure.
+ * frame. `loadScript` fetches the script that the first moves need. This function, `loadMoves` and `loadRest` throw a
+ * LoadingError on failure.
  */
-export async function loadEngine(sim: string, onChanged: () => void, surface: () => Surface): Promise<Loaded> {
+export async function loadEngine(
+  sim: string,
+  onChanged: () => void,
+  surface: () => Surface,
+  loadScript: () => Promise<unknown>,
+): Promise<Loaded> {
   if (typeof WebAssembly !== 'object') {
     throw new LoadingError('no_wasm');
   }
   if (typeof createMicroSims !== 'function') {
     throw new LoadingError('no_engine', true);
   }
-  const [firstPart, simPart] = await Promise.all([compilePart(FIRST_PART), compilePart(sim)]);
-  if (createMicroSims.build !== BUILD) throw buildMismatchError();
   const languageParts = [languagePartOf(sim), `${languagePartOf(sim)}-more`];
   const movesParts = ['moves', `${sim}-moves`];
   const deferredParts = ['more', `${sim}-more`, ...(fallbacks().length ? languageParts : [])];
-  // The network is free again, so the moves can load during the first frame. On a slow network, the rest would compete
-  // with them if it started now. loadMoves and loadRest report any error.
-  const prefetch = (names: string[]) => Promise.allSettled(names.map(fetchAndCompilePart));
-  if (!embeddedModule()) void prefetch(movesParts).then(() => prefetch(deferredParts));
+  if (!embeddedModule()) void prefetchInStages([FIRST_PART, sim], movesParts, deferredParts, loadScript);
+  const [firstPart, simPart] = await Promise.all([compilePart(FIRST_PART), compilePart(sim)]);
+  if (createMicroSims.build !== BUILD) throw buildMismatchError();
   let engine: Engine | undefined;
   let parts: Parts;
   engine = await new Promise<Engine>((resolve, reject) => {
@@ -136,6 +139,19 @@ export async function loadEngine(sim: string, onChanged: () => void, surface: ()
     loadOtherSim,
     loadLanguage: () => load([languagePartOf(sim)]),
   };
+}
+
+/**
+ * Requests each stage as soon as one file of the stage before it has arrived. On a slow network, the other files take
+ * about one more round trip, so the line doesn't go idle and the stages barely compete. Whoever needs a file reports its
+ * errors.
+ */
+async function prefetchInStages(first: string[], moves: string[], rest: string[], loadScript: () => Promise<unknown>) {
+  const untilOneArrives = (parts: string[]) => Promise.race(parts.map(fetchAndCompilePart)).catch(() => {});
+  await untilOneArrives(first);
+  loadScript().catch(() => {});
+  await untilOneArrives(moves);
+  await untilOneArrives(rest);
 }
 
 const ownParts = (sim: string) => [sim, `${sim}-moves`, `${sim}-more`];

@@ -54,6 +54,7 @@ const engineLoading = yieldToVisibleSims().then(() =>
     api.id,
     () => onSimChanged(),
     () => screen,
+    () => import('./around'),
   ),
 );
 initFirstScreen();
@@ -93,7 +94,6 @@ startSim().catch(async (error: LoadingError) => {
 
 async function startSim(): Promise<void> {
   const { engine, loadMoves, loadRest: loadModule, loadOtherSim, loadLanguage } = await engineLoading;
-  import('./around').catch(() => {}); // prefetch; the import below reports any error
   let workbench: Workbench | undefined;
   const hasEditor = !!document.querySelector('.workbench');
   const loadWorkbench = async () => {
