@@ -126,7 +126,7 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
   }
 
   ask(message: object): void {
-    // The observer reports a changed attribute only after the current script, which would put it behind this message.
+    // Send changed attributes first, because the MutationObserver won't report them until the current script ends.
     if (this.isConnected) this.#syncSettings();
     if (this.#ready && this.isConnected) postToSim(this.#frame, message);
     else this.#queue.push(message);

@@ -143,8 +143,8 @@ export async function loadEngine(
 
 /**
  * Requests each stage as soon as one file of the stage before it has arrived. On a slow network, the other files take
- * about one more round trip, so the line doesn't go idle and the stages barely compete. Whoever needs a file reports its
- * errors.
+ * about one more round trip, so the connection stays busy and the stages barely compete. Errors are ignored here, and
+ * reported when the file is needed.
  */
 async function prefetchInStages(first: string[], moves: string[], rest: string[], loadScript: () => Promise<unknown>) {
   const untilOneArrives = (parts: string[]) => Promise.race(parts.map(fetchAndCompilePart)).catch(() => {});

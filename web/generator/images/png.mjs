@@ -4,7 +4,7 @@ import { deflateSync } from 'node:zlib';
 
 const INDEXED = 3; // a PNG color type
 
-/** Encodes similar images with one shared palette of at most `maxColors`. It drops the alpha channel. */
+/** Encodes similar images with one shared palette of at most `maxColors`, dropping the alpha channel. */
 export function smallPngs(pictures, maxColors = 40) {
   const { paletteChunk, indexed } = quantize(pictures, maxColors);
   return pictures.map((picture, i) =>
