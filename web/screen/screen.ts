@@ -24,6 +24,7 @@ const contextOf = (canvas: HTMLCanvasElement) => canvas.getContext('2d', { alpha
 
 interface PaneCanvas {
   canvas: HTMLCanvasElement;
+  context?: CanvasRenderingContext2D;
   /** In CSS pixels, or 0 while the canvas is hidden. */
   width: number;
   height: number;
@@ -111,8 +112,9 @@ export class Screen implements Surface {
   }
 
   paint(pane: number, picture: ImageData, dirtyRects: Int32Array): void {
-    const { canvas } = this.panes[pane]!;
-    const context = contextOf(canvas)!;
+    const target = this.panes[pane]!;
+    const { canvas } = target;
+    const context = (target.context ??= contextOf(canvas)!);
     const { width, height } = picture;
     if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
     for (let i = 0; i < dirtyRects.length; i += 4) {

@@ -1,6 +1,7 @@
 #include "stage/raster/blend.hpp"
 
 #include <cstring>
+#include <span>
 
 namespace microsims {
 namespace {
@@ -37,21 +38,55 @@ unsigned texel_pair(const std::uint8_t* texels) {
   return pair;
 }
 
+// Counts the pixels, at most `limit`, that sample only texels equal to the first one. `upper` and
+// `lower` are two rows of texels. `column` must increase, and the first pixel must qualify.
+int uniform_pixels(const std::uint8_t* upper, const std::uint8_t* lower, FixedRamp column,
+                   int limit) {
+  const auto eight_at = [](const std::uint8_t* texels) {
+    std::uint64_t eight = 0;
+    std::memcpy(&eight, texels, sizeof eight);
+    return eight;
+  };
+  // A pixel also samples the texel to its right.
+  const int first = column.value >> 16, end = (column.after(limit - 1).value >> 16) + 2;
+  const std::uint8_t same = upper[first];
+  const std::uint64_t all_same = same * 0x0101010101010101u;
+  int at = first + 2;
+  while (at + 8 <= end && eight_at(upper + at) == all_same && eight_at(lower + at) == all_same)
+    at += 8;
+  while (at < end && upper[at] == same && lower[at] == same) ++at;
+  return at == end ? limit : (((at - 1) << 16) - 1 - column.value) / column.step + 1;
+}
+
+// `color` must be opaque, and `count` at least 1.
+void fill_row(std::uint32_t* pixels, int count, ImU32 color, std::uint32_t opacity) {
+  if (opacity == 255) {
+    const std::uint64_t two = color * 0x100000001u;
+    for (int i = 0; i + 1 < count; i += 2) std::memcpy(pixels + i, &two, sizeof two);
+    pixels[count - 1] = color;
+    return;
+  }
+  // The pieces have flat colors, so most pixels blend to the same result as the one before.
+  std::uint32_t before = ~*pixels, after = 0;
+  for (std::uint32_t& pixel : std::span{pixels, static_cast<std::size_t>(count)}) {
+    if (pixel != before) after = blend_over(before = pixel, color, opacity);
+    pixel = after;
+  }
+}
+
 }  // namespace
 
 void fill_box(Bitmap& picture, const PixelBox& box, ImU32 color) {
   // WebAssembly stores one pixel at a time, so copying the row above is faster unless it is short.
   constexpr int min_copied_pixels = 24;
   const std::uint32_t opacity = color >> IM_COL32_A_SHIFT;
-  color |= IM_COL32_A_MASK;
+  const int width = box.right - box.left;
   for (int y = box.top; y < box.bottom; ++y) {
-    std::uint32_t *pixel = picture.row(y) + box.left, *const end = pixel + box.right - box.left;
-    if (opacity < 255) {
-      for (; pixel < end; ++pixel) *pixel = blend_over(*pixel, color, opacity);
-    } else if (y == box.top || end - pixel < min_copied_pixels) {
-      std::fill(pixel, end, color);
+    std::uint32_t* pixels = picture.row(y) + box.left;
+    if (opacity < 255 || y == box.top || width < min_copied_pixels) {
+      fill_row(pixels, width, color | IM_COL32_A_MASK, opacity);
     } else {
-      std::memcpy(pixel, pixel - picture.width, sizeof color * (end - pixel));
+      std::memcpy(pixels, pixels - picture.width, sizeof color * width);
     }
   }
 }
@@ -68,6 +103,8 @@ void blend_gradient_row(std::uint32_t* pixels, int count, ImU32 color, const Fix
 void blend_textured_row(std::uint32_t* pixels, int count, ImU32 color, const ImFontAtlas& atlas,
                         const FixedRamp& column, int row) {
   constexpr int half = 128;  // rounds coordinates to the nearest 1/256, hiding float error
+  // A short row, as in a glyph, has no runs that are worth looking for.
+  const bool has_runs = count > 16 && column.step > 0;
   const std::uint32_t opacity = color >> IM_COL32_A_SHIFT;
   color |= IM_COL32_A_MASK;
   const int row_fraction = (row + half) >> 8 & 255;
@@ -78,9 +115,13 @@ void blend_textured_row(std::uint32_t* pixels, int count, ImU32 color, const ImF
     const std::uint8_t* at = texels + (value >> 16);
     // Most pixels are well inside or outside the shape, where there is nothing to interpolate.
     const unsigned upper = texel_pair(at), lower = texel_pair(at + to_next_row);
-    if ((upper | lower) == 0) continue;
-    if ((upper & lower) == 0xffff) {
-      pixels[i] = opacity == 255 ? color : blend_over(pixels[i], color, opacity);
+    if ((upper | lower) == 0 || (upper & lower) == 0xffff) {
+      const int run =
+          has_runs ? uniform_pixels(texels, texels + to_next_row, {value, column.step}, count - i)
+                   : 1;
+      if (upper) fill_row(pixels + i, run, color, opacity);
+      i += run - 1;
+      value += (run - 1) * column.step;
       continue;
     }
     const int fraction = value >> 8 & 255;

@@ -146,10 +146,6 @@ void fill_triangle(const DrawContext& context, const Primitive& primitive, Bitma
 
 void paint(const DrawContext& context, const Primitive& primitive, Bitmap& picture,
            std::span<const PixelBox> clips) {
-  const bool is_visible = std::any_of(clips.begin(), clips.end(), [&](const PixelBox& clipped) {
-    return !intersect_boxes(clipped, primitive.box()).empty();
-  });
-  if (!is_visible) return;
   switch (primitive.kind) {
     case Primitive::Kind::plain:
       return for_each_clip(primitive, clips, [&](const PixelBox& clipped) {

@@ -11,10 +11,14 @@ std::uint64_t bits_of(const ImVec2& point) {
   return bits;
 }
 
-std::uint64_t hash_combine(std::uint64_t hash, const ImDrawVert& vertex) {
-  return microsims::hash_combine(hash, bits_of(vertex.pos) ^
-                                           bits_of(vertex.uv) * 0xff51afd7ed558ccdu ^
-                                           std::uint64_t{vertex.col} * 0xc4ceb9fe1a85ec53u);
+// A vertex, reduced to what its primitives' hashes and bounding boxes need.
+struct Corner {
+  std::uint64_t hash;
+  int x, y;  // the first pixel whose center is at or after the vertex
+};
+
+PixelBox box_between(const Corner& a, const Corner& b) {
+  return {std::min(a.x, b.x), std::min(a.y, b.y), std::max(a.x, b.x), std::max(a.y, b.y)};
 }
 
 bool is_same_point(ImVec2 a, ImVec2 b) {
@@ -41,11 +45,22 @@ class PrimitiveSplitter {
         vertices_(draw_list_.VtxBuffer.Data),
         white_uv_(context.draw_list()._Data->TexUvWhitePixel),
         pixel_ratio_(context.pixel_ratio()),
-        primitives_(primitives) {}
+        corners_(static_cast<std::size_t>(draw_list_.VtxBuffer.Size)),
+        primitives_(primitives) {
+    // Up to six triangles share a vertex, so each is converted only once.
+    const ImDrawVert* vertex = vertices_;
+    for (Corner& corner : corners_) {
+      corner = {bits_of(vertex->pos) ^ bits_of(vertex->uv) * 0xff51afd7ed558ccdu ^
+                    std::uint64_t{vertex->col} * 0xc4ceb9fe1a85ec53u,
+                pixel_at(vertex->pos.x), pixel_at(vertex->pos.y)};
+      ++vertex;
+    }
+  }
 
   void split_command(const ImDrawCmd& command, const PixelBox& picture) {
     const ImVec4& clip = command.ClipRect;
-    clip_ = intersect_boxes(picture, covered_pixels({clip.x, clip.y}, {clip.z, clip.w}));
+    clip_ = intersect_boxes(
+        picture, {pixel_at(clip.x), pixel_at(clip.y), pixel_at(clip.z), pixel_at(clip.w)});
     // The only callback is fill_clip_rect (see draw/canvas.hpp), whose data is the fill color.
     if (command.UserCallback) {
       ImU32 color = 0;
@@ -56,42 +71,29 @@ class PrimitiveSplitter {
     const ImDrawIdx* const end = index + command.ElemCount;
     while (index < end) {
       const bool is_box = end - index >= 6 && is_rectangle(index, vertices_);
-      is_box ? add_box(vertices_ + *index) : add_triangle(index);
+      is_box ? add_box(*index) : add_triangle(index);
       index += is_box ? 6 : 3;
     }
   }
 
  private:
-  // The pixels whose centers are inside the rectangle.
-  PixelBox covered_pixels(ImVec2 from, ImVec2 to) const {
-    const auto pixel = [&](float length) {
-      return first_pixel_at(to_subpixels(length, pixel_ratio_));
-    };
-    return {pixel(std::min(from.x, to.x)), pixel(std::min(from.y, to.y)),
-            pixel(std::max(from.x, to.x)), pixel(std::max(from.y, to.y))};
-  }
+  int pixel_at(float length) const { return first_pixel_at(to_subpixels(length, pixel_ratio_)); }
 
-  void add_box(const ImDrawVert* corner) {
-    const ImDrawVert &from = corner[0], &to = corner[2];
-    const PixelBox box = covered_pixels(from.pos, to.pos);
-    const std::uint64_t hash = hash_combine(hash_combine(1, from), to);
-    if (is_same_point(from.uv, white_uv_) && is_same_point(to.uv, white_uv_)) {
-      add(box, Primitive::Kind::plain, from.col, hash);
-    } else {
-      add(box, Primitive::Kind::textured, static_cast<std::uint32_t>(corner - vertices_), hash);
-    }
+  void add_box(ImDrawIdx first) {
+    const Corner &from = corners_[first], &to = corners_[first + 2];
+    const bool is_plain = is_same_point(vertices_[first].uv, white_uv_) &&
+                          is_same_point(vertices_[first + 2].uv, white_uv_);
+    add(box_between(from, to), is_plain ? Primitive::Kind::plain : Primitive::Kind::textured,
+        is_plain ? vertices_[first].col : first, hash_combine(hash_combine(1, from.hash), to.hash));
   }
 
   void add_triangle(const ImDrawIdx* index) {
-    const ImDrawVert &a = vertices_[index[0]], &b = vertices_[index[1]], &c = vertices_[index[2]];
-    const PixelBox ab_bounds = covered_pixels(a.pos, b.pos),
-                   bc_bounds = covered_pixels(b.pos, c.pos);
-    const PixelBox box{
-        std::min(ab_bounds.left, bc_bounds.left), std::min(ab_bounds.top, bc_bounds.top),
-        std::max(ab_bounds.right, bc_bounds.right), std::max(ab_bounds.bottom, bc_bounds.bottom)};
-    add(box, Primitive::Kind::triangle,
-        static_cast<std::uint32_t>(index - draw_list_.IdxBuffer.Data),
-        hash_combine(hash_combine(hash_combine(2, a), b), c));
+    const Corner &a = corners_[index[0]], &b = corners_[index[1]], &c = corners_[index[2]];
+    const PixelBox ab = box_between(a, b);
+    add({std::min(ab.left, c.x), std::min(ab.top, c.y), std::max(ab.right, c.x),
+         std::max(ab.bottom, c.y)},
+        Primitive::Kind::triangle, static_cast<std::uint32_t>(index - draw_list_.IdxBuffer.Data),
+        hash_combine(hash_combine(hash_combine(2, a.hash), b.hash), c.hash));
   }
 
   void add(PixelBox box, Primitive::Kind kind, std::uint32_t payload, std::uint64_t hash) {
@@ -107,7 +109,7 @@ class PrimitiveSplitter {
                         kind};
     std::uint64_t packed_box = 0;
     std::memcpy(&packed_box, &primitive.left, sizeof packed_box);
-    primitive.hash = microsims::hash_combine(hash, packed_box);
+    primitive.hash = hash_combine(hash, packed_box);
     primitives_.push_back(primitive);
   }
 
@@ -115,6 +117,7 @@ class PrimitiveSplitter {
   const ImDrawVert* vertices_;
   ImVec2 white_uv_;  // the texture coordinates that ImGui uses for solid fills
   float pixel_ratio_;
+  std::vector<Corner> corners_;  // one per vertex
   PixelBox clip_;
   std::vector<Primitive>& primitives_;
 };

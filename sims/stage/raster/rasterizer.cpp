@@ -29,7 +29,12 @@ const std::vector<PixelBox>& Rasterizer::draw(const DrawContext& context,
     // Clip to the changed spans in the rows of tiles that the primitive touches.
     const std::size_t first = row_offsets_[primitive.top / tile];
     const std::size_t end = row_offsets_[(primitive.bottom - 1) / tile + 1];
-    paint(context, primitive, picture_, std::span{changed_spans_}.subspan(first, end - first));
+    const auto spans = std::span{changed_spans_}.subspan(first, end - first);
+    const auto is_touched = [&](const PixelBox& span) {
+      return span.left < primitive.right && primitive.left < span.right;
+    };
+    if (std::any_of(spans.begin(), spans.end(), is_touched))
+      paint(context, primitive, picture_, spans);
   }
   return changed_boxes_;
 }
