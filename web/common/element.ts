@@ -28,6 +28,11 @@ export function setText(target: Element, text: string): void {
   if (contentChanged(target, text)) target.textContent = text;
 }
 
+/** Unlike assigning to `hidden`, this doesn't restyle an element that is hidden already. */
+export function setHidden(target: Element, hidden: boolean): void {
+  target.toggleAttribute('hidden', hidden);
+}
+
 /**
  * Puts the element `inner` into a translated sentence, and returns the pieces to append to a parent. `buildSentence`
  * must return the sentence with the given marker where the element belongs.

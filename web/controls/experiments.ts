@@ -1,7 +1,7 @@
 // The Experiments tab. It shows one figure at a time: a headline with the finding, a chart, a table or
 // code, and its controls.
 
-import { contentChanged, element, setText } from '../common/element';
+import { contentChanged, element, setHidden, setText } from '../common/element';
 import type { Control } from '../microsim';
 import { Pane, type Engine, type QuestionState } from '../module/engine';
 import type { Screen } from '../screen/screen';
@@ -52,7 +52,7 @@ export class Experiments {
 
   /** Without `questions`, closes the tab. See Stage.show() for `takeControls`. */
   show(questions: QuestionState[] | undefined, takeControls: (ids: string[]) => Control[]): void {
-    this.element.hidden = !questions;
+    setHidden(this.element, !questions);
     if (!questions) return;
     const index = questions.findIndex(({ open }) => open);
     const question = questions[index];

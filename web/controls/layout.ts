@@ -1,7 +1,7 @@
 // Decides where each control goes: in the main row, under Settings, in the timeline, with an experiment, in a prompt,
 // or over its part of the scene.
 
-import { element, requireElement, setText } from '../common/element';
+import { element, requireElement, setHidden, setText } from '../common/element';
 import type { Control } from '../microsim';
 import { Pane, type Engine, type Page } from '../module/engine';
 import { RESIZED, type Screen } from '../screen/screen';
@@ -133,7 +133,7 @@ export class ControlLayout {
   private showPrompt({ prompts }: Page, prompted: Control[]): void {
     const shown = prompted.filter(({ id }) => prompts[id]);
     const hadFocus = this.prompt.contains(document.activeElement);
-    this.prompt.hidden = !shown.length;
+    setHidden(this.prompt, !shown.length);
     setText(this.promptText, shown[0] ? prompts[shown[0].id]! : '');
     this.promptRow.show(shown);
     if (hadFocus && !this.prompt.contains(document.activeElement))

@@ -22,9 +22,12 @@ export class Settings {
     this.row = new Row(popover, actions);
     button.popoverTargetElement = popover;
     popover.addEventListener('beforetoggle', (event) => {
-      if ((event as ToggleEvent).newState !== 'open') return;
-      this.row.show(this.controls);
-      this.measureStage();
+      const opens = (event as ToggleEvent).newState === 'open';
+      if (opens) {
+        this.row.show(this.controls);
+        this.measureStage();
+      }
+      requireElement('.layout').classList.toggle('settings-open', opens);
     });
     addEventListener('resize', () => popover.matches(':popover-open') && this.measureStage());
     openAbove(popover, requireElement('.extras'));

@@ -1,7 +1,7 @@
 // The stage's tabs: Scene, Messages and Experiments. They swap in place. The sim tracks which one is open, through the
 // controls 'diagram' and 'explore'.
 
-import { element, requireElement, setText } from '../common/element';
+import { element, requireElement, setHidden, setText } from '../common/element';
 import type { Control } from '../microsim';
 import { Pane, type Engine, type Page, type QuestionState } from '../module/engine';
 import type { Screen } from '../screen/screen';
@@ -85,7 +85,7 @@ export class Stage {
     this.tabList.hidden = !labels.messages && !labels.experiments;
     setText(this.pauseNote, open === 'scene' ? page.waits : '');
 
-    this.messages.hidden = open !== 'messages';
+    setHidden(this.messages, open !== 'messages');
     if (open === 'messages' && !this.screen.unavailable && !this.messages.querySelector('canvas'))
       createChart(this.messages, Pane.messages, say('space_time'), this.engine, this.screen);
     this.inFlight.show(open === 'messages' && !page.running ? (limit) => this.engine.messages(limit) : undefined);

@@ -1,6 +1,6 @@
 // Screen reader support: a summary of the scene, the history table, and live announcements.
 
-import { element, requireElement, setText } from '../common/element';
+import { element, requireElement, setHidden, setText } from '../common/element';
 import type { Engine } from '../module/engine';
 import { HistoryView } from './history';
 import { LiveRegion } from './live-region';
@@ -49,7 +49,7 @@ export class ScreenReaderView {
     this.timer = 0;
     this.summary.update();
     const text = this.engine.explored();
-    this.experimentsText.hidden = text === '';
+    setHidden(this.experimentsText, text === '');
     setText(this.experimentsText, text);
   }
 }

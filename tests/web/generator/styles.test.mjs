@@ -4,16 +4,27 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { transformSync } from 'esbuild';
 import { root, text } from '../../../web/generator/common/files.mjs';
 
 /** A :has() and a combinator, followed by something that any element could match. */
 const HAS_THEN_ANY_ELEMENT = /:has\([^{,]*\)(?:\s*[>+~]\s*|\s+)(?:\*|:not\()/;
+/** A :has() on an element that contains the whole page. */
+const HAS_ON_WHOLE_PAGE = /(?::root|(?<!-)body|\.page|\.layout|\.has-board)[^\s{,>+~]*:has\(/;
 
-test('no rule depends on :has() for arbitrary elements, which makes every DOM change restyle the page', () => {
-  assert.match('.story:has(.recap) > :not(.recap) {', HAS_THEN_ANY_ELEMENT);
+/** Rewrites nested rules with their full selectors. @param {string} css */
+const unnest = (css) => transformSync(css, { loader: 'css', supported: { nesting: false } }).code;
+
+test('no rule uses :has() in a way that makes every DOM change restyle the page', () => {
+  assert.match(unnest('.story:has(.recap) > :not(.recap) { top: 0 }'), HAS_THEN_ANY_ELEMENT);
+  assert.match(unnest('.actions { &:has(.answer) { > * { top: 0 } } }'), HAS_THEN_ANY_ELEMENT);
+  assert.match(unnest('.layout { &.wide:has(#settings) { top: 0 } }'), HAS_ON_WHOLE_PAGE);
   const sheets = readdirSync(join(root, 'web'), { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css'));
   assert.ok(sheets.length > 10);
-  for (const sheet of sheets) assert.equal(HAS_THEN_ANY_ELEMENT.exec(text(`web/${sheet}`))?.[0], undefined, sheet);
+  for (const sheet of sheets) {
+    const css = unnest(text(`web/${sheet}`));
+    for (const slow of [HAS_THEN_ANY_ELEMENT, HAS_ON_WHOLE_PAGE]) assert.equal(slow.exec(css)?.[0], undefined, sheet);
+  }
 });
 
 /** Our stylesheets, and the scripts that can set styles, each with its text. */

@@ -1,6 +1,6 @@
 // A puzzle's hints, which stay readable once opened, and the button for its solution.
 
-import { contentChanged, element } from '../../common/element';
+import { contentChanged, element, setHidden } from '../../common/element';
 import { createElement } from '../../controls/dom';
 import { close, openAbove } from '../../controls/popovers';
 import { richText } from './markup';
@@ -43,7 +43,7 @@ export class HintList {
     this.hints = hints;
     const { shown = [], another, solution } = hints ?? {};
     // A puzzle without hints has only its solution.
-    this.element.hidden = !shown.length && !solution;
+    setHidden(this.element, !shown.length && !solution);
     if (this.element.hidden) close(this.element);
     this.another.hidden = !another;
     this.solution.hidden = !solution;

@@ -1,7 +1,7 @@
 // The story's navigation: a station for each step and puzzle, and one for the recap. A small layout shows a miniature of
 // the line, which opens the stations as a list.
 
-import { contentChanged, element, requireElement } from '../../common/element';
+import { contentChanged, element, requireElement, setHidden } from '../../common/element';
 import { createElement } from '../../controls/dom';
 import { closeOnChoice } from '../../controls/popovers';
 import { stationClass, stationSign, stopsMarkup } from './markup';
@@ -27,7 +27,7 @@ export class Stops {
 
   show(stops: Stop[]): void {
     this.stops = stops;
-    this.element.hidden = this.route.hidden = !stops.length;
+    for (const part of [this.element, this.route]) setHidden(part, !stops.length);
     if (!contentChanged(this.element, JSON.stringify(stops))) return;
     this.element.ariaLabel = say('early_steps');
     this.route.ariaLabel = say('story_route');
