@@ -2,7 +2,15 @@
 
 import type { Engine } from './engine';
 import { meta } from './meta';
-import { partUrl, fetchAndCompilePart, FIRST_PART, languagePartOf } from './module';
+import {
+  partUrl,
+  fetchAndCompilePart,
+  FIRST_PART,
+  isServerNearby,
+  languagePartOf,
+  laterPartsOf,
+  movesPartsOf,
+} from './module';
 import { Parts } from './parts';
 import english from './texts.json';
 import { fallbacks } from '../common/language';
@@ -94,8 +102,8 @@ export async function loadEngine(
     throw new LoadingError('no_engine', true);
   }
   const languageParts = [languagePartOf(sim), `${languagePartOf(sim)}-more`];
-  const movesParts = ['moves', `${sim}-moves`];
-  const deferredParts = ['more', `${sim}-more`, ...(fallbacks().length ? languageParts : [])];
+  const movesParts = movesPartsOf(sim);
+  const deferredParts = [...laterPartsOf(sim), ...(fallbacks().length ? languageParts : [])];
   if (!embeddedModule()) void prefetchInStages([FIRST_PART, sim], movesParts, deferredParts, loadScript);
   const [firstPart, simPart] = await Promise.all([compilePart(FIRST_PART), compilePart(sim)]);
   if (createMicroSims.build !== BUILD) throw buildMismatchError();
@@ -143,11 +151,14 @@ export async function loadEngine(
 
 /**
  * Requests each stage as soon as one file of the stage before it has arrived. On a slow network, the other files take
- * about one more round trip, so the connection stays busy and the stages barely compete. Errors are ignored here, and
- * reported when the file is needed.
+ * about one more round trip, so the connection stays busy and the stages barely compete. With a nearby server, nothing
+ * waits. Errors are ignored here, and reported when the file is needed.
  */
 async function prefetchInStages(first: string[], moves: string[], rest: string[], loadScript: () => Promise<unknown>) {
-  const untilOneArrives = (parts: string[]) => Promise.race(parts.map(fetchAndCompilePart)).catch(() => {});
+  const untilOneArrives = (parts: string[]) => {
+    const arrival = Promise.race(parts.map(fetchAndCompilePart)).catch(() => {});
+    return isServerNearby() || arrival;
+  };
   await untilOneArrives(first);
   loadScript().catch(() => {});
   await untilOneArrives(moves);

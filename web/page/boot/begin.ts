@@ -1,14 +1,25 @@
 // Runs while the main script is still loading. It shows the first buttons and starts compiling the parts of the
-// WebAssembly module that the first frame needs. module/loading.ts takes over from there and diagnoses any failure.
+// WebAssembly module that the first frame needs, or all of the sim's parts if the server is nearby. module/loading.ts takes
+// over from there and diagnoses any failure.
 
 import { initFirstScreen } from './early';
 import { localizedPage } from '../../common/language';
 import { isTranslated, translateEarly } from './language';
+import { isOutOfView } from './neighbors';
 import { meta } from '../../module/meta';
-import { fetchAndCompilePart, FIRST_PART, languagePartOf } from '../../module/module';
+import {
+  fetchAndCompilePart,
+  FIRST_PART,
+  isServerNearby,
+  languagePartOf,
+  laterPartsOf,
+  movesPartsOf,
+} from '../../module/module';
 
-const firstFrameParts = [FIRST_PART, meta('microsim'), ...(isTranslated() ? [languagePartOf(meta('microsim'))] : [])];
-if (window.WebAssembly) for (const part of firstFrameParts) fetchAndCompilePart(part).catch(() => {});
+const sim = meta('microsim');
+const parts = [FIRST_PART, sim, ...(isTranslated() ? [languagePartOf(sim)] : [])];
+if (isServerNearby() && !isOutOfView()) parts.push(...movesPartsOf(sim), ...laterPartsOf(sim));
+if (window.WebAssembly) for (const part of parts) fetchAndCompilePart(part).catch(() => {});
 translateEarly(); // translate the title and first sentence while the style sheet loads
 if (document.readyState === 'loading') document.addEventListener('readystatechange', begin, { once: true });
 else begin();

@@ -10,6 +10,9 @@ function isInView(frame: Element): boolean {
   return top <= parent.innerHeight && bottom >= 0;
 }
 
+/** False for a cross-origin iframe, which can't tell. */
+export const isOutOfView = (): boolean => !!frameElement && !isInView(frameElement);
+
 /** Rejects if the iframe has another origin, or if its sim fails. */
 async function untilReady(frame: HTMLIFrameElement): Promise<void> {
   for (let waited = 0; !frame.contentWindow!.microsim && waited < MAX_WAIT_MS; waited += POLL_MS) await pause(POLL_MS);
@@ -21,7 +24,7 @@ async function untilReady(frame: HTMLIFrameElement): Promise<void> {
  * iframe can't see its neighbors, so it never waits.
  */
 export async function yieldToVisibleSims(): Promise<void> {
-  if (!frameElement || isInView(frameElement)) return;
+  if (!isOutOfView()) return;
   const visibleSims = [...parent.document.querySelectorAll('iframe, micro-sim')]
     .map((each) => (each.shadowRoot?.querySelector('iframe') ?? each) as HTMLIFrameElement)
     .filter((frame) => /main\.html/.test(frame.src) && isInView(frame));
