@@ -1,7 +1,7 @@
 // Renders a sim's image for its lesson and for link previews, at the moment chosen in its about.json.
 
 import { openLink } from '../engine/engine.mjs';
-import { smallPngs } from './png.mjs';
+import { smallPng } from './png.mjs';
 
 const WIDTH = 700;
 const PIXEL_RATIO = 2;
@@ -14,7 +14,7 @@ export function pictures(engine, id, { settings, steps }) {
     const error = engine[op](value);
     if (error) throw new Error(`The picture of ${id}: ${JSON.parse(error).reason}`);
   }
-  const render = (dark) => smallPngs([engine.picture(WIDTH, PIXEL_RATIO, dark, true)], MAX_COLORS)[0];
+  const render = (dark) => smallPng(engine.picture(WIDTH, PIXEL_RATIO, dark, true), MAX_COLORS);
   return { light: render(false), dark: render(true) };
 }
 

@@ -4,25 +4,20 @@ import { deflateSync } from 'node:zlib';
 
 const INDEXED = 3; // a PNG color type
 
-/** Encodes similar images with one shared palette of at most `maxColors`, dropping the alpha channel. */
-export function smallPngs(pictures, maxColors = 40) {
-  const { paletteChunk, indexed } = quantize(pictures, maxColors);
-  return pictures.map((picture, i) =>
-    pngFile(picture, [paletteChunk, chunk('IDAT', compressRows(indexed[i], picture.width))]),
-  );
+/** Encodes an image with a palette of at most `maxColors`, dropping the alpha channel. */
+export function smallPng(picture, maxColors) {
+  const { paletteChunk, indexed } = quantize(picture, maxColors);
+  return pngFile(picture, [paletteChunk, chunk('IDAT', compressRows(indexed, picture.width))]);
 }
 
-/** Returns a shared PLTE chunk and each image as palette indices. */
-function quantize(pictures, maxColors) {
-  const runs = pictures.map(runsOf);
+/** Returns a PLTE chunk, and the image as palette indices. */
+function quantize(picture, maxColors) {
+  const runs = runsOf(picture);
   const colors = mostFrequentFirst(runs);
-  const palette = distinctColors([runs[0].colors[0], ...colors], maxColors); // keep the background exact, to match the page
+  const palette = distinctColors([runs.colors[0], ...colors], maxColors); // keep the background exact, to match the page
   const indices = new Map(colors.map((color) => [color, nearestColorIndex(palette, color)]));
-  const indexed = runs.map(({ colors, starts }) => {
-    const found = new Uint8Array(starts.at(-1));
-    for (let i = 0; i < colors.length; ++i) found.fill(indices.get(colors[i]), starts[i], starts[i + 1]);
-    return found;
-  });
+  const indexed = new Uint8Array(runs.starts.at(-1));
+  for (const [i, color] of runs.colors.entries()) indexed.fill(indices.get(color), runs.starts[i], runs.starts[i + 1]);
   return { paletteChunk: chunk('PLTE', Buffer.from(palette.flatMap(channels))), indexed };
 }
 
@@ -55,12 +50,9 @@ function uint32s(...values) {
   return bytes;
 }
 
-function mostFrequentFirst(runs) {
+function mostFrequentFirst({ colors, starts }) {
   const found = new Map();
-  for (const { colors, starts } of runs) {
-    for (let i = 0; i < colors.length; ++i)
-      found.set(colors[i], (found.get(colors[i]) ?? 0) + starts[i + 1] - starts[i]);
-  }
+  for (let i = 0; i < colors.length; ++i) found.set(colors[i], (found.get(colors[i]) ?? 0) + starts[i + 1] - starts[i]);
   return [...found].sort(([, a], [, b]) => b - a).map(([color]) => color);
 }
 

@@ -3,7 +3,7 @@
 import { fill } from '../common/template.mjs';
 import { openLink } from '../engine/engine.mjs';
 import { joinSentences } from '../i18n/locale.mjs';
-import { smallPngs } from './png.mjs';
+import { smallPng } from './png.mjs';
 
 // In CSS pixels. `top` is the height of the header that sims/stage/raster/still.cpp draws above the scene.
 const NARROW = { width: 400, top: 98 };
@@ -77,7 +77,7 @@ export const renderScene = (engine, shot, folder) =>
     [false, true].map((dark) => {
       const { width, data } = engine.picture(size.width, PIXEL_RATIO, dark, true);
       const [start, end] = [size.top, size.top + HEIGHT].map((y) => 4 * width * y * PIXEL_RATIO);
-      const [png] = smallPngs([{ width, height: HEIGHT * PIXEL_RATIO, data: data.subarray(start, end) }], MAX_COLORS);
+      const png = smallPng({ width, height: HEIGHT * PIXEL_RATIO, data: data.subarray(start, end) }, MAX_COLORS);
       return [`${path}${dark ? '-dark' : ''}.png`, png];
     }),
   );
