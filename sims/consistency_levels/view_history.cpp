@@ -4,7 +4,6 @@
 
 #include "consistency_levels/text_lists.hpp"
 #include "consistency_levels/texts.hpp"
-#include "stage/draw/palette.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {

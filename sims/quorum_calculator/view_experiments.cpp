@@ -8,7 +8,7 @@
 #include "quorum_calculator/texts.hpp"
 #include "stage/cast/cast.hpp"
 #include "stage/diagrams/charts.hpp"
-#include "stage/draw/palette.hpp"
+#include "stage/diagrams/colors.hpp"
 
 namespace microsims::quorum_experiments {
 

@@ -160,7 +160,6 @@ void SplitBrainScenario::heal() {
     // The protocol catches up only after a partition that it knows about.
     if (is_cutting()) protocol_.partition({all_nodes(protocol_)});
     protocol_.heal();
-    episode_.healed_at = protocol_.now();
     episode_.ends = protocol_.now() + 3 * longest_link + margin;
   });
 }
@@ -202,7 +201,6 @@ Time SplitBrainScenario::next_event_time() const {
 // The clients write here, so that their messages are recorded as soon as they are sent.
 void SplitBrainScenario::record_messages() {
   const Time now = protocol_.now();
-  if (in_conflict() && episode_.conflict_at == never) episode_.conflict_at = now;
   for (NodeId node = 0; node < protocol_.size(); ++node) {
     if (holds(node, 0)) episode_.had_a[node] = true;
   }

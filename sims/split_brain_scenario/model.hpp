@@ -156,8 +156,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   bool over() const;
   /// Seconds since a time in this episode, or infinity if it hasn't been set.
   double since(Time instant) const;
-  double since_heal() const { return since(episode_.healed_at); }
-  double since_conflict() const { return since(episode_.conflict_at); }
 
   /// The node that Client B writes to. Client A always writes to Node 1.
   NodeId target_b() const;
@@ -226,7 +224,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
     bool is_custom = false;  // links were cut one at a time
     Time began = 0;          // when the heartbeat timeout started
     Time ends = 0;           // the model stays active until then, even without events
-    Time writes_at = never, healed_at = never, conflict_at = never;
+    Time writes_at = never;
     std::bitset<std::size_t{max_nodes} * max_nodes> healed{};  // indexed by link_index()
     std::bitset<max_nodes> had_a{};  // the nodes whose log has ever held Write A
     std::size_t most_leaders = 1;

@@ -30,8 +30,6 @@ struct Theme {
   Hue orange, blue, green, red, gold, teal, purple;
   Hue accent;  // the primary button, the filled part of a slider
 
-  std::array<Hue, 8> nodes;  // see palette.hpp
-
   // Boards and the cast (cast/board.hpp).
   ImU32 board, board_edge;  // the ground that pieces stand on
   ImU32 rail;               // an idle wire

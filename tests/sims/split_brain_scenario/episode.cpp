@@ -25,8 +25,6 @@ std::vector<double> all_of(const SplitBrainScenario& sim) {
   const LogCluster& cluster = sim.cluster();
   std::vector<double> all{static_cast<double>(cluster.now()),
                           static_cast<double>(cluster.elected_at()),
-                          sim.since_heal(),
-                          sim.since_conflict(),
                           sim.timer(),
                           static_cast<double>(sim.moving()),
                           static_cast<double>(sim.decided()),
@@ -74,7 +72,7 @@ TEST_CASE("An episode doesn't depend on the size of the time steps", "[split-bra
           if (leg > 11) (void)sim->controls().press("resolve-lww");
         }
       }
-      healed += coarse.since_heal() != not_yet;
+      healed += coarse.decided() && !coarse.cluster().split();
       resolved += coarse.resolution() != Resolution::none;
     }
   }
@@ -97,8 +95,6 @@ TEST_CASE("A copy continues identically and independently", "[split-brain-scenar
 
 TEST_CASE("Events happen at their scheduled times", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  CHECK(sim.since_heal() == not_yet);
-  CHECK(sim.since_conflict() == not_yet);
   press(sim, "partition");
   CHECK_FALSE(sim.cluster().elected());
   sim.run(10s);
@@ -112,15 +108,12 @@ TEST_CASE("Events happen at their scheduled times", "[split-brain-scenario]") {
   sim.run(20s);
   CHECK_FALSE(sim.moving());
   press(sim, "heal");
-  CHECK(sim.since_heal() == 0);
-  CHECK(sim.since_conflict() == not_yet);
-  sim.run(20s);
+  CHECK_FALSE(sim.in_conflict());
+  sim.run(999ms);
   REQUIRE(sim.in_conflict());
-  CHECK(sim.since_heal() - sim.since_conflict() < 1);
-  const double found = sim.since_conflict();
+  sim.run(20s);
   press(sim, "resolve-manual");
   CHECK(sim.resolution() == Resolution::manual);
-  CHECK(sim.since_conflict() == found);
 }
 
 TEST_CASE("Disabled controls have no effect", "[split-brain-scenario]") {

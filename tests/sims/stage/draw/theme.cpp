@@ -4,8 +4,6 @@
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
 
-#include "stage/draw/palette.hpp"
-
 using namespace microsims;
 
 namespace {
@@ -25,16 +23,11 @@ double contrast(ImU32 a, ImU32 b) {
   return (light + 0.05) / (dark + 0.05);
 }
 
-// Those that say what a thing is, and the first 16 nodes.
 template <typename Check>
 void for_each_hue(const Theme& theme, Check check) {
   for (const Hue& hue : {theme.plain, theme.orange, theme.blue, theme.green, theme.red, theme.gold,
                          theme.teal, theme.purple, theme.accent}) {
     check(hue);
-  }
-  for (unsigned node = 1; node <= 16; ++node) {
-    INFO("node " << node);
-    check(node_hue(theme, node));
   }
 }
 
