@@ -18,6 +18,8 @@ void Coordinator::change(const Quorum& quorum) {
   if (quorum.n > static_cast<int>(replicas.size())) {
     throw_out_of_range("quorum: n is ", quorum.n, ", must be at most ", replicas.size());
   }
+  if (quorum.w < 0) throw_out_of_range("quorum: w is ", quorum.w, ", must not be negative");
+  if (quorum.r < 0) throw_out_of_range("quorum: r is ", quorum.r, ", must not be negative");
   quorum_ = quorum;
   refused_ = Outcome::none;
   start_over();

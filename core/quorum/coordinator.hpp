@@ -27,7 +27,7 @@ struct TravelTime {
 
 class Coordinator : public QuorumClient {
  public:
-  /// How the last request ended.
+  /// How the last request ended, or will end if no more faults occur.
   enum class Outcome { none, done, write_refused, read_refused, write_failed, read_failed };
 
   /// A replica's version, and whether the replica is in the quorums of the last write and the last
@@ -40,7 +40,8 @@ class Coordinator : public QuorumClient {
     bool overlap() const { return wrote && read; }
   };
 
-  /// Creates `most` replicas. This and change() throw std::out_of_range if quorum.n > most.
+  /// Creates `most` replicas. This and change() throw std::out_of_range if quorum.n > most, or if
+  /// quorum.w or quorum.r is negative. If either exceeds quorum.n, its requests are refused.
   Coordinator(int most, const Quorum& quorum, TravelTime travel, Generator rng);
 
   const Quorum& quorum() const { return quorum_; }

@@ -12,6 +12,9 @@ void Piece::append_to(std::string& text) const {
     case Kind::whole:
       text += std::to_string(whole_);
       break;
+    case Kind::unsigned_whole:
+      text += std::to_string(static_cast<std::uint64_t>(whole_));
+      break;
     case Kind::number:
       text += number_text(number_, 6);
       break;

@@ -25,7 +25,10 @@ class Piece {
   Piece(char) = delete;  // neither a word nor a number
   Piece(bool) = delete;
   template <std::integral Integer>
-  Piece(Integer number) : whole_(static_cast<std::int64_t>(number)), kind_(Kind::whole) {}
+  Piece(Integer number) : whole_(static_cast<std::int64_t>(number)), kind_(Kind::whole) {
+    if constexpr (std::unsigned_integral<Integer> && sizeof number == sizeof whole_)
+      kind_ = Kind::unsigned_whole;
+  }
   /// Written as by number_text() with up to 6 decimals.
   template <std::floating_point Number>
   Piece(Number number) : number_(number), kind_(Kind::number) {}
@@ -33,7 +36,7 @@ class Piece {
   void append_to(std::string& text) const;
 
  private:
-  enum class Kind : std::uint8_t { words, whole, number };
+  enum class Kind : std::uint8_t { words, whole, unsigned_whole, number };
 
   union {
     const char* words_;

@@ -82,6 +82,14 @@ TEST_CASE("A write whose replicas fail meanwhile has failed", "[coordinator]") {
   CHECK(client.outcome() == Outcome::write_failed);
 }
 
+TEST_CASE("A negative W or R is an error, and one above N refuses its requests", "[coordinator]") {
+  CHECK_THROWS_AS(client_of({3, -1, 2}), std::out_of_range);
+  CHECK_THROWS_AS(client_of({3, 2, -1}), std::out_of_range);
+  Coordinator client = client_of({3, 4, 2});
+  client.write(0);
+  CHECK(client.outcome() == Outcome::write_refused);
+}
+
 TEST_CASE("A read past the write asks no replica that the write reached", "[coordinator]") {
   for (std::uint64_t seed = 0; seed < 30; ++seed) {
     Coordinator client = client_of({6, 2, 4}, seed);

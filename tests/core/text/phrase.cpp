@@ -13,6 +13,7 @@ TEST_CASE("A phrase puts words and numbers one after the other", "[text]") {
   CHECK(phrase({}).empty());
   CHECK(phrase({std::string_view{"key_17"}.substr(4), "", -2}) == "17-2");
   CHECK(phrase({std::numeric_limits<std::int64_t>::min()}) == "-9223372036854775808");
+  CHECK(phrase({std::numeric_limits<std::uint64_t>::max()}) == "18446744073709551615");
 }
 
 TEST_CASE("A phrase can be appended to a text", "[text]") {
