@@ -88,7 +88,7 @@ class Electorate {
   bool undecided() const { return rests_ && !settled_; }
   /// When the next event is due. It may have no visible effect.
   Time next_event() const;
-  /// Advances by a step of any size. The cluster may become idle before `time`.
+  /// Simulates up to and including `time`, even if the cluster becomes idle before then.
   void advance_to(Time time);
 
   // Changes from outside.

@@ -175,7 +175,7 @@ std::vector<double> expected_curve(Exchange exchange, std::uint32_t nodes, std::
   const double peers = nodes - 1.0;
   const double arrives = 1.0 - loss;
   const std::uint32_t calls = std::min(fanout, nodes - 1);
-  constexpr std::uint32_t most_calls = 10'000;  // each round costs the square of this
+  constexpr std::uint32_t most_calls = 10'000;  // with pulls, a round takes O(calls^2) time
   if (exchange != Exchange::push && calls > most_calls && rounds > 0) {
     throw_invalid_argument("gossip: the fanout is ", fanout, ", must be at most ", most_calls,
                            " where nodes pull");

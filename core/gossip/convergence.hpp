@@ -34,7 +34,7 @@ struct SpreadLaw {
 
 /// Computes the exact probabilities from the Markov chain of the number of informed nodes. It takes
 /// up to nodes^3 * fanout steps, so it suits a few hundred nodes. Throws std::invalid_argument for
-/// more than 10^11 steps, and wherever expected_curve() does.
+/// more than 10^11 steps, or if expected_curve() rejects the arguments.
 SpreadLaw spread_law(Exchange exchange, std::uint32_t nodes, std::uint32_t fanout, double loss,
                      std::uint32_t rounds);
 

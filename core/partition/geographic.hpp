@@ -28,7 +28,7 @@ template <Partitioner Inner = Ring>
 class GeographicPartitioner {
  public:
   /// `empty` is the prototype for each region's partitioner. Throws std::invalid_argument if it has
-  /// nodes, and wherever join() does.
+  /// nodes, or if join() rejects one of them.
   explicit GeographicPartitioner(Inner empty = Inner{}, std::vector<Node> nodes = {})
       : empty_(std::move(empty)), everywhere_(empty_) {
     if (!empty_.nodes().empty()) {

@@ -22,8 +22,8 @@ class HashModPartitioner {
   /// Throws std::invalid_argument as Nodes does, and for a non-integer weight.
   explicit HashModPartitioner(std::vector<Node> nodes = {});
 
-  /// These three throw std::invalid_argument wherever Nodes does and for a non-integer weight, and
-  /// std::out_of_range for an unknown node.
+  /// These three throw std::invalid_argument for any change that Nodes rejects or for a non-integer
+  /// weight, and std::out_of_range for an unknown node.
   void join(Node node);
   void leave(NodeId id);
   void reweight(NodeId id, double weight);

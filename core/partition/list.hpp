@@ -24,7 +24,8 @@ namespace distributed {
 
 class ListPartitioner {
  public:
-  /// Throws std::invalid_argument for a duplicate value, and wherever Nodes does.
+  /// Throws std::invalid_argument for a duplicate value, or if Nodes::add() rejects one of the
+  /// nodes.
   explicit ListPartitioner(std::vector<std::string> values = {}, std::vector<Node> nodes = {});
 
   /// These three throw the same exceptions as Nodes.

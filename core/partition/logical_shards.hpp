@@ -35,7 +35,7 @@ struct NumberByRedisSlot {
 template <typename Number>
 class LogicalShardsBy {
  public:
-  /// Throws std::invalid_argument if `shards` is 0, and wherever Nodes does.
+  /// Throws std::invalid_argument if `shards` is 0, or if Nodes::add() rejects one of the nodes.
   explicit LogicalShardsBy(std::size_t shards = 1024, std::vector<Node> nodes = {})
       : shards_(shards, std::move(nodes)) {}
 

@@ -39,7 +39,8 @@ class MaglevPartitioner {
  public:
   static constexpr std::uint32_t small_size = 65537, big_size = 655373;
 
-  /// Throws std::invalid_argument wherever Nodes does, and for a size that maglev_table() rejects.
+  /// Throws std::invalid_argument if Nodes::add() rejects one of the nodes, or if maglev_table()
+  /// rejects the size.
   explicit MaglevPartitioner(std::vector<Node> nodes = {}, std::uint32_t size = small_size);
 
   /// These three rebuild the whole table, and throw the same exceptions as Nodes. join() also

@@ -34,7 +34,7 @@ namespace distributed {
 class RangePartitioner {
  public:
   /// Range i is [splits[i - 1], splits[i]). Throws std::invalid_argument unless the splits are in
-  /// ascending order, and wherever Nodes does.
+  /// ascending order, or if Nodes::add() rejects one of the nodes.
   explicit RangePartitioner(std::vector<std::string> splits, std::vector<Node> nodes = {});
 
   /// These three throw the same exceptions as Nodes.

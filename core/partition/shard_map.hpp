@@ -24,7 +24,7 @@ namespace distributed {
 
 class ShardMap {
  public:
-  /// Throws std::invalid_argument if `shards` is 0, and wherever Nodes does.
+  /// Throws std::invalid_argument if `shards` is 0, or if Nodes::add() rejects one of the nodes.
   explicit ShardMap(std::size_t shards, std::vector<Node> nodes = {});
 
   /// These three throw the same exceptions as Nodes.

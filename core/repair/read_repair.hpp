@@ -15,7 +15,8 @@
 namespace distributed {
 
 /// The expected fraction of rows still stale after `reads` reads, which follow Zipf's law with
-/// `exponent` (0 is uniform). Throws std::out_of_range wherever Zipf does, and if reads < 0.
+/// `exponent` (0 is uniform). Throws std::out_of_range if Zipf rejects the arguments, or if reads <
+/// 0.
 double still_old_by_law(std::uint32_t rows, double exponent, double reads);
 
 /// The number of reads after which the expected number of stale rows is below 1/2.

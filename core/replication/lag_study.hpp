@@ -1,6 +1,6 @@
 #pragma once
 // The average behavior of a replica set with given settings: simulated results next to their
-// expected values (the members named `_law`).
+// expected values (the members whose names end in `_law` or `_laws`).
 //
 //   const LagStudy study = LagStudy::of(settings, 0.02);
 //   study.trials[0].missed;      // with no remedy, the share of reads at 20 ms that miss the write

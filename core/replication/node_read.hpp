@@ -27,7 +27,7 @@ struct NodeRead {
   Time answered_at = simulation::never;  ///< when the client received the answer
   std::uint32_t version = 0;             ///< the last write that the node had applied; 0: none
   std::int64_t value = 0;
-  bool satisfied = false;  ///< whether the node had the write that the read needs
+  bool satisfied = false;  ///< whether the node had applied the write that the read needs
 
   /// How long the client waited; `never` if it is still waiting.
   Time latency() const {

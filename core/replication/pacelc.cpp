@@ -10,8 +10,8 @@ namespace {
 
 constexpr Time traffic = seconds(3);
 
-// How long to let requests finish: enough for all the round trips of a write and a read (query,
-// store and query again), whatever the latency between the sites.
+// How long to wait for requests to finish. This is enough for all the round trips of a write and of
+// a read, whatever the latency between the sites.
 Time rest_over(Time link) {
   return std::max(seconds(3), 15 * link);
 }

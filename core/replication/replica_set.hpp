@@ -19,7 +19,6 @@
 // The labels are one-way latencies, where link is `link_ms`. With `far` set, replica 3's is
 // 4 * link. The latency between two replicas is the larger of their latencies to node 0. The set
 // begins with two writes, already applied everywhere.
-//                                                    with two writes, applied everywhere.
 //
 // A leader that is cut off from its replicas, but not from its clients, keeps acknowledging writes.
 // After `missed_after` one of the replicas is promoted (M. Kleppmann, "Designing Data-Intensive

@@ -1,6 +1,7 @@
 #pragma once
-// Simulates one client that writes and reads replicas while others write: how often each remedy
-// (remedies.hpp) lets it read stale data, and what the remedy costs.
+// Simulates a client that writes to the leader and reads from replicas while other clients write.
+// Measures how often it reads stale data with each remedy (remedies.hpp), and what the remedy
+// costs.
 //
 //   const SessionLoad load{.apply = {80, 100}, .ways = {0.02, 0.04}, .read_after = 0.05};
 //   const SessionTrial none = try_session(load, Remedy::none, 1000, rng);

@@ -216,8 +216,8 @@ bool drop_idle_time(Scenario& scenario, const Attempt& attempt) {
   return true;
 }
 
-// Renumbers the values 1, 2, 3 and so on. The second attempt leaves a 0 alone, because the bug may
-// depend on it.
+// Replaces the requests' values with 1, 2, 3 and so on. The second attempt keeps any value of 0,
+// because the bug may depend on it.
 bool renumber_values(Scenario& scenario, const Attempt& attempt) {
   std::uint32_t values = 0;
   for (Request& request : scenario.schedule.requests) {

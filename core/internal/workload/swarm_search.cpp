@@ -16,8 +16,8 @@ constexpr std::uint32_t fewest_runs = 12;
 constexpr Time shortest = simulation::seconds(1.5);
 constexpr Time growth_per_run = simulation::seconds(0.25);
 constexpr std::uint32_t rounds_percent = 80, mutated_percent = 50, minority_percent = 12;
-// Elections are random, so a correct program can miss a deadline by bad luck. A liveness failure
-// counts only if this many reruns fail too.
+// Elections are random, so a correct program can miss a deadline by bad luck. If the nodes must
+// replicate, a liveness failure after the first run counts only if this many reruns fail too.
 constexpr std::uint32_t repeats_of_suspect = 4;
 // Ambushes come on top of Plan::runs, and their budget is this percentage of Plan::effort.
 constexpr std::uint32_t most_ambushes = 48, ambush_effort_percent = 12;
