@@ -12,12 +12,12 @@ std::uint64_t bits_of(const ImVec2& point) {
 }
 
 // A vertex, reduced to what its primitives' hashes and bounding boxes need.
-struct Corner {
+struct PlacedVertex {
   std::uint64_t hash;
   int x, y;  // the first pixel whose center is at or after the vertex
 };
 
-PixelBox box_between(const Corner& a, const Corner& b) {
+PixelBox box_between(const PlacedVertex& a, const PlacedVertex& b) {
   return {std::min(a.x, b.x), std::min(a.y, b.y), std::max(a.x, b.x), std::max(a.y, b.y)};
 }
 
@@ -49,7 +49,7 @@ class PrimitiveSplitter {
         primitives_(primitives) {
     // Up to six triangles share a vertex, so each is converted only once.
     const ImDrawVert* vertex = vertices_;
-    for (Corner& corner : corners_) {
+    for (PlacedVertex& corner : corners_) {
       corner = {bits_of(vertex->pos) ^ bits_of(vertex->uv) * 0xff51afd7ed558ccdu ^
                     std::uint64_t{vertex->col} * 0xc4ceb9fe1a85ec53u,
                 pixel_at(vertex->pos.x), pixel_at(vertex->pos.y)};
@@ -80,7 +80,7 @@ class PrimitiveSplitter {
   int pixel_at(float length) const { return first_pixel_at(to_subpixels(length, pixel_ratio_)); }
 
   void add_box(ImDrawIdx first) {
-    const Corner &from = corners_[first], &to = corners_[first + 2];
+    const PlacedVertex &from = corners_[first], &to = corners_[first + 2];
     const bool is_plain = is_same_point(vertices_[first].uv, white_uv_) &&
                           is_same_point(vertices_[first + 2].uv, white_uv_);
     add(box_between(from, to), is_plain ? Primitive::Kind::plain : Primitive::Kind::textured,
@@ -88,7 +88,7 @@ class PrimitiveSplitter {
   }
 
   void add_triangle(const ImDrawIdx* index) {
-    const Corner &a = corners_[index[0]], &b = corners_[index[1]], &c = corners_[index[2]];
+    const PlacedVertex &a = corners_[index[0]], &b = corners_[index[1]], &c = corners_[index[2]];
     const PixelBox ab = box_between(a, b);
     add({std::min(ab.left, c.x), std::min(ab.top, c.y), std::max(ab.right, c.x),
          std::max(ab.bottom, c.y)},
@@ -117,7 +117,7 @@ class PrimitiveSplitter {
   const ImDrawVert* vertices_;
   ImVec2 white_uv_;  // the texture coordinates that ImGui uses for solid fills
   float pixel_ratio_;
-  std::vector<Corner> corners_;  // one per vertex
+  std::vector<PlacedVertex> corners_;  // one per vertex
   PixelBox clip_;
   std::vector<Primitive>& primitives_;
 };
