@@ -34,11 +34,19 @@ distributed::Generator generator_for(std::uint64_t seed) {
 GossipProtocolSpread::GossipProtocolSpread(std::uint64_t seed)
     : rng_(generator_for(seed)),
       trial_rng_(rng_.split()),
-      suspicion_(rng_.split()),
-      repair_(rng_.split()),
+      suspicion_rng_(rng_.split()),
+      repair_rng_(rng_.split()),
       spread_(options_) {
   start_over();
   declare();
+}
+
+const distributed::failure::Suspicion& GossipProtocolSpread::suspicion() const {
+  return suspicion_ ? *suspicion_ : suspicion_.emplace(suspicion_rng_);
+}
+
+const distributed::gossip::RumorRepair& GossipProtocolSpread::repair() const {
+  return repair_ ? *repair_ : repair_.emplace(repair_rng_);
 }
 
 void GossipProtocolSpread::declare() {

@@ -184,9 +184,9 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   const std::vector<double>& completion_probability() const { return analytic_.complete; }
   /// Whether Doerr and Künnemann's bounds apply: push, with fanout 1 and no loss.
   bool has_bounds() const;
-  const distributed::failure::Suspicion& suspicion() const { return suspicion_; }
+  const distributed::failure::Suspicion& suspicion() const;
   double threshold() const { return threshold_; }
-  const distributed::gossip::RumorRepair& repair() const { return repair_; }
+  const distributed::gossip::RumorRepair& repair() const;
 
   Milliseconds busy_for() const override;
   double time_scale() const override;
@@ -279,9 +279,10 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::uint32_t down_number_ = 4;
   distributed::gossip::DisseminationOptions options_{.down = {down()}, .record_contacts = true};
   int loss_percent_ = 0;
-  distributed::Generator rng_, trial_rng_;
-  distributed::failure::Suspicion suspicion_;
-  distributed::gossip::RumorRepair repair_;
+  distributed::Generator rng_, trial_rng_, suspicion_rng_, repair_rng_;
+  // These experiments would delay the first frame, so they run when they are first needed.
+  mutable std::optional<distributed::failure::Suspicion> suspicion_;
+  mutable std::optional<distributed::gossip::RumorRepair> repair_;
   GossipRun spread_;
   std::vector<InFlight> in_flight_;
   std::vector<Node> nodes_;

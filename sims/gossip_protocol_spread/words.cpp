@@ -48,9 +48,9 @@ std::vector<Fact> GossipProtocolSpread::costs(Exchange exchange) const {
 }
 
 std::vector<Fact> GossipProtocolSpread::silences() const {
-  const double analytic = threshold_ * suspicion_.counted_mean * std::log(10);
-  return {{"normal", texts::fact_normal, suspicion_.normal.silence(threshold_), seconds_unit},
-          {"exponential", texts::fact_exponential, suspicion_.exponential.silence(threshold_),
+  const double analytic = threshold_ * suspicion().counted_mean * std::log(10);
+  return {{"normal", texts::fact_normal, suspicion().normal.silence(threshold_), seconds_unit},
+          {"exponential", texts::fact_exponential, suspicion().exponential.silence(threshold_),
            seconds_unit, analytic}};
 }
 
@@ -58,8 +58,8 @@ std::vector<Fact> GossipProtocolSpread::leftovers() const {
   const auto left_by = [](const char* id, Text label, const RumorRepair::Rumor& rumor) {
     return Fact{id, label, rumor.course.back(), share_left, rumor.law};
   };
-  return {left_by("k1", texts::fact_k1, repair_.rumors[0]),
-          left_by("k2", texts::fact_k2, repair_.rumors[1])};
+  return {left_by("k1", texts::fact_k1, repair().rumors[0]),
+          left_by("k2", texts::fact_k2, repair().rumors[1])};
 }
 
 void GossipProtocolSpread::state(Json& json) const {
@@ -165,7 +165,7 @@ std::string GossipProtocolSpread::describe_experiments() const {
   return text + " " +
          fill(texts::told_repair, {{"share", value_text(find_fact(leftovers(), "k1"))},
                                    {"nodes", RumorRepair::nodes},
-                                   {"cycles", std::ssize(repair_.repairs[1].course) - 1}});
+                                   {"cycles", std::ssize(repair().repairs[1].course) - 1}});
 }
 
 }  // namespace microsims
