@@ -53,6 +53,22 @@ test('title and sentence need no script, and buttons come with the first one tha
   await expect(page.locator('.loading')).toHaveCount(0);
 });
 
+for (const [server, responseEnd, stages] of [['a nearby server', 5, ['microsims', 'moves', 'more']], ['a distant server', 200, ['microsims']]] as const) {
+  test(`while the first part is loading from ${server}, the page has requested ${stages.join(', ')}`, async ({ page }) => {
+    await page.addInitScript((responseEnd) => {
+      const entriesOf = performance.getEntriesByType.bind(performance);
+      performance.getEntriesByType = (type) => (type === 'navigation' ? [{ requestStart: 1, responseEnd } as never] : entriesOf(type));
+    }, responseEnd);
+    const come = await holdBack(page, MODULE);
+    await begin(page, QUORUM);
+    await page.waitForFunction(() => window.microsim);
+    const requested = await page.evaluate(() => Object.keys((window as { microsimModule?: object }).microsimModule!));
+    expect(requested.filter((part) => !part.startsWith('quorum'))).toEqual(stages);
+    come();
+    await untilReady(page);
+  });
+}
+
 test('a sim shows its picture before its later parts and those of other sims are loaded', async ({ page }) => {
   test.slow();
   await holdBack(page, LATER_PARTS);
