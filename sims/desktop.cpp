@@ -45,6 +45,8 @@ void take(Wishes& wishes, const std::string& name, const std::string& value) {
     wishes.still.pixel_ratio = static_cast<float>(number);
   } else if (name == "paper") {
     wishes.still.for_print = number != 0;
+  } else if (name == "chips") {
+    wishes.still.shows_chips = number != 0;
   } else if (name == "picture") {
     wishes.picture = value;
   } else if (name == "storyboard") {
@@ -77,7 +79,7 @@ constexpr const char* usage =
     "microsims [SIM-ID] [LINK] [CONTROL=VALUE]... [seed=NUMBER]\n"
     "          [press=CONTROL]... [set=CONTROL:VALUE]... [advance=SECONDS]... [seek=SECONDS]...\n"
     "          [width=PIXELS] [theme=dark] [paused=1]\n"
-    "          [picture=FILE.png [ratio=2] [paper=1] [height=PIXELS-OF-THE-SCENE]]\n"
+    "          [picture=FILE.png [ratio=2] [paper=1] [chips=1] [height=PIXELS-OF-THE-SCENE]]\n"
     "          [storyboard=FILE.png]   draws the whole story on one sheet, and prints its text\n"
     "Opens a sim in a window, or draws it into a picture. LINK is the query string of a URL,\n"
     "such as '?n=5&do=simulate-write@0&at=2'. CONTROL=VALUE sets an initial value, and set=\n"

@@ -39,7 +39,7 @@ const Sim consistent_hash_ring = sim_of<ConsistentHashRing, ConsistentHashRingVi
     .moments = moments,
     .has_board = true,
     .shows = show(ring_scene::Layout::specified),
-    .opens_in_simulation = true,
+    .is_specified = true,
     .things_to_try = things_to_try,
 });
 

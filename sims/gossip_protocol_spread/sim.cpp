@@ -47,7 +47,7 @@ const Sim gossip_protocol_spread = sim_of<GossipProtocolSpread, GossipProtocolSp
      .default_seed = 183,
      .has_board = true,
      .shows = show(gossip_scene::Layout::simulation, gossip_scene::Part::details),
-     .opens_in_simulation = true,
+     .is_specified = true,
      .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -41,9 +41,6 @@ const Sim quorum_calculator = sim_of<QuorumCalculator, QuorumCalculatorView>(
      .defaults = "write-anyway=true",
      .has_board = true,
      .shows = show(quorum_scene::Layout::calculator, quorum_scene::Part::prices),
-     .opens_in_simulation = true,
-     .things_to_try = [] {
-       return std::array{texts::try_stale, texts::try_one, texts::try_crashes};
-     }});
+     .is_specified = true});
 
 }  // namespace microsims

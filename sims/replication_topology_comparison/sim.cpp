@@ -135,7 +135,7 @@ const Sim replication_topology_comparison = sim_of<Comparison, ComparisonView>(
      .moments = moments,
      .has_board = true,
      .shows = show(topology_scene::Layout::compared),
-     .opens_in_simulation = true,
+     .is_specified = true,
      .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -81,14 +81,13 @@ const Sim split_brain_scenario = sim_of<SplitBrainScenario, split_brain::SceneVi
      .step = 0.5,
      .first = "partition,heal,reset",
      .first_screen_override = "partition,heal,resolve-lww,resolve-manual,manual-balance,reset",
-     .extra_scene_height = 40,
      .questions = questions,
      .tasks = split_brain_scenario_story,
      .moments = moments,
      .has_board = true,
      .shows = show(split_brain::Layout::specified, split_brain::Part::client_a,
                    split_brain::Part::client_b),
-     .opens_in_simulation = true,
+     .is_specified = true,
      .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -21,6 +21,9 @@ namespace {
 // Each board at its own size, and at the smallest that a page gives it.
 constexpr ImVec2 board_sizes[] = {{1000, 560}, {600, 336}, {390, 410}, {335, 352}};
 
+// A figure's boards at their tallest, and as a book's column has them on a laptop and on a phone.
+constexpr ImVec2 figure_sizes[] = {{1000, 760}, {688, 490}, {390, 560}, {358, 450}};
+
 // A scene without a board lays itself out, on pages from 320 to 1,400 px wide.
 constexpr ImVec2 free_sizes[] = {{296, 220}, {366, 290}, {560, 400}, {736, 270}, {1000, 545}};
 
@@ -76,22 +79,29 @@ class BoardCheck {
 
   void observe(const Session& session) {
     for (const ImVec2 size :
-         session.sim().has_board ? std::span<const ImVec2>{board_sizes} : free_sizes) {
-      const auto areas = drawn_in_scene(session, size);
-      CHECK_FALSE(areas.empty());
-      for (std::size_t i = 0; i < areas.size(); ++i) {
-        if (areas[i].words.empty()) continue;
-        const std::string fault = fault_in(areas, i, {0, 0, size.x, size.y});
-        const std::string report = phrase({"'", areas[i].words, "' ", fault});
-        if (fault.empty() || !reported_.insert(play::without_numbers(report)).second) continue;
-        FAIL_CHECK(session.sim().id << ": " << report << remark_ << " at '"
-                                    << play::link_to(session) << "' width=" << size.x
-                                    << " height=" << size.y);
-      }
-    }
+         session.sim().has_board ? std::span<const ImVec2>{board_sizes} : free_sizes)
+      observe(session, size, true);
+    if (!session.sim().is_specified || !session.is_in_simulation()) return;
+    for (const ImVec2 size : figure_sizes) observe(session, size, true);
+    for (const ImVec2 size : {board_sizes[0], figure_sizes[1], board_sizes[2], figure_sizes[3]})
+      observe(session, size, false);
   }
 
  private:
+  void observe(const Session& session, ImVec2 size, bool shows_chips) {
+    const auto areas = drawn_in_scene(session, size, shows_chips);
+    CHECK_FALSE(areas.empty());
+    for (std::size_t i = 0; i < areas.size(); ++i) {
+      if (areas[i].words.empty()) continue;
+      const std::string fault = fault_in(areas, i, {0, 0, size.x, size.y});
+      const std::string report = phrase({"'", areas[i].words, "' ", fault});
+      if (fault.empty() || !reported_.insert(play::without_numbers(report)).second) continue;
+      FAIL_CHECK(session.sim().id << ": " << report << remark_ << " at '" << play::link_to(session)
+                                  << "' width=" << size.x << " height=" << size.y
+                                  << " chips=" << shows_chips);
+    }
+  }
+
   static bool holds(const Box& outer, const Box& inner) {
     const Box lenient = outer.inset_by(-1);
     return lenient.contains(inner.top_left()) && lenient.contains(inner.bottom_right());

@@ -62,6 +62,80 @@ TEST_CASE("Names and numbers of the sentence are those of the state, whatever is
   }
 }
 
+TEST_CASE("A figure's status line takes two lines at most on a phone, and its link works",
+          "[all-sims][at-random]") {
+  constexpr float line_width = 340;  // in a book's column on a phone that is 390 px wide
+  DrawContext context;
+  context.set_pixel_ratio(1);
+  Tweens tweens;
+  Pointer pointer;
+  MessageHighlight highlight;
+  const Canvas canvas{Canvas::page(), light_theme(), context.fonts(), context.draw_list(),
+                      tweens,         pointer,       highlight,       false};
+  for (const Sim* sim : tested_sims()) {
+    if (!sim->is_specified) continue;
+    std::set<std::string> found;
+    int ideas = 0;
+    const auto observe = [&](const Session& session) {
+      const Hint hint = session.model().hint();
+      if (!found.insert(hint.news + hint.idea.label).second) return;
+      INFO(sim->id << ": " << hint.news << " " << hint.idea.label << " at "
+                   << play::link_to(session));
+      const auto lines = canvas.wrap_lines(hint.news, line_width, TextSize::medium);
+      REQUIRE_FALSE(lines.empty());
+      const float last = canvas.text_width(phrase({lines.back(), " "}), TextSize::medium) +
+                         canvas.text_width(hint.idea.label, TextSize::medium_strong);
+      CHECK(lines.size() + (!hint.idea.label.empty() && last > line_width) <= 2);
+      if (hint.idea.label.empty()) return;
+      ++ideas;
+      const auto copy = play::open(*sim, play::link_to(session));
+      CHECK_FALSE(copy->follow(hint.idea));
+      CHECK(play::link_to(*copy) != play::link_to(session));
+    };
+    play_at_random(*sim, observe);
+    // A reader who presses what the figure suggests, and follows every link.
+    const auto session = play::open(*sim, "");
+    for (int step = 0; step < 12; ++step) {
+      const Hint hint = Narrator{*session}.hint();
+      if (!hint.idea.label.empty()) {
+        REQUIRE_FALSE(session->follow(hint.idea));
+      } else if (play::can_follow(*session, hint)) {
+        play::follow(*session, hint);
+      }
+      for (int i = 0; i < 60 && (observe(*session), session->model().moving()); ++i)
+        REQUIRE_FALSE(session->advance(0.5));
+    }
+    CHECK(ideas > 0);
+  }
+}
+
+TEST_CASE("A figure hides its chips until a node is tapped, and that tap gives no command",
+          "[all-sims][touch]") {
+  for (const Sim* sim : tested_sims()) {
+    if (!sim->is_specified) continue;
+    INFO(sim->id);
+    const auto session = play::open(*sim, "");
+    Watched hidden{*session}, shown{*session};
+    shown.scene.shows_chips = true;
+    shown.frame();
+    // A chip's target is on its node until the chip appears.
+    int chips = 0;
+    for (const Canvas::Target& target : shown.scene.targets()) {
+      const auto& before = hidden.scene.targets();
+      const auto same = std::find_if(before.begin(), before.end(),
+                                     [&](const auto& each) { return each.id == target.id; });
+      REQUIRE(same != before.end());
+      if (same->box.width == target.box.width && same->box.y == target.box.y) continue;
+      Watched tapped{*session};
+      const bool gives_nothing = tapped.click(same->box.center()).empty();
+      if (!tapped.scene.shows_chips) continue;
+      CHECK(gives_nothing);
+      ++chips;
+    }
+    CHECK(chips >= 3);
+  }
+}
+
 TEST_CASE("A sentence without a ground is found", "[story][cross-sim]") {
   const Sim& sim = *find_sim("leader-election");
   const auto fault_of = [&sim](const char* sentence) {

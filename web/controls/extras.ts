@@ -1,9 +1,9 @@
 // What the Simulation view keeps one press away: the stage's tabs, the timeline, Settings and Reset. They are a row of
-// links, which folds into a More menu where the page has no room for it.
+// links, which folds into a More menu where the page has no room for it. A specified sim has them in the header's menu.
 
 import { element, requireElement } from '../common/element';
 import type { Control } from '../microsim';
-import type { Page } from '../module/engine';
+import type { Engine, Page } from '../module/engine';
 import { closeOnChoice, openAbove } from './popovers';
 import { say } from './say';
 import { Settings } from './settings';
@@ -31,12 +31,14 @@ export class Extras {
     { type: 'button', className: 'subtle timeline-toggle' },
     say('timeline'),
   );
+  private readonly chipsToggle = element('button', { type: 'button', className: 'chips-toggle' }, say('node_actions'));
   private readonly settings: Settings;
   private readonly resetRow: Row;
   private isTimelineOpen = false;
   private hadReasonToOpen = false;
 
   constructor(
+    engine: Engine,
     actions: Actions,
     private readonly tabs: HTMLElement,
     private readonly timeline: HTMLElement,
@@ -47,10 +49,19 @@ export class Extras {
     // Beside an editor, which has tabs too, the stage's stay on top of it.
     (this.page.matches('.has-editor') ? requireElement('.strip') : this.links).append(tabs);
     this.links.append(this.timelineToggle, this.settings.button, this.resetRow.element);
-    this.element.append(this.opener, this.links, this.settings.popover);
+    this.element.after(this.settings.popover);
     requireElement('.foot').append(timeline);
-    openAbove(this.links, this.element);
-    closeOnChoice(this.links);
+    if (this.page.matches('.specified')) {
+      this.element.append(this.chipsToggle, ...this.links.children);
+      requireElement('#menu').prepend(this.element);
+    } else {
+      this.element.append(this.opener, this.links);
+      openAbove(this.links, this.element);
+      closeOnChoice(this.links);
+    }
+    this.chipsToggle.addEventListener('click', () =>
+      actions.run(() => engine.showChips(this.chipsToggle.ariaPressed !== 'true')),
+    );
     this.timelineToggle.addEventListener('click', () => {
       this.isTimelineOpen = !this.isTimelineOpen;
       actions.refresh();
@@ -72,6 +83,8 @@ export class Extras {
     this.page.classList.toggle('with-timeline', isOpen || !!page.waits);
     this.timelineToggle.hidden = !hasTimeline || needsTimeline || inTask;
     this.timelineToggle.ariaExpanded = `${isOpen}`;
+    this.chipsToggle.hidden = !page.hasSwitch || inTask || !page.targets.length;
+    this.chipsToggle.ariaPressed = `${page.showsChips}`;
     this.settings.show(settings);
     this.resetRow.show(reset);
     // Without a timeline, a paused task needs Settings, which then has Pause.

@@ -37,7 +37,12 @@ export class ControlLayout {
     popups: Popups,
   ) {
     const scene = requireElement('.scene');
-    this.mainRow = new Row(requireElement('.controls'), actions);
+    // A figure's buttons animate its scene, which Experiments would hide.
+    const press = (id: string) => {
+      if (document.querySelector(".as-figure [data-tab='experiments']")) actions.set('explore', false);
+      actions.press(id);
+    };
+    this.mainRow = new Row(requireElement('.controls'), { ...actions, press });
     this.promptRow = new Row(element('div', { className: 'row' }), actions);
     this.hotspots = new Row(
       element('div', { className: 'spots', role: 'group', ariaLabel: say('in_picture') }),
@@ -46,7 +51,7 @@ export class ControlLayout {
     );
     this.timeline = new Timeline(engine, actions, popups);
     this.stage = new Stage(engine, screen, actions);
-    this.extras = new Extras(actions, this.stage.tabList, this.timeline.element);
+    this.extras = new Extras(engine, actions, this.stage.tabList, this.timeline.element);
     this.prompt.setAttribute('aria-labelledby', this.promptText.id);
     this.prompt.append(this.promptRow.element);
     this.targets = new Targets(engine, screen);

@@ -30,7 +30,7 @@ export class Settings {
       requireElement('.layout').classList.toggle('settings-open', opens);
     });
     addEventListener('resize', () => popover.matches(':popover-open') && this.measureStage());
-    openAbove(popover, requireElement('.extras'));
+    openAbove(popover, requireElement('.specified .story, .page:not(.specified) .extras'));
   }
 
   show(controls: Control[]): void {

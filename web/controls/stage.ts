@@ -47,7 +47,9 @@ export class Stage {
     requireElement('.strip').append(this.closeButton);
     this.closeButton.addEventListener('click', () => {
       this.open('scene');
-      [this.tabs.scene, requireElement('.more-opener')].find((each) => each.checkVisibility())?.focus();
+      [this.tabs.scene, ...document.querySelectorAll<HTMLElement>('.more-opener, .specified .dots')]
+        .find((each) => each.checkVisibility())
+        ?.focus();
     });
     this.element.append(this.messages, this.experiments.element);
     for (const tab of TABS) {

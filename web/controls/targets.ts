@@ -59,7 +59,10 @@ export class Targets {
       if (id && detail === 0) engine.activate(id);
     });
     this.element.addEventListener('keydown', (event) => this.handleKey(event));
-    this.element.addEventListener('focusin', ({ target }) => this.makeTabStop(target as HTMLElement));
+    this.element.addEventListener('focusin', ({ target }) => {
+      this.makeTabStop(target as HTMLElement);
+      if ((target as Element).matches(':focus-visible')) engine.showChips(true);
+    });
   }
 
   show({ targets }: Page): void {

@@ -251,7 +251,7 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
     }
     const frame = this.#frame;
     frame.title = this.title || name.replace(/-/g, ' ');
-    frame.style.height = `${(HEIGHTS[name] ?? 520) * +(settings.scale ?? '1').replace(',', '.')}px`;
+    frame.style.height = `${((settings.figure ? 0 : HEIGHTS[name]) || 520) * +(settings.scale ?? '1').replace(',', '.')}px`;
     url.hash = serializeSettings(this.#wantedSettings());
     this.#play(url.href);
     if (!HEIGHTS[name]) console.error(`There is no sim “${name}”. There are ${Object.keys(HEIGHTS).join(', ')}.`);

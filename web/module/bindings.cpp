@@ -238,8 +238,8 @@ std::string all_controls_json() {
   return json.text();
 }
 
-/// Returns the members that write_page_state() writes, plus "controls" and "targets". Leaves out the fault
-/// controls, which the page offers through a message's menu instead.
+/// Returns the members that write_page_state() writes, plus "controls", "targets" and "showsChips".
+/// Leaves out the fault controls, which the page offers through a message's menu instead.
 std::string current_page_json() {
   std::vector<const Control*> shown = session->controls();
   std::erase_if(shown, [](const Control* control) { return !!fault_of(control->id); });
@@ -248,6 +248,7 @@ std::string current_page_json() {
     write_page_state(json, *session);
     write_controls_with_rects(json.key("controls"), shown);
     json.key("targets").array([&] { write_targets(json); });
+    json.member("showsChips", stage && stage->scene().shows_chips);
   });
   return json.text();
 }
@@ -534,6 +535,14 @@ void set_spotlight(const std::string& color) {
   if (stage) stage->set_spotlight(color);
 }
 
+void show_chips(bool is_shown) {
+  if (stage) stage->show_chips(is_shown);
+}
+
+std::string follow_idea() {
+  return command_result(session->follow(Narrator{*session}.idea()));
+}
+
 void add_caption(double seconds, const std::string& sentence) {
   session->playback().add_caption(milliseconds_of(seconds), sentence);
 }
@@ -694,6 +703,8 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("restoreProgress", &restore_progress);
   function("activate", &activate_target);
   function("spotlight", &set_spotlight);
+  function("showChips", &show_chips);
+  function("followIdea", &follow_idea);
   function("addCaption", &add_caption);
   function("pinStory", &pin_story);
   function("passTime", &pass_time);

@@ -129,6 +129,10 @@ export interface Engine {
   activate(target: string): void;
   /** Highlights the objects of a colored noun, such as 'write'. An empty string clears the highlight. */
   spotlight(color: string): void;
+  /** Shows or hides a figure's chips. */
+  showChips(isShown: boolean): void;
+  /** Does what Page.idea says. */
+  followIdea(): string;
   /** Makes the replay that tell() has started wait for this caption to be read. Add them in order. */
   addCaption(seconds: number, sentence: string): void;
   /** Shows or hides the story for good, whichever controls are offered. */
@@ -311,6 +315,8 @@ export interface Page {
   /** The control that the hint mentions ('' if none) and the value it asks for. */
   control: string;
   value?: Value;
+  /** The label of the link that a figure offers after the hint. Empty if there is none. */
+  idea: string;
   /** The definition of each glossary term in the hint. */
   terms: Record<string, string>;
   /** The notice shown while the sim has paused itself at a key event. Otherwise empty. */
@@ -339,10 +345,12 @@ export interface Page {
   wanted: string[];
   locked: Record<string, string>;
   targets: Target[];
-  /** See Sim::has_board, Sim::has_controls_on_top and Sim::extra_scene_height. */
+  /** Whether the reader has asked for a figure's chips. */
+  showsChips: boolean;
+  /** See Sim::has_board, Sim::has_controls_on_top and Sim::is_specified. */
   hasBoard: boolean;
   controlsOnTop: boolean;
-  extraHeight: number;
+  isSpecified: boolean;
   /** By id, the question that each prompted control answers. It is empty while the control is hidden. */
   prompts: Record<string, string>;
   /** Confirmation prompts to show before a control is used, by control id. May be empty. */

@@ -104,6 +104,7 @@ export class PageUi {
     this.reader = new ScreenReaderView(summary, engine, (text) => this.layout.timeline.announces(text));
     const help = new Help({ title: document.title, about: summary, sim, engine, parameters });
     requireElement('main').append(help.dialog);
+    if (document.querySelector('.guided')) engine.showChips(true); // an author's steps may name any of them
     requireElement('#canvas').setAttribute('aria-describedby', 'words');
     sim.rectOf = (control) => this.layout.rectOf(control);
   }
@@ -159,10 +160,9 @@ export class PageUi {
     const { classList } = requireElement('.page');
     classList.toggle('in-task', page.inTask && !this.narrator);
     classList.toggle('paused', page.paused);
-    // A guide or a scenario has the Simulation view's controls, whichever run it plays in.
-    const isBorrowed = !!this.narrator || this.isNarratorLoading;
-    this.viewSwitch.show(isBorrowed ? 'simulation' : page.view, page.hasSwitch && !this.parameters.isFigure);
-    this.layout.show(page, isBorrowed || !!document.querySelector('.hint-only, .has-editor, .guided'));
+    const isBorrowed = !!this.narrator || this.isNarratorLoading || !!document.querySelector('.guided');
+    this.viewSwitch.show(page.view, page.hasSwitch && !this.parameters.isFigure, isBorrowed);
+    this.layout.show(page, isBorrowed || !!document.querySelector('.hint-only, .has-editor'));
     this.reader.changed(byCommand);
     this.column.finishShowing();
   }

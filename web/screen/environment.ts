@@ -1,5 +1,6 @@
 // Tracks the user's preferences (theme, reduced motion, contrast) and the page's visibility.
 
+import { resolveTheme } from '../common/host-theme';
 import type { Engine } from '../module/engine';
 
 export const THEMES = ['auto', 'light', 'dark'] as const;
@@ -7,12 +8,24 @@ export type Theme = (typeof THEMES)[number];
 
 const root = document.documentElement;
 
+const prefersDark = matchMedia('(prefers-color-scheme: dark)');
+let wantedTheme: Theme | undefined;
+
 /** Sets the theme for the styles and, through trackTheme(), for the scene. */
 export function applyTheme(theme: Theme): void {
-  root.dataset.theme = theme;
+  if (!wantedTheme && frameElement) watchHostTheme(frameElement.ownerDocument, () => applyTheme(wantedTheme!));
+  wantedTheme = theme;
+  const resolved = resolveTheme(theme);
+  if (root.dataset.theme !== resolved) root.dataset.theme = resolved;
 }
 
-const prefersDark = matchMedia('(prefers-color-scheme: dark)');
+/** Calls back whenever the host page may have changed its theme. */
+function watchHostTheme(host: Document, onChange: () => void): void {
+  const observer = new MutationObserver(onChange);
+  for (const each of [host.documentElement, host.body]) observer.observe(each, { attributes: true });
+  host.addEventListener('transitionend', ({ propertyName }) => propertyName === 'color' && onChange());
+  prefersDark.addEventListener('change', onChange);
+}
 
 export const isDark = (): boolean =>
   root.dataset.theme === 'dark' || (root.dataset.theme !== 'light' && prefersDark.matches);

@@ -1,5 +1,5 @@
 // Scales the page and its canvases. A top-level page grows to fill the window, so that it is readable from the back of
-// a lecture hall. In an iframe, the scale comes from the URL.
+// a lecture hall. So does an iframe in full screen. In any other, the scale comes from the URL.
 
 import { embedded } from '../common/host-page';
 
@@ -29,7 +29,7 @@ export function applyScale(urlScale: number): number {
   // The browser's text size setting, without our own zoom. The font size is rounded, so the quotient has to be too.
   const zoom = Number(root.style.getPropertyValue('--zoom')) || 1;
   const textScale = Math.round((parseFloat(getComputedStyle(root).fontSize) / zoom) * 100) / 1600;
-  const windowScale = embedded ? 1 : scaleToFill(innerWidth, innerHeight);
+  const windowScale = embedded && !document.fullscreenElement ? 1 : scaleToFill(innerWidth, innerHeight);
   const fittingTextScale = Math.min(textScale, innerWidth / MIN_WIDTH);
   const scale =
     urlScale ||

@@ -34,6 +34,10 @@ Board::Board(Canvas& canvas, const Box& area, const Model& model)
       is_wide_(suits_wide_board(area)),
       bounds_(pick(wide_board, narrow_board)),
       pixels_per_unit_(scale_to_fit(bounds(), area)) {
+  if (canvas.is_figure) {
+    bounds_.height = std::clamp(area.height / pixels_per_unit_, bounds_.height,
+                                pick(tallest_wide_board, tallest_narrow_board));
+  }
   state_ = {.origin = Point{area.center()} - Point{bounds().center()} * pixels_per_unit_,
             .across = {pixels_per_unit_, 0},
             .down = {0, pixels_per_unit_},
@@ -46,6 +50,17 @@ Board::Board(Canvas& canvas, const Model& model)
 
 Board::~Board() {
   if (invited_) draw_hand(*invited_);
+}
+
+float Board::stretch(Stretch length) const {
+  const float usual = pick(wide_board, narrow_board).height;
+  const float share =
+      (bounds_.height - usual) / (pick(tallest_wide_board, tallest_narrow_board) - usual);
+  return length.least + share * (length.most - length.least);
+}
+
+Box Board::box_at(const Anchor& anchor, Point size) const {
+  return kept_inside(anchor.box_for(size, em()));
 }
 
 Box Board::kept_inside(Box box) const {
@@ -91,12 +106,31 @@ Point Board::measure(std::string_view words, const Type& type) const {
   return size;
 }
 
-Box Board::text(Point at, std::string_view words, const Type& type) const {
+bool Board::fits(std::string_view words, float width, const Type& type) const {
+  return measure(words, type).x <= width;
+}
+
+std::string Board::fitting(std::initializer_list<std::string_view> wordings, float width,
+                           const Type& type) const {
+  const std::string_view* words = wordings.begin();
+  while (words + 1 != wordings.end() && !fits(*words, width, type)) ++words;
+  return std::string{*words};
+}
+
+Type Board::shrunk_to_fit(std::string_view words, float width, Type type) const {
+  while (type.size != Size::label && !fits(words, width, type))
+    type.size = static_cast<Size>(static_cast<int>(type.size) - 1);
+  return type;
+}
+
+Box Board::text(const Anchor& where, std::string_view words, const Type& type) const {
+  const float anchor = static_cast<float>(type.align) / 2;  // 0 at the left end, 1 at the right
+  const Box block = where.is_point() ? where.box_for({}, 0) : box_at(where, measure(words, type));
+  const Point at{block.x + anchor * block.width, block.center().y};
   const std::string shown = localize_number(words);
   const std::vector<std::string_view> lines = lines_of(shown, type);
   ImFont& font = font_for(type);
   const float pitch = line_spacing * em(type.size), height = font.FontSize * canvas_.fonts().scale;
-  const float anchor = static_cast<float>(type.align) / 2;  // 0 at the left end, 1 at the right
   const Seats seats = column(static_cast<int>(lines.size()), at, pitch);
   float widest = 0;
   for (std::size_t i = 0; i < lines.size(); ++i) {

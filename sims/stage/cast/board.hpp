@@ -1,6 +1,6 @@
 #pragma once
 // A scene is composed on one of two boards, which is scaled to fit the canvas. A view has one plan
-// for each, and no other size thresholds.
+// for each. A figure (Sim::is_specified) fills its frame, so its board also grows taller.
 //
 //   constexpr Plan wide{.server = {500, 280}, .radius = 60}, narrow{.server = {195, 200}, .radius = 32};
 //
@@ -9,14 +9,24 @@
 //   draw_server(board, {.at = plan.server, .radius = plan.radius, .number = "1"});
 //   if (board.shows(Part::receipt)) ...
 
+#include <initializer_list>
+#include <string>
 #include <string_view>
 
+#include "stage/cast/anchor.hpp"
 #include "stage/cast/pen.hpp"
 #include "stage/touch/touch.hpp"
 
 namespace microsims::cast {
 
 constexpr Box wide_board{0, 0, 1000, 560}, narrow_board{0, 0, 390, 410};
+/// How tall each board can grow in a figure.
+constexpr float tallest_wide_board = 760, tallest_narrow_board = 560;
+
+/// A length that grows with a figure's board. See Board::stretch().
+struct Stretch {
+  float least, most;
+};
 
 /// How long a piece takes to move, in seconds.
 constexpr float motion_time = 0.35f;
@@ -53,8 +63,12 @@ class Board : public Pen {
   }
   bool is_wide() const { return is_wide_; }
   const Box& bounds() const { return bounds_; }
+  /// From `least` on a board of the usual height to `most` on the tallest.
+  float stretch(Stretch length) const;
   /// Moves a box as little as it takes to put it on the board.
   Box kept_inside(Box box) const;
+  /// Where a thing of this size goes, if it is kept on the board.
+  Box box_at(const Anchor& anchor, Point size) const;
 
   /// The layout and parts that the task or the sim has chosen. See model/staging.hpp.
   bool shows(Enumeration auto part) const { return canvas_.staging.parts.has(part); }
@@ -69,8 +83,16 @@ class Board : public Pen {
 
   /// The width and height that text() would take.
   Point measure(std::string_view words, const Type& type = {}) const;
-  /// Draws lines that are centered vertically on `at`, and returns their bounds.
-  Box text(Point at, std::string_view words, const Type& type = {}) const;
+  /// Whether the words take no more than this width.
+  bool fits(std::string_view words, float width, const Type& type = {}) const;
+  /// The first of the wordings that fits, or else the last. End with "" to leave the text out instead.
+  std::string fitting(std::initializer_list<std::string_view> wordings, float width,
+                      const Type& type = {}) const;
+  /// The same type, with the size reduced as far as it takes for the words to fit, if any does.
+  Type shrunk_to_fit(std::string_view words, float width, Type type) const;
+  /// Draws lines, and returns their bounds. If `where` is a plain point, they are centered on it
+  /// vertically and aligned to it horizontally.
+  Box text(const Anchor& where, std::string_view words, const Type& type = {}) const;
 
   /// Fades what follows while the learner points at a noun of another color in the story.
   Scope as_noun(Color color);

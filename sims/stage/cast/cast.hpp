@@ -4,12 +4,13 @@
 //
 //   board.hpp      the two boards, colors by meaning, and the type scale
 //   layout.hpp     cutting a box, rows, columns, rings and routes
+//   anchor.hpp     placing a thing next to another, and mirroring
 //   server.hpp     servers, and a crowd of them
 //   person.hpp     Ann, Ben, Cleo and Dev
 //   wire.hpp       wires, and links that can be cut
 //   envelope.hpp   messages
 //   movable.hpp    things to drag
-//   chip.hpp        actions and steppers
+//   chip.hpp       actions and steppers
 //   paper.hpp      receipts, tickets, invoices, tiles and logs
 //   gauges.hpp     padlocks, timers and meters
 //   signs.hpp      the ground, notes, labels, stamps, clients and bubbles

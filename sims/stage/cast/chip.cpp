@@ -24,9 +24,19 @@ std::pair<Point, ImU32> draw_key(Board& board, const Box& box, Color color, bool
                                                 : board.hue(color).text};
 }
 
+touch::Action action_of(const Chip& chip) {
+  return {chip.action.command, chip.action.label.empty() ? chip.text : chip.action.label};
+}
+
+void conceal_chips(Board& board, const Box& owner, const Chips& chips) {
+  const Box box = board.to_canvas(owner);
+  for (const Chip& chip : chips.all)
+    touch::conceal(board.canvas(), board.model(), box, action_of(chip), chips.is_owner_tappable);
+  touch::reveal_chips_on_tap(board.canvas(), box);
+}
+
 void draw_chip_in(Board& board, const Box& box, const Chip& chip, const Box* owner) {
-  touch::Action action = chip.action;
-  if (action.label.empty()) action.label = chip.text;
+  const touch::Action action = action_of(chip);
   touch::Feedback feedback =
       touch::tap(board.canvas(), board.model(), board.to_canvas(box), action);
   if (owner) {
@@ -64,18 +74,16 @@ float stagger(const Board& board, float pitch, int index) {
 }
 
 void hang_chips(Board& board, const Box& owner, const Chips& chips) {
-  // Indexed by Side.
-  constexpr Point ways[] = {{0, 1}, {0, -1}, {-1, 0}, {1, 0}};
-  const Point out = ways[static_cast<std::size_t>(chips.side)];
+  if (board.canvas().hides_chips) return conceal_chips(board, owner, chips);
+  const Point out = outward(chips.side);
   const Point along{out.y * out.y, out.x * out.x};
-  const auto scaled = [](Point way, Point size) { return Point{way.x * size.x, way.y * size.y}; };
   const float gap = 0.5f * board.em();
   const auto room_for = [&](const Chip& chip) {
-    return scaled(along, chip_size(board, chip.text)) + along * gap;
+    return along.scaled(chip_size(board, chip.text)) + along * gap;
   };
 
   int count = 0;
-  Point next = Point{owner.center()} + scaled(out, {owner.width / 2, owner.height / 2});
+  Point next = Point{owner.center()} + out.scaled({owner.width / 2, owner.height / 2});
   const Point knot = next;
   for (const Chip& chip : chips.all) {
     if (!is_offered(board, chip)) continue;
@@ -86,12 +94,12 @@ void hang_chips(Board& board, const Box& owner, const Chips& chips) {
     if (!is_offered(board, chip)) continue;
     const Point size = chip_size(board, chip.text);
     const Point at =
-        next + room_for(chip) * 0.5f + scaled(out, size) * 0.5f + out * (gap + chips.reach);
+        next + room_for(chip) * 0.5f + out.scaled(size) * 0.5f + out * (gap + chips.reach);
     next = next + room_for(chip);
     const Box box = board.kept_inside(Box::around(at, size.x, size.y));
     const ImU32 string =
         board.allows(chip.action.command) ? board.theme().text : board.theme().rail;
-    board.line({knot, Point{box.center()} - scaled(out, size) * 0.5f}, string, 2);
+    board.line({knot, Point{box.center()} - out.scaled(size) * 0.5f}, string, 2);
     board.disc(knot, 0.17f * board.em(), {string});
     draw_chip_in(board, box, chip, count == 1 && chips.is_owner_tappable ? &owner : nullptr);
   }
@@ -100,10 +108,10 @@ void hang_chips(Board& board, const Box& owner, const Chips& chips) {
   if (count > 1) touch::explain(board.canvas(), board.to_canvas(owner), stage_texts::choose_action);
 }
 
-void draw_chip(Board& board, Point at, const Chip& chip) {
-  if (!is_offered(board, chip)) return;
-  const Point size = chip_size(board, chip.text);
-  draw_chip_in(board, board.kept_inside(Box::around(at, size.x, size.y)), chip, nullptr);
+Box draw_chip(Board& board, const Anchor& at, const Chip& chip) {
+  const Box box = board.box_at(at, chip_size(board, chip.text));
+  if (is_offered(board, chip)) draw_chip_in(board, box, chip, nullptr);
+  return box;
 }
 
 bool draw_stepper(Board& board, Point at, std::string_view control, Color color, float gap,

@@ -1,6 +1,7 @@
 #pragma once
 // The cast's buttons. A chip is one labeled action, and hangs on the thing that it affects. A chip is
-// left out if its control isn't offered, and is grayed out if the control is disabled.
+// left out if its control isn't offered, and is grayed out if the control is disabled. In a figure,
+// hanging chips stay hidden until the reader reaches into the scene (Canvas::hides_chips).
 //
 //   hang_chips(board, client, {{{texts::write, {{"send-write"}}, Color::write}}, Side::right});
 
@@ -17,8 +18,6 @@ struct Chip {
   touch::Action action{};
   Color color = Color::idle;
 };
-
-enum class Side { below, above, left, right };
 
 struct Chips {
   std::vector<Chip> all{};
@@ -41,8 +40,9 @@ float stagger(const Board& board, float pitch, int index);
 /// Hangs chips on one side of a piece that has been drawn.
 void hang_chips(Board& board, const Box& owner, const Chips& chips);
 
-/// Draws a chip that hangs on nothing, such as an answer to a question on the board.
-void draw_chip(Board& board, Point at, const Chip& chip);
+/// Draws a chip that hangs on nothing, such as an answer to a question on the board. A figure doesn't
+/// hide it. Returns its bounds, even if it isn't offered.
+Box draw_chip(Board& board, const Anchor& at, const Chip& chip);
 
 /// Draws minus and plus chips for a slider control, `gap` apart for its number to fit between them.
 /// Each press moves it by `step`, or by the control's own step if that is 0. Returns whether the

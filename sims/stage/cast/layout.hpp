@@ -28,6 +28,7 @@ struct Point {
   constexpr Point operator+(Point other) const { return {x + other.x, y + other.y}; }
   constexpr Point operator-(Point other) const { return {x - other.x, y - other.y}; }
   constexpr Point operator*(float factor) const { return {x * factor, y * factor}; }
+  constexpr Point scaled(Point factors) const { return {x * factors.x, y * factors.y}; }
   float length() const;
   /// The same direction with length 1, or zero if this is zero.
   Point unit() const;

@@ -13,9 +13,8 @@ constexpr const char* icon_paths[] = {"",
                                       "M0 -5L0 1L4 3"};
 
 // `padding` is in ems, for both sides together.
-Box box_for(const Board& board, Point at, Point content, Point padding) {
-  const Point size = content + padding * board.em();
-  return board.kept_inside(Box::around(at, size.x, size.y));
+Box box_for(const Board& board, const Anchor& at, Point content, Point padding) {
+  return board.box_at(at, content + padding * board.em());
 }
 
 }  // namespace
@@ -37,22 +36,22 @@ void draw_badge(Board& board, Icon icon, Point at, float radius, Color color) {
   draw_icon(board, icon, at, radius, board.hue(color).ink);
 }
 
-Box draw_note(Board& board, Point at, std::string_view words, Align align, float width) {
+Box draw_note(Board& board, const Anchor& at, std::string_view words, Align align, float width) {
   return board.text(at, words, {Size::label, board.theme().text_soft, align, width, false});
 }
 
-bool draw_if_free(Board& board, Point at, std::string_view words, const Type& type) {
+bool draw_if_free(Board& board, const Anchor& at, std::string_view words, const Type& type) {
   const Point size = board.measure(words, type);
-  const float left = at.x - size.x * static_cast<float>(type.align) / 2;
-  const Box wanted{left - 2, at.y - 0.43f * size.y, size.x + 4, 0.86f * size.y};
-  const Box box = board.kept_inside(wanted);
+  const Point to_aligned_edge{size.x * (static_cast<float>(type.align) - 1) / 2, 0};
+  const Box box =
+      board.box_at(at.is_point() ? at + to_aligned_edge * -1 : at, {size.x + 4, 0.86f * size.y});
   if (!board.canvas().is_free(board.to_canvas(box))) return false;
   board.box(box, 3, {board.theme().region});
-  board.text(at + Point{box.x - wanted.x, box.y - wanted.y}, words, type);
+  board.text(Point{box.center()} + to_aligned_edge, words, type);
   return true;
 }
 
-Box draw_label(Board& board, Point at, std::string_view words, Color color, float width) {
+Box draw_label(Board& board, const Anchor& at, std::string_view words, Color color, float width) {
   const Type type{.color = board.hue(color).ink, .width = width};
   const Box box = box_for(board, at, board.measure(words, type), {0.9f, 0.34f});
   const Pen::Scope piece = board.piece(box, color);
@@ -61,7 +60,7 @@ Box draw_label(Board& board, Point at, std::string_view words, Color color, floa
   return box;
 }
 
-Box draw_stamp(Board& board, Point at, std::string_view words, Color color, Size size,
+Box draw_stamp(Board& board, const Anchor& at, std::string_view words, Color color, Size size,
                float width) {
   const Hue& hue = board.hue(color);
   const Type type{.size = size, .color = hue.ink, .width = width};
@@ -85,7 +84,7 @@ Box draw_stamp(Board& board, Point at, std::string_view words, Color color, Size
   return outer;
 }
 
-Box draw_client(Board& board, Point at, std::string_view name, std::string_view detail,
+Box draw_client(Board& board, const Anchor& at, std::string_view name, std::string_view detail,
                 float width) {
   const Type bold{.color = white, .width = width};
   const Type light{.color = white, .width = width, .is_bold = false};
@@ -99,7 +98,8 @@ Box draw_client(Board& board, Point at, std::string_view name, std::string_view 
   return box;
 }
 
-Box draw_bubble(Board& board, Point at, std::string_view words, Point speaker, float width) {
+Box draw_bubble(Board& board, const Anchor& at, std::string_view words, Point speaker,
+                float width) {
   const Type type{.color = board.theme().region, .width = width};
   const Box box = box_for(board, at, board.measure(words, type), {1.4f, 0.9f});
   const Box inner = box.inset_by(0.8f * board.em());

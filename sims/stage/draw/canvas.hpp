@@ -141,6 +141,10 @@ class Canvas {
 
   /// What a board shows.
   Staging staging;
+  /// Whether this is the Simulation view of a specified sim, whose board fills the canvas.
+  bool is_figure = false;
+  /// Whether hanging chips are hidden, and whether a tap in this frame has asked for them.
+  bool hides_chips = false, wants_chips = false;
   /// The command that the pointing hand invites, if any.
   std::optional<Command> hand;
   /// What to tell someone who touches a piece that offers no action. Empty outside the story.

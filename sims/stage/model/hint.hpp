@@ -11,6 +11,12 @@
 
 namespace microsims {
 
+/// The next thing worth trying, which a figure offers as a link at the end of its status line.
+struct Idea {
+  std::string label{};     // says what the link does; empty if there is no idea
+  std::string commands{};  // what it does, as in "w=2,simulate-write"
+};
+
 struct Hint {
   std::string news{};            // what just happened; shown even if the control is hidden
   std::string words{};           // advice, if the news calls for any
@@ -19,6 +25,7 @@ struct Hint {
   /// Playback slows down so that the user can read each new hint. A hint that keeps this id doesn't
   /// count as new when its wording changes.
   std::string_view id{};
+  Idea idea{};
 
   /// The whole hint: `news` followed by `words`.
   std::string text() const;

@@ -53,9 +53,6 @@ struct Sim {
   std::string_view moved_from_experiments{};
   /// Puts the main controls above the stage instead of below it.
   bool has_controls_on_top = false;
-  /// How much taller than usual the sim asks its frame to be, in CSS pixels, because its scene
-  /// includes a chart or a table.
-  int extra_scene_height = 0;
   std::span<const Question> questions{};  // empty if the sim has no Experiments
   const tasks::Story& (*tasks)() = nullptr;
   /// The events that get a labeled mark on the timeline: each Mark's id, and a label of one to three
@@ -75,9 +72,10 @@ struct Sim {
   /// Simulation view.
   bool has_board = false;
   Staging shows{};
-  /// Whether a plain URL opens the Simulation view rather than the story.
-  bool opens_in_simulation = false;
-  /// Returns what the Simulation view suggests trying.
+  /// Whether the sim follows a textbook's specification. A plain URL then opens its Simulation view,
+  /// which is laid out as a figure: the scene, the status line and the specified controls.
+  bool is_specified = false;
+  /// Returns what the Simulation view suggests trying. A figure has Hint::idea instead.
   std::array<Text, 3> (*things_to_try)() = nullptr;
 };
 

@@ -23,6 +23,10 @@ Hint Narrator::hint() const {
   return status_line(std::move(hint));
 }
 
+Idea Narrator::idea() const {
+  return session_.page().offers_everything() ? session_.model().hint().idea : Idea{};
+}
+
 std::string Narrator::story_sentence() const {
   const TaskWords words = task_words(session_.tasks());
   return without_markup(joined(words.sentence, words.task));

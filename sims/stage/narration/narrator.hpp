@@ -17,6 +17,9 @@ class Narrator {
   /// The sentence above the scene. It only suggests a step that the user can take right now.
   Hint hint() const;
 
+  /// The hint's idea, unless the page doesn't offer every control.
+  Idea idea() const;
+
   /// The story's sentence and question as plain text. Empty while the page shows the hint instead.
   std::string story_sentence() const;
 

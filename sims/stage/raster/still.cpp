@@ -80,6 +80,7 @@ RenderOptions draw_still(DrawContext& context, const Session& session, const Sti
   context.set_pixel_ratio(still.pixel_ratio);
   context.begin(options.size);
   Scene scene{session};
+  scene.shows_chips = still.shows_chips;
   const Theme theme = options.theme();
   Tweens tweens;
   Pointer pointer;

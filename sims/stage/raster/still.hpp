@@ -15,6 +15,7 @@ struct Still {
   bool for_print = false;    // see RenderOptions
   int scene_height = 0;      // in CSS pixels; 0 for the default
   bool shows_story = false;  // the story's sentence replaces the hint
+  bool shows_chips = false;  // see Scene::shows_chips
 };
 
 Bitmap render_still(const Session& session, const Still& still);

@@ -147,6 +147,7 @@ void write_page_state(Json& json, const Session& session) {
   json.member("words", hint.words);
   json.member("control", hint.control);
   if (hint.value) write_value(json.key("value"), *hint.value);
+  json.member("idea", Narrator{session}.idea().label);
   write_term_definitions(json.key("terms"), hint.text());
   json.member("waits", session.playback().state() == Playback::State::at_moment
                            ? stage_texts::time_waits.view()
@@ -161,7 +162,7 @@ void write_page_state(Json& json, const Session& session) {
   write_task_controls(json, session);
   json.member("hasBoard", session.sim().has_board);
   json.member("controlsOnTop", session.sim().has_controls_on_top);
-  json.member("extraHeight", session.sim().extra_scene_height);
+  json.member("isSpecified", session.sim().is_specified);
   json.key("prompts").object([&] {
     for (const Control* control : session.controls()) {
       if (control->prompt) json.member(control->id, control->prompt().view());

@@ -96,6 +96,9 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
   canvas.set_spotlight(spotlight);
   canvas.staging = session_.sim().shows;
   if (session_.tasks().is_in_task()) stage_task(canvas, session_);
+  canvas.is_figure = session_.sim().is_specified && !session_.tasks().is_in_task();
+  // An author who lists controls in `only` wants each of them seen.
+  canvas.hides_chips = canvas.is_figure && !shows_chips && session_.page().offers_everything();
   std::vector<std::string_view> hidden_controls;
   for (const Control* control : session_.controls()) {
     if (!session_.page().offers(*control) || !session_.tasks().offers_in_scene(control->id))
@@ -110,6 +113,7 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
   if (pane == scene_pane) {
     view_->draw(canvas, box, session_.model());
     if (pointer.gestures.shows_trail) touch::draw_trail(canvas);
+    shows_chips |= canvas.wants_chips;
     control_bounds_ = canvas.take_control_bounds();
     targets_ = canvas.take_targets();
     std::string& picked = pointer.gestures.picked;

@@ -102,6 +102,8 @@ class Scene {
   MessageHighlight message_highlight;
   /// See Canvas::spotlight().
   std::string spotlight;
+  /// Whether a figure shows its chips. A tap on a node turns this on.
+  bool shows_chips = false;
 
  private:
   struct PaneState {

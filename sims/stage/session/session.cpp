@@ -139,6 +139,15 @@ std::optional<Error> Session::perform_gesture(std::span<const Command> commands)
   return first_error;
 }
 
+std::optional<Error> Session::follow(const Idea& idea) {
+  for (std::string_view rest = idea.commands; !rest.empty();) {
+    std::string_view value = take_until(rest, ',');
+    const std::string_view id = take_until(value, '=');
+    if (auto error = value.empty() ? press(id) : set_text(id, value)) return error;
+  }
+  return std::nullopt;
+}
+
 bool Session::tick(double wall_seconds) {
   if (!running()) return false;
   if (working()) {

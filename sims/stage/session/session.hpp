@@ -96,6 +96,8 @@ class Session {
   /// Executes the commands of one finished gesture, which a task's Undo then takes back together. It skips
   /// any that are invalid or over the puzzle's budget, and returns the first error.
   std::optional<Error> perform_gesture(std::span<const Command> commands);
+  /// Executes an idea's commands, up to the first that fails.
+  std::optional<Error> follow(const Idea& idea);
 
   // The two views (session_views.cpp).
 

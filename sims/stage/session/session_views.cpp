@@ -8,7 +8,7 @@
 namespace microsims {
 
 void Session::choose_view(std::string_view parameter_names) {
-  if (!sim_->opens_in_simulation) return;
+  if (!sim_->is_specified) return;
   for (const char* name : {"story", "task", "figure", "score", "guide", "progress"}) {
     if (is_listed(name, parameter_names)) return;
   }

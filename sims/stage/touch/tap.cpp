@@ -54,6 +54,23 @@ Feedback tap_also(Canvas& canvas, const Model& model, const Box& box, const Comm
   return respond_to_tap(canvas, model, {key, box}, command);
 }
 
+void conceal(Canvas& canvas, const Model& model, const Box& owner, const Action& action,
+             bool takes_taps) {
+  const Access allowed = access(canvas, model, action.command);
+  if (allowed == Access::hidden) return;
+  const Thing thing = add_element(canvas, {target_id_of(action.command), owner}, action,
+                                  Canvas::Target::Kind::tap, allowed);
+  const Interaction touch = canvas.input().reach(
+      {thing.key, owner, takes_taps ? Area::Layer::thing : Area::Layer::backdrop});
+  canvas.wants_chips |= touch.clicked;
+  if (touch.clicked && !touch.held) attempt(canvas, model, thing, action.command);
+}
+
+void reveal_chips_on_tap(Canvas& canvas, const Box& box) {
+  const std::string key = canvas.input().unnamed_key("reveal");
+  canvas.wants_chips |= canvas.input().reach({key, box, Area::Layer::backdrop}).clicked;
+}
+
 void explain(Canvas& canvas, const Box& box, std::string_view why) {
   if (why.empty() || canvas.for_print()) return;
   const Thing thing{canvas.input().unnamed_key("explain"), box};

@@ -38,6 +38,7 @@ void Stage::frame() {
   scene_.begin_frame(seconds);
   if (frames_to_draw_ > 0) --frames_to_draw_;
   drawn_changes_ = session_.counters().changes;
+  drawn_with_chips_ = scene_.shows_chips;
   for (Pane pane = 0; pane < scene_.panes(); ++pane) draw(pane);
   ++frame_count_;
   notify_hover();
@@ -103,6 +104,11 @@ void Stage::activate(std::string_view target) {
 
 void Stage::set_spotlight(std::string_view color) {
   scene_.spotlight = color;
+  wake();
+}
+
+void Stage::show_chips(bool is_shown) {
+  scene_.shows_chips = is_shown;
   wake();
 }
 
@@ -190,7 +196,7 @@ void Stage::notify_changes() {
   const bool controls_moved =
       positions_before_command_ && *positions_before_command_ != control_positions();
   positions_before_command_.reset();
-  std::string targets;
+  std::string targets = drawn_with_chips_ ? "chips" : "";  // showing them moves their targets
   for (const Canvas::Target& target : scene_.targets())
     append(targets,
            {target.id, target.label, target.is_refused ? "-" : "", target.has_hand ? "+" : ""});

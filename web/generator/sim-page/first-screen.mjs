@@ -12,8 +12,8 @@ import { workbenchHtml, WRITE_A_NODE } from './workbench.mjs';
 
 /** The height that a page asks for at a width of 700 px. It matches --tall in web/page/layout.css. */
 const FRAME_HEIGHT = 520;
-/** The height that a page with a board needs on a phone, because a board can't shrink as far as other scenes. */
-const BOARD_PHONE_HEIGHT = 640;
+/** The height that a figure asks for (web/page/figure.css), and that any board needs on a phone. */
+const TALL_FRAME_HEIGHT = 640;
 
 const importScript = async (path) =>
   import(`data:text/javascript,${encodeURIComponent(await bundle(path, { minify: false, format: 'esm' }))}`);
@@ -156,7 +156,7 @@ export function firstScreen(engine, { id, title, about }) {
   const earlyWords = prerenderedStrings(engine, id);
   const [opening, firstStep] = openingsOf(engine, id, 'en');
   const { page, strings, stops, sentence, question } = opening;
-  const { view, extraHeight } = page;
+  const { view, isSpecified } = page;
   const viewButton = (name) =>
     element(
       'button',
@@ -166,7 +166,12 @@ export function firstScreen(engine, { id, title, about }) {
         'aria-pressed': `${name === view}`,
         'data-story-action': name === 'story' && view !== name && 0,
       },
-      strings[`early_${name}`],
+      ...(name === 'story' && isSpecified
+        ? [
+            element('span', { class: 'name' }, strings.early_story),
+            element('span', { class: 'play' }, strings.story_play),
+          ]
+        : [strings[`early_${name}`]]),
     );
   const values = {
     ...strings,
@@ -177,13 +182,13 @@ export function firstScreen(engine, { id, title, about }) {
       (firstStep ?? opening).page.inTask && ' hands-on',
       page.inTask && ' in-task',
       page.hasBoard && ' has-board',
+      isSpecified && ' specified as-figure',
       page.controlsOnTop && ' controls-on-top',
       id === WRITE_A_NODE && ' has-editor with-timeline',
     ]
       .filter(Boolean)
       .join(''),
     view,
-    extraHeight,
     views: page.hasSwitch ? toHtml(['story', 'simulation'].map(viewButton)) : '',
     stops: toHtml(stopsMarkup(element, stops, () => false)),
     story: storyHtml(opening),
@@ -198,11 +203,11 @@ export function firstScreen(engine, { id, title, about }) {
     home: element('a', { class: 'home', href: '../../index.html' }, element('span', {}, strings.early_home)).html,
     lesson: element('a', { class: 'lesson', href: '.' }, strings.early_lesson).html,
   };
-  const height = FRAME_HEIGHT + extraHeight;
+  const height = isSpecified ? TALL_FRAME_HEIGHT : FRAME_HEIGHT;
   return {
     view,
     height,
-    suggestedHeight: page.hasBoard ? Math.max(height, BOARD_PHONE_HEIGHT) : height,
+    suggestedHeight: page.hasBoard ? TALL_FRAME_HEIGHT : height,
     early: { ...strings, opening: withoutMarkup(sentence || question) },
     earlyWords,
     page: (withLinks) =>

@@ -226,6 +226,8 @@ function playFirstMoves(engine, runFrame, open) {
   };
   begin();
   const { controls, targets, view } = JSON.parse(engine.page());
+  engine.showChips(true);
+  show();
   for (const gesture of gesturesFor(targets)) {
     begin();
     perform(engine, show, gesture);
@@ -245,6 +247,7 @@ function playFirstMoves(engine, runFrame, open) {
     if (control.value === undefined) engine.press(control.id);
     else engine.set(control.id, sampleValues(control)[0]);
     watch();
+    engine.followIdea();
   }
   engine.closeMenu();
 }
@@ -356,6 +359,8 @@ export function play(engine, runFrame, width) {
   for (let step = 0; step < HINTS_TO_FOLLOW; ++step) {
     const { control, value } = JSON.parse(engine.hint());
     if (control) act({ id: control, value });
+    engine.showChips(step % 2 === 0);
+    if (step % 3 === 0) engine.followIdea();
     engine.passTime(0.05);
     if (step > HINTS_TO_FOLLOW / 2) breakMessage();
     advanceAndQuery();

@@ -3,7 +3,6 @@
 
 import { requireElement } from '../../common/element';
 import { postToHost } from '../../common/host-page';
-import { currentScale } from '../../screen/scale';
 import type { MicroSim, Room } from '../../microsim';
 
 /** How much of a phone's screen its browser leaves to the page: 664 of 844 px on an iPhone 14. */
@@ -24,11 +23,10 @@ function wantedHeight(layout: HTMLElement, stage: HTMLElement): number {
   const { height } = layout.getBoundingClientRect();
   const designed = numberIn(layout, '--tall') * numberIn(root, 'font-size');
   if (!designed || !height) return height;
-  const extra = Number(layout.parentElement!.dataset.extraHeight) * currentScale();
   // A frame that is taller than a phone's screen would never show the words and the scene together.
   const limit = matchMedia('(pointer: coarse)').matches ? PAGE_SHARE_OF_SCREEN * screen.height - HOST_HEADER : Infinity;
   const slack = stage.getBoundingClientRect().height - numberIn(stage, 'min-height');
-  return Math.max(Math.min(designed + extra, limit), height - slack);
+  return Math.max(Math.min(designed, limit), height - slack);
 }
 
 /** Sends the host page the height on screen and in print, now and whenever it changes. */
@@ -36,7 +34,7 @@ export function reportHeight(sim: MicroSim, getPrintHeight: () => number): void 
   const [layout, stage] = [requireElement('.layout'), requireElement('.stage')];
   const measure = () => {
     const height = Math.ceil(wantedHeight(layout, stage) - 0.05); // 0.05 absorbs rounding errors
-    if (height <= 0) return;
+    if (height <= 0 || document.fullscreenElement) return;
     const paper = root.classList.contains('in-words') ? height : getPrintHeight(); // a text-only page prints as it is
     if (height === lastNeededSize.height && paper === lastNeededSize.paper) return;
     if (height !== lastNeededSize.height) postToHost({ subject: 'lti.frameResize', height });

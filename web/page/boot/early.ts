@@ -6,6 +6,7 @@ import { pageQuery, parseBoolean } from '../../common/url';
 import { requireElement } from '../../common/element';
 import { inputValue, placeKnob } from '../../common/inputs';
 import { embedded, isTeaser } from '../../common/host-page';
+import { resolveTheme } from '../../common/host-theme';
 import { guardSliders } from '../input/sliders';
 import { translateEarly } from './language';
 import type { Value } from '../../microsim';
@@ -29,9 +30,11 @@ declare global {
   }
 }
 
-/** Lays the page out for a view, and sets the switch to it. */
-export function showView(view: View): void {
-  requireElement('.page').dataset.view = view;
+/** Lays the page out for a view, and sets the switch to it. `isNarrated` is for a guide or a scenario. */
+export function showView(view: View, isNarrated = false): void {
+  const page = requireElement('.page');
+  page.dataset.view = view;
+  page.classList.toggle('as-figure', page.matches('.specified') && view === 'simulation' && !isNarrated);
   for (const button of document.querySelectorAll<HTMLElement>('.views button')) {
     button.ariaPressed = `${button.dataset.view === view}`;
     if (button.dataset.view === 'story' && view !== 'story') button.dataset.storyAction = '0';
@@ -60,7 +63,7 @@ export function initFirstScreen(): void {
   const isFigure = isTeaser || !!parseBoolean(params.get('figure') ?? '0');
   root.classList.toggle('bare', isFigure);
   root.classList.toggle('teaser', isTeaser);
-  root.dataset.theme = params.get('theme') ?? 'auto';
+  root.dataset.theme = resolveTheme(params.get('theme') ?? 'auto');
   document.querySelector('.unstyled')?.remove();
   moveIntoMain();
   const page = requireElement('.page');
@@ -72,7 +75,7 @@ export function initFirstScreen(): void {
   root.classList.toggle('guided', guided);
   page.classList.toggle('hint-only', isHintOnly);
   // Lay the page out for the view that the URL is likely to open, so that nothing moves when the sim has loaded.
-  if (leavesStory || (isRun && !has('task'))) showView('simulation');
+  if (leavesStory || (isRun && !has('task'))) showView('simulation', guided || has('play'));
   else if (has('story', 'task', 'figure', 'score', 'guide', 'progress')) showFirstStep(page);
   if (guided || isHintOnly || (isRun && !has('task'))) page.classList.add('with-timeline');
   page.classList.toggle('in-task', page.matches('.hands-on[data-view=story]'));

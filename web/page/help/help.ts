@@ -2,6 +2,7 @@
 // on demand.
 
 import { element, requireElement } from '../../common/element';
+import { embedded } from '../../common/host-page';
 import { createTranslator } from '../../common/words';
 import type { HelpContent } from './content';
 import { language } from './manual.texts.json';
@@ -11,6 +12,17 @@ import { say } from '../../controls/say';
 const sayPageText = createTranslator('page', { language });
 
 type Kind = 'share' | 'help' | 'language';
+
+/** The page stays loaded, so it keeps its run and its score. */
+function createFullScreenButton(): HTMLElement {
+  const onclick = () =>
+    document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen();
+  const button = element('button', { type: 'button', className: 'full-screen', onclick }, say('full_screen'));
+  document.addEventListener('fullscreenchange', () => {
+    button.textContent = say(document.fullscreenElement ? 'exit_full_screen' : 'full_screen');
+  });
+  return button;
+}
 
 export class Help {
   readonly dialog = element('dialog', { id: 'help' });
@@ -22,8 +34,14 @@ export class Help {
     menu.before(
       element('button', { type: 'button', className: 'dots', ariaLabel: say('menu'), popoverTargetElement: menu }),
     );
-    menu.prepend(this.createButton('share', say('share')));
-    menu.append(this.createButton('help', say('help')), this.createButton('language', sayPageText('language')));
+    const lesson = menu.querySelector('.lesson');
+    menu.append(
+      ...(embedded && document.fullscreenEnabled ? [createFullScreenButton()] : []),
+      this.createButton('share', say('share')),
+      ...(lesson ? [lesson] : []),
+      this.createButton('help', say('help')),
+      this.createButton('language', sayPageText('language')),
+    );
     closeOnChoice(menu);
     this.dialog.setAttribute('aria-labelledby', 'help-title');
     // Close on a backdrop click, whose target is the dialog element itself.

@@ -1,6 +1,13 @@
 // Looks up the localized strings of the story column.
 
-import { early_recap, early_simulation, early_step, early_steps, early_story } from '../boot/early.texts.json';
+import {
+  early_recap,
+  early_simulation,
+  early_step,
+  early_steps,
+  early_story,
+  story_play,
+} from '../boot/early.texts.json';
 import english from './story.texts.json';
 import { createTranslator } from '../../common/words';
 
@@ -11,4 +18,5 @@ export const say = createTranslator('page', {
   early_step,
   early_steps,
   early_story,
+  story_play,
 });

@@ -2,6 +2,7 @@
 // this adds the page's wording.
 
 import { language, locale, localizedPage } from '../../common/language';
+import { element, setText } from '../../common/element';
 import type { Actions } from '../../controls/widgets';
 import type { Engine, Page, StoryState, View } from '../../module/engine';
 import { embedded, isTeaser } from '../../common/host-page';
@@ -14,6 +15,13 @@ import { say } from './say';
 export class StoryNarrator {
   /** Called with the story whenever it may have changed. */
   onChange: (story: StoryState) => void = () => {};
+  /** The link at the end of a figure's status line. */
+  private readonly idea = element('button', {
+    type: 'button',
+    className: 'idea',
+    // The next idea takes this one's place, so the second click of a double click would skip it.
+    onclick: ({ detail }) => detail < 2 && this.actions.run(() => this.engine.followIdea()),
+  });
 
   constructor(
     private readonly engine: Engine,
@@ -87,17 +95,20 @@ export class StoryNarrator {
       detail: say(puzzles.length ? 'story_length' : 'story_length_in_steps', length),
       run,
     };
+    setText(this.idea, page.idea);
     return {
       kind: 'hint',
       stops: [],
+      ...(page.idea && { detail: this.idea }),
       eyebrow: say('early_simulation'),
       title: document.title,
       sentence: statusOf(page),
       // A sim that has paused itself says what it is waiting for.
       question: page.waits && page.news && page.words,
-      suggestions: this.isFigure
-        ? undefined
-        : { things: page.thingsToTry, invitation: page.hasSwitch ? invitation : undefined },
+      suggestions:
+        this.isFigure || page.isSpecified
+          ? undefined
+          : { things: page.thingsToTry, invitation: page.hasSwitch ? invitation : undefined },
       actions: page.hasSwitch || this.isFigure ? [] : [{ label: action, kind: 'primary', run }],
       isAnnounced: false,
     };

@@ -14,15 +14,18 @@ export class ViewSwitch {
   constructor(choose: (view: View) => void) {
     for (const button of this.buttons) {
       const view = button.dataset.view as View;
-      button.textContent = say(`early_${view}`); // the HTML file has only the translations that it was built with
+      // The HTML file has only the translations that it was built with.
+      (button.querySelector('.name') ?? button).textContent = say(`early_${view}`);
+      button.querySelector('.play')?.replaceChildren(say('story_play'));
       button.addEventListener('click', () => choose(view));
     }
   }
 
-  show(view: View, hasSwitch: boolean): void {
-    if (this.shown === view + hasSwitch) return;
-    this.shown = view + hasSwitch;
+  /** A guide or a scenario (`isNarrated`) has the Simulation view's controls, whichever run it plays in. */
+  show(view: View, hasSwitch: boolean, isNarrated: boolean): void {
+    if (this.shown === view + hasSwitch + isNarrated) return;
+    this.shown = view + hasSwitch + isNarrated;
     if (hasSwitch !== this.element.hasChildNodes()) this.element.replaceChildren(...(hasSwitch ? this.buttons : []));
-    showView(view);
+    showView(isNarrated ? 'simulation' : view, isNarrated);
   }
 }

@@ -1,3 +1,4 @@
+#include <catch2/catch_approx.hpp>
 #include <catch2/catch_test_macros.hpp>
 
 #include "stage/cast/cast.hpp"
@@ -6,6 +7,7 @@
 
 using namespace microsims;
 using namespace microsims::cast;
+using Catch::Approx;
 
 namespace {
 
@@ -56,6 +58,38 @@ TEST_CASE("A sign grows with its words, wraps them, and stays on the board", "[c
     CHECK((wordy.width > 2 * brief.width && wordy.right() <= 1000));
     CHECK((wrapped.width < wordy.width && wrapped.height > 1.5f * wordy.height && wrapped.y >= 0));
   });
+}
+
+TEST_CASE("An anchor puts a sign against a box, whatever its words", "[cast]") {
+  Easel{}.frame({1000, 560}, [](Board& board) {
+    const Box box{400, 200, 200, 100};
+    for (const char* words : {"Lost", "Lost in the partition"}) {
+      const Box over = draw_label(board, above(box, 1), words, Color::bad);
+      CHECK((over.bottom() == Approx(180) && over.center().x == Approx(500)));
+      const Box aside = draw_stamp(board, left_of(box, -0.5f, Flush::end), words);
+      CHECK((aside.right() == Approx(410) && aside.bottom() == Approx(300)));
+      const Box corner = board.text(inside(box, Side::below, 0, Flush::start), words);
+      CHECK((corner.x == Approx(400) && corner.bottom() == Approx(300)));
+    }
+  });
+}
+
+TEST_CASE("The longest wording that fits is chosen, and the last if none does", "[cast]") {
+  Easel{}.frame({1000, 560}, [](Board& board) {
+    const float width = board.measure("Write quorum").x;
+    CHECK(board.fitting({"Write quorum", "Write", ""}, width) == "Write quorum");
+    CHECK(board.fitting({"Write quorum", "Write", ""}, width - 1) == "Write");
+    CHECK(board.fitting({"Write quorum", "Write"}, 1) == "Write");
+    CHECK(board.shrunk_to_fit("Write quorum", 1.3f * width, {Size::figure}).size == Size::subhead);
+  });
+}
+
+TEST_CASE("A mirror swaps left and right, and only if it is flipped", "[cast]") {
+  const Mirror flipped{wide_board, true}, plain{wide_board, false};
+  CHECK((flipped(Point{100, 7}).x == 900 && plain(Point{100, 7}).x == 100));
+  CHECK(flipped(Box{100, 0, 50, 10}).x == 850);
+  CHECK((flipped(Side::left) == Side::right && flipped(Side::above) == Side::above));
+  CHECK((flipped(Flush::start) == Flush::end && plain(Flush::start) == Flush::start));
 }
 
 TEST_CASE("A small server shows less", "[cast]") {

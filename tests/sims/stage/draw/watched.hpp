@@ -41,9 +41,11 @@ struct Watched {
 };
 
 /// The words, messages and pieces of the scene in the order of drawing, and where they are.
-inline std::vector<Canvas::OccupiedArea> drawn_in_scene(const Session& session, ImVec2 size) {
+inline std::vector<Canvas::OccupiedArea> drawn_in_scene(const Session& session, ImVec2 size,
+                                                        bool shows_chips = false) {
   static DrawContext context;
   Scene scene{session};
+  scene.shows_chips = shows_chips;
   context.set_pixel_ratio(1);
   context.begin(size);
   scene.draw(scene_pane, {0, 0, size.x, size.y}, {.size = size}, context);

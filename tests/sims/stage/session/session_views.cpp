@@ -20,7 +20,7 @@ int locks_of(const Session& session) {
 const Sim& revised_safe_sim() {
   static const Sim revised = [] {
     Sim sim = safe_sim;
-    sim.opens_in_simulation = true;
+    sim.is_specified = true;
     sim.tasks = []() -> const tasks::Story& {
       static const tasks::Story story = [] {
         tasks::Story changed = safe_story();
