@@ -8,6 +8,7 @@
 // request first completes the previous one.
 
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "quorum/measured_wars.hpp"
@@ -82,8 +83,11 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   std::vector<Fact> facts() const override;
   /// The guarantee or a fault tolerance in words: "Write fault tolerance: can lose 2 nodes".
   static std::string label_for(const Fact& fact);
-  /// When the guarantee holds, or why it doesn't.
-  Text guarantee_condition() const;
+  /// When the guarantee holds, or why it doesn't: as a sentence, and in short.
+  std::pair<Text, Text> guarantee_condition() const;
+  /// How many replicas of a write quorum the last read could count on. That is W, unless the write was
+  /// unfinished or used a smaller W.
+  int write_quorum_met() const;
   /// The latencies from wars(), and the time until reads are fresh.
   std::vector<Fact> waits() const;
   std::string freshness() const;
@@ -130,6 +134,7 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   void note(const RunMapping& run);
   void note(const Store::News& news, Milliseconds at);
   void note_rejection();
+  Idea next_idea() const;
   std::string status() const;
   std::string status_after(const Request& read) const;
 

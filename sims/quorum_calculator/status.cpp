@@ -1,4 +1,4 @@
-// The status line of the Simulation view.
+// The figure's status line, and the ideas that lead from a fresh read to a stale one and on to a crash.
 
 #include "quorum_calculator/model.hpp"
 #include "quorum_calculator/texts.hpp"
@@ -8,12 +8,33 @@ namespace microsims {
 namespace texts = quorum_calculator_texts;
 
 Hint QuorumCalculator::hint() const {
-  return {.news = status(), .control = store_.last_write() ? "simulate-read" : "simulate-write"};
+  return {.news = status(),
+          .control = store_.last_write() ? "simulate-read" : "simulate-write",
+          .idea = next_idea()};
+}
+
+Idea QuorumCalculator::next_idea() const {
+  const auto& [n, w, r] = quorum_;
+  const auto &write = store_.last_write(), &read = store_.last_read();
+  if (store_.busy() || store_.read_follows() || refused_ || !picked_.empty()) return {};
+  if (write && !write->succeeded)
+    return write->over && !read && n - down() >= r ? Idea{texts::idea_read, "simulate-read"}
+                                                   : Idea{};
+  if (read && read->stale()) {
+    if (down() > 0 || w == n) return {};
+    return {fill(texts::idea_all, {{"n", n}}), phrase({"w=", n, ",r=1,simulate-write"})};
+  }
+  if (can_read_past()) return {texts::idea_stale, "simulate-stale-read"};
+  if (!write || down() > 0) return {};
+  if (w == n) return {texts::idea_crash, "node-1-down=true,simulate-write"};
+  if (!read) return {texts::idea_read, "simulate-read"};
+  return {fill(texts::idea_lower_r, {{"r", n - w}}), phrase({"r=", n - w})};
 }
 
 std::string QuorumCalculator::status() const {
   const auto &write = store_.last_write(), &read = store_.last_read();
   const std::string price = price_of(store_.latest());
+  const int sum = quorum_.w + quorum_.r;
   if (refused_) return refused_->is_write ? texts::write_refused : texts::read_refused;
   if (store_.letting_arrive()) return texts::copies_arrive;
   if (store_.read_follows()) return fill(texts::new_write_first, {{"price", price}});
@@ -22,19 +43,27 @@ std::string QuorumCalculator::status() const {
   if (read && !read->over) return fill(texts::read_goes, {{"r", read->needed}});
   if (read) return status_after(*read);
   if (!write) {
-    const Text news = down() > 0   ? texts::replicas_down
-                      : was_reset_ ? texts::new_store
-                                   : texts::opening;
-    return fill(news, {{"n", quorum_.n}, {"price", price}, {"down", down()}});
+    const Text news = down() > 0              ? texts::replicas_down
+                      : was_reset_            ? texts::new_store
+                      : !quorum_.consistent() ? texts::can_miss
+                                              : texts::opening;
+    return fill(news, {{"n", quorum_.n}, {"price", price}, {"down", down()}, {"sum", sum}});
   }
   if (!write->over) return fill(texts::write_goes, {{"price", price}, {"w", write->needed}});
-  if (!write->succeeded) return texts::write_failed;
-  if (write->needed != quorum_.w) return fill(texts::next_write, {{"w", quorum_.w}});
+  if (!write->succeeded) {
+    const auto answers = write->answered.size();
+    return fill(texts::write_failed, {{"answers", answers}, {"needed", write->needed}});
+  }
+  if (write->needed != quorum_.w)
+    return fill(texts::next_write, {{"w", quorum_.w}, {"earlier", write->needed}});
   const int late = store_.late(), missed = static_cast<int>(store_.missed().size());
-  const Text news = late > 0     ? texts::written_some
-                    : missed > 0 ? texts::written_not_all
-                                 : texts::written_all;
-  return fill(news, {{"w", quorum_.w}, {"price", price}, {"late", late}, {"missed", missed}});
+  const Text news = missed >= quorum_.r ? texts::written_can_miss
+                    : late > 0          ? texts::written_some
+                    : missed > 0        ? texts::written_not_all
+                                        : texts::written_all;
+  return fill(
+      news,
+      {{"w", quorum_.w}, {"r", quorum_.r}, {"price", price}, {"late", late}, {"missed", missed}});
 }
 
 std::string QuorumCalculator::status_after(const Request& read) const {

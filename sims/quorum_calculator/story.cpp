@@ -15,7 +15,6 @@ namespace texts = quorum_calculator_texts;
 using namespace tasks;
 using quorum_scene::Layout;
 using quorum_scene::Part;
-using Shop = const QuorumCalculator&;
 
 constexpr std::string_view written_to_three = "deliver-1 deliver-2 deliver-4 ...";
 // Nothing crashes in the tasks that use this, and their stored links have the setting turned off.
@@ -23,9 +22,9 @@ constexpr std::string_view as_released = "write-anyway=false";
 constexpr int crashes_to_survive = 3;
 
 // Keeps the write quorum that the learner chose in the first step.
-std::string same_write_quorum(Shop shop) {
-  const auto& write = shop.store().last_write();
-  if (shop.quorum().n != 5 || !write || write->answered.size() != 3) return {};
+std::string same_write_quorum(const QuorumCalculator& model) {
+  const auto& write = model.store().last_write();
+  if (model.quorum().n != 5 || !write || write->answered.size() != 3) return {};
   std::vector<int> nodes = write->answered;
   std::sort(nodes.begin(), nodes.end());
   std::string script;
@@ -34,60 +33,61 @@ std::string same_write_quorum(Shop shop) {
 }
 
 // The replicas in the last read that had the latest price.
-std::vector<int> fresh_replicas(Shop shop) {
-  std::vector<int> fresh = shop.store().last_read()->answered;
+std::vector<int> fresh_replicas(const QuorumCalculator& model) {
+  std::vector<int> fresh = model.store().last_read()->answered;
   std::erase_if(fresh,
-                [&](int node) { return shop.store().version(node) < shop.store().latest(); });
+                [&](int node) { return model.store().version(node) < model.store().latest(); });
   return fresh;
 }
 
 // Whether the scene shows a finished read of an acknowledged write.
-bool has_read(Shop shop) {
-  const auto &read = shop.store().last_read(), &write = shop.store().last_write();
+bool has_read(const QuorumCalculator& model) {
+  const auto &read = model.store().last_read(), &write = model.store().last_write();
   return read && read->succeeded && write && write->succeeded;
 }
 
-Status asked_fresh_replica(Shop shop) {
-  const std::vector<int> fresh = fresh_replicas(shop);
+Status asked_fresh_replica(const QuorumCalculator& model) {
+  const std::vector<int> fresh = fresh_replicas(model);
   return miss(texts::asked_fresh, {{"count", fresh.size()}, {"numbers", node_numbers(fresh)}});
 }
 
-Status write_goal(const Attempt&, Shop shop) {
-  const auto& write = shop.store().last_write();
+Status write_goal(const Attempt&, const QuorumCalculator& model) {
+  const auto& write = model.store().last_write();
   if (!write || (write->over && !write->succeeded)) return {};
   if (!write->succeeded) {
     return note(texts::write_waiting, {{"answers", write->answered.size()}, {"w", write->needed}});
   }
-  if (write->needed == shop.quorum().n) return won(texts::write_result_all, {{"w", write->needed}});
-  return won(texts::write_result, {{"w", write->needed}, {"n", shop.quorum().n}});
+  if (write->needed == model.quorum().n)
+    return won(texts::write_result_all, {{"w", write->needed}});
+  return won(texts::write_result, {{"w", write->needed}, {"n", model.quorum().n}});
 }
 
-Status read_goal(const Attempt& attempt, Shop shop) {
-  if (!has_read(shop)) return {};
-  const Request& read = *shop.store().last_read();
-  const int n = shop.quorum().n, w = read.waited_for, r = read.needed;
+Status read_goal(const Attempt& attempt, const QuorumCalculator& model) {
+  if (!has_read(model)) return {};
+  const Request& read = *model.store().last_read();
+  const int n = model.quorum().n, w = read.waited_for, r = read.needed;
   if (w + r <= n) return miss(texts::read_changed, {{"sum", w + r}, {"n", n}});
-  const bool is_worst_case = static_cast<int>(fresh_replicas(shop).size()) == w + r - n;
-  if (!is_worst_case && attempt.count("fresh-read") < 3) return asked_fresh_replica(shop);
+  const bool is_worst_case = static_cast<int>(fresh_replicas(model).size()) == w + r - n;
+  if (!is_worst_case && attempt.count("fresh-read") < 3) return asked_fresh_replica(model);
   return won(texts::read_result, {{"w", w}, {"r", r}, {"n", n}});
 }
 
-Status shrink_goal(const Attempt&, Shop shop) {
-  if (!has_read(shop)) return {};
-  const Request& read = *shop.store().last_read();
+Status shrink_goal(const Attempt&, const QuorumCalculator& model) {
+  if (!has_read(model)) return {};
+  const Request& read = *model.store().last_read();
   const int sum = read.waited_for + read.needed;
   if (read.stale()) {
-    return won(texts::shrink_result, {{"name", customer_name(shop.sales().back().customer)},
+    return won(texts::shrink_result, {{"name", customer_name(model.sales().back().customer)},
                                       {"old", price_of(read.version)},
                                       {"sum", sum}});
   }
-  return sum > shop.quorum().n ? miss(texts::shrink_overlaps, {{"sum", sum}})
-                               : asked_fresh_replica(shop);
+  return sum > model.quorum().n ? miss(texts::shrink_overlaps, {{"sum", sum}})
+                                : asked_fresh_replica(model);
 }
 
-Status crash_goal(const Attempt& attempt, Shop shop) {
-  const auto& write = shop.store().last_write();
-  const int down = shop.down(), tolerance = shop.quorum().write_tolerance();
+Status crash_goal(const Attempt& attempt, const QuorumCalculator& model) {
+  const auto& write = model.store().last_write();
+  const int down = model.down(), tolerance = model.quorum().write_tolerance();
   if (write && !write->over) return {};
   const std::string_view last =
       attempt.marks.empty() ? "" : std::string_view{attempt.marks.back().id};
@@ -97,24 +97,24 @@ Status crash_goal(const Attempt& attempt, Shop shop) {
   if (down > tolerance + 1) return miss(texts::crash_too_many, {{"down", down}});
   if (down <= tolerance) return {};  // a dropped message made it fail
   return won(texts::crash_result,
-             {{"up", shop.quorum().n - down}, {"w", shop.quorum().w}, {"tolerance", tolerance}});
+             {{"up", model.quorum().n - down}, {"w", model.quorum().w}, {"tolerance", tolerance}});
 }
 
-Status failed_goal(const Attempt&, Shop shop) {
-  const auto &write = shop.store().last_write(), &read = shop.store().last_read();
+Status failed_goal(const Attempt&, const QuorumCalculator& model) {
+  const auto &write = model.store().last_write(), &read = model.store().last_read();
   if (!write) return read && read->over ? miss(texts::failed_no_write) : Status{};
   if (!write->over) return {};
   if (write->succeeded) return lost(texts::failed_succeeded);
   if (!read || !read->succeeded) return note(texts::failed_now_read);
   if (read->version != write->version) return {};
-  return won(texts::failed_result, {{"name", customer_name(shop.sales().back().customer)},
+  return won(texts::failed_result, {{"name", customer_name(model.sales().back().customer)},
                                     {"price", price_of(read->version)}});
 }
 
 // A read that misses the write needs no crash. Otherwise, which replicas crash makes no difference.
-std::string attack_design(Shop shop) {
-  const auto& [n, w, r] = shop.quorum();
-  const bool crashes = shop.quorum().consistent();
+std::string attack_design(const QuorumCalculator& model) {
+  const auto& [n, w, r] = model.quorum();
+  const bool crashes = model.quorum().consistent();
   const int first = crashes ? crashes_to_survive + 1 : 1;
   std::string script;
   for (int node = 1; node < first; ++node) append(script, {"node-", node, "-down=true +400 "});
@@ -126,9 +126,9 @@ std::string attack_design(Shop shop) {
   return script + " ...";
 }
 
-Status survive_goal(const Attempt& attempt, Shop shop) {
-  const auto& [n, w, r] = shop.quorum();
-  const int up = n - shop.down();
+Status survive_goal(const Attempt& attempt, const QuorumCalculator& model) {
+  const auto& [n, w, r] = model.quorum();
+  const int up = n - model.down();
   if (attempt.count("stale-read") > 0)
     return lost(texts::survive_stale, {{"sum", w + r}, {"n", n}});
   if (attempt.count("write-failed") > 0)
@@ -138,21 +138,21 @@ Status survive_goal(const Attempt& attempt, Shop shop) {
   return attempt.count("fresh-read") > 0 ? won(texts::survive_result) : Status{};
 }
 
-Status resize_goal(const Attempt& attempt, Shop shop) {
+Status resize_goal(const Attempt& attempt, const QuorumCalculator& model) {
   int w = 3, r = 3;
   for (const Mark& move : attempt.moves) {
     if (move.id != "w" && move.id != "r") continue;
     (move.id == "w" ? w : r) = static_cast<int>(std::get<double>(*move.value));
-    if (w + r <= shop.quorum().n) return lost(texts::resize_said_no, {{"sum", w + r}});
+    if (w + r <= model.quorum().n) return lost(texts::resize_said_no, {{"sum", w + r}});
   }
   if (attempt.count("stale-read") > 0) return won(texts::resize_result);
   return attempt.count("fresh-read") > 0 ? lost(texts::resize_fresh) : Status{};
 }
 
-Status rewind_goal(const Attempt&, Shop shop) {
-  const std::vector<Sale>& sales = shop.sales();
+Status rewind_goal(const Attempt&, const QuorumCalculator& model) {
+  const std::vector<Sale>& sales = model.sales();
   if (sales.size() == 2 && sales[1].went_back) return won(texts::rewind_result);
-  if (shop.store().last_write()->succeeded) return lost(texts::rewind_finished);
+  if (model.store().last_write()->succeeded) return lost(texts::rewind_finished);
   if (sales.empty()) return {};
   if (sales[0].version == 1) return lost(texts::rewind_first_old);
   return sales.size() == 2 ? lost(texts::rewind_second_new) : note(texts::rewind_first_new);
@@ -170,7 +170,7 @@ const tasks::Story& quorum_calculator_story() {
                 {.texts = texts::tasks::read(),
                  .settings = as_released,
                  .start = written_to_three,
-                 .carry = [](Shop shop) { return same_write_quorum(shop); },
+                 .carry = [](const QuorumCalculator& model) { return same_write_quorum(model); },
                  .controls = "ask-*",
                  .shows = show(Layout::cafe, Part::prices),
                  .shows_once_won = parts(Part::bars),
@@ -179,7 +179,7 @@ const tasks::Story& quorum_calculator_story() {
                 {.texts = texts::tasks::shrink(),
                  .settings = as_released,
                  .start = written_to_three,
-                 .carry = [](Shop shop) { return same_write_quorum(shop); },
+                 .carry = [](const QuorumCalculator& model) { return same_write_quorum(model); },
                  .controls = "r,ask-*",
                  .shows = show(Layout::cafe, Part::prices, Part::bars, Part::steppers),
                  .goal = goal<shrink_goal>,
@@ -208,7 +208,7 @@ const tasks::Story& quorum_calculator_story() {
                    .shows_once_won = parts(Part::bars),
                    .goal = goal<survive_goal>,
                    .solution = "n=7 +500 w=4 +500 r=4 +700",
-                   .attack = [](Shop shop) { return attack_design(shop); },
+                   .attack = [](const QuorumCalculator& model) { return attack_design(model); },
                    .depth = 3},
                   {.texts = texts::tasks::resize(),
                    .settings = as_released,
@@ -232,8 +232,8 @@ const tasks::Story& quorum_calculator_story() {
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .fill =
-          [](Text sentence, Shop shop) {
-            const auto& [n, w, r] = shop.quorum();
+          [](Text sentence, const QuorumCalculator& model) {
+            const auto& [n, w, r] = model.quorum();
             return fill(sentence, {{"n", n}, {"w", w}, {"r", r}});
           },
       .unrelated_controls = "latency,node-availability,quorum-kind",

@@ -146,8 +146,9 @@ void draw_outage(Canvas& canvas, const Box& box, const QuorumCalculator& model) 
     if (is_wide) {
       canvas.text({figure.x, y}, titles[row],
                   {TextSize::medium_strong, 0, Align::left, titles_width});
-      draw_label(board, {figure.right() - board.measure(outcome.words).x / 2 - 8, y}, outcome.words,
-                 outcome.color);
+      draw_label(board,
+                 cast::inside({figure.x, top, figure.width, row_height}, cast::Side::right, 0),
+                 outcome.words, outcome.color);
     } else {
       canvas.text({figure.x, y - 8}, short_titles[row],
                   {TextSize::small, 0, Align::left, titles_width});

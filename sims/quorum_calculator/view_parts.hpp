@@ -1,20 +1,27 @@
 #pragma once
-// The part of the scene that every layout has: the replicas, their wires and the messages on them.
+// What the figure (view.cpp) and the story's café (view_cafe.cpp) are made of.
 
 #include "quorum_calculator/model.hpp"
 #include "stage/cast/cast.hpp"
 
 namespace microsims::quorum_scene {
 
-/// Where things are, from the top down.
+/// A row of replicas, and the points that their wires lead to.
 struct Shelf {
-  cast::Point writer;  // where the write's wires start
-  float envelopes, replicas, radius;
-  float read_lane;
+  cast::Point writer, reader;
+  float y, radius;
 };
 
-/// `reader` is where the read's wires end.
-void draw_replicas(cast::Board& board, const QuorumCalculator& model, const Shelf& shelf,
-                   cast::Point reader);
+/// The replicas, their wires and the messages on them.
+void draw_replicas(cast::Board& board, const QuorumCalculator& model, const Shelf& shelf);
+
+/// A row each for W, N and R. Their bars show the least that the two quorums can overlap.
+void draw_quorums(cast::Board& board, const QuorumCalculator& model, Box box, bool has_bars);
+
+inline cast::Color verdict_color(const QuorumCalculator& model) {
+  return model.quorum().consistent() ? cast::Color::good : cast::Color::bad;
+}
+
+void draw_cafe(cast::Board& board, const QuorumCalculator& model);
 
 }  // namespace microsims::quorum_scene

@@ -1,7 +1,8 @@
-#include "quorum_calculator/view_replicas.hpp"
+// The part of the scene that every layout has: the replicas, their wires and the messages on them.
 
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/texts.hpp"
+#include "quorum_calculator/view_parts.hpp"
 #include "stage/draw/easing.hpp"
 #include "stage/texts.hpp"
 
@@ -15,15 +16,14 @@ struct Replicas {
   Board& board;
   const QuorumCalculator& model;
   const Shelf& shelf;
-  Point reader;
 
   const Store& store = model.store();
   std::vector<Store::Packet> packets = store.in_flight();
   int count = store.size();
-  float pitch =
-      board.bounds().width * board.pick(0.9f, 0.95f) / static_cast<float>(std::max(count, 5));
+  float pitch = 0.94f * board.bounds().width / static_cast<float>(std::max(count, 5));
   float radius = std::min(shelf.radius, 0.46f * pitch);
-  Seats seats = row(count, {shelf.writer.x, shelf.replicas}, pitch);
+  Seats seats = row(count, {shelf.writer.x, shelf.y}, pitch);
+  float envelopes_y = shelf.y - radius - 1.6f * board.em();
 
   // The wires leave side by side, and the outer ones turn first, so that none cross.
   Route write_route(int node) const {
@@ -34,7 +34,7 @@ struct Replicas {
   }
 
   Route read_route(int node) const {
-    return lane(seats[node] + Point{0, radius}, reader, shelf.read_lane);
+    return lane(seats[node] + Point{0, radius}, shelf.reader, shelf.reader.y - 1.4f * board.em());
   }
 
   Color color_of(int node) const {
@@ -48,7 +48,7 @@ struct Replicas {
     return store.last_write() && store.version(node) == store.latest();
   }
 
-  // Labels one replica with the reason for what the last read returned.
+  // Labels the replicas that explain what the last read returned.
   void draw_reason() const {
     const Sale* sale = model.current_sale();
     for (int node = 0; sale && node < count; ++node) {
@@ -59,10 +59,17 @@ struct Replicas {
                           : sale->went_back && !sale->is_stale && has_write(node) ? texts::not_read
                                                                                   : Text{};
       if (reason.empty()) continue;
-      draw_label(board, {seats[node].x, shelf.envelopes - 0.3f * board.em()},
-                 fill(reason, {{"name", customer_name(sale->customer)}}),
-                 is_shared ? Color::good : Color::bad, 1.05f * pitch);
-      return;
+      // Neighbors can both be in both quorums, and then there may be room only for a check mark.
+      const std::string words = fill(reason, {{"name", customer_name(sale->customer)}});
+      const Anchor place = above(Box::around(seats[node], 0, 2 * radius), 1.1f);
+      if (is_shared && !board.fits(words, pitch - 0.6f * board.em(), {.width = 1})) {
+        draw_badge(board, Icon::check, {seats[node].x, envelopes_y}, 0.8f * board.em(),
+                   Color::good);
+        continue;
+      }
+      draw_label(board, place, words, is_shared ? Color::good : Color::bad,
+                 is_shared ? pitch - board.em() : 1.05f * pitch);
+      if (!is_shared) return;
     }
   }
 
@@ -120,15 +127,13 @@ struct Replicas {
 
   void draw_waiting_write(int node, int version, Command drop) const {
     const std::string price = price_of(version);
-    const Point at{seats[node].x, shelf.envelopes};
-    const float beside = envelope_size(board, price).x / 2 + 0.5f * board.em();
+    const Point at{seats[node].x, envelopes_y};
     // The widest neighbor is the label for a read that found the write.
     const auto has_room = [&](Text words) {
-      return beside + chip_size(board, words).x + 1.5f * board.em() < pitch;
+      return board.fits(words, pitch - envelope_size(board, price).x / 2 - 3.4f * board.em());
     };
     const Command deliver = deliver_to(node);
-
-    draw_waiting_envelope(
+    const Box envelope = draw_waiting_envelope(
         board,
         {.at = at,
          .label = price,
@@ -137,9 +142,9 @@ struct Replicas {
          .drop = {std::move(drop), fill(texts::drop_write, {{"number", node + 1}})},
          .drop_side = has_room(stage_texts::drop_chip) ? std::optional{Side::right} : std::nullopt,
          .why_inert = board.offers({"ask-1", {}}) ? texts::stays_delayed : Text{}});
-    if (has_room(texts::delayed) && !board.allows(deliver) && store.last_write() &&
-        store.last_write()->succeeded)
-      draw_note(board, at + Point{beside, 0}, texts::delayed, Align::left);
+    if (has_room(texts::delayed) && (board.canvas().hides_chips || !board.allows(deliver)) &&
+        store.last_write() && store.last_write()->succeeded)
+      draw_note(board, right_of(envelope), texts::delayed);
   }
 
   // A delayed write travels to its replica, waits in front of it, and goes in once it is delivered.
@@ -157,8 +162,8 @@ struct Replicas {
         draw_waiting_write(node, store.latest(), {"drop", phrase({"m", packet.id})});
         continue;
       }
-      const Point stop{seats[node].x, shelf.envelopes};
-      const Route there = write_route(node).trimmed(0, shelf.replicas - radius - 2 - stop.y);
+      const Point stop{seats[node].x, envelopes_y};
+      const Route there = write_route(node).trimmed(0, shelf.y - radius - 2 - stop.y);
       draw_flying_envelope(board,
                            *progress < 0.5f
                                ? there.at(ease_in_out(2 * *progress))
@@ -190,7 +195,7 @@ struct Replicas {
     const float height = 2.75f * radius;
     draw_ground(
         board,
-        Box::around({shelf.writer.x, shelf.replicas + 0.12f * radius},
+        Box::around({shelf.writer.x, shelf.y + 0.12f * radius},
                     pitch * static_cast<float>(count - 1) + std::min(height, 1.3f * pitch), height),
         height / 2);
     draw_wires();
@@ -203,8 +208,8 @@ struct Replicas {
 
 }  // namespace
 
-void draw_replicas(Board& board, const QuorumCalculator& model, const Shelf& shelf, Point reader) {
-  Replicas{board, model, shelf, reader}.draw();
+void draw_replicas(Board& board, const QuorumCalculator& model, const Shelf& shelf) {
+  Replicas{board, model, shelf}.draw();
 }
 
 }  // namespace microsims::quorum_scene

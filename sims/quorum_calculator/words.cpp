@@ -123,11 +123,17 @@ std::string QuorumCalculator::label_for(const Fact& fact) {
 }
 
 // The verdict is about the current W, which the last write may not have used.
-Text QuorumCalculator::guarantee_condition() const {
+std::pair<Text, Text> QuorumCalculator::guarantee_condition() const {
   const auto& write = store_.last_write();
   if (must_meet() != quorum_.consistent() && (!write || write->over))
-    return texts::remark_next_write;
-  return quorum_.consistent() ? texts::remark_acknowledged : texts::remark_can_miss;
+    return {texts::condition_next_write, texts::remark_next_write};
+  if (quorum_.consistent()) return {texts::condition_acknowledged, texts::remark_acknowledged};
+  return {texts::condition_can_miss, texts::remark_can_miss};
+}
+
+int QuorumCalculator::write_quorum_met() const {
+  const auto& write = store_.last_write();
+  return write && current_sale() ? std::min(quorum_.w, count(write->answered)) : quorum_.w;
 }
 
 std::vector<Fact> QuorumCalculator::waits() const {

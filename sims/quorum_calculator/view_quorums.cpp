@@ -1,0 +1,75 @@
+// The rule as a diagram: W cells counted from the left, and R cells from the right.
+
+#include "quorum_calculator/staging.hpp"
+#include "quorum_calculator/texts.hpp"
+#include "quorum_calculator/view_parts.hpp"
+
+namespace microsims::quorum_scene {
+namespace {
+
+using namespace cast;
+namespace texts = quorum_calculator_texts;
+
+// The space between two cells, in board units.
+constexpr float cell_gap = 4;
+
+// `count` cells of a row that has `all`, from the one at `first`.
+Box cells_of(const Box& row, int all, float first, float count) {
+  const float width = row.width / static_cast<float>(all);
+  return {row.x + first * width + cell_gap / 2, row.y + 0.1f * row.height,
+          std::max(0.f, count * width - cell_gap), 0.8f * row.height};
+}
+
+void draw_bar(Board& board, const Box& bar, Color color, Text words, Text in_short) {
+  const Pen::Scope piece = board.piece(bar, color);
+  board.box(bar, 5, {board.hue(color).fill});
+  board.text(bar.center(), board.fitting({words, in_short, ""}, bar.width - 0.5f * board.em()),
+             {.color = board.hue(color).ink});
+}
+
+}  // namespace
+
+void draw_quorums(Board& board, const QuorumCalculator& model, Box box, bool has_bars) {
+  const auto [n, w, r] = model.quorum();
+  const float em = board.em(), height = box.height / 3;
+  const bool has_steppers = board.shows(Part::steppers) && board.canvas().offers("r");
+  const auto start_row = [&](const char* id, const char* name, int value, Color color) {
+    Box row = cut_top(box, height);
+    const Box heading = cut_left(row, 3.4f * em);
+    const Box stepper = cut_left(row, 5.2f * em * board.phase("steppers", has_steppers));
+    if (has_steppers) draw_stepper(board, {stepper.x + 2.6f * em, row.center().y}, id, color);
+    const Pen::Scope noun = board.as_noun(color);
+    board.text(inside(heading, Side::left, 0), phrase({name, " = ", value}),
+               {.color = board.hue(color).text});
+    return row;
+  };
+  const Box writes = start_row("w", "W", w, Color::write);
+  const Box replicas = start_row("n", "N", n, Color::idle);
+  const Box reads = start_row("r", "R", r, Color::read);
+  if (!has_bars) return;
+
+  const int written = model.write_quorum_met();
+  const auto eased = [&](const char* key, int cells) {
+    return board.canvas().tween(key, static_cast<float>(cells));
+  };
+  if (written < w)
+    board.box(cells_of(writes, n, 0, eased("w", w)), 5, {0, board.hue(Color::write).fill});
+  draw_bar(board, cells_of(writes, n, 0, eased("written", written)), Color::write,
+           written < w ? texts::acknowledged : texts::write_quorum, texts::write);
+  draw_bar(board, cells_of(reads, n, eased("unread", n - r), eased("r", r)), Color::read,
+           texts::read_quorum, texts::read);
+  for (int i = 0; i < n; ++i) {
+    const bool is_shared = i < written && i >= n - r;
+    const Box cell = cells_of(replicas, n, static_cast<float>(i), 1);
+    draw_bar(board, cell, is_shared ? Color::good : Color::idle, {}, {});
+    if (is_shared)
+      draw_icon(board, Icon::check, cell.center(), 0.8f * em, board.hue(Color::good).ink);
+  }
+  if (written + r > n) return;
+  const float seam =
+      cells_of(replicas, n, static_cast<float>(written + n - r) / 2, 0).x - cell_gap / 2;
+  board.dashes({{seam, writes.y}, {seam, reads.bottom()}}, board.hue(Color::bad).text, 0.15f * em,
+               0.25f * em, 0.35f * em);
+}
+
+}  // namespace microsims::quorum_scene
