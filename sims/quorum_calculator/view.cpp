@@ -110,8 +110,12 @@ void draw_calculator(Board& board, const QuorumCalculator& model) {
   board.line({readouts.top_left(), {readouts.right(), readouts.y}}, board.theme().board_edge, 2);
   cut_top(readouts, 0.3f * em);
   if (plan.bars_width > 0) {
-    const Box bars = cut_left(readouts, plan.bars_width);
-    draw_quorums(board, model, Box::around(bars.center(), bars.width, 0.86f * bars.height), true);
+    Box bars = cut_left(readouts, plan.bars_width);
+    const Box caption = cut_bottom(bars, 0.18f * bars.height);
+    draw_quorums(board, model, bars, true);
+    const int shared = model.write_quorum_met() + model.quorum().r - model.quorum().n;
+    draw_note(board, inside(caption, Side::right, 0.1f),
+              shared > 0 ? fill(texts::worst_overlap, {{"count", shared}}) : texts::worst_miss);
     cut_left(readouts, 1.3f * em);
   }
   draw_readouts(board, model, readouts);

@@ -112,7 +112,7 @@ Box draw_office(Board& board, const QuorumCalculator& model, const CafePlan& pla
               .is_bust = true,
               .chips = {can_send ? std::vector{send} : std::vector<Chip>{}, Side::left}});
   if (!complaint.empty()) {
-    draw_bubble(board, left_of(dev.bounds, 0.8f, Flush::start), fill(complaint, {{"price", price}}),
+    draw_bubble(board, left_of(dev.bounds, 0.8f, Flush::end), fill(complaint, {{"price", price}}),
                 {dev.bounds.x - 0.1f * board.em(), dev.mouth.y}, plan.speech_width);
   }
   return ticket;

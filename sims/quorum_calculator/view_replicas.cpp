@@ -61,7 +61,7 @@ struct Replicas {
       if (reason.empty()) continue;
       // Neighbors can both be in both quorums, and then there may be room only for a check mark.
       const std::string words = fill(reason, {{"name", customer_name(sale->customer)}});
-      const Anchor place = above(Box::around(seats[node], 0, 2 * radius), 1.1f);
+      const Anchor place = above(Box::around(seats[node], 0, 2 * radius), is_shared ? 1.25f : 0.7f);
       if (is_shared && !board.fits(words, pitch - 0.6f * board.em(), {.width = 1})) {
         draw_badge(board, Icon::check, {seats[node].x, envelopes_y}, 0.8f * board.em(),
                    Color::good);
@@ -74,10 +74,12 @@ struct Replicas {
   }
 
   void draw_wires() const {
+    const bool is_unread_figure = board.has_layout(Layout::calculator) && !store.last_read();
     for (int node = 0; node < count; ++node) {
       const bool is_held_up = !store.up(node) || store.waiting_for(node);
       if (!has_write(node)) draw_idle_wire(board, write_route(node), is_held_up);
-      if (model.is_asked(node) && !model.has_answered(node))
+      // Until there is a read, the figure shows that its reader could ask any replica.
+      if (model.is_asked(node) ? !model.has_answered(node) : is_unread_figure)
         draw_idle_wire(board, read_route(node));
     }
     for (int node = 0; node < count; ++node) {

@@ -4,7 +4,7 @@
 
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { advance, button, controls, followStory, openDialog, openHelp, openLinks, openPlain, openSettings, openSim, openStory, picture, settle, SIMS, state, storyAction, switchTo, tab, tabTo, takeTurn, target, untilReady, widget } from './sim';
+import { advance, button, controls, followStory, LAG, openDialog, openHelp, openLinks, openSettings, openSim, openStory, openTab, picture, settle, SIMS, state, storyAction, switchTo, tabTo, takeTurn, target, untilReady, widget } from './sim';
 import { fill, sentence, plain } from '../sentence.mjs';
 import gossip from '../../sims/gossip_protocol_spread/texts.json';
 import texts from '../../sims/quorum_calculator/texts.json';
@@ -32,8 +32,8 @@ SIMS.forEach((id, i) => {
     await settle(page);
     expect(await violations(page)).toEqual([]);
     await switchTo(page, 'simulation');
-    if (!(await tab(page, stage.explore).count())) return;
-    await tab(page, stage.explore).click();
+    if (!(await page.locator('#experiments-tab:not([hidden])').count())) return;
+    await openTab(page, 'experiments');
     expect(await violations(page)).toEqual([]);
   });
 });
@@ -41,7 +41,7 @@ SIMS.forEach((id, i) => {
 test('axe finds nothing in Settings, Messages, the menu and its dialogs', async ({ page }) => {
   await openSim(page, '?paused=1');
   await button(page, texts.simulate_write).click();
-  await tab(page, stage.diagram).click();
+  await openTab(page, 'messages');
   await page.locator('.in-flight summary').click();
   const openers = {
     Settings: () => openSettings(page),
@@ -60,7 +60,7 @@ test('axe finds nothing in Settings, Messages, the menu and its dialogs', async 
 
 test('axe finds nothing in what a phone folds away', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await openPlain(page);
+  await openSim(page, '', LAG);
   for (const opener of ['.tries-opener', '.more-opener', 'button[data-view=story]', '.route']) {
     await page.locator(opener).click();
     expect(await violations(page), opener).toEqual([]);
@@ -94,7 +94,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 
 test('every control is there for screen readers, with its name, value and range, and only once', async ({ page }) => {
   await openSim(page, '?paused=1');
-  await button(page, 'Settings').click();
+  await openSettings(page);
   const w = page.getByRole('slider', { name: texts.w, exact: true });
   await expect(w).toHaveAttribute('min', '1');
   await expect(w).toHaveAttribute('max', '5');
@@ -297,7 +297,7 @@ test('the figures of Experiments are there in words while it is open', async ({ 
   await page.evaluate(() => microsim.set('explore', true));
   await expect(figures).toHaveText(/./);
   expect(await page.evaluate(() => microsim.describe())).toBe(`${closed} ${await figures.textContent()}`);
-  await tab(page, controlTexts.scene).click();
+  await openTab(page, 'scene');
   await expect(figures).toBeHidden();
 });
 
@@ -317,12 +317,12 @@ test('a person can switch from the picture to words, keeps the chosen speed, and
   await page.waitForURL(/renderer=none/);
   await page.evaluate(() => microsim.ready);
   await expect(page.locator('#canvas')).toBeHidden();
-  await tab(page, stage.explore).click();
+  await openTab(page, 'experiments');
   await expect(page.locator('#experiments .control').first()).toBeVisible();
   await button(page, texts.simulate_write).click();
   await button(page, texts.simulate_stale_read).click();
   await expect(page.locator('#words')).toContainText(sentence(texts.told_read_stale));
-  await tab(page, controlTexts.scene).click();
+  await openTab(page, 'scene');
   await page.locator('.spots [data-id="node-2-down"]').getByRole('checkbox').check();
   await expect(page.locator('#words')).toContainText(fill(texts.replicas_down, { down: 1 }));
   await openLinks(page);

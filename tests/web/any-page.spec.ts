@@ -241,7 +241,7 @@ test('from a disk the element shows the offline page, and main.html links to it'
 
 test('a frame tells its height as Canvas expects it', async ({ page, site }) => {
   await site.open(`<script>onmessage = ({ data }) => { if (data.subject === 'lti.frameResize') sim.height = data.height }</script>
-    <iframe id="sim" width="680" src="${QUORUM}"></iframe>`);
+    <iframe id="sim" width="680" src="/sims/paxos/main.html"></iframe>`);
   const frame = await simWith(page);
   for (const [width, height] of [[680, 520], [380, 640]]) {
     await page.locator('iframe').evaluate((element, width) => element.setAttribute('width', `${width}`), width);

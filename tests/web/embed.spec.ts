@@ -16,7 +16,7 @@ const PLAIN = `<iframe class="microsim" src="${SITE}${QUORUM}" title="Sim" width
 
 const simState = (page: Page) => page.locator('micro-sim').evaluate((sim: SimElement) => sim.state);
 /** How much shorter the frame is than the Quorum Calculator asks for, at the width of a chapter. */
-const lacking = (frame: Frame) => frame.evaluate(() => 520 - innerHeight);
+const lacking = (frame: Frame) => frame.evaluate(() => 640 - innerHeight);
 const scrollable = (frame: Frame) => frame.locator('.page').evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
 
 test('the script is small, and keeps its name', async ({ request }) => {

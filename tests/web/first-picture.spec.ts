@@ -1,7 +1,7 @@
 // What a page shows before its module is there, and what happens to a person's actions meanwhile.
 
 import { expect, test, type Page } from '@playwright/test';
-import { button, pixels, QUORUM, SIMS, state, storyAction, switchTo, untilReady, widget } from './sim';
+import { button, openTab, pixels, QUORUM, SIMS, state, storyAction, switchTo, untilReady, widget } from './sim';
 import { plain } from '../sentence.mjs';
 import texts from '../../sims/quorum_calculator/texts.json';
 
@@ -111,7 +111,7 @@ test('a press that needs the last parts waits for them, and isn’t lost', async
   await page.goto(QUORUM);
   await page.locator('#words').waitFor({ state: 'attached' });
   page.on('request', (request) => void (request.resourceType() === 'xhr' && come()));
-  await page.locator('#experiments-tab').click();
+  await openTab(page, 'experiments');
   await untilReady(page);
   await expect(page.locator('#experiments canvas')).toBeVisible();
 });

@@ -69,10 +69,13 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
 test('the page loads untouched, and hides what the first step does not need', async ({ page }) => {
   await openStory(page);
   expect(await page.evaluate(() => [microsim.now, microsim.history()])).toEqual([0, []]);
+  await page.locator('.dots').click();
   await expect(tab(page, stage.diagram)).toBeHidden();
+  await page.keyboard.press('Escape');
   await target(page, 'deliver-1').click();
   await expect.poll(() => commands(page)).toBe(1);
   await switchTo(page, 'simulation');
+  await page.locator('.dots').click();
   await expect(tab(page, stage.diagram)).toBeVisible();
   await expect(widget(page, 'reset')).toBeVisible();
   expect(await commands(page)).toBe(0);
@@ -130,6 +133,7 @@ test('a link names its task and earns nothing, and an unknown task opens the Sim
 
   await openStory(page, '?task=nothing');
   await expect(page.locator('.notice')).toContainText('task=nothing');
+  await page.locator('.dots').click();
   await expect(tab(page, stage.diagram)).toBeVisible();
 });
 

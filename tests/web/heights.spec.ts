@@ -58,7 +58,7 @@ test('the first height is right, and a hidden frame asks for none', async ({ pag
   for (const query of ['', '?timeline=0', '?only=w', '?diagram=true', '?explore=true']) {
     const frame = await openHost(page, `${GIVING}<iframe src="${SITE}${QUORUM}${query}" width="100%"></iframe>`);
     await settle(frame);
-    expect([[...new Set(await asked(page))], await frame.evaluate(() => innerHeight)], query).toEqual([[520], 520]);
+    expect([[...new Set(await asked(page))], await frame.evaluate(() => innerHeight)], query).toEqual([[640], 640]);
   }
   const count = (await asked(page)).length;
   for (const display of ['none', '']) {

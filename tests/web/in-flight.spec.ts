@@ -1,7 +1,7 @@
 // The list of messages in flight, where each one can be dropped, delayed or duplicated while the sim is paused.
 
 import { expect, test, type Page } from '@playwright/test';
-import { button, controls, openSim, pressAndAdvance, settle, tab, tabTo } from './sim';
+import { button, controls, openSim, openTab, pressAndAdvance, settle, tabTo } from './sim';
 import { sentence } from '../sentence.mjs';
 
 const list = (page: Page) => page.locator('.in-flight:not([hidden])');
@@ -14,7 +14,7 @@ const diagram = (page: Page) => page.locator('#messages canvas').evaluate((canva
 async function stopOnTheWay(page: Page): Promise<void> {
   await openSim(page, '?paused=1');
   await pressAndAdvance(page, 'simulate-write', 0.1);
-  await tab(page, 'Messages').click();
+  await openTab(page, 'messages');
   await list(page).locator('summary').click();
 }
 

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { button, controls, FRAME, frames, middleOf, openHost, openSim, settle, state, tab, tabTo } from './sim';
+import { button, controls, FRAME, frames, LAG, middleOf, openHost, openSim, settle, state, tab, tabTo } from './sim';
 import texts from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
 import controlTexts from '../../web/controls/texts.json';
@@ -124,7 +124,7 @@ test('after a notice is closed, the menu’s button has the focus', async ({ pag
 });
 
 test('Shift+Tab leads from the stage’s tabs back into the one that is open', async ({ page }) => {
-  await openSim(page);
+  await openSim(page, '', LAG);
   for (const name of [stage.diagram, stage.explore, controlTexts.scene]) {
     await tab(page, name).press('Enter');
     const inPanel = page.getByRole('tabpanel', { name }).locator(':focus');

@@ -3,7 +3,7 @@ import { FRAME, openHost, settle, state } from './sim';
 
 const ID = 'quorum-calculator';
 const message = { type: 'microsim', id: ID };
-const height = 520;
+const height = 640;
 
 // The host page records the messages from its first frame.
 const LISTENING = `<script>

@@ -12,7 +12,9 @@ test('only= shows a person a few controls; scripts and links can use all', async
   await openSim(page, '?only=simulate-write,reset');
   expect(await onFirstScreen(page)).toEqual(['simulate-write', 'reset']);
   await expect(sliderW(page)).toHaveCount(0);
+  await page.locator('.dots').click();
   await expect(button(page, 'Settings').or(tab(page, 'Experiments'))).toHaveCount(0);
+  await page.keyboard.press('Escape');
 
   await page.evaluate(() => microsim.set('w', 2));
   expect(await state(page)).toMatchObject({ w: 2 });

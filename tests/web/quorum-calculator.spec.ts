@@ -19,10 +19,10 @@ const many = (nodes: { wrote: boolean; read: boolean; overlap: boolean }[]) => (
 const color = (hex: string) => Number.parseInt(hex.slice(1), 16);
 const [, , ORANGE, BLUE, GREEN, RED] = colors.light.pieces.map(({ fill, text }) => ({ fill: color(fill), text: color(text) }));
 
-/** A patch of each node's face, which is above the chip that crashes it. */
+/** The middle of each node, which is where the target of its hidden Crash chip is. */
 const placesOfNodes = async (page: Page): Promise<Part[]> =>
   (await controls(page)).flatMap(({ id, rect }) =>
-    /^node-\d-down$/.test(id) && rect ? [[Math.round(rect[0]), Math.round(rect[1] - 2 * rect[3]), Math.round(rect[2]), Math.round(rect[3])] as const] : [],
+    /^node-\d-down$/.test(id) && rect ? [[rect[0] + rect[2] / 4, rect[1] + rect[3] / 4, rect[2] / 2, rect[3] / 2].map(Math.round) as unknown as Part] : [],
   );
 
 test('three sliders: N from 3 to 7, W and R from 1 to N, and lowering N lowers them', async ({ page }) => {

@@ -20,6 +20,9 @@ export const SPECIFIED = {
 
 export const QUORUM = '/sims/quorum-calculator/main.html';
 
+/** A sim that isn't specified, so its Simulation view has things to try and a row of links. */
+export const LAG = '/sims/replication-lag/main.html';
+
 export const SITE = `http://127.0.0.1:${process.env.PORT ?? '8321'}`;
 
 /** The Quorum Calculator in a host page, as a course embeds it. */
@@ -86,6 +89,15 @@ export const openHelp = (page: Page | Frame): Promise<void> => openDialog(page, 
 
 export const openLinks = (page: Page | Frame): Promise<void> => openDialog(page, 'share');
 
+/** The button that opens the stage's tabs, the timeline and Settings, where they are folded away. */
+const moreOpener = (page: Page | Frame): Locator => page.locator('.more-opener, .specified .dots');
+
+/** Asks a figure for its hidden chips, and waits for their targets to move off the nodes. */
+export async function showChips(page: Page | Frame): Promise<void> {
+  await pressFolded(page.locator('.chips-toggle'), moreOpener(page));
+  await settle(page);
+}
+
 export const switchTo = (page: Page | Frame, view: 'story' | 'simulation'): Promise<void> =>
   page.locator(`button[data-view=${view}]`).click();
 
@@ -97,10 +109,10 @@ export const openRecap = (page: Page | Frame): Promise<void> => pressFolded(page
 
 /** Opens a tab of the stage, which a small page keeps under More. */
 export const openTab = (page: Page | Frame, id: 'scene' | 'messages' | 'experiments'): Promise<void> =>
-  pressFolded(page.locator(`#${id}-tab`), page.locator('.more-opener'));
+  pressFolded(page.locator(`#${id}-tab`), moreOpener(page));
 
 export const openSettings = (page: Page | Frame): Promise<void> =>
-  pressFolded(page.locator('.settings-opener'), page.locator('.more-opener'));
+  pressFolded(page.locator('.settings-opener'), moreOpener(page));
 
 /** Opens the timeline unless it is open already, and waits for the scene to make room. */
 export async function showTimeline(page: Page | Frame): Promise<void> {
@@ -217,8 +229,9 @@ export async function reveal(page: Page | Frame, id: string): Promise<void> {
     settings.hidePopover();
     if (find(id)!.place === 'timeline' && id !== 'diagram')
       document.querySelector<HTMLElement>('.timeline-toggle[aria-expanded=false]')?.click();
-    if (['reset', 'diagram', 'explore'].includes(id) && document.querySelector('.more-opener')!.checkVisibility())
-      document.getElementById('more')!.showPopover();
+    const opener = document.querySelector<HTMLButtonElement>('.more-opener, .specified .dots')!;
+    if (['reset', 'diagram', 'explore'].includes(id) && opener.checkVisibility())
+      (opener.popoverTargetElement as HTMLElement).showPopover();
     if (find(id)!.rect) return;
     if (find(id)!.place === 'explore') {
       for (const question of find('question')!.options!.slice(2)) {

@@ -1,7 +1,7 @@
 // The stage's tabs, Settings, prompts and confirmations.
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, button, controls, openSettings, openSim, openTab, pressAndAdvance, reveal, showTimeline, tab, tabTo, target, widget } from './sim';
+import { advance, button, controls, LAG, openSettings, openSim, openTab, pressAndAdvance, reveal, showTimeline, tab, tabTo, target, widget } from './sim';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
 import texts from '../../web/controls/texts.json';
@@ -11,7 +11,7 @@ const places = (page: Page) =>
 const picker = (page: Page) => page.getByRole('combobox', { name: texts.experiment, exact: true });
 
 test('the tabs swap in place, by mouse and by arrow keys', async ({ page }) => {
-  await openSim(page);
+  await openSim(page, '?paused=1', LAG);
   await showTimeline(page);
   const before = await places(page);
   await tab(page, stage.diagram).click();
@@ -26,7 +26,7 @@ test('the tabs swap in place, by mouse and by arrow keys', async ({ page }) => {
 
 test('Experiments shows one figure, headed by its finding, and reopens where it was left', async ({ page }) => {
   await openSim(page);
-  await tab(page, stage.explore).click();
+  await openTab(page, 'experiments');
   await expect(picker(page)).toHaveValue('stale');
   await expect(picker(page).locator('option[value=time]')).toHaveCount(0);
   const headline = page.getByRole('tabpanel').getByRole('heading');
@@ -36,8 +36,8 @@ test('Experiments shows one figure, headed by its finding, and reopens where it 
   await page.locator('.picker button').click();
   const second = await picker(page).inputValue();
   expect(second).not.toBe('stale');
-  await tab(page, texts.scene).click();
-  await tab(page, stage.explore).click();
+  await openTab(page, 'scene');
+  await openTab(page, 'experiments');
   await expect(picker(page)).toHaveValue(second);
 });
 
@@ -50,13 +50,13 @@ test('a URL can open a tab, or an experiment that is not listed', async ({ page 
     ['question=time', stage.explore, 'time'],
   ]) {
     await openSim(page, `?${query}`);
-    await expect(page.getByRole('tab', { selected: true }), query).toHaveText(name!);
+    await expect(page.locator('[role=tab][aria-selected=true]'), query).toHaveText(name!);
     if (question) await expect(picker(page)).toHaveValue(question);
   }
 });
 
 test('Settings moves nothing, holds the speed, and closes with Escape', async ({ page }) => {
-  await openSim(page, '?timeline=0');
+  await openSim(page, '?timeline=0', LAG);
   const before = await places(page);
   await button(page, texts.settings).press('Enter');
   await expect(page.locator('#settings')).toBeInViewport({ ratio: 1 });
@@ -72,11 +72,13 @@ test('Settings moves nothing, holds the speed, and closes with Escape', async ({
 
 test('Reset is disabled until there is something to reset', async ({ page }) => {
   await openSim(page);
+  await button(page, texts.menu).click();
   await expect(button(page, stage.reset)).toBeDisabled();
   await button(page, quorum.simulate_write).click();
+  await button(page, texts.menu).click();
   await button(page, stage.reset).click();
   expect(await page.evaluate(() => microsim.history())).toEqual([]);
-  await expect(button(page, stage.reset)).toBeFocused();
+  await expect(button(page, texts.menu)).toBeFocused();
 });
 
 test('a prompted control appears only with its question, and never over a board', async ({ page }) => {
@@ -96,7 +98,7 @@ test('a prompted control appears only with its question, and never over a board'
 
 test('in a low frame, Settings opens beside the scene, and a refusal appears in front of it', async ({ page }) => {
   await page.setViewportSize({ width: 690, height: 520 });
-  await openSim(page, '', '/sims/replication-topology-comparison/main.html');
+  await openSim(page, '', '/sims/replica-repair/main.html');
   const box = async (selector: string) => (await page.locator(selector).boundingBox())!;
   const before = await box('#canvas');
   await openSettings(page);
@@ -121,7 +123,7 @@ test('in a low frame, Settings opens beside the scene, and a refusal appears in 
 
 test('a low frame keeps the tabs, the timeline, Settings and Reset under More', async ({ page }) => {
   await page.setViewportSize({ width: 690, height: 520 });
-  await openSim(page);
+  await openSim(page, '', LAG);
   const more = button(page, texts.more_options);
   await expect(tab(page, stage.diagram)).toBeHidden();
   await more.click();

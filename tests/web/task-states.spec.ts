@@ -1,10 +1,11 @@
 // How the page shows each state of a task, at the three sizes that it is designed for.
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, button, openPlain, openRecap, openStory, openTask, SIMS, storyAction, switchTo, takeTurn } from './sim';
+import { advance, button, LAG, openPlain, openRecap, openStory, openTask, SIMS, storyAction, switchTo, takeTurn } from './sim';
 import { fill, plain } from '../sentence.mjs';
 import locks from '../../sims/coordination_service/texts.json';
 import quorum from '../../sims/quorum_calculator/texts.json';
+import early from '../../web/page/boot/early.texts.json';
 import stage from '../../sims/stage/texts.json';
 import texts from '../../web/page/story/story.texts.json';
 
@@ -110,10 +111,10 @@ for (const [name, viewport] of Object.entries(SIZES)) {
     });
 
     test('the Simulation view suggests three things and invites to the story', async ({ page }) => {
-      await openPlain(page);
+      await openPlain(page, '?story=0', LAG);
       if (name !== 'laptop') await button(page, texts.story_try_this).click();
       await expect(page.locator('.tries li:visible')).toHaveCount(3);
-      await page.getByRole('button', { name: texts.story_play }).click();
+      await page.getByRole('button', { name: early.story_play }).click();
       await expect(page.locator('button[data-view=story]')).toHaveAttribute('aria-pressed', 'true');
       await expect(goal(page)).toBeVisible();
       await switchTo(page, 'simulation');

@@ -77,7 +77,7 @@ for (const [query, view, task] of [
     await open(page, query);
     await expectView(page, view);
     expect(await place(page)).toBe(task);
-    await expect(viewSwitch(page)).toHaveCount(2);
+    await expect(viewSwitch(page)).toHaveCount(view === 'story' ? 2 : 1); // a figure has only a link to the story
   });
 }
 

@@ -39,7 +39,8 @@ export class ControlLayout {
     const scene = requireElement('.scene');
     // A figure's buttons animate its scene, which Experiments would hide.
     const press = (id: string) => {
-      if (document.querySelector(".as-figure [data-tab='experiments']")) actions.set('explore', false);
+      if (!screen.unavailable && document.querySelector('.as-figure [data-tab=experiments]'))
+        actions.set('explore', false);
       actions.press(id);
     };
     this.mainRow = new Row(requireElement('.controls'), { ...actions, press });

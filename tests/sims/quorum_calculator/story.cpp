@@ -186,6 +186,39 @@ TEST_CASE("A waiting write is drawn above its own replica", "[quorum-calculator]
   }
 }
 
+TEST_CASE("Every replica in both quorums says so", "[quorum-calculator]") {
+  const auto session =
+      play::open(quorum_sim(), "?w=4&r=4&seed=1&do=simulate-write@0,simulate-read@3&at=6");
+  const auto areas = taken_in_scene(*session, {688, 465});
+  const auto labels = std::count_if(areas.begin(), areas.end(), [](const auto& area) {
+    return area.words == texts::in_both.view();
+  });
+  CHECK(labels >= 3);
+  CHECK(labels == std::ssize(play::model_of<QuorumCalculator>(*session).overlap()));
+}
+
+TEST_CASE("The bar for W is never longer than W", "[quorum-calculator]") {
+  for (const auto& [w, cells] : {std::pair{2, 2}, {4, 3}}) {
+    const auto session = play::open(
+        quorum_sim(), phrase({"?r=2&seed=1&do=simulate-write@0,w=", w, "@3,simulate-read@3&at=6"}));
+    CHECK(play::model_of<QuorumCalculator>(*session).write_quorum_met() == cells);
+  }
+}
+
+TEST_CASE("The figure's links lead from a fresh read to a stale one, and on to a failed write",
+          "[quorum-calculator]") {
+  const auto session = play::open(quorum_sim(), "");
+  play::press(*session, "simulate-write");
+  for (int links = 0; !session->advance(30) && !session->model().hint().idea.label.empty();
+       ++links) {
+    REQUIRE(links < 8);
+    REQUIRE_FALSE(session->follow(session->model().hint().idea));
+  }
+  CHECK(play::events(session->model()) ==
+        play::Ids{"write-acknowledged", "fresh-read", "stale-read", "copies-arrived",
+                  "write-acknowledged", "write-failed", "fresh-read"});
+}
+
 TEST_CASE("A sloppy quorum reads stale data after an outage, and a strict one fails the write",
           "[quorum-calculator]") {
   const auto sloppy = play_outage(distributed::QuorumKind::sloppy);

@@ -1,0 +1,117 @@
+// The five specified sims as figures in a book: what they show at first, and how they fit into their host.
+
+import { expect, test, type Frame, type Page } from '@playwright/test';
+import { PNG } from 'pngjs';
+import texts from '../../web/controls/texts.json';
+import { commands, openHost, openPlain, openSettings, QUORUM, settle, showChips, SITE, SPECIFIED, state, target, untilReady, widget } from './sim';
+import { isDark } from './site';
+
+const LINE_OF_TEXT = 24;
+
+/** The height of the tallest run of rows in which every pixel has the page's color. */
+async function tallestBlankBand(page: Page): Promise<number> {
+  const { width, height, data } = PNG.sync.read(await page.screenshot());
+  const blank = Buffer.alloc(4 * width, 255);
+  let [run, tallest] = [0, 0];
+  for (let y = 0; y < height; ++y) {
+    run = blank.equals(data.subarray(4 * width * y, 4 * width * (y + 1))) ? run + 1 : 0;
+    tallest = Math.max(tallest, run);
+  }
+  return tallest;
+}
+
+/** Opens a page of the sims' own origin, and returns the sim in its frame. */
+async function openBook(page: Page, html: string): Promise<Frame> {
+  await page.route(`${SITE}/book.html`, (route) => route.fulfill({ contentType: 'text/html', body: `<!doctype html>${html}` }));
+  await page.goto('/book.html');
+  await untilReady(page.frames()[1]!);
+  return page.frames()[1]!;
+}
+
+const frameOf = (query = '', attributes = '') => `<iframe src="${SITE}${QUORUM}${query}" width="688" height="642" ${attributes}></iframe>`;
+
+for (const [id, specified] of Object.entries(SPECIFIED)) {
+  test(`${id} fills its frame, with one menu, one link to the story and at most one control of ours`, async ({ page }) => {
+    await page.setViewportSize({ width: 688, height: 642 });
+    await openPlain(page, '', `/sims/${id}/main.html`);
+    await settle(page);
+    // The status line has room for a second line, which is one more line of text.
+    expect(await tallestBlankBand(page)).toBeLessThanOrEqual(LINE_OF_TEXT + 12);
+    await expect(page.locator('.page button:visible:not(.control *, [data-target], .idea)')).toHaveCount(2);
+    const shown = await page.locator('.controls > .control').evaluateAll((all) => all.map(({ dataset }) => dataset.id!));
+    // The Quorum Calculator's specification implies buttons to write and to read, without naming them.
+    const ours = shown.filter((each) => !specified.includes(each) && !/^simulate-(write|read)$/.test(each));
+    expect(ours.length).toBeLessThanOrEqual(1);
+
+    const before = await page.locator('#canvas').boundingBox();
+    await openSettings(page);
+    await expect(page.locator('#settings')).toBeInViewport({ ratio: 1 });
+    expect(await page.locator('#canvas').boundingBox(), 'Settings leaves the scene its size').toEqual(before);
+  });
+}
+
+test('chips appear after a tap on a node, a Tab into the scene or a choice in the menu, and with only=', async ({ page }) => {
+  const chip = target(page, 'node-2-down');
+  const isChip = async () => (await chip.boundingBox())!.height < 50;
+  for (const reach of [() => chip.click(), () => chip.press('Shift'), () => showChips(page)]) {
+    await openPlain(page);
+    expect(await isChip()).toBe(false);
+    await reach();
+    await expect.poll(isChip).toBe(true);
+    expect(await commands(page)).toBe(0);
+  }
+  await chip.click();
+  await expect.poll(() => commands(page)).toBe(1);
+  await showChips(page);
+  await expect.poll(isChip).toBe(false);
+
+  await openPlain(page, '?only=node-2-down');
+  expect(await isChip()).toBe(true);
+});
+
+test('the status line offers the next idea as a link that does it', async ({ page }) => {
+  await openPlain(page, '?paused=1');
+  const idea = page.locator('.idea');
+  await expect(idea).toHaveCount(0);
+  await widget(page, 'simulate-write').click();
+  for (let links = 0; links < 3; ++links) {
+    await page.evaluate(() => microsim.advance(10));
+    await settle(page);
+    await idea.click();
+  }
+  expect(await state(page)).toMatchObject({ consistent: false, lastRead: { stale: true } });
+});
+
+test('a specified button returns from Experiments to the scene that it animates', async ({ page }) => {
+  await openPlain(page, '?explore=true');
+  await widget(page, 'simulate-write').click();
+  await expect(page.locator('#canvas')).toBeVisible();
+});
+
+test.describe(() => {
+  test.use({ colorScheme: 'dark' });
+
+  test('with no script, a same-origin frame follows its host, unless its URL names a theme', async ({ page }) => {
+    const frame = await openBook(page, frameOf());
+    expect(await isDark(frame)).toBe(false);
+    await page.evaluate(() => (document.body.dataset.mdColorScheme = 'slate'));
+    await expect.poll(() => isDark(frame)).toBe(true);
+    await page.evaluate(() => delete document.body.dataset.mdColorScheme);
+    await expect.poll(() => isDark(frame)).toBe(false);
+
+    expect(await isDark(await openBook(page, `<body style="color: white">${frameOf()}`))).toBe(true);
+    expect(await isDark(await openBook(page, frameOf('?theme=dark')))).toBe(true);
+  });
+});
+
+test('Full Screen is offered where the frame allows it, and keeps the run', async ({ page }) => {
+  await expect((await openHost(page, frameOf())).locator('.full-screen')).toHaveCount(0);
+  const frame = await openHost(page, frameOf('', 'allow="fullscreen"'));
+  await frame.evaluate(() => microsim.set('n', 7));
+  for (const [name, isFull] of [[texts.full_screen, true], [texts.exit_full_screen, false]] as const) {
+    await frame.locator('.dots').click();
+    await frame.getByRole('button', { name, exact: true }).click();
+    await expect.poll(() => page.evaluate(() => !!document.fullscreenElement)).toBe(isFull);
+    expect(await state(frame)).toMatchObject({ n: 7 });
+  }
+});
