@@ -152,6 +152,7 @@ void GossipProtocolSpread::start(std::optional<std::uint32_t> first) {
   if (started_) clear_run();
   run_fanout_ = options_.fanout;
   run_exchange_ = options_.exchange;
+  has_run_large_ = has_run_large_ || !small();
   spread_ = GossipRun{options_};
   if (first) spread_.inform(*first);
   first_ = first ? *first : spread_.inform_random(rng_);

@@ -94,6 +94,31 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
     std::uint64_t all, wasted;
   };
 
+  /// One message of the current round or broadcast, pointing the way that the news travels.
+  enum class Fate { informs, redundant, lost, held };
+  struct Transfer {
+    std::uint32_t from, to;
+    Fate fate;
+    std::size_t contact = 0;
+    bool could_inform = false;
+  };
+
+  /// How far a broadcast or a run has come, and at what cost.
+  struct Reach {
+    std::uint32_t informed;
+    std::uint64_t messages, most_sent;      // in all, and by the busiest node
+    std::optional<std::uint32_t> missed{};  // once that is final
+  };
+
+  /// The number of informed nodes at the end of each round, starting with round `from`.
+  struct Curve {
+    std::string name;
+    std::vector<double> informed;
+    std::uint32_t from = 0, fanout = 0;  // only curves_by_fanout() sets the fanout
+    std::optional<std::uint32_t> converged_in{};
+    bool is_current = false, is_expected = false;
+  };
+
   explicit GossipProtocolSpread(std::uint64_t seed);
 
   const GossipRun& spread() const { return spread_; }
@@ -135,8 +160,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   }
   /// This run's fanout, or 0 if the settings have changed since it started.
   std::uint32_t run_fanout() const { return run_fanout_; }
-  /// The most peers that any one node has contacted in this run.
-  std::uint32_t most_sent() const { return most_sent_; }
   /// How many of this run's contacts were made in pull rounds.
   std::uint64_t pulls() const { return pulls_; }
   /// The first round of a history after which `count` nodes were informed.
@@ -154,6 +177,24 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   Calls shown_calls() const;
   /// The round in which the news reached the last node, once it has.
   std::optional<std::uint32_t> converged_in() const;
+  /// Whether the last round of a run has played out.
+  bool is_over() const { return started_ && !running() && is_between_rounds(); }
+  bool has_flood_ended() const { return is_rumor_ && is_over(); }
+  /// Whether every message that brought no news went to a node that already had it.
+  bool is_all_waste_redundant() const {
+    return spread_.losses() == 0 && options_.exchange == Exchange::push;
+  }
+  std::vector<Transfer> transfers() const;
+  /// Whether a message in flight will be the first to inform its receiver.
+  bool brings_news(const Message& message) const;
+  /// Up to two dropped messages or cut links whose receivers got the news from another peer.
+  std::vector<Link> detours() const;
+  /// Null until the broadcast has landed.
+  std::optional<Reach> broadcast_reach() const;
+  Reach gossip_reach() const;
+  /// This run, the one to compare it with, and the theory, as far as there are any.
+  std::vector<Curve> curves() const;
+  std::vector<Curve> curves_by_fanout() const;
 
   /// When a node turns orange or green on this round's clock. Negative if it already had.
   Milliseconds changed_at(std::uint32_t node) const;
@@ -172,7 +213,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   const std::vector<double>& expected() const { return expected_; }
   std::uint32_t expected_from() const { return expected_from_; }
   const std::optional<Earlier>& earlier() const { return earlier_; }
-  const std::optional<OtherStyle>& other_style() const { return other_style_; }
 
   /// Repeated runs with the current settings, and how many have finished.
   const distributed::gossip::SpreadTrials& trials() const { return trials_; }
@@ -206,6 +246,12 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::vector<Fact> leftovers() const;
   /// "Node 2 heard the news from Node 5"
   std::string heard_in_words(std::uint32_t node) const;
+  /// What a node knows, and how it found out.
+  std::string knowledge_in_words(std::uint32_t node) const;
+  /// Why picking a node would be pointless, or empty if it wouldn't.
+  Text why_not_pick(std::uint32_t node) const;
+  /// "Round 2 — Nodes informed: 7 / 11."
+  std::string counter() const;
   /// What the trials and the theory say about the number of rounds. May be empty.
   std::string rounds_in_words() const;
 
@@ -244,7 +290,9 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
     return run_fanout_ && earlier_ && earlier_->fanout && earlier_->fanout != run_fanout_ &&
            earlier_->history.back() == spread_.live();
   }
+  Curve current_curve(std::string name) const;
   std::string outcome() const;
+  Idea next_idea() const;
   std::string before_start() const;
   void start_over();
   void switch_style();
@@ -303,6 +351,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   Milliseconds trials_left_ = 0ms;  // trials finish gradually, so that their histogram grows
   Topic topic_ = Topic::runs;
   double threshold_ = 8;
+  bool has_run_large_ = false;
   bool is_paused_ = false;  // automatic rounds wait for Start Gossip
   bool next_round_pauses_ = false, start_restarts_ = false, stops_at_convergence_ = false,
        is_rumor_ = false;

@@ -24,10 +24,6 @@ constexpr Named moments[] = {{"noticed", texts::moment_noticed},
                              {"all", texts::moment_converged},
                              {"broadcast-sent", texts::moment_broadcast}};
 
-std::array<Text, 3> things_to_try() {
-  return {texts::try_1, texts::try_2, texts::try_3};
-}
-
 }  // namespace
 
 extern const Sim gossip_protocol_spread;
@@ -47,7 +43,6 @@ const Sim gossip_protocol_spread = sim_of<GossipProtocolSpread, GossipProtocolSp
      .default_seed = 183,
      .has_board = true,
      .shows = show(gossip_scene::Layout::simulation, gossip_scene::Part::details),
-     .is_specified = true,
-     .things_to_try = things_to_try});
+     .is_specified = true});
 
 }  // namespace microsims

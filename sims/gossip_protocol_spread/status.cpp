@@ -2,19 +2,33 @@
 
 #include "gossip_protocol_spread/model.hpp"
 #include "stage/model/words.hpp"
-#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
 namespace texts = gossip_protocol_spread_texts;
 
 Hint GossipProtocolSpread::hint() const {
-  return {.news = status(), .control = !running() ? "start" : ticking() ? "" : "next-round"};
+  return {.news = status(),
+          .control = !running()  ? "start"
+                     : ticking() ? ""
+                                 : "next-round",
+          .idea = next_idea()};
+}
+
+// Scale comes first, because it is why gossip matters. Fanout and message loss follow.
+Idea GossipProtocolSpread::next_idea() const {
+  if (!is_over()) return {};
+  if (!small()) return {texts::idea_back, "nodes=12,start"};
+  if (!has_run_large_) return {texts::idea_scale, "nodes=1000,start"};
+  if (loss_percent_ > 0) return {texts::idea_reset, "reset"};
+  if (compares()) return {texts::idea_loss, "loss=50,start"};
+  const int fanout = options_.fanout > 2 ? 1 : 4;
+  return {fill(texts::idea_fanout, {{"fanout", fanout}}), phrase({"fanout=", fanout, ",start"})};
 }
 
 std::string GossipProtocolSpread::status() const {
   if (!started_) return before_start();
-  if (!running() && is_between_rounds()) return outcome();
+  if (is_over()) return outcome();
   if (is_waiting()) return fill(texts::messages_wait, {{"count", drops_left()}});
   if (is_rumor_) return texts::tell_once;
 
@@ -30,10 +44,9 @@ std::string GossipProtocolSpread::status() const {
   if (spread_.round() == 0) return fill(texts::found_out, {{"node", first}}) + " " + rule;
   if (!is_between_rounds() || options_.exchange != Exchange::push) return rule;
   const std::uint32_t senders = spread_.history()[spread_.round() - 1];
-  return fill(texts::round_summary, {{"round", spread_.round()},
-                                     {"senders", senders},
-
-                                     {"count", spread_.informed() - senders}});
+  return fill(
+      texts::round_summary,
+      {{"round", spread_.round()}, {"senders", senders}, {"count", spread_.informed() - senders}});
 }
 
 std::string GossipProtocolSpread::before_start() const {
@@ -50,14 +63,13 @@ std::string GossipProtocolSpread::outcome() const {
   const auto [messages, wasted] = calls();
   const auto needed = rounds_until(live, spread_.history());
   if (compares()) {
-    const std::string comparison =
-        fill(texts::compared, {{"now", run_fanout_},
-                               {"rounds", needed},
-                               {"before", earlier_->fanout},
-                               {"earlier", rounds_until(live, earlier_->history)}});
-    if (needed == spread_.round()) return comparison;
-    return joined(comparison, fill(texts::extra_round, {{"last", spread_.round()}}));
+    return fill(texts::compared, {{"now", run_fanout_},
+                                  {"rounds", needed},
+                                  {"before", earlier_->fanout},
+                                  {"earlier", rounds_until(live, earlier_->history)}});
   }
+  if (run_fanout_ && loss_percent_ > 0)
+    return fill(texts::despite_loss, {{"loss", loss_percent_}, {"live", live}, {"rounds", needed}});
   if (!small()) return fill(texts::multiplied, {{"live", live}, {"rounds", needed}});
   if (!is_rumor_ && !spread_.contacts().empty() && needed < spread_.round())
     return fill(texts::went_on, {{"live", live}, {"rounds", needed}, {"last", spread_.round()}});

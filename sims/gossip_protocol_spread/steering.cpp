@@ -96,6 +96,14 @@ bool GossipProtocolSpread::can_pick(std::uint32_t node) const {
          std::count(picks_.begin(), picks_.end(), node) == 0;
 }
 
+Text GossipProtocolSpread::why_not_pick(std::uint32_t node) const {
+  if (node == down()) return texts::pick_down;
+  if (is_rumor_) return {};
+  if (ticking()) return texts::pick_automatic;
+  if (spread_.status(node) >= Status::fresh) return texts::pick_knows;
+  return std::count(picks_.begin(), picks_.end(), node) > 0 ? texts::pick_again : Text{};
+}
+
 // The first pick is the node that notices, and the others are the peers that it tells.
 void GossipProtocolSpread::pick(std::uint32_t node) {
   if (!started_ || is_rumor_) return start(node);

@@ -14,25 +14,23 @@ namespace texts = gossip_protocol_spread_texts;
 using namespace tasks;
 using gossip_scene::guarded_node, gossip_scene::message_budget, gossip_scene::Layout,
     gossip_scene::Part;
-using Gossip = GossipProtocolSpread;
-using Cluster = const Gossip&;
 
 std::string name_of(std::uint32_t node) {
   return node_name(static_cast<int>(node));
 }
 
 // The round in which the run converged, once that round's last message has landed.
-std::uint32_t rounds_taken(Cluster cluster) {
+std::uint32_t rounds_taken(const GossipProtocolSpread& cluster) {
   return cluster.is_between_rounds() ? cluster.converged_in().value_or(0) : 0;
 }
 
-std::uint32_t rounds_with(std::uint32_t fanout, Cluster cluster) {
+std::uint32_t rounds_with(std::uint32_t fanout, const GossipProtocolSpread& cluster) {
   const auto& history = cluster.run_with_fanout(fanout);
-  return history.empty() ? 0 : Gossip::rounds_until(cluster.spread().live(), history);
+  return history.empty() ? 0 : GossipProtocolSpread::rounds_until(cluster.spread().live(), history);
 }
 
 // Keeps the three nodes that the learner picked in the first step.
-std::string same_first_round(Cluster cluster) {
+std::string same_first_round(const GossipProtocolSpread& cluster) {
   const auto& contacts = cluster.spread().contacts();
   if (cluster.nodes().size() != 12 || cluster.down_number() != 4 || cluster.spread().round() != 1 ||
       contacts.size() != 2) {
@@ -42,7 +40,7 @@ std::string same_first_round(Cluster cluster) {
                  contacts[1].to + 1, " ..."});
 }
 
-Status detect_goal(const Attempt& attempt, Cluster cluster) {
+Status detect_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) {
   if (!cluster.started()) return {};
   const std::string first = name_of(cluster.first());
   // Start Gossip and Next Round play the whole run, so the step follows it to the end.
@@ -61,7 +59,7 @@ Status detect_goal(const Attempt& attempt, Cluster cluster) {
              {{"first", first}, {"count", cluster.spread().history()[1] - 1}});
 }
 
-Status converge_goal(const Attempt&, Cluster cluster) {
+Status converge_goal(const Attempt&, const GossipProtocolSpread& cluster) {
   if (const std::uint32_t rounds = rounds_taken(cluster)) {
     const auto [all, wasted] = cluster.shown_calls();
     return won(texts::converge_result, {{"messages", all}, {"wasted", wasted}, {"rounds", rounds}});
@@ -77,13 +75,13 @@ Status converge_goal(const Attempt&, Cluster cluster) {
               {{"count", cluster.spread().live() - cluster.shown_informed()}});
 }
 
-Status scale_goal(const Attempt&, Cluster cluster) {
+Status scale_goal(const Attempt&, const GossipProtocolSpread& cluster) {
   if (!rounds_taken(cluster)) return {};
   return won(texts::scale_result,
              {{"live", cluster.spread().live()}, {"rounds", rounds_taken(cluster)}});
 }
 
-Status fanout_goal(const Attempt& attempt, Cluster cluster) {
+Status fanout_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) {
   if (!rounds_taken(cluster) || attempt.count("start") == 0) return {};
   for (const std::uint32_t fanout : {1U, 2U, 4U}) {
     if (rounds_with(fanout, cluster)) continue;
@@ -97,7 +95,7 @@ Status fanout_goal(const Attempt& attempt, Cluster cluster) {
                                     {"four", rounds_with(4, cluster)}});
 }
 
-Status stop_goal(const Attempt& attempt, Cluster cluster) {
+Status stop_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) {
   const int drops = attempt.count("drop");
   if (const std::uint32_t rounds = rounds_taken(cluster)) {
     if (drops == 0) return lost(texts::stop_no_drops);
@@ -123,10 +121,9 @@ Status stop_goal(const Attempt& attempt, Cluster cluster) {
   return note(texts::stop_waiting, {{"count", cluster.held_count()}});
 }
 
-Status loss_goal(const Attempt&, Cluster cluster) {
+Status loss_goal(const Attempt&, const GossipProtocolSpread& cluster) {
   const std::uint32_t live = cluster.spread().live();
-  if (cluster.broadcast() && (cluster.started() || cluster.is_between_rounds()) &&
-      !rounds_taken(cluster))
+  if (cluster.broadcast_reach() && !rounds_taken(cluster))
     return note(texts::loss_broadcast, {{"missed", live - cluster.broadcast()->informed}});
   if (!rounds_taken(cluster)) return {};
   if (!cluster.broadcast()) return lost(texts::loss_no_broadcast);
@@ -136,12 +133,12 @@ Status loss_goal(const Attempt&, Cluster cluster) {
 }
 
 // How many nodes a flood from `first` reaches without one of the links.
-int reach_without(const Gossip::Link& cut, std::uint32_t first) {
-  bool knows[Gossip::specified_nodes] = {};
+int reach_without(const GossipProtocolSpread::Link& cut, std::uint32_t first) {
+  bool knows[GossipProtocolSpread::specified_nodes] = {};
   knows[first] = true;
   int count = 1;
-  for (std::uint32_t round = 0; round < Gossip::specified_nodes; ++round) {
-    for (const Gossip::Link& link : Gossip::links) {
+  for (std::uint32_t round = 0; round < GossipProtocolSpread::specified_nodes; ++round) {
+    for (const GossipProtocolSpread::Link& link : GossipProtocolSpread::links) {
       if (&link == &cut || !knows[link.from] || knows[link.to]) continue;
       knows[link.to] = true;
       ++count;
@@ -150,32 +147,28 @@ int reach_without(const Gossip::Link& cut, std::uint32_t first) {
   return count;
 }
 
-std::string cut_worst_link(Cluster cluster) {
-  const Gossip::Link* worst = Gossip::links;
-  for (const Gossip::Link& link : Gossip::links) {
+std::string cut_worst_link(const GossipProtocolSpread& cluster) {
+  const GossipProtocolSpread::Link* worst = GossipProtocolSpread::links;
+  for (const GossipProtocolSpread::Link& link : GossipProtocolSpread::links) {
     if (reach_without(link, cluster.first()) < reach_without(*worst, cluster.first()))
       worst = &link;
   }
-  return Gossip::cut_id(*worst) + "=true +900 start ...";
+  return GossipProtocolSpread::cut_id(*worst) + "=true +900 start ...";
 }
 
-bool has_flood_ended(Cluster cluster) {
-  return !cluster.running() && cluster.is_between_rounds();
-}
-
-Status source_goal(const Attempt&, Cluster cluster) {
-  if (!has_flood_ended(cluster)) return {};
+Status source_goal(const Attempt&, const GossipProtocolSpread& cluster) {
+  if (!cluster.has_flood_ended()) return {};
   const std::uint32_t missed = cluster.spread().live() - cluster.spread().informed();
   if (missed > 0) return lost(texts::source_missed, {{"count", missed}});
   return won(texts::source_result, {{"first", name_of(cluster.first())}});
 }
 
-Status secret_goal(const Attempt&, Cluster cluster) {
-  if (!has_flood_ended(cluster)) {
+Status secret_goal(const Attempt&, const GossipProtocolSpread& cluster) {
+  if (!cluster.has_flood_ended()) {
     const bool is_ready = cluster.cuts_left() == 0 && cluster.spread().round() == 1;
     return is_ready ? note(texts::secret_ready) : Status{};
   }
-  if (cluster.shown(guarded_node) == Gossip::Status::unknown) {
+  if (cluster.shown(guarded_node) == GossipProtocolSpread::Status::unknown) {
     return won(texts::secret_result,
                {{"count", cluster.spread().live() - cluster.spread().informed()}});
   }
@@ -187,12 +180,12 @@ Status secret_goal(const Attempt&, Cluster cluster) {
   return lost(texts::secret_leaked, {{"route", route}});
 }
 
-Status budget_goal(const Attempt&, Cluster cluster) {
+Status budget_goal(const Attempt&, const GossipProtocolSpread& cluster) {
   const GossipRun& run = cluster.spread();
   if (run.round() == 0) return {};
   const std::size_t cost = run.contacts().size();
   const std::uint32_t before = run.history()[run.round() - 1], gain = run.informed() - before;
-  const bool pulled = cluster.options().exchange == Gossip::Exchange::pull;
+  const bool pulled = cluster.options().exchange == GossipProtocolSpread::Exchange::pull;
   if (!cluster.is_between_rounds())
     return note(texts::budget_sending, {{"round", run.round()}, {"cost", cost}});
   if (run.exchanges() > message_budget) {
@@ -223,7 +216,8 @@ const tasks::Story& gossip_protocol_spread_story() {
                 {.texts = texts::tasks::converge(),
                  .settings = "stop-at-convergence=true&start-restarts=false",
                  .start = "pick-6 ... pick-3 pick-9 ...",
-                 .carry = [](Cluster cluster) { return same_first_round(cluster); },
+                 .carry =
+                     [](const GossipProtocolSpread& cluster) { return same_first_round(cluster); },
                  .controls = "pick-*,tell-last,start",
                  .shows = show(Layout::close_up, Part::picks, Part::tally),
                  .correct = 3,
@@ -271,7 +265,7 @@ const tasks::Story& gossip_protocol_spread_story() {
             .shows = show(Layout::close_up, Part::source, Part::detours),
             .goal = goal<source_goal>,
             .solution = "pick-12 ...",
-            .attack = [](Cluster cluster) { return cut_worst_link(cluster); },
+            .attack = [](const GossipProtocolSpread& cluster) { return cut_worst_link(cluster); },
             .depth = 1},
            {.texts = texts::tasks::secret(),
             .settings = "rumor=true&start-restarts=false",
@@ -280,7 +274,7 @@ const tasks::Story& gossip_protocol_spread_story() {
             .shows = show(Layout::close_up, Part::secret),
             .goal = goal<secret_goal>,
             .solution = "cut-3-2=true +700 cut-10-9=true +700",
-            .attack = [](Cluster) { return std::string{"start ..."}; },
+            .attack = [](const GossipProtocolSpread&) { return std::string{"start ..."}; },
             .depth = 2},
            {.texts = texts::tasks::budget(),
             .settings = "auto=false&nodes=1000&stop-at-convergence=true&start-restarts=false",
@@ -296,7 +290,7 @@ const tasks::Story& gossip_protocol_spread_story() {
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .fill =
-          [](Text sentence, Cluster cluster) {
+          [](Text sentence, const GossipProtocolSpread& cluster) {
             return fill(sentence, {{"fanout", cluster.options().fanout},
                                    {"down", cluster.down_number()},
                                    {"budget", message_budget}});

@@ -1,9 +1,10 @@
-#include "gossip_protocol_spread/view_chart.hpp"
+// The line chart of informed nodes by round. Each curve carries its own name.
 
 #include <algorithm>
 #include <cmath>
 
 #include "gossip_protocol_spread/staging.hpp"
+#include "gossip_protocol_spread/view_parts.hpp"
 #include "stage/diagrams/axis.hpp"
 #include "stage/draw/easing.hpp"
 #include "stage/text/figures.hpp"
@@ -13,170 +14,157 @@ namespace {
 
 using namespace cast;
 namespace texts = gossip_protocol_spread_texts;
-using Gossip = GossipProtocolSpread;
+using Curve = GossipProtocolSpread::Curve;
 
-struct Series {
-  std::string name;
-  std::vector<Point> points;  // (round, nodes informed)
-  Color color;                // Color::idle is the theory, and is dotted
-  bool has_converged = false;
+struct Plot {
+  Box box;
+  float last_round, live;
+
+  Point at(double round, double informed) const {
+    return {box.x + box.width * std::min(static_cast<float>(round) / last_round, 1.f),
+            box.bottom() - box.height * static_cast<float>(informed) / live};
+  }
+  /// Leaves out the last `unfinished` rounds.
+  Route route(const Curve& curve, std::size_t unfinished = 0) const {
+    Route route;
+    for (std::size_t i = 0; i + unfinished < curve.informed.size(); ++i)
+      route.add(at(static_cast<double>(curve.from + i), curve.informed[i]));
+    return route;
+  }
 };
 
-template <typename Number>
-std::vector<Point> points_from(std::uint32_t round, const std::vector<Number>& counts) {
-  std::vector<Point> points;
-  points.reserve(counts.size());
-  for (const Number count : counts)
-    points.emplace_back(static_cast<float>(round++), static_cast<float>(count));
-  return points;
+// Where fanouts are compared, each keeps its color, whichever one ran last.
+Color color_of(const Board& board, const Curve& curve) {
+  constexpr Color by_fanout[] = {Color::conflict, Color::good, Color::read, Color::write};
+  if (board.shows(Part::fanouts)) return by_fanout[curve.fanout - 1];
+  return curve.is_expected ? Color::idle : curve.is_current ? Color::good : Color::conflict;
 }
 
-// A curve ends in the round in which it reaches every node.
-Series finished_run(std::string name, const std::vector<std::uint32_t>& history, Color color,
-                    const Gossip& model) {
-  const std::size_t rounds = Gossip::rounds_until(model.spread().live(), history);
-  std::vector<Point> points = points_from(0, history);
-  points.resize(std::min(points.size(), rounds + 1));
-  return {std::move(name), std::move(points), color, rounds < history.size()};
+ImU32 ink_of(const Board& board, const Curve& curve) {
+  return curve.is_expected ? board.theme().text_soft : board.hue(color_of(board, curve)).text;
 }
 
-// The last point moves out from the previous one as the round's messages arrive.
-Series current_run(const Board& board, std::string name, const Gossip& model) {
-  Series run = finished_run(std::move(name), model.spread().history(), Color::good, model);
-  if (model.converged_in()) return run;
-  run.has_converged = false;
-  run.points.back().y = static_cast<float>(model.shown_informed());
-  if (run.points.size() > 1 && !board.canvas().reduced_motion()) {
-    run.points.back().x -= 1 - progress_between(model.clock(), 0ms, Gossip::request_latency);
+[[gnu::noinline]] void draw_curve(Board& board, const Plot& plot, const Curve& curve,
+                                  const GossipProtocolSpread& model) {
+  const Pen::Scope noun = board.as_noun(color_of(board, curve));
+  const ImU32 color = ink_of(board, curve);
+  const float em = board.em(), width = (curve.is_current ? 0.6f : 0.45f) * wire_width(board);
+  Route route = plot.route(curve, curve.is_current);
+  // A band still shows when a run follows it exactly.
+  if (curve.is_expected) return board.line(route, board.theme().rail, 0.62f * em);
+  if (curve.is_current) {
+    // The last point moves out from the previous one as the round's messages arrive.
+    const bool moves = model.spread().round() > 0 && !board.canvas().reduced_motion();
+    const double arrived =
+        moves ? progress_between(model.clock(), 0ms, GossipProtocolSpread::request_latency) : 1;
+    route.add(plot.at(model.spread().round() + arrived - 1, model.shown_informed()));
   }
-  return run;
-}
-
-std::string fanout_name(std::uint32_t fanout, Text otherwise) {
-  return fanout ? fill(texts::with_fanout, {{"fanout", fanout}}) : std::string{otherwise.view()};
-}
-
-// Each fanout keeps its color, whichever one ran last.
-std::vector<Series> series_by_fanout(const Board& board, const Gossip& model) {
-  constexpr Color colors[] = {Color::conflict, Color::good, Color::read, Color::write};
-  std::vector<Series> all;
-  for (std::uint32_t fanout = 1; fanout <= std::size(colors); ++fanout) {
-    const std::string name = fanout_name(fanout, {});
-    if (fanout == model.run_fanout() && model.shown_informed() > 0) {
-      all.push_back(current_run(board, name, model));
-      all.back().color = colors[fanout - 1];
-    } else if (!model.run_with_fanout(fanout).empty()) {
-      all.push_back(finished_run(name, model.run_with_fanout(fanout), colors[fanout - 1], model));
-    }
+  board.line(route, color, width);
+  for (const Point point : route.points()) {
+    if (plot.box.width / plot.last_round > 0.9f * em) board.disc(point, 0.26f * em, {color});
   }
-  return all;
+  board.disc(route.at(1), 0.36f * em, {color, board.theme().region});
+  if (!curve.converged_in) return;
+  const Point foot = plot.at(*curve.converged_in, 0);
+  board.dashes({plot.at(*curve.converged_in, plot.live), foot}, color, 1.5f, 3, 6);
 }
 
-std::vector<Series> series_of(const Board& board, const Gossip& model) {
-  if (board.shows(Part::fanouts)) return series_by_fanout(board, model);
-  const auto& earlier = model.earlier();
-  const bool compares = earlier && earlier->fanout && earlier->fanout != model.run_fanout();
-  std::vector<Series> all;
-  if (model.started() && model.shown_informed() > 0)
-    all.push_back(
-        current_run(board, fanout_name(compares ? model.run_fanout() : 0, texts::this_run), model));
-  if (earlier) {
-    all.push_back(finished_run(fanout_name(compares ? earlier->fanout : 0, texts::before),
-                               earlier->history, Color::conflict, model));
-  } else if (const auto& other = model.other_style()) {
-    all.push_back(finished_run(Gossip::exchanges[static_cast<std::size_t>(other->exchange)].label,
-                               other->history, Color::conflict, model));
-  }
-  // The theory waits for the run, so that it can't spoil a prediction.
-  if (model.started() && !model.is_rumor() && model.expected().size() > 1) {
-    all.push_back(
-        {texts::predicted, points_from(model.expected_from(), model.expected()), Color::idle});
-  }
-  return all;
-}
-
-void draw_stroke(Board& board, const Route& route, Color color) {
-  const float width = 0.55f * wire_width(board);
-  if (color == Color::idle)
-    return board.dashes(route, board.theme().text_soft, 0.7f * width, 0, 1.6f * width);
-  board.line(route, board.hue(color).text, width);
-}
-
-// The names stay out of the plot, where a curve can be anywhere.
-void draw_key(Board& board, Box box, const std::vector<Series>& all) {
+// Puts the words beside the point of `route` where they are clearest of the curves, and ties them to it.
+// A curve only rises, so it leaves room to its upper left and its lower right.
+void label_route(Board& board, Room& room, const Route& route, std::string_view words,
+                 ImU32 color) {
   const float em = board.em();
-  const Box swatches = cut_left(box, 1.4f * em);
-  for (const Series& series : all) {
-    const Pen::Scope noun = board.as_noun(series.color);
-    const Point at = cut_top(box, 1.15f * em).left_middle();
-    draw_stroke(board, {{swatches.x, at.y}, {swatches.x + em, at.y}}, series.color);
-    const bool is_theory = series.color == Color::idle;
-    board.text(at, series.name,
-               {.color = is_theory ? board.theme().text_soft : board.hue(series.color).text,
-                .align = Align::left});
-    if (series.has_converged) {
-      draw_note(board, cut_top(box, 1.15f * em).left_middle(),
-                fill(texts::rounds_taken, {{"count", series.points.size() - 1}}), Align::left);
+  float lowest = 1e6f;
+  Route tie;
+  Box best;
+  for (int step = 0; step <= 20 && !route.points().empty(); ++step) {
+    const Point from = route.at(static_cast<float>(step) / 20);
+    for (const Side side : {Side::left, Side::right}) {
+      const Point reach = Point{0.7f * em, 0.7f * em} * outward(side).x, to = from + reach;
+      const Box box = label_box(board, beside(Box::around(to, 0, 0), side, -0.3f), words);
+      const float cost = 4 * room.cost_of(box) +
+                         3 * room.wires_in(Box::around(from + reach * 0.6f, 0.6f * em, 0.6f * em)) +
+                         room.wires_in(Box::around(from, em, em)) +
+                         0.2f * static_cast<float>(std::abs(step - 11));
+      if (!room.is_free(box) || cost >= lowest) continue;
+      lowest = cost;
+      tie = {from, to};
+      best = box;
     }
-    cut_top(box, 0.25f * em);
   }
+  if (tie.points().empty()) return;
+  board.line(tie, color, 1.5f);
+  draw_if_free(board, best.center(), words, {.color = color});
+  room.take(best);
 }
 
-float last_round_of(const Board& board, const std::vector<Series>& all, const Gossip& model) {
-  if (!model.started() && board.shows(Part::long_axis)) return 300;
-  float last = model.small() ? 6 : 12;
-  for (const Series& series : all) last = std::max(last, std::ceil(series.points.back().x));
-  return last;
+// Labels go by the end of the round, so that they stay put while its messages arrive.
+[[gnu::noinline]] void label_curves(Board& board, Room& room, const Plot& plot,
+                                    const std::vector<Curve>& curves) {
+  for (const Curve& curve : curves) {
+    room.trace(plot.route(curve));
+    if (const auto round = curve.converged_in)
+      room.trace({plot.at(*round, 0), plot.at(*round, plot.live)});
+  }
+  for (const Curve& curve : curves) {
+    const Pen::Scope noun = board.as_noun(color_of(board, curve));
+    if (curve.is_current && curve.converged_in && !board.shows(Part::fanouts)) {
+      const Route drop{plot.at(*curve.converged_in, 0),
+                       plot.at(*curve.converged_in, 0.5 * plot.live)};
+      label_route(board, room, drop, texts::all_informed_mark, ink_of(board, curve));
+    }
+    label_route(board, room, plot.route(curve, curve.is_current), curve.name, ink_of(board, curve));
+  }
 }
 
 }  // namespace
 
-void draw_growth_chart(Board& board, Box box, bool has_title, const GossipProtocolSpread& model) {
+void draw_growth_chart(Board& board, Box box, const GossipProtocolSpread& model) {
   const float em = board.em(), live = static_cast<float>(model.spread().live());
-  const std::vector<Series> all = series_of(board, model);
-  const float last_round = board.canvas().tween("last-round", last_round_of(board, all, model));
-  const std::string most = number_text(live);
+  const std::vector<Curve> curves =
+      board.shows(Part::fanouts) ? model.curves_by_fanout() : model.curves();
+  std::size_t rounds = !model.started() && board.shows(Part::long_axis) ? 300
+                       : model.small()                                  ? 6
+                                                                        : 12;
+  for (const Curve& curve : curves)
+    rounds = std::max(rounds, curve.from + curve.informed.size() - 1);
 
-  const Box ticks = cut_bottom(box, 1.6f * em), key = cut_right(box, 8 * em);
-  draw_key(board, key, all);
-  if (has_title)
-    draw_note(board, cut_top(box, 1.2f * em).left_middle(), texts::fact_informed, Align::left);
-  draw_note(board, {key.x + 1.4f * em, ticks.center().y + 0.15f * em}, texts::axis_rounds,
-            Align::left);
-  cut_top(box, 0.6f * em);
-  cut_right(box, em);
-  cut_left(box, board.measure(most).x + 0.6f * em);
-  const auto at = [&](Point point) {
-    return Point{box.x + box.width * std::min(point.x / last_round, 1.f),
-                 box.bottom() - box.height * point.y / live};
+  const Box ticks = cut_bottom(box, 1.7f * em);
+  const Box most = draw_note(board, inside(box, Side::above, 0, Flush::start) + Point{0.2f * em, 0},
+                             number_text(live));
+  const Box unit = draw_note(board, inside(ticks, Side::right, 0), texts::axis_rounds);
+  cut_left(box, most.width + 0.7f * em);
+  Room room{box.inset_by(-1)};
+  cut_top(box, most.height / 2);
+  cut_right(box, unit.width + 1.4f * em);
+  const Plot plot{.box = box,
+                  .last_round = board.canvas().tween("last-round", static_cast<float>(rounds)),
+                  .live = live};
+  draw_note(board, plot.at(0, 0) - Point{0.5f * em, 0}, "0", Align::right);
+
+  // The rounds in which runs converged come first, and other numbers make way for them.
+  const auto draw_tick = [&](std::uint32_t round, const Type& type) {
+    const Point at{plot.at(round, 0).x, unit.center().y};
+    if (board.canvas().is_free(board.to_canvas(Box::around(at, 2 * em, em / 2))))
+      board.text(at, phrase({round}), type);
   };
-
-  board.line({at({0, live}), at({last_round, live})}, board.theme().board_edge, 1.5f);
-  board.line({at({0, live}), at({}), at({last_round, 0})}, board.theme().text_soft, 1.5f);
-  draw_note(board, at({0, live}) - Point{0.5f * em, 0}, most, Align::right);
-  draw_note(board, at({}) - Point{0.5f * em, 0.2f * em}, "0", Align::right);
-  const float tick_room = last_round < 100 ? 2.4f * em : 4 * em;
-  const int step =
-      std::max(1, static_cast<int>(tick_step(last_round, static_cast<int>(box.width / tick_room))));
-  for (int round = 0; static_cast<float>(round) <= last_round + 0.01f; round += step) {
-    draw_note(board, {at({static_cast<float>(round), 0}).x, ticks.center().y + 0.15f * em},
-              phrase({round}));
+  for (const Curve& curve : curves) {
+    if (curve.converged_in) draw_tick(*curve.converged_in, {.color = ink_of(board, curve)});
   }
+  const int most_ticks = static_cast<int>(box.width / ((rounds < 100 ? 2.4f : 4) * em));
+  const auto step =
+      static_cast<std::uint32_t>(std::max(1.f, tick_step(plot.last_round, most_ticks)));
+  for (std::uint32_t round = 0; static_cast<float>(round) <= plot.last_round + 0.01f; round += step)
+    draw_tick(round, {.color = board.theme().text_soft, .is_bold = false});
+  board.line({box.top_left(), plot.at(plot.last_round, live)}, board.theme().board_edge, 1.5f);
+  board.line({box.top_left(), plot.at(0, 0), box.bottom_right()}, board.theme().text_soft, 1.5f);
 
-  for (auto series = all.rbegin(); series != all.rend(); ++series) {
-    const Pen::Scope noun = board.as_noun(series->color);
-    const ImU32 color = board.hue(series->color).text;
-    Route route;
-    for (const Point point : series->points) route.add(at(point));
-    const Point end = route.at(1);
-    if (series->has_converged) board.dashes({end, {end.x, box.bottom()}}, color, 1.5f, 3, 6);
-    draw_stroke(board, route, series->color);
-    if (series->color == Color::idle) continue;
-    for (const Point point : route.points()) {
-      if (box.width / last_round > 0.9f * em) board.disc(point, 0.26f * em, {color});
-    }
-    board.disc(end, 0.36f * em, {color, board.theme().region});
-  }
+  for (auto curve = curves.rbegin(); curve != curves.rend(); ++curve)
+    draw_curve(board, plot, *curve, model);
+  if (!curves.empty()) label_curves(board, room, plot, curves);
+  const Box title =
+      label_box(board, inside(box, Side::above, 0, Flush::start), texts::fact_informed);
+  if (room.cost_of(title) == 0) draw_note(board, inside(title, Side::left), texts::fact_informed);
 }
 
 }  // namespace microsims::gossip_scene

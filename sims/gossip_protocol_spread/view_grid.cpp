@@ -132,6 +132,16 @@ float Grid::collisions(const Curve& curve, std::uint32_t from, std::uint32_t to)
   return cost;
 }
 
+Box label_box(const cast::Board& board, const cast::Anchor& at, std::string_view words) {
+  return at.box_for(board.measure(words) + Point{0.9f, 0.34f} * board.em(), board.em());
+}
+
+void Room::trace(const Route& line) {
+  const int steps = 1 + static_cast<int>(line.length() / 4);
+  for (int i = 0; i <= steps; ++i)
+    wires_.push_back(line.at(static_cast<float>(i) / static_cast<float>(steps)));
+}
+
 void Room::take(const Route& wire) {
   for (const float share :
        {0.02f, 0.1f, 0.2f, 0.3f, 0.4f, 0.5f, 0.6f, 0.7f, 0.8f, 0.9f, 0.95f, 0.98f, 1.f, 1.f, 1.f})
@@ -145,10 +155,13 @@ float Room::covered_by(const Box& box) const {
   return area;
 }
 
+float Room::wires_in(const Box& box) const {
+  return static_cast<float>(
+      std::count_if(wires_.begin(), wires_.end(), [&](Point at) { return box.contains(at); }));
+}
+
 float Room::cost_of(const Box& box) const {
-  float cost = is_free(box) ? 0 : 100 + covered_by(box);
-  for (const Point point : wires_) cost += box.contains(point) ? 1.f : 0;
-  return cost;
+  return (is_free(box) ? 0 : 100 + covered_by(box)) + wires_in(box);
 }
 
 }  // namespace microsims::gossip_scene

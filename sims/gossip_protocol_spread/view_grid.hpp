@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "gossip_protocol_spread/model.hpp"
-#include "stage/cast/layout.hpp"
+#include "stage/cast/board.hpp"
 
 namespace microsims::gossip_scene {
 
@@ -14,7 +14,6 @@ class Grid {
   /// Fills the field with the model's nodes, of at most this radius. Keeps its routes if nothing moved.
   void lay_out(const Box& field, float radius, const GossipProtocolSpread& model);
 
-  const Box& field() const { return field_; }
   std::uint32_t size() const { return static_cast<std::uint32_t>(centers_.size()); }
   cast::Point center(std::uint32_t node) const { return centers_[node]; }
   float radius() const { return radius_; }
@@ -39,6 +38,9 @@ class Grid {
   std::vector<cast::Route> routes_;  // by sender and receiver, found on first use
 };
 
+/// The bounds that a label would have there, for trying a place out before it is drawn.
+Box label_box(const cast::Board& board, const cast::Anchor& at, std::string_view words);
+
 /// What is where on the ground. Peers are random, so labels and envelopes have to look for a free place.
 class Room {
  public:
@@ -47,6 +49,9 @@ class Room {
   void take(const Box& box, float weight = 1) { taken_.push_back({box, weight}); }
   /// Covering a wire is allowed, but counts for a little, and covering its arrowhead for more.
   void take(const cast::Route& wire);
+  /// Like a wire, but it counts by its length.
+  void trace(const cast::Route& line);
+  float wires_in(const Box& box) const;
   bool is_free(const Box& box) const { return covered_by(box) == 0; }
   float cost_of(const Box& box) const;
 

@@ -128,6 +128,28 @@ std::string GossipProtocolSpread::heard_in_words(std::uint32_t node) const {
               {{"node", name}, {"other", node_name(static_cast<int>(nodes_[node].heard_from))}});
 }
 
+std::string GossipProtocolSpread::knowledge_in_words(std::uint32_t node) const {
+  const Broadcast* sent = active_broadcast();
+  if (!sent && node == first_ && knows(node)) return heard_in_words(node);
+  const Text sentence = node == down()         ? texts::tip_down
+                        : !knows(node)         ? texts::tip_unknown
+                        : !sent                ? texts::tip_heard
+                        : node == sent->sender ? texts::broadcast_sent
+                                               : texts::heard;
+  const std::uint32_t teller = sent ? sent->sender : nodes_[node].heard_from;
+  return fill(sentence, {{"node", node_name(static_cast<int>(node))},
+                         {"other", node_name(static_cast<int>(teller))},
+                         {"round", nodes_[node].heard_round}});
+}
+
+std::string GossipProtocolSpread::counter() const {
+  const Broadcast* sent = active_broadcast();
+  return fill(sent ? texts::broadcast_counter : texts::counter,
+              {{"round", spread_.round()},
+               {"informed", sent ? sent->informed : shown_informed()},
+               {"live", spread_.live()}});
+}
+
 std::string GossipProtocolSpread::rounds_in_words() const {
   std::string words;
   if (const Fact mean = costs(options_.exchange).front(); mean.value) {

@@ -109,6 +109,17 @@ test('gossip converges on 2,000 nodes', async ({ page }) => {
   await settle(page);
 });
 
+test('after convergence, the status line leads to 1,000 nodes and back', async ({ page }) => {
+  await openPlain(page, '?paused=1', '/sims/gossip-protocol-spread/main.html');
+  await pressAndAdvance(page, 'start', 60);
+  for (const [idea, total] of [[texts.idea_scale, 999], [texts.idea_back, 11]] as const) {
+    await page.getByText(idea, { exact: true }).click();
+    await expect.poll(async () => (await state(page)).total).toBe(total);
+    await advance(page, 60);
+    expect(await state(page)).toMatchObject({ informed: total, running: false });
+  }
+});
+
 test('from a plain URL, a larger fanout converges sooner', async ({ page }) => {
   const rounds: number[] = [];
   for (const fanout of [1, 2, 3, 4]) {

@@ -405,7 +405,7 @@ TEST_CASE("The busiest node is the first, which sends in every round", "[gossip-
   set(sim, "fanout", "3");
   for (int run = 0; run < 2; ++run) {
     press_and_wait(sim, "start", long_enough);
-    CHECK(sim.most_sent() == 3 * sim.spread().round());
+    CHECK(sim.gossip_reach().most_sent == 3 * sim.spread().round());
   }
 }
 

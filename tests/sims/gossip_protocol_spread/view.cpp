@@ -13,6 +13,9 @@ using namespace microsims;
 
 namespace {
 
+// The scene in a book's column, on a laptop and on a phone.
+constexpr ImVec2 book_sizes[] = {{688, 508}, {358, 455}};
+
 const Sim& sim() {
   return *find_sim("gossip-protocol-spread");
 }
@@ -47,7 +50,7 @@ TEST_CASE("Moving the DOWN label crashes another node", "[gossip-protocol-spread
 
 TEST_CASE("No arrow passes through another node", "[gossip-protocol-spread]") {
   // The tightest fields: those of the Simulation view, on both boards.
-  const std::pair<Box, float> fields[] = {{{0, 0, 940, 321}, 36}, {{0, 0, 386, 226}, 24}};
+  const std::pair<Box, float> fields[] = {{{0, 0, 976, 314}, 36}, {{0, 0, 382, 219}, 23}};
   for (const auto& [field, radius] : fields) {
     gossip_scene::Grid grid;
     grid.lay_out(field, radius, Gossip{1});
@@ -86,13 +89,113 @@ TEST_CASE("The specified labels and the chart are in the scene at every size",
     CHECK(play::scene_shows(*session, texts::predicted, size));
 }
 
-TEST_CASE("After the extra round, the chart says when every node knew",
+TEST_CASE("The chart ends in the counter's round, and marks the one in which every node knew",
           "[gossip-protocol-spread]") {
-  const auto session = play::open(sim(), "?seed=1");
+  const auto session = play::open(sim(), "");
   play::moves(*session, "start ...");
-  CHECK(play::scene_shows(*session,
-                          fill(texts::counter, {{"round", 6}, {"informed", 11}, {"live", 11}})));
-  CHECK(play::scene_shows(*session, fill(texts::rounds_taken, {{"count", 5}})));
+  const Gossip::Curve run = model_in(*session).curves().at(0);
+  CHECK(run.informed == std::vector<double>{1, 3, 6, 10, 11, 11});
+  CHECK(run.converged_in == 4U);
+  CHECK(model_in(*session).status() ==
+        fill(texts::went_on, {{"live", 11}, {"rounds", 4}, {"last", 5}}));
+  for (const ImVec2 size : book_sizes) {
+    CHECK(play::scene_shows(
+        *session, fill(texts::counter, {{"round", 5}, {"informed", 11}, {"live", 11}}), size));
+    CHECK(play::scene_shows(*session, texts::all_informed_mark, size));
+  }
+}
+
+TEST_CASE("In a book's column, the chart's plot is at least 120 px tall",
+          "[gossip-protocol-spread]") {
+  for (const auto& [query, top] : {std::pair{"", "11"}, {"?nodes=1000", "999"}}) {
+    const auto session = play::open(sim(), query);
+    for (const char* moves : {"+100", "start ..."}) {
+      play::moves(*session, moves);
+      const auto areas = drawn_in_scene(*session, book_sizes[0]);
+      // The numbers of the vertical axis are the leftmost, and are centered on the plot's edges.
+      const auto height_of = [&](std::string_view number) {
+        const auto left = [&](const auto& area) { return area.words == number ? area.box.x : 999; };
+        const auto label = std::min_element(
+            areas.begin(), areas.end(),
+            [&](const auto& one, const auto& other) { return left(one) < left(other); });
+        REQUIRE(label->words == number);
+        return label->box.center().y;
+      };
+      CHECK(height_of("0") - height_of(top) >= 120);
+    }
+  }
+}
+
+TEST_CASE("The key is whole, and every curve is named, whichever fanouts are compared",
+          "[gossip-protocol-spread]") {
+  for (const char* query : {"", "?nodes=1000"}) {
+    for (int pair = 0; pair < 16; ++pair) {
+      const auto session = play::open(sim(), query);
+      rounds_of_a_run(*session, 1 + pair / 4);
+      rounds_of_a_run(*session, 1 + pair % 4);
+      const auto curves = model_in(*session).curves();
+      REQUIRE(curves.size() == 3);
+      for (const ImVec2 size : book_sizes) {
+        const std::string text = play::scene_text(*session, size);
+        INFO(play::link_to(*session) << " at " << size.x << ": " << text);
+        for (const auto& curve : curves) CHECK(text.find(curve.name) != text.npos);
+        for (const Text entry : {texts::key_fresh, texts::key_spread, texts::key_first})
+          CHECK(text.find(entry.view()) != text.npos);
+      }
+    }
+  }
+}
+
+TEST_CASE("The status line leads to 1,000 nodes and back, and then to fanout and loss",
+          "[gossip-protocol-spread]") {
+  const auto session = play::open(sim(), "");
+  const auto follow = [&](const std::string& label, Text outcome) {
+    const Idea idea = model_in(*session).hint().idea;
+    REQUIRE(idea.label == label);
+    REQUIRE_FALSE(session->follow(idea));
+    CHECK(model_in(*session).hint().idea.label.empty());
+    play::moves(*session, "...");
+    CHECK_THAT(model_in(*session).status(), HasSentence(outcome));
+  };
+  play::moves(*session, "start ...");
+  follow(texts::idea_scale, texts::multiplied);
+  CHECK(model_in(*session).shown_informed() == 999);
+  follow(texts::idea_back, texts::went_on);
+  CHECK(model_in(*session).shown_informed() == 11);
+  follow(fill(texts::idea_fanout, {{"fanout", 4}}), texts::compared);
+  follow(texts::idea_loss, texts::despite_loss);
+  follow(texts::idea_reset, texts::nobody_knows);
+}
+
+TEST_CASE("Only the nodes that have just heard were informed by a message of this round",
+          "[gossip-protocol-spread]") {
+  for (const char* style : {"push", "pull", "push-pull"}) {
+    Gossip model{1};
+    set(model, "exchange", style);
+    set(model, "loss", "30");
+    start_by_hand(model);
+    while (model.running()) {
+      press_and_wait(model, "next-round", 2);
+      std::vector<int> informed(12), fresh(12);
+      for (const auto& transfer : model.transfers())
+        informed[transfer.to] |= transfer.fate == Gossip::Fate::informs;
+      for (std::uint32_t node = 0; node < 12; ++node)
+        fresh[node] = model.shown(node) == Gossip::Status::fresh;
+      CHECK(informed == fresh);
+    }
+    CHECK(model.gossip_reach().missed == 0U);
+  }
+}
+
+TEST_CASE("A detour is a cut link whose receiver heard from another peer",
+          "[gossip-protocol-spread]") {
+  const auto session = play::open(sim(), "?rumor=true");
+  play::moves(*session, "cut-6-1=true cut-11-12=true pick-6 ... start ...");
+  const Gossip& model = model_in(*session);
+  CHECK(model.has_flood_ended());
+  CHECK(model.gossip_reach().missed == 1U);  // Node 12
+  REQUIRE(model.detours().size() == 1);
+  CHECK((model.detours()[0].from == 5 && model.detours()[0].to == 0));
 }
 
 TEST_CASE("From a plain URL, a larger fanout converges sooner", "[gossip-protocol-spread]") {
@@ -129,7 +232,8 @@ TEST_CASE("Only the Simulation view of a plain URL has the typical seed",
   }
 }
 
-TEST_CASE("The things to try work from a plain URL", "[gossip-protocol-spread]") {
+TEST_CASE("From a plain URL, stepping shows a redundant message, and loss slows the news",
+          "[gossip-protocol-spread]") {
   const auto stepped = play::open(sim(), "");
   play::moves(*stepped, "start +1000 next-round ... next-round ... next-round ...");
   for (const ImVec2 size : play::scene_sizes)

@@ -47,11 +47,10 @@ TEST_CASE("The status line compares runs that differ only in their fanout",
   set(sim, "fanout", "4");
   press_and_wait(sim, "start", 60);
   CHECK_THAT(sim.status(), HasSentence(texts::compared, {{"earlier", 5}, {"before", 2}}));
-  CHECK_THAT(sim.status(), HasSentence(texts::extra_round, {{"last", sim.spread().round()}}));
   set(sim, "loss", "50");
   set(sim, "fanout", "2");
   press_and_wait(sim, "start", 60);
-  CHECK_THAT(sim.status(), HasSentence(texts::went_on, {{"live", 11}}));
+  CHECK_THAT(sim.status(), HasSentence(texts::despite_loss, {{"loss", 50}, {"live", 11}}));
 }
 
 TEST_CASE("Time to read the status line never delays a round", "[gossip-protocol-spread]") {

@@ -1,0 +1,91 @@
+#pragma once
+// The numbers that differ between the two boards. Everything else hangs on what they place.
+
+#include "stage/cast/cast.hpp"
+
+namespace microsims::gossip_scene {
+
+struct Plan {
+  float margin, counter_height;
+  struct {
+    cast::Stretch ground_height, radius;
+    float key_width;  // beside the counter; 0 gives the key a line of its own
+  } figure;
+  struct {
+    float radius, tallied_radius, footer_height;
+    cast::Point tally_size, drops;
+    Align drops_align;
+    cast::Side chip_side;
+    cast::Point shift_for_chips;
+    float link_scale;
+    bool has_long_labels;
+    std::size_t most_labeled_envelopes;
+  } cluster;
+  struct {
+    Box crowd, chart, controls;
+  } growth;
+  struct {
+    Box broadcast;  // gossip mirrors it
+    float cost_height;
+    cast::Size stamp;
+  } race;
+  struct {
+    Box crowd;
+    cast::Point meter, push, pull;
+    float meter_width, rule_width;
+  } budget;
+};
+
+constexpr Plan wide_plan{
+    .margin = 6,
+    .counter_height = 46,
+    .figure = {.ground_height = {338, 446}, .radius = {36, 45}, .key_width = 490},
+    .cluster = {.radius = 46,
+                .tallied_radius = 43,
+                .footer_height = 50,
+                .tally_size = {690, 48},
+                .drops = {990, 22},
+                .drops_align = Align::right,
+                .chip_side = cast::Side::right,
+                .shift_for_chips = {-20, 0},
+                .link_scale = 0.75f,
+                .has_long_labels = true,
+                .most_labeled_envelopes = 6},
+    .growth = {.crowd = {6, 46, 400, 452},
+               .chart = {426, 46, 570, 450},
+               .controls = {10, 506, 980, 48}},
+    .race = {.broadcast = {6, 46, 482, 402}, .cost_height = 34, .stamp = cast::Size::heading},
+    .budget = {.crowd = {6, 46, 590, 514},
+               .meter = {804, 130},
+               .push = {804, 236},
+               .pull = {804, 404},
+               .meter_width = 370,
+               .rule_width = 370}};
+
+constexpr Plan narrow_plan{
+    .margin = 2,
+    .counter_height = 29,
+    .figure = {.ground_height = {232, 310}, .radius = {23, 28}, .key_width = 0},
+    .cluster = {.radius = 25,
+                .tallied_radius = 23,
+                .footer_height = 54,
+                .tally_size = {382, 19},
+                .drops = {4, 390},
+                .drops_align = Align::left,
+                .chip_side = cast::Side::below,
+                .shift_for_chips = {0, -16},
+                .link_scale = 0.85f,
+                .has_long_labels = false,
+                .most_labeled_envelopes = 2},
+    .growth = {.crowd = {2, 30, 386, 154},
+               .chart = {4, 188, 384, 184},
+               .controls = {6, 374, 380, 34}},
+    .race = {.broadcast = {2, 30, 189, 270}, .cost_height = 35, .stamp = cast::Size::label},
+    .budget = {.crowd = {2, 30, 386, 224},
+               .meter = {195, 290},
+               .push = {98, 324},
+               .pull = {292, 324},
+               .meter_width = 374,
+               .rule_width = 188}};
+
+}  // namespace microsims::gossip_scene

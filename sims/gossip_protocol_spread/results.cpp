@@ -1,0 +1,144 @@
+// What a run has come to so far: the fate of its messages, its detours, its reach and its curves.
+
+#include <algorithm>
+
+#include "gossip_protocol_spread/model.hpp"
+
+namespace microsims {
+
+using distributed::gossip::News;
+namespace texts = gossip_protocol_spread_texts;
+
+namespace {
+
+// A finished run's curve ends in the round in which it reached every node.
+GossipProtocolSpread::Curve curve_of(std::string name, const std::vector<std::uint32_t>& history,
+                                     std::uint32_t live) {
+  GossipProtocolSpread::Curve curve{.name = std::move(name),
+                                    .informed = {history.begin(), history.end()}};
+  if (history.back() < live) return curve;
+  curve.converged_in = GossipProtocolSpread::rounds_until(live, history);
+  curve.informed.resize(*curve.converged_in + 1);
+  return curve;
+}
+
+std::string fanout_name(std::uint32_t fanout) {
+  return fill(texts::with_fanout, {{"fanout", fanout}});
+}
+
+}  // namespace
+
+std::vector<GossipProtocolSpread::Transfer> GossipProtocolSpread::transfers() const {
+  std::vector<Transfer> all;
+  const Broadcast* sent = active_broadcast();
+  for (std::uint32_t node = 0; sent && node < nodes_.size(); ++node) {
+    if (node != sent->sender && node != down())
+      all.push_back({sent->sender, node, sent->reached[node] ? Fate::informs : Fate::lost});
+  }
+  for (std::size_t i = 0; i < spread_.contacts().size(); ++i) {
+    const auto& contact = spread_.contacts()[i];
+    if (clock_ < departure_of(i)) continue;
+    const bool is_reply = contact.news == News::to_caller && !contact.lost;
+    const std::uint32_t from = is_reply ? contact.to : contact.from;
+    const std::uint32_t to = is_reply ? contact.from : contact.to;
+    // If several peers tell a node in the same round, only the first one informs it.
+    const Fate fate = is_held(i)                                        ? Fate::held
+                      : contact.lost && !message_of(i)                  ? Fate::lost
+                      : contact.useful && nodes_[to].heard_from == from ? Fate::informs
+                                                                        : Fate::redundant;
+    all.push_back({from, to, fate, i, contact.news != News::none});
+  }
+  return all;
+}
+
+bool GossipProtocolSpread::brings_news(const Message& message) const {
+  const auto to = static_cast<std::uint32_t>(message.to);
+  const bool is_beaten = spread_.status(to) == Status::fresh &&
+                         nodes_[to].heard_from != static_cast<std::uint32_t>(message.from);
+  return message.kind == news && !knows(to) && !is_beaten;
+}
+
+std::vector<GossipProtocolSpread::Link> GossipProtocolSpread::detours() const {
+  std::vector<Link> all;
+  const auto add = [&](Link blocked) {
+    const bool is_detour =
+        knows(blocked.to) && blocked.to != first_ && nodes_[blocked.to].heard_from != blocked.from;
+    if (is_detour && (all.empty() || (all.size() == 1 && all[0].to != blocked.to)))
+      all.push_back(blocked);
+  };
+  for (std::size_t i = 0; i < std::size(links); ++i) {
+    if (is_cut(i)) add(links[i]);
+  }
+  for (const Message& message : record_.messages()) {
+    if (message.fate != Delivery::dropped || message.number <= record_.last_hidden_message())
+      continue;
+    const auto heard_later = [&](const Mark& mark) {
+      return mark.id == "heard" && mark.lane == message.to && mark.at >= message.ended;
+    };
+    if (std::any_of(record_.marks().begin(), record_.marks().end(), heard_later))
+      add({static_cast<std::uint32_t>(message.from), static_cast<std::uint32_t>(message.to)});
+  }
+  return all;
+}
+
+std::optional<GossipProtocolSpread::Reach> GossipProtocolSpread::broadcast_reach() const {
+  if (!broadcast_ || !(started_ || is_between_rounds())) return std::nullopt;
+  const std::uint32_t live = spread_.live(), informed = broadcast_->informed;
+  return Reach{
+      .informed = informed, .messages = live - 1, .most_sent = live - 1, .missed = live - informed};
+}
+
+GossipProtocolSpread::Reach GossipProtocolSpread::gossip_reach() const {
+  // most_sent_ includes messages in flight, which the total doesn't.
+  const std::uint64_t total = shown_calls().all;
+  Reach reach{.informed = shown_informed(),
+              .messages = total,
+              .most_sent = std::min<std::uint64_t>(most_sent_, total)};
+  if (converged_in() || has_flood_ended()) reach.missed = spread_.live() - reach.informed;
+  return reach;
+}
+
+// It has a point for every round that the counter has shown, including the one after convergence.
+GossipProtocolSpread::Curve GossipProtocolSpread::current_curve(std::string name) const {
+  return {.name = std::move(name),
+          .informed = {spread_.history().begin(), spread_.history().end()},
+          .converged_in = converged_in(),
+          .is_current = true};
+}
+
+std::vector<GossipProtocolSpread::Curve> GossipProtocolSpread::curves() const {
+  const bool by_fanout = earlier_ && earlier_->fanout && earlier_->fanout != run_fanout_;
+  std::vector<Curve> all;
+  if (shown_informed() > 0)
+    all.push_back(
+        current_curve(by_fanout && run_fanout_ ? fanout_name(run_fanout_) : texts::this_run));
+  if (earlier_) {
+    all.push_back(curve_of(by_fanout ? fanout_name(earlier_->fanout) : texts::before,
+                           earlier_->history, spread_.live()));
+  } else if (other_style_) {
+    all.push_back(curve_of(exchanges[static_cast<int>(other_style_->exchange)].label,
+                           other_style_->history, spread_.live()));
+  }
+  // The theory waits for the run, so that it can't spoil a prediction.
+  if (started_ && !is_rumor_ && expected_.size() > 1)
+    all.push_back({.name = texts::predicted,
+                   .informed = expected_,
+                   .from = expected_from_,
+                   .is_expected = true});
+  return all;
+}
+
+std::vector<GossipProtocolSpread::Curve> GossipProtocolSpread::curves_by_fanout() const {
+  std::vector<Curve> all;
+  for (std::uint32_t fanout = 1; fanout <= runs_by_fanout_.size(); ++fanout) {
+    const bool is_current = fanout == run_fanout_ && shown_informed() > 0;
+    if (!is_current && run_with_fanout(fanout).empty()) continue;
+    all.push_back(is_current
+                      ? current_curve(fanout_name(fanout))
+                      : curve_of(fanout_name(fanout), run_with_fanout(fanout), spread_.live()));
+    all.back().fanout = fanout;
+  }
+  return all;
+}
+
+}  // namespace microsims
