@@ -13,13 +13,9 @@ struct Plan {
   } figure;
   struct {
     float radius, tallied_radius, footer_height;
-    cast::Point tally_size, drops;
-    Align drops_align;
+    cast::Point tally_size, shift_for_chips;
     cast::Side chip_side;
-    cast::Point shift_for_chips;
-    float link_scale;
     bool has_long_labels;
-    std::size_t most_labeled_envelopes;
   } cluster;
   struct {
     Box crowd, chart, controls;
@@ -43,14 +39,10 @@ constexpr Plan wide_plan{
     .cluster = {.radius = 46,
                 .tallied_radius = 43,
                 .footer_height = 50,
-                .tally_size = {690, 48},
-                .drops = {990, 22},
-                .drops_align = Align::right,
-                .chip_side = cast::Side::right,
+                .tally_size = {590, 48},
                 .shift_for_chips = {-20, 0},
-                .link_scale = 0.75f,
-                .has_long_labels = true,
-                .most_labeled_envelopes = 6},
+                .chip_side = cast::Side::right,
+                .has_long_labels = true},
     .growth = {.crowd = {6, 46, 400, 452},
                .chart = {426, 46, 570, 450},
                .controls = {10, 506, 980, 48}},
@@ -70,17 +62,13 @@ constexpr Plan narrow_plan{
                 .tallied_radius = 23,
                 .footer_height = 54,
                 .tally_size = {382, 19},
-                .drops = {4, 390},
-                .drops_align = Align::left,
-                .chip_side = cast::Side::below,
                 .shift_for_chips = {0, -16},
-                .link_scale = 0.85f,
-                .has_long_labels = false,
-                .most_labeled_envelopes = 2},
+                .chip_side = cast::Side::below,
+                .has_long_labels = false},
     .growth = {.crowd = {2, 30, 386, 154},
                .chart = {4, 188, 384, 184},
                .controls = {6, 374, 380, 34}},
-    .race = {.broadcast = {2, 30, 189, 270}, .cost_height = 35, .stamp = cast::Size::label},
+    .race = {.broadcast = {2, 30, 189, 264}, .cost_height = 35, .stamp = cast::Size::label},
     .budget = {.crowd = {2, 30, 386, 224},
                .meter = {195, 290},
                .push = {98, 324},

@@ -54,13 +54,13 @@ void draw_counter(const Drawing& drawing, const Box& line) {
 }
 
 // While messages are held, a chip lets the rest of them go.
-[[gnu::noinline]] void draw_drop_controls(const Drawing& drawing, const Anchor& count, Align align,
-                                          const Anchor& chip) {
+[[gnu::noinline]] void draw_drop_controls(const Drawing& drawing, const Box& line) {
   const auto& [board, plan, grid, model] = drawing;
-  board.text(count, fill(texts::drops_left, {{"count", model.drops_left()}}),
-             {.color = board.hue(Color::bad).text, .align = align});
+  const Box count = board.text(inside(line, Side::right, 0.2f),
+                               fill(texts::drops_left, {{"count", model.drops_left()}}),
+                               {.color = board.hue(Color::bad).text});
   if (const Command deliver{"deliver", {}}; board.allows(deliver))
-    draw_chip(board, chip,
+    draw_chip(board, left_of(count, 0.6f),
               {model.held_count() > 0 ? texts::deliver : texts::next_round, {deliver}});
 }
 
@@ -91,9 +91,7 @@ void draw_figure(const Drawing& drawing, Box area) {
   Box line = cut_top(area, 0.9f * plan.counter_height);
   if (plan.figure.key_width > 0) draw_key(drawing, cut_right(line, plan.figure.key_width));
   draw_counter(drawing, line);
-  if (model.is_waiting())
-    return draw_drop_controls(drawing, inside(area, Side::left), Align::left,
-                              inside(area, Side::right));
+  if (model.holds_messages()) draw_drop_controls(drawing, cut_top(area, 2.5f * board.em()));
   cut_top(area, 0.2f * board.em());
   draw_growth_chart(board, area, model);
 }
@@ -126,14 +124,13 @@ void draw_tally(const Drawing& drawing, Box line) {
   const auto& [board, plan, grid, model] = drawing;
   const Point shift = board.shows(Part::picks) ? plan.cluster.shift_for_chips : Point{};
   if (!board.shows(Part::tally)) return draw_nodes(drawing, area, plan.cluster.radius, shift);
-  const Box footer = cut_bottom(area, plan.cluster.footer_height);
+  Box footer = cut_bottom(area, plan.cluster.footer_height);
   draw_nodes(drawing, area, plan.cluster.tallied_radius, shift);
   draw_tally(drawing, {footer.x, footer.y, plan.cluster.tally_size.x, plan.cluster.tally_size.y});
-  const Anchor corner = inside(footer, Side::below, 0.3f, Flush::end);
-  if (model.holds_messages())
-    draw_drop_controls(drawing, plan.cluster.drops, plan.cluster.drops_align, corner);
+  const Box line = cut_bottom(footer, 2.5f * board.em());
+  if (model.holds_messages()) draw_drop_controls(drawing, line);
   if (const Command start{"start", {}}; model.running() && board.allows(start))
-    draw_chip(board, corner, {texts::pick_randomly, {start}});
+    draw_chip(board, inside(line, Side::right, 0), {texts::pick_randomly, {start}});
 }
 
 [[gnu::noinline]] void draw_growth(const Drawing& drawing) {

@@ -29,6 +29,7 @@ struct Plot {
     Route route;
     for (std::size_t i = 0; i + unfinished < curve.informed.size(); ++i)
       route.add(at(static_cast<double>(curve.from + i), curve.informed[i]));
+    if (curve.is_expected) route.add(at(last_round, curve.informed.back()));  // it has leveled out
     return route;
   }
 };
@@ -77,7 +78,8 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
   float lowest = 1e6f;
   Route tie;
   Box best;
-  for (int step = 0; step <= 20 && !route.points().empty(); ++step) {
+  // Every curve starts at the same point, so a label there could belong to any.
+  for (int step = 5; step <= 20 && !route.points().empty(); ++step) {
     const Point from = route.at(static_cast<float>(step) / 20);
     for (const Side side : {Side::left, Side::right}) {
       const Point reach = Point{0.7f * em, 0.7f * em} * outward(side).x, to = from + reach;

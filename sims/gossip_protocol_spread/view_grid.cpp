@@ -23,7 +23,6 @@ float area_shared(const Box& one, const Box& other) {
 // A cubic Bézier curve.
 struct Grid::Curve {
   Point start, first, second, end;
-  bool is_straight;
 
   Point at(float share) const {
     const Point middle = between(first, second, share);
@@ -31,10 +30,9 @@ struct Grid::Curve {
                    between(middle, between(second, end, share), share), share);
   }
   Route route() const {
-    const int pieces = is_straight ? 1 : 12;
+    constexpr int pieces = 12;
     Route route;
-    for (int i = 0; i <= pieces; ++i)
-      route.add(at(static_cast<float>(i) / static_cast<float>(pieces)));
+    for (int i = 0; i <= pieces; ++i) route.add(at(static_cast<float>(i) / pieces));
     return route;
   }
 };
@@ -111,8 +109,7 @@ Grid::Curve Grid::curve(std::uint32_t from, std::uint32_t to, float start_bend,
   const float lead = std::min(0.46f * length, std::max(1.5f * gap, 0.16f * length));
   const Point first = start + along * lead + along.normal() * start_bend;
   const Point second = end - along * lead + along.normal() * end_bend;
-  return {start + (first - start).unit() * gap, first, second, end + (second - end).unit() * gap,
-          start_bend == 0 && end_bend == 0};
+  return {start + (first - start).unit() * gap, first, second, end + (second - end).unit() * gap};
 }
 
 float Grid::collisions(const Curve& curve, std::uint32_t from, std::uint32_t to) const {

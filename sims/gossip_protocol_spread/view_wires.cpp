@@ -43,7 +43,7 @@ void at_scale(Board& board, const Route& route, float scale, Draw draw) {
     const touch::Action toggle{{GossipProtocolSpread::cut_id(link), !is_cut},
                                fill(is_cut ? texts::touch_repair : texts::touch_cut,
                                     {{"from", link.from + 1}, {"to", link.to + 1}})};
-    at_scale(board, route, drawing.plan.cluster.link_scale, [&](const Route& scaled) {
+    at_scale(board, route, 0.8f, [&](const Route& scaled) {
       draw_link(board, {scaled, is_cut, toggle, 0.5f, has_informed ? Color::write : Color::down});
     });
     room.take(route);
@@ -200,7 +200,7 @@ std::optional<Flight> flight_of(const Drawing& drawing, const Message& message) 
   if (!drawing.model.brings_news(message)) return Flight{route, "", Color::idle};
   // Once there are many messages, labels would cover the nodes.
   const bool has_label =
-      drawing.model.spread().contacts().size() <= drawing.plan.cluster.most_labeled_envelopes;
+      drawing.model.spread().contacts().size() <= (drawing.plan.cluster.has_long_labels ? 6U : 2U);
   return Flight{route, has_label ? std::string{texts::news.view()} : ""};
 }
 
