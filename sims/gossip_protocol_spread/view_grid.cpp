@@ -23,7 +23,6 @@ float area_shared(const Box& one, const Box& other) {
 // A cubic Bézier curve.
 struct Grid::Curve {
   Point start, first, second, end;
-  bool is_straight;
 
   Point at(float share) const {
     const Point middle = between(first, second, share);
@@ -31,10 +30,9 @@ struct Grid::Curve {
                    between(middle, between(second, end, share), share), share);
   }
   Route route() const {
-    const int pieces = is_straight ? 1 : 12;
+    constexpr int pieces = 12;
     Route route;
-    for (int i = 0; i <= pieces; ++i)
-      route.add(at(static_cast<float>(i) / static_cast<float>(pieces)));
+    for (int i = 0; i <= pieces; ++i) route.add(at(static_cast<float>(i) / pieces));
     return route;
   }
 };
@@ -111,8 +109,7 @@ Grid::Curve Grid::curve(std::uint32_t from, std::uint32_t to, float start_bend,
   const float lead = std::min(0.46f * length, std::max(1.5f * gap, 0.16f * length));
   const Point first = start + along * lead + along.normal() * start_bend;
   const Point second = end - along * lead + along.normal() * end_bend;
-  return {start + (first - start).unit() * gap, first, second, end + (second - end).unit() * gap,
-          start_bend == 0 && end_bend == 0};
+  return {start + (first - start).unit() * gap, first, second, end + (second - end).unit() * gap};
 }
 
 float Grid::collisions(const Curve& curve, std::uint32_t from, std::uint32_t to) const {
@@ -132,6 +129,16 @@ float Grid::collisions(const Curve& curve, std::uint32_t from, std::uint32_t to)
   return cost;
 }
 
+Box label_box(const cast::Board& board, const cast::Anchor& at, std::string_view words) {
+  return at.box_for(board.measure(words) + Point{0.9f, 0.34f} * board.em(), board.em());
+}
+
+void Room::trace(const Route& line) {
+  const int steps = 1 + static_cast<int>(line.length() / 4);
+  for (int i = 0; i <= steps; ++i)
+    wires_.push_back(line.at(static_cast<float>(i) / static_cast<float>(steps)));
+}
+
 void Room::take(const Route& wire) {
   for (const float share :
        {0.02f, 0.1f, 0.2f, 0.3f, 0.4f, 0.5f, 0.6f, 0.7f, 0.8f, 0.9f, 0.95f, 0.98f, 1.f, 1.f, 1.f})
@@ -145,10 +152,13 @@ float Room::covered_by(const Box& box) const {
   return area;
 }
 
+float Room::wires_in(const Box& box) const {
+  return static_cast<float>(
+      std::count_if(wires_.begin(), wires_.end(), [&](Point at) { return box.contains(at); }));
+}
+
 float Room::cost_of(const Box& box) const {
-  float cost = is_free(box) ? 0 : 100 + covered_by(box);
-  for (const Point point : wires_) cost += box.contains(point) ? 1.f : 0;
-  return cost;
+  return (is_free(box) ? 0 : 100 + covered_by(box)) + wires_in(box);
 }
 
 }  // namespace microsims::gossip_scene
