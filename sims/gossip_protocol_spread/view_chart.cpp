@@ -35,19 +35,19 @@ struct Plot {
 };
 
 // Where fanouts are compared, each keeps its color, whichever one ran last.
-Color color_of(const Board& board, const Curve& curve) {
+Color curve_color(const Board& board, const Curve& curve) {
   constexpr Color by_fanout[] = {Color::conflict, Color::good, Color::read, Color::write};
   if (board.shows(Part::fanouts)) return by_fanout[curve.fanout - 1];
   return curve.is_expected ? Color::idle : curve.is_current ? Color::good : Color::conflict;
 }
 
 ImU32 ink_of(const Board& board, const Curve& curve) {
-  return curve.is_expected ? board.theme().text_soft : board.hue(color_of(board, curve)).text;
+  return curve.is_expected ? board.theme().text_soft : board.hue(curve_color(board, curve)).text;
 }
 
 [[gnu::noinline]] void draw_curve(Board& board, const Plot& plot, const Curve& curve,
                                   const GossipProtocolSpread& model) {
-  const Pen::Scope noun = board.as_noun(color_of(board, curve));
+  const Pen::Scope noun = board.as_noun(curve_color(board, curve));
   const ImU32 color = ink_of(board, curve);
   const float em = board.em(), width = (curve.is_current ? 0.6f : 0.45f) * wire_width(board);
   Route route = plot.route(curve, curve.is_current);
@@ -109,7 +109,7 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
       room.trace({plot.at(*round, 0), plot.at(*round, plot.live)});
   }
   for (const Curve& curve : curves) {
-    const Pen::Scope noun = board.as_noun(color_of(board, curve));
+    const Pen::Scope noun = board.as_noun(curve_color(board, curve));
     if (curve.is_current && curve.converged_in && !board.shows(Part::fanouts)) {
       const Route drop{plot.at(*curve.converged_in, 0),
                        plot.at(*curve.converged_in, 0.5 * plot.live)};

@@ -250,8 +250,9 @@ struct ReplicaScene {
 
   // The chosen option is a label, and the others are chips while they are offered.
   void draw_option(Point at, const Chip& chip, bool is_chosen) const {
-    if (!is_chosen && board.offers(chip.action.command)) return draw_chip(board, at, chip);
-    draw_label(board, at, chip.text, is_chosen ? Color::read : Color::idle);
+    !is_chosen&& board.offers(chip.action.command)
+        ? draw_chip(board, at, chip)
+        : draw_label(board, at, chip.text, is_chosen ? Color::read : Color::idle);
   }
 
   void draw_clients() const {

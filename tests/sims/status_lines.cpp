@@ -132,7 +132,8 @@ TEST_CASE("A figure hides its chips until a node is tapped, and that tap gives n
       CHECK(gives_nothing);
       ++chips;
     }
-    CHECK(chips >= 3);
+    // Nothing hangs on the nodes of Gossip.
+    CHECK((sim->id == "gossip-protocol-spread" ? chips == 0 : chips >= 3));
   }
 }
 

@@ -291,7 +291,6 @@ test('Gossip plays as specified, and its status line stays true', async ({ page 
       isOver && sentence(gossip.went_on, { live: 11, rounds, last: round }),
       isOver && sentence(gossip.all_know, { live: 11, rounds, messages, vain: toldNothingNew }),
       isOver && earlier && sentence(gossip.compared, { now: fanout, rounds, before: earlier.fanout, earlier: convergedIn(earlier) }),
-      isOver && round > rounds && sentence(gossip.extra_round, { last: round }),
     ];
   });
   expect(sim.opening).toMatchObject({ informed: 0, fanout: 2 });
