@@ -308,6 +308,26 @@ bool SplitBrainScenario::has_missed(int client) const {
          fate_seen_by(1 - client) == Fate::confirmed && !holds(node, target_of(1 - client));
 }
 
+bool SplitBrainScenario::has_heartbeat(NodeId from, NodeId to) const {
+  return !is_syncing() && protocol_.connected(from, to) &&
+         protocol_.role(from) == LogCluster::Role::leader &&
+         protocol_.role(to) == LogCluster::Role::replica;
+}
+
+bool SplitBrainScenario::is_wronged(int client) const {
+  return is_lost(client) || has_failed(client) || in_conflict();
+}
+
+bool SplitBrainScenario::is_lost(int client) const {
+  const auto write = write_of(client);
+  return write && write->lost;
+}
+
+bool SplitBrainScenario::has_failed(int client) const {
+  const Fate fate = fate_seen_by(client);
+  return fate == Fate::refused || fate == Fate::unanswered;
+}
+
 std::optional<NodeId> SplitBrainScenario::fencer_of(NodeId node) const {
   if (!protocol_.up(node)) return protocol_.elected();
   const auto& fencing = protocol_.fencing();

@@ -157,6 +157,26 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   /// Seconds since a time in this episode, or infinity if it hasn't been set.
   double since(Time instant) const;
 
+  /// Whether the partition has healed, and its leaders have yet to agree.
+  bool is_syncing() const { return !protocol_.split() && protocol_.leaders().size() > 1; }
+  /// Whether one node hears the other's heartbeats, which the protocol doesn't send as messages.
+  bool has_heartbeat(NodeId from, NodeId to) const;
+  /// Whether each client's leader lacks the other client's acknowledged write.
+  bool has_diverged() const { return has_missed(0) && has_missed(1); }
+  /// Whether the episode is over, and a write was lost or a conflict resolved.
+  bool has_changed_history() const {
+    return over() && (outcome().lost > 0 || resolution() != Resolution::none);
+  }
+  /// The leader's balance. Requires over().
+  std::int64_t stored_balance() const { return protocol_.value(protocol_.leaders().front()); }
+  /// Whether that balance is the correct one, in a few words.
+  Reason audit() const;
+  /// Whether a client's write has failed, been lost or is in conflict.
+  bool is_wronged(int client) const;
+  bool is_lost(int client) const;
+  /// Whether a client's write was rejected or got no reply, as far as the client knows.
+  bool has_failed(int client) const;
+
   /// The node that Client B writes to. Client A always writes to Node 1.
   NodeId target_b() const;
   NodeId target_of(int client) const { return client == 0 ? 0 : target_b(); }
@@ -275,6 +295,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void declare_moves();
   void declare_link_heals();
   void record_role_changes(Milliseconds at);
+  Idea next_idea() const;
   std::string status_while_cut() const;
   std::string status_of_writes() const;
   Reason reason_under_majority(NodeId node) const;

@@ -1,5 +1,5 @@
 #pragma once
-// Where everything stands, on each board. A node always keeps its seat.
+// Where everything stands, on each board. Node 2, Node 5 and Ben's side are mirror images.
 //
 //   Node 1 log   (1)──╳──(2)   Node 2 log
 //               ↗   ╲ ¦   │  ↖
@@ -9,116 +9,119 @@
 
 namespace microsims::split_brain {
 
-/// What has to fit on the board. The prompt is "Which write wins?"
-struct Needs {
-  bool five_nodes, people, programs, prompt, start_chip;
-  std::size_t seat_b;  ///< of the node that Client B writes to
+using cast::Side, cast::Stretch;
+
+/// A place that may move down as a figure's board grows. A plan leaves out what it has no room for.
+struct Spot {
+  float x = 0;
+  Stretch y{};
+
+  constexpr Spot() = default;
+  constexpr Spot(float across, float down) : x(across), y{down, down} {}
+  constexpr Spot(float across, Stretch down) : x(across), y(down) {}
+  explicit operator bool() const { return x > 0; }
 };
 
-/// A place at (0, 0) means that there is no room for that thing.
-struct Plan {
-  using Point = cast::Point;
-  std::array<Point, 5> seats, labels;
-  float radius, label_width, low_label_width, crown_room, timer_width;
-  Point timer, verdict, banner, receipt;
-  Point legend;     // explains the heartbeat arrows where a label doesn't fit beside them
-  float underpass;  // the y at which a wire passes below the nodes
-  cast::Seats prompt;
-  // Client A's side. Client B's is its mirror image.
-  Point client, bubble, reply, missed, wire[3], log;
-  float person_height, text_width, log_width;
-  std::size_t log_entries;
+struct ClientPlan {
+  Spot feet{};
+  Stretch height{};
+  bool is_bust = false;
+  Side bubble_side = Side::above;
+  float bubble_width = 0;
+  Spot wire_start{}, wire_bend{};
+  Spot reply{};           // without one, the reply goes on the bubble
+  float reply_width = 0;  // a check mark stands in for a longer word
+};
 
-  // The first two seats stay on top with their labels. The other labels go around the outside.
-  void seat_five(Point center, float reach, float node_radius) {
-    constexpr Point sides[] = {{.3f, 2.1f}, {-2.9f, .5f}, {-.3f, 2.1f}};
-    radius = node_radius, receipt = {}, low_label_width = 0.55f * label_width;
-    for (std::size_t i = 0; i < seats.size(); ++i) {
-      seats[i] = cast::polar(center, reach, cast::full_turn * (static_cast<float>(i) / 5 - 0.35f));
-      if (i > 1) labels[i] = seats[i] + sides[i - 2] * radius;
-    }
-  }
+struct Plan {
+  Spot node_1, node_3, node_4{};
+  Stretch radius;
+  float label_x, label_width, low_label_width;  // the top labels, and those of the other nodes
+  Side lowest_label = Side::below;
+  Spot timer{}, idle_timer = timer;
+  float timer_width = 190;
+  Spot legend{};  // explains the heartbeat arrows where a label doesn't fit beside them
+  Spot verdict{}, banner{}, prompt{}, receipt{}, log{};
+  float log_width = 204;
+  std::size_t log_entries = 3;
+  ClientPlan client{};
+  bool prompt_covers_clients = false;
+  bool has_low_logs = false;  // they are between the nodes, where the prompt and a power cut go
+};
+
+struct Plans {
+  Plan three, five;          // the cluster alone
+  Plan bank;                 // the story's Ann and Ben
+  Plan figure, five_figure;  // the Simulation view
+  Plan five_syncing = five_figure;
 };
 
 // clang-format off
-inline Plan wide_plan(const Needs& needs) {
-  Plan plan{.seats = {{{360, 180}, {640, 180}, {640, 424}}},
-            .labels = {{{352, 50}, {648, 50}, {640, 524}}},
-            .radius = 64, .label_width = 250, .low_label_width = 230, .crown_room = 36,
-            .timer_width = 200,
-            .timer = {840, 36}, .verdict = {500, 110}, .banner = {500, 40}, .receipt = {387, 316},
-            .legend = {}, .underpass = 512,
-            .prompt = {{350, 312}, {0, 50}},
-            .client = {104, 530}, .bubble = {104, 316}, .reply = {218, 374}, .missed = {},
-            .wire = {{160, 424}, {210, 424}, {210, 330}}, .log = {150, 104},
-            .person_height = 166, .text_width = 120, .log_width = 220, .log_entries = 3};
-  if (needs.start_chip) plan.timer = {860, 290};
-  if (needs.programs) {
-    plan.client = needs.prompt ? cast::Point{} : cast::Point{156, 498};
-    plan.wire[0] = plan.wire[1] = {210, 470}, plan.reply = {190, 426}, plan.text_width = 220;
-    plan.labels[2].x = 612;
-  } else if (!needs.people && !needs.prompt) {
-    plan.seats = {{{330, 186}, {670, 186}, {670, 416}}}, plan.radius = 70;
-    plan.labels = {{{340, 46}, {660, 46}, {670, 524}}}, plan.timer = {836, 400};
-    if (needs.seat_b == 2) plan.verdict = {430, 380};
-  }
-  if (!needs.five_nodes) return plan;
-  plan.verdict = {272, 172}, plan.prompt.first.x = 146, plan.legend = {40, 36};
-  plan.crown_room = 20;
-  if (!needs.programs) plan.timer = {836, 190};
-  needs.prompt     ? plan.seat_five({520, 304}, 180, 48)
-  : needs.programs ? plan.seat_five({500, 274}, 162, 48)
-                   : plan.seat_five({500, 298}, 180, 48);
-  if (needs.programs) plan.labels[3] = {500, 524}, plan.labels[4] = {374, 440};
-  if (needs.programs && needs.seat_b == 3) plan.low_label_width = plan.label_width;
-  return plan;
-}
+constexpr ClientPlan wide_clients{
+    .feet = {130, {508, 702}}, .height = {124, 210}, .bubble_width = 200,
+    .wire_start = {190, {340, 446}}, .wire_bend = {190, {256, 330}}, .reply_width = 240};
+constexpr Plans wide_plans{
+    .three = {.node_1 = {330, 186}, .node_3 = {670, 416}, .radius = {70, 70},
+              .label_x = 340, .label_width = 250, .low_label_width = 230,
+              .timer = {836, 400}, .verdict = {500, 110}, .banner = {500, 40}, .prompt = {330, 300}},
+    .five = {.node_1 = {394, 152}, .node_3 = {671, 354}, .node_4 = {500, 478}, .radius = {48, 48},
+             .label_x = 352, .label_width = 250, .low_label_width = 138, .lowest_label = Side::left,
+             .timer = {836, 190}, .legend = {40, 36}, .verdict = {252, 172},
+             .banner = {500, 40}, .prompt = {146, 290}},
+    .bank = {.node_1 = {360, 180}, .node_3 = {640, 424}, .radius = {64, 64},
+             .label_x = 360, .label_width = 230, .low_label_width = 230,
+             .timer = {840, 226}, .banner = {500, 40}, .prompt = {360, 286},
+             .receipt = {387, 316}, .log = {134, 80},
+             .client = {.feet = {104, 530}, .height = {166, 166}, .bubble_width = 120,
+                        .wire_start = {160, 424}, .wire_bend = {210, 330},
+                        .reply = {218, 384}, .reply_width = 160}},
+    .figure = {.node_1 = {356, {178, 206}}, .node_3 = {644, {424, 600}}, .radius = {64, 82},
+               .label_x = 362, .label_width = 226, .low_label_width = 230,
+               .timer = {860, {172, 212}}, .timer_width = 170, .banner = {500, 42},
+               .prompt = {372, {286, 440}}, .receipt = {400, {316, 470}}, .log = {126, {20, 30}},
+               .log_width = 196, .client = wide_clients},
+    .five_figure = {.node_1 = {400, {146, 176}}, .node_3 = {664, {324, 430}},
+                    .node_4 = {500, {436, 620}}, .radius = {48, 60},
+                    .label_x = 368, .label_width = 220, .low_label_width = 150,
+                    .timer = {860, {172, 212}}, .timer_width = 170, .legend = {210, {528, 724}},
+                    .banner = {500, 40}, .prompt = {144, {286, 440}}, .log = {126, {20, 30}},
+                    .log_width = 196, .client = wide_clients, .prompt_covers_clients = true}};
 
-inline Plan narrow_plan(const Needs& needs) {
-  Plan plan{.seats = {{{116, 102}, {274, 102}, {274, 258}}},
-            .labels = {{{100, 24}, {290, 24}, {268, 321}}},
-            .radius = 38, .label_width = 160, .low_label_width = 160, .crown_room = 20,
-            .timer_width = 190,
-            .timer = {262, 24}, .verdict = {195, 62}, .banner = {195, 26}, .receipt = {118, 181},
-            .legend = {}, .underpass = 390,
-            .prompt = {{102, 229}, {0, 37}},
-            .client = {33, 392}, .bubble = {128, 368}, .reply = {22, 196}, .missed = {96, 160},
-            .wire = {{22, 320}, {22, 320}, {22, 102}}, .log = {},
-            .person_height = 64, .text_width = 80, .log_width = 112, .log_entries = 2};
-  if (needs.start_chip) plan.timer = {282, 338}, plan.timer_width = 150;
-  if (needs.prompt) {
-    plan.seats = {{{90, 122}, {300, 122}, {300, 320}}}, plan.client = {};
-  } else if (needs.programs) {
-    plan.seats = {{{132, 164}, {258, 164}, {258, 347}}};
-    plan.labels = {{{114, 84}, {276, 84}, {336, 379}}};
-    plan.low_label_width = 88, plan.timer_width = 92, plan.legend = {14, 388};
-    plan.radius = 37, plan.label_width = 146, plan.crown_room = 0, plan.receipt = {};
-    plan.timer = needs.start_chip ? cast::Point{78, 324} : cast::Point{314, 336};
-    plan.client = {95, 32}, plan.reply = {26, 119}, plan.text_width = 156;
-    plan.wire[0] = plan.wire[1] = {26, 50}, plan.wire[2] = {26, 164};
-    if (!needs.five_nodes) plan.log = {66, 212};
-  } else if (!needs.people) {
-    plan.seats = {{{108, 118}, {282, 118}, {282, 276}}}, plan.radius = 44;
-    plan.labels[2] = {282, 354};
-    if (needs.five_nodes) {
-      plan.timer = {300, 344}, plan.timer_width = 92;
-    } else if (needs.seat_b == 2) {
-      plan.timer = {70, 330}, plan.verdict = {110, 250};
-    } else {
-      plan.timer = {262, 358};
-    }
-  }
-  if (!needs.five_nodes) return plan;
-  plan.verdict = {195, 60}, plan.crown_room = 0;
-  plan.legend = needs.programs && needs.seat_b == 4 ? cast::Point{8, 192} : cast::Point{7, 388};
-  needs.prompt     ? plan.seat_five({268, 158}, 92, 23)
-  : needs.programs ? plan.seat_five({195, 242}, 101, 25)
-                   : plan.seat_five({195, 200}, 140, 28);
-  if (needs.programs) plan.labels[3] = {235, 388};
-  if (needs.programs && needs.seat_b == 3) plan.low_label_width = plan.label_width;
-  if (needs.programs && needs.start_chip) plan.timer = {310, 340};
-  return plan;
-}
+constexpr ClientPlan narrow_clients{
+    .feet = {34, {60, 124}}, .height = {50, 108}, .is_bust = true,
+    .bubble_side = Side::right, .bubble_width = 96,
+    .wire_start = {13, {84, 146}}, .wire_bend = {13, {184, 220}}, .reply_width = 140};
+constexpr Plans narrow_plans{
+    .three = {.node_1 = {108, 118}, .node_3 = {282, 276}, .radius = {44, 44},
+              .label_x = 100, .label_width = 160, .low_label_width = 160, .lowest_label = Side::left,
+              .timer = {262, 358}, .verdict = {195, 70}, .banner = {195, 26}, .prompt = {102, 210}},
+    .five = {.node_1 = {113, 92}, .node_3 = {328, 243}, .node_4 = {195, 340}, .radius = {28, 28},
+             .label_x = 100, .label_width = 160, .low_label_width = 88, .lowest_label = Side::left,
+             .timer = {300, 346}, .timer_width = 92, .legend = {12, 388}, .verdict = {195, 68},
+             .banner = {195, 26}, .prompt = {102, 210}},
+    .bank = {.node_1 = {116, 106}, .node_3 = {274, 258}, .radius = {38, 38},
+             .label_x = 100, .label_width = 160, .low_label_width = 160,
+             .timer = {262, 24}, .idle_timer = {282, 338}, .banner = {195, 26}, .prompt = {102, 200},
+             .receipt = {118, 184},
+             .client = {.feet = {33, 392}, .height = {64, 64}, .is_bust = true,
+                        .bubble_side = Side::right, .bubble_width = 80,
+                        .wire_start = {22, 320}, .wire_bend = {22, 106}, .reply = {22, 210}},
+             .prompt_covers_clients = true},
+    .figure = {.node_1 = {132, {184, 220}}, .node_3 = {258, {354, 486}}, .radius = {35, 40},
+               .label_x = 112, .label_width = 150, .low_label_width = 150, .lowest_label = Side::left,
+               .timer = {313, {346, 470}}, .idle_timer = {82, {324, 440}}, .timer_width = 88,
+               .legend = {16, {388, 532}}, .banner = {195, {106, 130}}, .prompt = {98, {230, 350}},
+               .log = {66, {220, 286}}, .log_width = 112, .log_entries = 2,
+               .client = narrow_clients, .has_low_logs = true},
+    .five_figure = {.node_1 = {136, {184, 220}}, .node_3 = {300, {280, 380}},
+                    .node_4 = {195, {362, 496}}, .radius = {25, 32},
+                    .label_x = 112, .label_width = 150, .low_label_width = 100, .lowest_label = Side::left,
+                    .timer = {310, {346, 476}}, .timer_width = 88, .legend = {240, {392, 538}},
+                    .client = narrow_clients},
+    .five_syncing = {.node_1 = {132, {88, 104}}, .node_3 = {340, {150, 220}},
+                     .node_4 = {195, {180, 290}}, .radius = {24, 32},
+                     .label_x = 112, .label_width = 150, .low_label_width = 100,
+                     .banner = {195, 28}, .prompt = {195, {216, 350}}}};
 // clang-format on
 
 }  // namespace microsims::split_brain

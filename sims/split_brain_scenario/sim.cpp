@@ -67,10 +67,6 @@ constexpr Named moments[] = {{"elected", texts::moment_elected},
                              {"conflict", texts::moment_conflict},
                              {"write-lost", texts::moment_lost}};
 
-std::array<Text, 3> things_to_try() {
-  return {texts::try_healing_early, texts::try_losing, texts::try_merging};
-}
-
 }  // namespace
 
 extern const Sim split_brain_scenario;
@@ -87,7 +83,6 @@ const Sim split_brain_scenario = sim_of<SplitBrainScenario, split_brain::SceneVi
      .has_board = true,
      .shows = show(split_brain::Layout::specified, split_brain::Part::client_a,
                    split_brain::Part::client_b),
-     .is_specified = true,
-     .things_to_try = things_to_try});
+     .is_specified = true});
 
 }  // namespace microsims

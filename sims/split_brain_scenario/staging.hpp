@@ -6,7 +6,7 @@ namespace microsims::split_brain {
 enum class Layout {
   nodes,     ///< the cluster alone, for tasks about who leads
   bank,      ///< Ann and Ben write to it
-  specified  ///< two client programs write to it
+  specified  ///< the same, in the specification's words
 };
 
 enum class Part {

@@ -6,11 +6,15 @@ namespace microsims {
 
 namespace texts = split_brain_scenario_texts;
 
-// The specified episode takes its ten seconds in real time. A user who sends the writes never waits
-// more than three seconds for the next move.
+// The specified episode counts its ten seconds in real time, but another policy or a second try
+// counts faster. A user who sends the writes never waits more than three seconds for the next move.
 double SplitBrainScenario::time_scale() const {
-  if (!cluster().split()) return cluster().leaders().size() > 1 ? 0.4 : 1;
-  if (!setup_.writes_by_hand()) return cluster().writes().empty() ? 1 : 0.75;
+  if (!cluster().split()) return is_syncing() ? 0.4 : 1;
+  if (!setup_.writes_by_hand()) {
+    const bool is_specified = setup_.promotion == Promotion::timeout_only;
+    if (timer() >= heartbeat_timeout) return is_specified ? 1.6 : 1.2;
+    return outcome(setup_.promotion) ? 5 : is_specified ? 1 : 2.5;
+  }
   if (fate_seen_by(0) == Fate::under_way || fate_seen_by(1) == Fate::under_way)
     return setup_.promotion == Promotion::majority ? 1.5 : 0.8;
   if (decided()) return 3;
@@ -20,7 +24,9 @@ double SplitBrainScenario::time_scale() const {
 }
 
 Hint SplitBrainScenario::hint() const {
-  Hint hint{.news = status()};
+  Hint hint{.news = status(), .idea = next_idea()};
+  // Playback would otherwise hold up the writes for each sentence about the election.
+  if (cluster().split() && !setup_.writes_by_hand() && !replies_arrived()) hint.id = "failover";
   for (const char* id :
        {"resolve-lww", "start-timeout", "partition", "write-a", "write-b", "heal"}) {
     if (!hint.control.empty() || moving()) break;
@@ -29,14 +35,23 @@ Hint SplitBrainScenario::hint() const {
   return hint;
 }
 
+// A conflict leads to its two cures, and then to the trouble with fencing.
+Idea SplitBrainScenario::next_idea() const {
+  if (moving() || compared_ || is_healing() || !setup_.splits()) return {};
+  const bool has_shown_cost = replies_arrived() && (has_failed(0) || has_failed(1));
+  if (setup_.promotion == Promotion::majority)
+    return has_shown_cost ? Idea{texts::idea_fencing, "promotion=fencing,partition"} : Idea{};
+  if (setup_.promotion != Promotion::fencing)
+    return over() ? Idea{texts::idea_majority, "promotion=majority,partition"} : Idea{};
+  if (!has_shown_cost) return {};
+  if (sides().beside[1]) return {texts::idea_again, "reset"};
+  return {texts::idea_lone_node, "reset,promotion=fencing,nodes=3,beside-2=true,partition"};
+}
+
 std::string SplitBrainScenario::status() const {
   if (in_conflict()) return texts::cannot_both_stay;
   if (is_healing()) return fill(texts::still_cut, {{"count", cut_links()}});
-  if (cluster().split()) {
-    if (can_heal() || setup_.writes_by_hand()) return status_while_cut();
-    return fill(stage_texts::two_sentences,
-                {{"before", status_while_cut()}, {"next", texts::heal_later}});
-  }
+  if (cluster().split()) return status_while_cut();
   if (is_fresh()) {
     if (moving()) return texts::sent_early;
     if (can_start_timeout())
@@ -69,8 +84,7 @@ std::string SplitBrainScenario::status_while_cut() const {
     return fill(by_votes ? texts::will_ask : texts::no_longer_hears,
                 {{"first", first}, {"reached", reached_by(0).size()}, {"nodes", setup_.nodes()}});
   }
-  if (!cluster().writes().empty())
-    return replies_arrived() ? status_of_writes() : texts::clients_write;
+  if (!cluster().writes().empty() && replies_arrived()) return status_of_writes();
   if (leaders.empty()) return texts::none_leads;
   if (leaders.size() > 2) return fill(texts::many_lead, {{"nodes", names_of(leaders)}});
   if (leaders.back() == 0) return fill(texts::old_one_leads, {{"leader", first}});
@@ -84,19 +98,18 @@ std::string SplitBrainScenario::status_while_cut() const {
 std::string SplitBrainScenario::status_of_writes() const {
   const std::vector<ClientWrite> sent = writes();
   const std::vector<NodeId> off = nodes_in(LogCluster::Role::down);
-  std::string failures;
+  if (has_failed(0) && has_failed(1)) return texts::both_failed;
   for (const ClientWrite& write : sent) {
     if (write.fate == Fate::confirmed) continue;
     const Text why = write.fate != Fate::refused
                          ? (cluster().up(write.at) ? texts::not_answered : texts::was_off)
                      : lacks_majority(write.at) ? texts::without_majority
                                                 : texts::has_refused;
-    append(failures, {failures.empty() ? "" : " ", fill(why, {{"node", node_name(write.at)},
-                                                              {"nodes", names_of(off)},
-                                                              {"count", off.size()},
-                                                              {"write", write.name}})});
+    return fill(why, {{"node", node_name(write.at)},
+                      {"nodes", names_of(off)},
+                      {"count", off.size()},
+                      {"write", write.name}});
   }
-  if (!failures.empty()) return failures;
   if (sent.size() == 2 && cluster().leaders().size() > 1) return texts::both_confirmed;
   return fill(texts::write_taken,
               {{"node", node_name(sent.back().at)}, {"write", sent.back().name}});
@@ -144,6 +157,13 @@ Reason SplitBrainScenario::reason_under_majority(NodeId node) const {
           has_majority ? Tone::good : Tone::bad};
 }
 
+Reason SplitBrainScenario::audit() const {
+  if (stored_balance() == correct_balance()) return {texts::is_correct, Tone::good};
+  // Whoever merged the writes by hand will want another try.
+  if (resolution() == Resolution::manual) return {texts::is_wrong, Tone::bad};
+  return {fill(texts::should_be, {{"balance", money(correct_balance())}}), Tone::bad};
+}
+
 std::string SplitBrainScenario::safe_rules() const {
   std::vector<std::string> safe;
   for (std::size_t rule = 0; rule < comparison().size(); ++rule) {
@@ -155,9 +175,9 @@ std::string SplitBrainScenario::safe_rules() const {
 
 std::string SplitBrainScenario::finding() const {
   const Outcome outcome = this->outcome();
-  if (outcome.lost > 1) return texts::both_are_gone;
+  if (outcome.lost > 1) return texts::both_lost;
   for (const ClientWrite& write : writes()) {
-    if (write.lost) return fill(texts::one_is_gone, {{"client", texts::clients[write.client()]}});
+    if (write.lost) return fill(texts::one_is_gone, {{"client", texts::people[write.client()]}});
   }
   const int confirmed = (outcome.a == Fate::confirmed) + (outcome.b == Fate::confirmed);
   if (confirmed == 2 && resolution() == Resolution::manual) return texts::added_by_hand;

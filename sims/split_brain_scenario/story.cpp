@@ -10,33 +10,32 @@ namespace {
 
 namespace texts = split_brain_scenario_texts;
 using namespace tasks;
-using Bank = const SplitBrainScenario&;
 
 constexpr int cuts_among_five = 3, majority_of_five = 3;
 
-// The latest reply that Ann or Ben got, or else the model's status line, which calls them clients.
-Status progress(const Attempt& attempt, Bank bank) {
+// The latest reply that Ann or Ben got, or else the model's status line.
+Status progress(const Attempt& attempt, const SplitBrainScenario& model) {
   if (attempt.marks.empty()) return {};
-  if (bank.is_healing()) return note(texts::still_cut, {{"count", bank.cut_links()}});
+  if (model.is_healing()) return note(texts::still_cut, {{"count", model.cut_links()}});
   // A note would take the place of a puzzle's rules.
-  if (bank.is_cutting()) return bank.setup().by_hand ? Status{} : note(texts::keep_cutting);
-  if (bank.over() && !bank.moving()) return note(texts::cut_again);
+  if (model.is_cutting()) return model.setup().by_hand ? Status{} : note(texts::keep_cutting);
+  if (model.over() && !model.moving()) return note(texts::cut_again);
   // A timer that is running is more recent news, and so is a heal.
-  const bool is_about_writes = bank.is_fresh() || (bank.cluster().split() && bank.decided());
-  if (const std::vector<ClientWrite> writes = bank.writes(); is_about_writes && !writes.empty()) {
+  const bool is_about_writes = model.is_fresh() || (model.cluster().split() && model.decided());
+  if (const std::vector<ClientWrite> writes = model.writes(); is_about_writes && !writes.empty()) {
     const ClientWrite& last = writes.back();
-    const Fate fate = bank.fate_seen_by(last.client());
+    const Fate fate = model.fate_seen_by(last.client());
     if (fate != Fate::confirmed && fate != Fate::refused) return {};
     const Text refusal =
-        bank.lacks_majority(last.at) ? texts::without_majority : texts::has_refused;
+        model.lacks_majority(last.at) ? texts::without_majority : texts::has_refused;
     return note(fate == Fate::confirmed ? texts::write_taken : refusal,
                 {{"node", node_name(last.at)}, {"write", texts::transactions[last.client()]}});
   }
-  return bank.is_fresh() ? Status{} : Status{Status::Kind::note, {}, bank.status()};
+  return model.is_fresh() ? Status{} : Status{Status::Kind::note, {}, model.status()};
 }
 
-std::string new_leader(Bank bank) {
-  return node_name(bank.cluster().elected().value_or(0));
+std::string new_leader(const SplitBrainScenario& model) {
+  return node_name(model.cluster().elected().value_or(0));
 }
 
 Status wrong_policy(Promotion wanted) {
@@ -44,119 +43,120 @@ Status wrong_policy(Promotion wanted) {
               {{"policy", texts::promotions[static_cast<std::size_t>(wanted)].label}});
 }
 
-Status split_goal(const Attempt& attempt, Bank bank) {
-  if (bank.outcome().leaders > 1) return won(texts::split_result, {{"leader", new_leader(bank)}});
-  return progress(attempt, bank);
+Status split_goal(const Attempt& attempt, const SplitBrainScenario& model) {
+  if (model.outcome().leaders > 1) return won(texts::split_result, {{"leader", new_leader(model)}});
+  return progress(attempt, model);
 }
 
 // Repeats the learner's partition, if it cut off a node other than Node 1. The wait is in place of
 // the start's "...", and a little longer.
-std::string same_partition(Bank bank, std::string_view wait) {
-  const std::vector<NodeId> side = bank.sides().side(true);
-  if (bank.setup().nodes() != 3 || side.size() != 2) return {};
+std::string same_partition(const SplitBrainScenario& model, std::string_view wait) {
+  const std::vector<NodeId> side = model.sides().side(true);
+  if (model.setup().nodes() != 3 || side.size() != 2) return {};
   return phrase({"beside-", side[1] + 1, "=true partition ", wait});
 }
 
-Status diverge_goal(const Attempt& attempt, Bank bank) {
-  if (bank.cluster().value(0) == balance_a && bank.cluster().value(bank.target_b()) == balance_b &&
-      bank.fate_seen_by(0) == Fate::confirmed && bank.fate_seen_by(1) == Fate::confirmed)
+Status diverge_goal(const Attempt& attempt, const SplitBrainScenario& model) {
+  if (model.cluster().value(0) == balance_a &&
+      model.cluster().value(model.target_b()) == balance_b &&
+      model.fate_seen_by(0) == Fate::confirmed && model.fate_seen_by(1) == Fate::confirmed)
     return won(texts::diverge_result);
-  if (bank.cluster().leaders().size() < 2) return lost(texts::diverge_no_rival);
-  for (const ClientWrite& write : bank.writes()) {
+  if (model.cluster().leaders().size() < 2) return lost(texts::diverge_no_rival);
+  for (const ClientWrite& write : model.writes()) {
     const Text name = texts::transactions[write.client()];
     if (write.fate == Fate::refused || write.fate == Fate::unanswered)
       return miss(texts::diverge_failed, {{"write", name}});
-    if (bank.fate_seen_by(write.client()) == Fate::confirmed && bank.cluster().split()) {
+    if (model.fate_seen_by(write.client()) == Fate::confirmed && model.cluster().split()) {
       return note(
           texts::diverge_one,
           {{"node", node_name(write.at)}, {"balance", money(write.balance)}, {"write", name}});
     }
   }
-  return progress(attempt, bank);
+  return progress(attempt, model);
 }
 
-Status resolve_goal(const Attempt& attempt, Bank bank) {
-  if (bank.in_conflict()) return note(texts::resolve_choose);
-  if (bank.resolution() == Resolution::none) return progress(attempt, bank);
-  const std::int64_t balance = bank.cluster().value(0);
+Status resolve_goal(const Attempt& attempt, const SplitBrainScenario& model) {
+  if (model.in_conflict()) return note(texts::resolve_choose);
+  if (model.resolution() == Resolution::none) return progress(attempt, model);
+  const std::int64_t balance = model.cluster().value(0);
   if (balance == balance_of_both) return won(texts::resolve_result_merged);
-  if (bank.resolution() == Resolution::manual)
+  if (model.resolution() == Resolution::manual)
     return lost(texts::resolve_wrong, {{"balance", money(balance)}});
   return won(texts::resolve_result, {{"balance", money(balance)},
                                      {"write", texts::transactions[balance == balance_a ? 1 : 0]}});
 }
 
-Status majority_goal(const Attempt& attempt, Bank bank) {
-  if (bank.setup().promotion != Promotion::majority) return wrong_policy(Promotion::majority);
+Status majority_goal(const Attempt& attempt, const SplitBrainScenario& model) {
+  if (model.setup().promotion != Promotion::majority) return wrong_policy(Promotion::majority);
   for (const int served : {0, 1}) {
-    if (bank.fate_seen_by(served) == Fate::confirmed &&
-        bank.fate_seen_by(1 - served) == Fate::refused) {
+    if (model.fate_seen_by(served) == Fate::confirmed &&
+        model.fate_seen_by(1 - served) == Fate::refused) {
       return won(texts::majority_result,
                  {{"served", texts::people[served]}, {"refused", texts::people[1 - served]}});
     }
   }
-  return progress(attempt, bank);
+  return progress(attempt, model);
 }
 
-Status fence_goal(const Attempt& attempt, Bank bank) {
-  if (bank.setup().promotion != Promotion::fencing) return wrong_policy(Promotion::fencing);
-  if (bank.cluster().up(0) || bank.fate_seen_by(0) != Fate::unanswered)
-    return progress(attempt, bank);
-  return won(texts::fence_result, {{"leader", new_leader(bank)},
-                                   {"nodes", names_of(bank.nodes_in(LogCluster::Role::down))}});
+Status fence_goal(const Attempt& attempt, const SplitBrainScenario& model) {
+  if (model.setup().promotion != Promotion::fencing) return wrong_policy(Promotion::fencing);
+  if (model.cluster().up(0) || model.fate_seen_by(0) != Fate::unanswered)
+    return progress(attempt, model);
+  return won(texts::fence_result, {{"leader", new_leader(model)},
+                                   {"nodes", names_of(model.nodes_in(LogCluster::Role::down))}});
 }
 
-int cuts_left(Bank bank) {
-  return cuts_among_five - bank.cut_links();
+int cuts_left(const SplitBrainScenario& model) {
+  return cuts_among_five - model.cut_links();
 }
 
 // Cuts that can't win are pointed out at once, but the learner may still run them to see why.
-Status doomed(Bank bank, Status warning) {
-  return cuts_left(bank) > 0 || bank.can_start_timeout() ? std::move(warning)
-                                                         : lost(texts::no_timeout);
+Status doomed(const SplitBrainScenario& model, Status warning) {
+  return cuts_left(model) > 0 || model.can_start_timeout() ? std::move(warning)
+                                                           : lost(texts::no_timeout);
 }
 
-Status depose_goal(const Attempt& attempt, Bank bank) {
-  if (bank.cluster().elected()) return won(texts::depose_result, {{"leader", new_leader(bank)}});
-  const auto reached = static_cast<int>(bank.reached_by(0).size());
-  if (bank.decided()) {
+Status depose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
+  if (model.cluster().elected()) return won(texts::depose_result, {{"leader", new_leader(model)}});
+  const auto reached = static_cast<int>(model.reached_by(0).size());
+  if (model.decided()) {
     return lost(texts::depose_survived,
-                {{"reached", reached}, {"node", node_name(bank.target_b())}});
+                {{"reached", reached}, {"node", node_name(model.target_b())}});
   }
-  if (const int least = reached - cuts_left(bank); bank.is_cutting() && least >= majority_of_five)
-    return doomed(bank, miss(texts::depose_wasted, {{"least", least}}));
-  return progress(attempt, bank);
+  if (const int least = reached - cuts_left(model); model.is_cutting() && least >= majority_of_five)
+    return doomed(model, miss(texts::depose_wasted, {{"least", least}}));
+  return progress(attempt, model);
 }
 
-Status triple_goal(const Attempt& attempt, Bank bank) {
-  const std::vector<NodeId> leaders = bank.cluster().leaders();
+Status triple_goal(const Attempt& attempt, const SplitBrainScenario& model) {
+  const std::vector<NodeId> leaders = model.cluster().leaders();
   if (leaders.size() > 2) return won(texts::triple_result, {{"leaders", names_of(leaders)}});
   // The cuts must form a triangle between Node 1 and two replicas.
   int cut_replicas = 0, waiting = 0;
   for (NodeId node = 1; node < max_nodes; ++node) {
-    cut_replicas += bank.reached_by(node).size() < max_nodes;
-    waiting += bank.cluster().silence(node) > 0;
+    cut_replicas += model.reached_by(node).size() < max_nodes;
+    waiting += model.cluster().silence(node) > 0;
   }
-  if (bank.decided() && waiting == 0)
-    return lost(texts::triple_too_few, {{"leader", new_leader(bank)}});
-  if (bank.is_cutting() && cut_replicas > 2) return doomed(bank, miss(texts::triple_wasted));
-  return progress(attempt, bank);
+  if (model.decided() && waiting == 0)
+    return lost(texts::triple_too_few, {{"leader", new_leader(model)}});
+  if (model.is_cutting() && cut_replicas > 2) return doomed(model, miss(texts::triple_wasted));
+  return progress(attempt, model);
 }
 
-Status lose_goal(const Attempt& attempt, Bank bank) {
-  const LogCluster& cluster = bank.cluster();
+Status lose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
+  const LogCluster& cluster = model.cluster();
   if (attempt.count("write-lost") > 0) {
     std::vector<NodeId> nodes = all_nodes(cluster);
-    std::erase_if(nodes, [&](NodeId node) { return !bank.has_rolled_back(node); });
-    return won(texts::lose_result, {{"leader", new_leader(bank)}, {"nodes", names_of(nodes)}});
+    std::erase_if(nodes, [&](NodeId node) { return !model.has_rolled_back(node); });
+    return won(texts::lose_result, {{"leader", new_leader(model)}, {"nodes", names_of(nodes)}});
   }
   if (!cluster.log(1).empty() && !cluster.log(2).empty()) return lost(texts::lose_replicated);
-  if (bank.is_cutting() && !bank.can_start_timeout()) return lost(texts::lose_wasted);
+  if (model.is_cutting() && !model.can_start_timeout()) return lost(texts::lose_wasted);
   if (attempt.count("powered-off") == 0)
-    return attempt.count("heal") > 0 ? lost(texts::lose_healed) : progress(attempt, bank);
+    return attempt.count("heal") > 0 ? lost(texts::lose_healed) : progress(attempt, model);
   if (attempt.count("write-confirmed") == 0) return lost(texts::lose_too_late);
-  return cluster.split() ? note(texts::lose_now_heal, {{"leader", new_leader(bank)}})
-                         : progress(attempt, bank);
+  return cluster.split() ? note(texts::lose_now_heal, {{"leader", new_leader(model)}})
+                         : progress(attempt, model);
 }
 
 }  // namespace
@@ -164,44 +164,47 @@ Status lose_goal(const Attempt& attempt, Bank bank) {
 const tasks::Story& split_brain_scenario_story() {
   using split_brain::Layout, split_brain::Part;
   static const tasks::Story story{
-      .steps = {{.texts = texts::tasks::split(),
-                 .settings = "hold-writes=true",
-                 .controls = "cut-*,heal,heal-*",
-                 .shows = show(Layout::nodes),
-                 .goal = goal<split_goal>,
-                 .solution = "cut-1-2 +500 cut-1-3 @elected +1400"},
-                {.texts = texts::tasks::diverge(),
-                 .settings = "by-hand=true",
-                 .start = "partition ...",
-                 .carry = [](Bank bank) { return same_partition(bank, "+12000"); },
-                 .controls = "write-*",
-                 .shows = show(Layout::bank, Part::client_a, Part::client_b),
-                 .shows_once_won = parts(Part::damage),
-                 .goal = goal<diverge_goal>,
-                 .solution = "write-a ... +600 write-b ..."},
-                {.texts = texts::tasks::resolve(),
-                 .start = "partition ...",
-                 .carry = [](Bank bank) { return same_partition(bank, "+17000"); },
-                 .controls = "heal,heal-*,resolve-*,manual-balance",
-                 .shows = show(Layout::bank, Part::client_a, Part::client_b, Part::heal_chip),
-                 .goal = goal<resolve_goal>,
-                 .solution = "heal ... +600 resolve-lww ..."},
-                {.texts = texts::tasks::majority(),
-                 .settings = "promotion=majority&hold-writes=true",
-                 .former_settings = "promotion=majority",
-                 .controls = "cut-*,heal,heal-*,write-*",
-                 .shows = show(Layout::bank, Part::client_a, Part::client_b),
-                 .correct = 2,
-                 .goal = goal<majority_goal>,
-                 .solution = "cut-1-2 +500 cut-1-3 ... write-a ... write-b ..."},
-                {.texts = texts::tasks::fence(),
-                 .settings = "promotion=fencing&hold-writes=true",
-                 .former_settings = "promotion=fencing",
-                 .controls = "cut-*,heal,heal-*,write-a",
-                 .shows = show(Layout::bank, Part::client_a),
-                 .correct = 2,
-                 .goal = goal<fence_goal>,
-                 .solution = "cut-1-2 +500 cut-1-3 ... write-a ..."}},
+      .steps =
+          {{.texts = texts::tasks::split(),
+            .settings = "hold-writes=true",
+            .controls = "cut-*,heal,heal-*",
+            .shows = show(Layout::nodes),
+            .goal = goal<split_goal>,
+            .solution = "cut-1-2 +500 cut-1-3 @elected +1400"},
+           {.texts = texts::tasks::diverge(),
+            .settings = "by-hand=true",
+            .start = "partition ...",
+            .carry =
+                [](const SplitBrainScenario& model) { return same_partition(model, "+12000"); },
+            .controls = "write-*",
+            .shows = show(Layout::bank, Part::client_a, Part::client_b),
+            .shows_once_won = parts(Part::damage),
+            .goal = goal<diverge_goal>,
+            .solution = "write-a ... +600 write-b ..."},
+           {.texts = texts::tasks::resolve(),
+            .start = "partition ...",
+            .carry =
+                [](const SplitBrainScenario& model) { return same_partition(model, "+17000"); },
+            .controls = "heal,heal-*,resolve-*,manual-balance",
+            .shows = show(Layout::bank, Part::client_a, Part::client_b, Part::heal_chip),
+            .goal = goal<resolve_goal>,
+            .solution = "heal ... +600 resolve-lww ..."},
+           {.texts = texts::tasks::majority(),
+            .settings = "promotion=majority&hold-writes=true",
+            .former_settings = "promotion=majority",
+            .controls = "cut-*,heal,heal-*,write-*",
+            .shows = show(Layout::bank, Part::client_a, Part::client_b),
+            .correct = 2,
+            .goal = goal<majority_goal>,
+            .solution = "cut-1-2 +500 cut-1-3 ... write-a ... write-b ..."},
+           {.texts = texts::tasks::fence(),
+            .settings = "promotion=fencing&hold-writes=true",
+            .former_settings = "promotion=fencing",
+            .controls = "cut-*,heal,heal-*,write-a",
+            .shows = show(Layout::bank, Part::client_a),
+            .correct = 2,
+            .goal = goal<fence_goal>,
+            .solution = "cut-1-2 +500 cut-1-3 ... write-a ..."}},
       .puzzles = {{.texts = texts::tasks::depose(),
                    .settings = "promotion=majority&nodes=5&by-hand=true",
                    .controls = "cut-*,start-timeout",

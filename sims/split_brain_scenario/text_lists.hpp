@@ -11,8 +11,7 @@ constexpr Named promotions[] = {{"timeout", promotion_timeout},
                                 {"bully", promotion_bully},
                                 {"fencing", promotion_fencing}};
 constexpr Named sizes[] = {{"3", size_3}, {"5", size_5}};
-constexpr Text clients[] = {client_a, client_b};
-/// The story's names for the clients, and for their writes.
+/// The names of the clients, and the story's names for their writes.
 constexpr Text people[] = {ann, ben};
 constexpr Text transactions[] = {withdrawal, deposit};
 constexpr Text sends[] = {ann_sends, ben_sends}, amounts[] = {ann_amount, ben_amount};

@@ -15,25 +15,29 @@ using namespace cast;
 using Kind = LogClusterMessage::Kind;
 using Role = LogCluster::Role;
 
+const Plan& plan_for(const Board& board, const SplitBrainScenario& model) {
+  const Plans& plans = board.pick(wide_plans, narrow_plans);
+  const bool five = model.cluster().size() > 3;
+  if (board.has_layout(Layout::nodes)) return five ? plans.five : plans.three;
+  if (five) return model.is_syncing() ? plans.five_syncing : plans.five_figure;
+  return board.has_layout(Layout::bank) ? plans.bank : plans.figure;
+}
+
 struct Picture {
   Board& board;
   const SplitBrainScenario& model;
+  bool& asks_balance;
   const LogCluster& cluster = model.cluster();
-  const float em = board.em();
+  const Plan& plan = plan_for(board, model);
+  const float em = board.em(), radius = board.stretch(plan.radius);
   const bool is_bare = board.has_layout(Layout::nodes), five = cluster.size() > 3;
-  const bool has_people = board.has_layout(Layout::bank) && !five;
-  const bool is_syncing = !cluster.split() && cluster.leaders().size() > 1;
+  const bool is_figure = board.has_layout(Layout::specified);
   const bool is_planning = model.is_fresh() && !model.is_cutting() && !model.setup().by_hand &&
                            board.allows({"beside-2", true});
-  const bool has_diverged = board.shows(Part::damage) && model.has_missed(0) && model.has_missed(1);
-  const bool can_start = model.can_start_timeout() || (model.setup().by_hand && model.is_fresh());
-  const NodeId node_b = model.target_b();
-  const Plan plan = board.pick(
-      &wide_plan, &narrow_plan)({five, has_people, !is_bare && !has_people, is_syncing,
-                                 can_start || (has_people && model.setup().by_hand), node_b});
-  const bool is_final =
-      model.over() && (model.outcome().lost > 0 || model.resolution() != Resolution::none);
-  const bool has_receipt = !is_bare && plan.receipt.x > 0 && (is_final || has_diverged);
+  const bool shows_damage = board.shows(Part::damage);
+  const bool has_receipt =
+      plan.receipt && (model.has_changed_history() || (shows_damage && model.has_diverged()));
+  const bool has_verdict = plan.verdict && cluster.split() && cluster.elected() && cluster.up(0);
 
   void draw() const {
     draw_partition();
@@ -43,100 +47,101 @@ struct Picture {
     for (const NodeId node : all_nodes(cluster)) draw_node(node);
     for (const int client : {0, 1}) draw_log_of(client);
     draw_countdown();
-    draw_heal_chip();
-    if (is_bare) draw_verdict();
+    if (board.shows(Part::heal_chip)) draw_heal_chip();
+    if (has_verdict) draw_verdict();
     if (has_receipt) draw_receipt();
     if (model.in_conflict()) draw_prompt();
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }
 
+  Point at(Spot spot) const { return {spot.x, board.stretch(spot.y)}; }
+  Mirror side_of(int client) const { return {board.bounds(), client == 1}; }
   // A node glides when the plan changes.
   Point at(NodeId node) const {
-    const Point seat = plan.seats[node];
+    const Spot spot = node < 2 ? plan.node_1 : node == 3 ? plan.node_4 : plan.node_3;
+    const Point seat = Mirror{board.bounds(), node == 1 || node == 4}(at(spot));
     return {board.canvas().tween(phrase({"x", node}), seat.x),
             board.canvas().tween(phrase({"y", node}), seat.y)};
   }
+  Box face_of(NodeId node) const { return Box::around(at(node), 2 * radius, 2 * radius); }
   bool shows(int client) const {
-    return plan.client.x > 0 && board.shows(client == 0 ? Part::client_a : Part::client_b);
-  }
-  Point mirrored(int client, Point point) const {
-    return {client == 0 ? point.x : board.bounds().width - point.x, point.y};
+    return plan.client.feet && board.shows(client == 0 ? Part::client_a : Part::client_b) &&
+           !(plan.prompt_covers_clients && model.is_syncing());
   }
   Text name_of(int client) const {
-    return has_people ? texts::people[client] : texts::writes[client].label;
+    return is_figure ? texts::writes[client].label : texts::people[client];
   }
   Route link_route(NodeId from, NodeId to) const {
-    return Route{at(from), at(to)}.trimmed(plan.radius, plan.radius);
+    return Route{at(from), at(to)}.trimmed(radius, radius);
   }
   // An arrow that comes from below stops short, or the token's rim would hide its head.
   Route above_rim(const Route& route) const {
     const float rise = (route.at(0.9f) - route.at(1)).unit().y;
-    return route.trimmed(0, 0.26f * plan.radius * std::max(rise, 0.f));
+    return route.trimmed(0, 0.26f * radius * std::max(rise, 0.f));
   }
   Route client_route(int client) const {
     const NodeId node = model.target_of(client);
-    const Point seat = plan.seats[node], turn = mirrored(client, plan.wire[1]);
-    Route route{mirrored(client, plan.wire[0])};
-    route.add(turn);
-    if (node < 2) route.add(mirrored(client, plan.wire[2]));
-    if (node >= 2) route.add({turn.x, node == 4 ? plan.underpass : seat.y});
-    if (node == 4) route.add({seat.x, plan.underpass});
+    const Point start = side_of(client)(at(plan.client.wire_start)), seat = at(node);
+    const Point bend = side_of(client)(at(plan.client.wire_bend));
+    // Ben's wire to Node 5 passes below the other nodes.
+    const float level = node < 2 ? bend.y : node == 4 ? at(plan.node_4).y + 1.5f * radius : seat.y;
+    Route route{start};
+    route.add({bend.x, start.y});
+    route.add({bend.x, level});
+    if (node == 4) route.add({seat.x, level});
     route.add(seat);
-    return route.trimmed(0, plan.radius + 3);
+    return above_rim(route.trimmed(0, radius + 3));
   }
-  bool beats(NodeId from, NodeId to) const {
-    return !is_syncing && cluster.connected(from, to) && cluster.role(from) == Role::leader &&
-           cluster.role(to) == Role::replica;
+  bool has_heartbeat(NodeId a, NodeId b) const {
+    return model.has_heartbeat(a, b) || model.has_heartbeat(b, a);
   }
-  bool has_heartbeat(NodeId a, NodeId b) const { return beats(a, b) || beats(b, a); }
-  bool has_missed(int client) const {
-    return has_people && board.shows(Part::damage) && model.has_missed(client);
+  // A figure hides hanging chips, but a run that waits for this one would then look stuck.
+  void offer(const Box& owner, const Chip& chip, Side side) const {
+    if (!is_figure) return hang_chips(board, owner, {{chip}, side});
+    draw_chip(board, beside(owner, side), chip);
   }
-  // On the narrow board, the stamp for Node 3 takes the place of its label.
-  bool stamps_node_3() const { return plan.log.x == 0 && node_b == 2 && has_missed(1); }
 
   // The ground tears if Node 1 is cut off. Any other partition of three nodes gets only the line.
   void draw_partition() const {
-    std::vector<Point> cuts;
-    for (const auto& [a, b] : model.links()) {
-      const auto& beside = model.setup().beside;
-      if (is_planning ? beside[a] != beside[b] : !cluster.connected(a, b))
-        cuts.push_back(link_route(a, b).at(0.5f));
-    }
     const bool is_torn = !five && model.reached_by(0).size() == 1;
     Box ground = board.bounds().inset_by(0.15f * em);
-    const float margin = board.pick(12.f, 2.f);
-    ground.x += margin, ground.width -= 2 * margin;
     cut_bottom(ground, 0.5f * em);
-    Route line{{ground.center().x, ground.y + 3}, {ground.center().x, ground.bottom()}};
+    Route line{ground.top_middle(), ground.bottom_middle()};
     if (const float tear = board.phase("tear", is_torn); tear > 0) {
-      const float half = ground.width / 2 + (2 - 2.7f * tear) * em;
-      draw_ground(board, {ground.right() - half, ground.y, half, ground.height}, 1.3f * em);
-      ground.width = half;
+      ground.width = ground.width / 2 + (2 - 2.7f * tear) * em;
+      draw_ground(board, side_of(1)(ground), 1.3f * em);
     }
     draw_ground(board, ground, 1.3f * em);
-    if (!five && cuts.size() == 2) {
-      const Point beyond = (cuts[1] - cuts[0]).unit() * ((is_planning ? 0.7f : 1.7f) * em);
-      if (!is_torn) line = {cuts[0] - beyond, cuts[1] + beyond};
-      if (!is_planning) line = line.trimmed(0, (1 - board.entrance("partition")) * line.length());
-      const Pen::Scope noun = board.as_noun(Color::bad);
-      board.dashes(line, is_planning ? board.theme().rail : board.hue(Color::bad).text,
-                   (is_planning ? 0.1f : 0.24f) * em, 0.55f * em, 0.6f * em);
+    std::vector<Point> cuts;
+    for (const auto& [a, b] : model.links()) {
+      const auto& sides = model.setup().beside;
+      if (is_planning ? sides[a] != sides[b] : !cluster.connected(a, b))
+        cuts.push_back(link_route(a, b).at(0.5f));
     }
+    if (five || cuts.size() != 2 || (is_planning && board.canvas().hides_chips)) return;
+    const Point beyond = (cuts[1] - cuts[0]).unit() * ((is_planning ? 0.7f : 1.7f) * em);
+    if (!is_torn) line = {cuts[0] - beyond, cuts[1] + beyond};
+    if (is_planning) {
+      board.dashes(line, board.theme().text_soft, 0.1f * em, 0.55f * em, 0.6f * em);
+      const Point end = line.at(model.setup().beside[2] ? 0.5f : model.setup().beside[1] ? 0 : 1);
+      draw_note(board, left_of(Box::around(end, 0, 0)) + Point{0, 0.5f * em}, texts::planned_cut);
+      return;
+    }
+    const Pen::Scope noun = board.as_noun(Color::bad);
+    board.dashes(line.trimmed(0, (1 - board.entrance("partition")) * line.length()),
+                 board.hue(Color::bad).text, 0.24f * em, 0.55f * em, 0.6f * em);
   }
 
-  void draw_heal_chip() const {
-    if (!board.shows(Part::heal_chip) || !board.allows({"heal", {}})) return;
+  [[gnu::noinline]] void draw_heal_chip() const {
+    if (!board.allows({"heal", {}})) return;
     for (const auto& [a, b] : model.links()) {
       if (cluster.connected(a, b)) continue;
       const Text words = model.cut_links() > 1 ? texts::heal_all : texts::heal_here;
-      return hang_chips(
-          board, Box::around(link_route(a, b).at(0.5f), em, 1.7f * em),
-          {{{words, {{"heal", {}}, texts::heal}}}, b == 1 ? Side::below : Side::above});
+      return offer(Box::around(link_route(a, b).at(0.5f), em, 1.7f * em),
+                   {words, {{"heal", {}}, texts::heal}}, b == 1 ? Side::below : Side::above);
     }
   }
 
-  // The protocol sends no heartbeat messages, so an arrow from the leader stands for them.
   void draw_link_between(NodeId a, NodeId b) const {
     const bool is_cut = !cluster.connected(a, b);
     const auto is_offered = [this](const std::string& id) { return board.offers({id, {}}); };
@@ -145,7 +150,7 @@ struct Picture {
         fill(is_cut ? texts::heal_link : texts::cut_link, {{"a", a + 1}, {"b", b + 1}})};
     if (is_cut && model.cut_links() == 1 && !is_offered(toggle.command.id))
       toggle.command.id = "heal";
-    const Route route = beats(b, a) ? link_route(b, a) : link_route(a, b);
+    const Route route = model.has_heartbeat(b, a) ? link_route(b, a) : link_route(a, b);
     const Route shown = has_heartbeat(a, b) ? above_rim(route) : route;
     // A puzzle counts its cuts, so it offers no way to heal one.
     const Text why_inert = is_cut && is_offered("start-timeout") ? texts::undo_to_heal : Text{};
@@ -161,26 +166,25 @@ struct Picture {
   }
 
   void label_heartbeats() const {
-    const auto label = [this](Point spot, Align align) {
-      board.text(spot, texts::heartbeat, {.color = board.hue(Color::good).text, .align = align});
-    };
-    if (plan.legend.x > 0) {
-      const auto links = model.links();
-      const auto is_green = [this](auto link) { return has_heartbeat(link.first, link.second); };
-      if (std::none_of(links.begin(), links.end(), is_green)) return;
-      draw_wire(board, {plan.legend, plan.legend + Point{1.5f * em, 0}}, Color::good);
-      return label(plan.legend + Point{1.8f * em, 0}, Align::left);
+    const Type type{.color = board.hue(Color::good).text};
+    for (const auto& [a, b] : model.links()) {
+      if (!has_heartbeat(a, b)) continue;
+      const Route link = link_route(a, b);
+      const Box middle = Box::around(link.at(a == 1 ? 0.6f : 0.5f), em, em);
+      Anchor where = a == 1 ? right_of(middle, 0.2f) : left_of(middle, 0.2f) + Point{0, 0.8f * em};
+      if (plan.legend) {
+        const Box arrow{plan.legend.x, at(plan.legend).y, 1.5f * em, 0};
+        draw_wire(board, {arrow.left_middle(), arrow.right_middle()}, Color::good);
+        where = right_of(arrow);
+      } else if (b == 1) {
+        if (!board.fits(texts::heartbeat, link.length())) continue;
+        where = beside(middle, has_verdict ? Side::below : Side::above, 0.2f);
+      } else if (a == 0 && (has_heartbeat(1, 2) || has_receipt || is_planning)) {
+        continue;
+      }
+      board.text(where, texts::heartbeat, type);
+      return;
     }
-    const Route top = link_route(0, 1);
-    if (has_heartbeat(0, 1) && board.measure(texts::heartbeat).x < top.length())
-      label(top.at(0.5f) - Point{0, 1.4f * em}, Align::center);
-    if (has_heartbeat(1, 2)) {
-      const bool is_left = node_b == 2 && board.pick(!is_bare, false);
-      label(link_route(1, 2).at(is_left ? 0.5f : 0.7f) + Point{is_left ? -0.7f : 0.7f, 0} * em,
-            is_left ? Align::right : Align::left);
-    }
-    if (has_heartbeat(0, 2) && !has_heartbeat(0, 1) && !has_heartbeat(1, 2) && !has_receipt)
-      label(link_route(0, 2).at(0.5f) + Point{-0.4f, 0.9f} * em, Align::right);
   }
 
   void draw_node(NodeId node) const {
@@ -190,7 +194,7 @@ struct Picture {
     const bool is_between_flashes =
         static_cast<int>(3 * std::min(flash, 1.0)) == 1 && !board.canvas().reduced_motion();
     Server server{.at = at(node),
-                  .radius = plan.radius,
+                  .radius = radius,
                   .number = number_text(node + 1),
                   .name = name,
                   .value = !is_bare ? money(cluster.value(node))
@@ -206,212 +210,198 @@ struct Picture {
           {phrase({"beside-", node + 1}), !is_beside},
           fill(is_beside ? texts::move_across : texts::move_beside, {{"node", name}})};
       server.chips = {{{texts::switch_sides, move}},
-                      node == 1 ? Side::above
-                      : five    ? Side::below
-                                : Side::left};
+                      node == 1           ? Side::above
+                      : five && node != 3 ? Side::below
+                                          : Side::left};
     }
-    draw_server(board, server);
-    // A power cut takes a separate network, so its wire goes around the cut link.
-    if (const auto by = model.fencer_of(node)) {
-      const Point from = at(*by), to = server.at;
-      const Point middle = between(from, to, 0.5f),
-                  side = (to - from).unit().normal() * (3.6f * em);
-      // It bends away from the other nodes, unless a log is in the way.
-      const Point inside = between(at(0), between(at(1), at(2), 0.5f), 0.66f);
-      const bool is_outward = (middle + side - inside).length() > (middle - side - inside).length();
-      const bool meets_log = *by + node == 3 && board.pick(false, plan.log.x > 0);
-      const Point bend = is_outward != meets_log ? middle + side : middle - side;
-      draw_wire(board, above_rim(Route{from, bend, to}.trimmed(plan.radius, plan.radius + 4)),
-                Color::conflict);
-      if (role != Role::down) draw_flying_envelope(board, bend, texts::power_off, Color::conflict);
-    }
-    const Reason why = model.reason_for(node, board.has_layout(Layout::specified));
+    const Box token = draw_server(board, server);
+    if (const auto by = model.fencer_of(node)) draw_power_cut(*by, node);
+    const Reason why = model.reason_for(node, is_figure);
+    if (!why.words.empty()) draw_reason(node, token, why);
+  }
+
+  [[gnu::noinline]] void draw_reason(NodeId node, const Box& token, const Reason& why) const {
     const Color color = why.tone == Tone::plain  ? Color::lead
                         : why.tone == Tone::good ? Color::good
                                                  : Color::bad;
+    if (node < 2) {
+      const float crown = cluster.role(node) == Role::leader ? 0.58f * radius : 0.2f * radius;
+      const Box top = Mirror{board.bounds(), node == 1}(Box{plan.label_x, token.y - crown, 0, 0});
+      draw_label(board, above(top, 0.2f), why.words, color, plan.label_width);
+      return;
+    }
     // Five nodes with clients leave room for only one label below the top two.
-    if (why.words.empty() || (node > 1 && five && !is_bare && node != node_b)) return;
-    if (node == 2 && (is_syncing || stamps_node_3())) return;
-    const Point spot =
-        plan.labels[node] + Point{0, node > 1 || server.has_crown ? 0 : plan.crown_room};
-    draw_label(board, spot, why.words, color, node > 1 ? plan.low_label_width : plan.label_width);
+    if (model.is_syncing() || (five && !is_bare && node != model.target_b())) return;
+    const Side side = five && node != 3 ? Side::below : plan.lowest_label;
+    draw_label(board, beside(token, side, 0.2f), why.words, color, plan.low_label_width);
+  }
+
+  // A power cut takes a separate network, so its wire bends around the link, away from the nodes.
+  [[gnu::noinline]] void draw_power_cut(NodeId by, NodeId node) const {
+    const Point from = at(by), to = at(node), middle = between(from, to, 0.5f);
+    const Point side = (to - from).unit().normal() * (3.6f * em);
+    const Point hub = between(at(0), between(at(1), at(2), 0.5f), 0.66f);
+    const bool is_outward = (middle + side - hub).length() > (middle - side - hub).length();
+    const bool meets_log = plan.has_low_logs && by + node == 3;
+    const Point bend = is_outward != meets_log ? middle + side : middle - side;
+    draw_wire(board, above_rim(Route{from, bend, to}.trimmed(radius, radius + 4)), Color::conflict);
+    if (cluster.up(node)) draw_flying_envelope(board, bend, texts::power_off, Color::conflict);
   }
 
   void draw_countdown() const {
-    // Once it has run out, it gives way to the people, and to labels and wires that need its place.
-    const bool has_room =
-        is_bare || (!has_people && !five && node_b == 1 && model.reason_for(2, true).words.empty());
-    const bool is_running =
-        cluster.split() && !model.is_healing() && (has_room || !model.decided());
-    if (!is_running && (!can_start || !board.offers({"start-timeout", {}}))) return;
-    const double seconds = std::min(model.timer(), heartbeat_timeout);
-    const Box dial = draw_timer(board, plan.timer, em,
-                                static_cast<float>(seconds / heartbeat_timeout), Color::bad);
-    if (!is_running)
-      return hang_chips(board, dial, {{{texts::start_timeout, {{"start-timeout", {}}}}}});
-    board.text(plan.timer + Point{1.35f * em, 0}, tenths_text(seconds),
-               {plan.timer_width < 7 * em ? Size::label : Size::subhead, board.hue(Color::bad).text,
-                Align::left});
-    const Text note = seconds < heartbeat_timeout ? texts::no_heartbeat : texts::timed_out;
-    const float height = board.measure(note, {.width = plan.timer_width, .is_bold = false}).y;
-    draw_note(board, plan.timer + Point{1.8f * em, 1.2f * em + height / 2}, note, Align::center,
-              plan.timer_width);
+    // Once it has run out, it gives way to the story's people, and to a lower node's label and wire.
+    const bool has_room = is_bare || (is_figure && !five && model.target_b() == 1 &&
+                                      model.reason_for(2, true).words.empty());
+    if (cluster.split() && !model.is_healing() && (has_room || !model.decided())) {
+      const double seconds = std::min(model.timer(), heartbeat_timeout);
+      const Box dial = draw_timer(board, at(plan.timer), em,
+                                  static_cast<float>(seconds / heartbeat_timeout), Color::bad);
+      board.text(right_of(dial, 0.3f), tenths_text(seconds),
+                 {Size::subhead, board.hue(Color::bad).text});
+      draw_note(board, below(dial, 0.2f) + Point{1.8f * em, 0},
+                seconds < heartbeat_timeout ? texts::no_heartbeat : texts::timed_out, Align::center,
+                plan.timer_width);
+    } else if (board.offers({"start-timeout", {}}) &&
+               (model.can_start_timeout() || (model.setup().by_hand && model.is_fresh()))) {
+      offer(draw_timer(board, at(plan.idle_timer), em, 0, Color::bad),
+            {texts::start_timeout, {{"start-timeout", {}}}}, Side::below);
+    }
   }
 
   void draw_log_of(int client) const {
-    const NodeId node = client == 0 ? 0 : node_b;
-    Log log{mirrored(client, plan.log),
-            plan.log_width,
-            fill(texts::log_of, {{"node", node_name(node)}}),
-            {{brief_entry(texts::start, initial_balance)}}};
+    const NodeId node = model.target_of(client);
+    Log log{.top = side_of(client)(at(plan.log)),
+            .width = plan.log_width,
+            .title = fill(texts::log_of, {{"node", node_name(node)}}),
+            .entries = {{brief_entry(texts::start, initial_balance)}}};
     for (const LogClusterEntry& entry : cluster.log(node)) {
       const int writer = entry.node == 0 ? 0 : 1;
-      const bool is_lost = entry.write > 0 && model.write_of(writer)->lost;
+      const bool is_lost = entry.write > 0 && model.is_lost(writer);
       log.entries.push_back({entry.write > 0 ? brief_entry(name_of(writer), entry.value)
                                              : model.description_of(entry, Length::brief),
                              is_lost || model.in_conflict() ? Color::bad : Color::write,
                              is_lost ? Icon::cross : Icon::none});
       if (log.entries.size() > plan.log_entries) log.entries.erase(log.entries.begin());
     }
-    Point edge = client == 1 && stamps_node_3() ? plan.labels[2] : mirrored(client, plan.missed);
-    if (!is_bare && plan.log.x > 0) {
-      const Box box = draw_log(board, log);
-      edge = {box.center().x, box.bottom() + 0.7f * em};
-      // The log is closer to Node 2 than to Node 3, so a thin line ties it to its node.
-      if (node == 2) {
-        const Route tie{{box.x + board.pick(0.5f, 3.f) * em, box.bottom()}, at(node)};
-        board.line(tie.trimmed(0.2f * em, plan.radius), board.theme().text_soft, 2);
-      }
-    }
-    // A second line would cover the log's last entry, so the stamp wraps only where there is no log.
-    if (has_missed(client))
-      draw_stamp(board, edge, board.pick(texts::missed, texts::missed_briefly)[1 - client],
-                 Color::bad, Size::label, plan.log.x > 0 ? 0 : 9.5f * em);
+    const bool has_log = plan.log && !(plan.has_low_logs && model.in_conflict());
+    const Box holder = has_log ? draw_log(board, log) : face_of(node);
+    if (!shows_damage || !model.has_missed(client)) return;
+    draw_stamp(board, below(holder, has_log ? -0.4f : 0),
+               (has_log ? texts::missed : texts::missed_briefly)[1 - client]);
   }
 
-  // A client, its wire, and the reply that it got.
   void draw_writer(int client) const {
     if (!shows(client)) return;
+    const Mirror side = side_of(client);
     const Fate fate = model.fate_seen_by(client);
-    const auto write = model.write_of(client);
-    const bool is_lost = write && write->lost,
-               has_failed = fate == Fate::refused || fate == Fate::unanswered;
-    const Point place = mirrored(client, plan.client);
-    Point reply = mirrored(client, plan.reply);
-    // A wire to a lower node turns where the reply would be.
-    const bool goes_low = client == 1 && node_b > 1;
-    if (goes_low)
-      reply = reply +
-              (has_people ? board.pick(Point{}, Point{0, 17}) : board.pick(Point{70, 0}, Point{}));
-    const touch::Action send{
-        {texts::send_ids[client], {}},
-        has_people ? "" : fill(texts::send_write, {{"write", name_of(client)}})};
-    const bool can_send = !write && model.setup().writes_by_hand();
-    const Route wire = client_route(client);
-    // On the narrow board, the timer is in the way of that wire until the election is over.
-    const bool meets_timer = goes_low && !has_people && !model.decided() &&
-                             board.pick(false, cluster.split() || can_start);
-    if (!is_syncing && (write || !meets_timer))
-      write ? draw_wire(board, wire, Color::write) : draw_idle_wire(board, wire, true);
-    if (has_people) {
-      const bool is_wronged = is_lost || has_failed || has_diverged || model.in_conflict();
-      const Mood mood = is_wronged                ? Mood::wronged
-                        : fate == Fate::confirmed ? Mood::pleased
-                        : write                   ? Mood::waiting
-                                                  : Mood::calm;
-      Person person{client == 0 ? Who::ann : Who::ben,
-                    place,
-                    plan.person_height,
-                    mood,
-                    client == 1,
-                    !board.is_wide()};
-      if (can_send)
-        person.chips = {{{texts::sends[client], send, Color::write}},
-                        board.pick(Side::above, client == 0 ? Side::right : Side::left)};
-      const Figure figure = draw_person(board, person);
-      const Text words = fate == Fate::unanswered
-                             ? texts::wonders
-                             : (has_failed ? texts::complaints : texts::claims)[client];
-      if (write && fate != Fate::under_way) {
-        draw_bubble(board, mirrored(client, plan.bubble), words,
-                    board.pick(Point{place.x, figure.bounds.y}, figure.mouth), plan.text_width);
-      }
-    } else {
-      const std::string balance =
-          money(write ? write->balance : initial_balance + change_by(client));
-      draw_client(board, place, fill(texts::write_heading, {{"write", name_of(client)}}),
-                  fill(texts::user_balance, {{"balance", balance}}), plan.text_width);
-      if (can_send) draw_chip(board, reply, {texts::send, send, Color::write});
-    }
-    if (has_failed || (is_lost && plan.receipt.x == 0)) {
-      // On the narrow board, a stamp centered on the wire would touch the edge.
-      if (!has_people && !board.is_wide()) reply.x += client == 0 ? 34 : -34;
+    const bool is_sent = fate != Fate::unsent;
+    if (is_sent && !model.is_syncing()) draw_wire(board, client_route(client), Color::write);
+    if (!is_sent && !is_figure) draw_idle_wire(board, client_route(client), true);
+    const bool is_wronged = model.is_wronged(client) || (shows_damage && model.has_diverged());
+    const Figure person = draw_person(board, {.who = client == 0 ? Who::ann : Who::ben,
+                                              .feet = side(at(plan.client.feet)),
+                                              .height = board.stretch(plan.client.height),
+                                              .mood = is_wronged                ? Mood::wronged
+                                                      : fate == Fate::confirmed ? Mood::pleased
+                                                      : is_sent                 ? Mood::waiting
+                                                                                : Mood::calm,
+                                              .faces_left = client == 1,
+                                              .is_bust = plan.client.is_bust});
+    if (is_figure) board.text(below(person.bounds, 0.35f), texts::people[client]);
+    if (is_sent) return draw_write(client, person);
+    if (!model.setup().writes_by_hand()) return;
+    offer(person.bounds, {texts::sends[client], {{texts::send_ids[client], {}}}, Color::write},
+          side(plan.client.bubble_side));
+  }
+
+  // What a client says about its write, and the reply that it got.
+  [[gnu::noinline]] void draw_write(int client, const Figure& person) const {
+    const Mirror side = side_of(client);
+    const Fate fate = model.fate_seen_by(client);
+    if (!is_figure && fate == Fate::under_way) return;
+    const Side toward = side(plan.client.bubble_side);
+    const Text remark = fate == Fate::unanswered
+                            ? texts::wonders
+                            : (fate == Fate::refused ? texts::complaints : texts::claims)[client];
+    const std::string request =
+        fill(texts::write_request,
+             {{"write", name_of(client)}, {"balance", money(model.write_of(client)->balance)}});
+    const bool is_above = toward == Side::above;
+    const Box bubble = draw_bubble(
+        board, beside(person.bounds, toward, 0.6f), is_figure ? request : std::string{remark},
+        is_above ? Point{person.bounds.top_middle()} : person.mouth, plan.client.bubble_width);
+    if (fate == Fate::under_way || model.is_syncing()) return;
+    const Anchor reply = plan.client.reply ? side(at(plan.client.reply))
+                                           : beside(bubble, is_above ? toward : Side::below, 0.2f);
+    if (model.has_failed(client)) {
       draw_stamp(board, reply,
-                 is_lost                 ? texts::screen_lost
-                 : fate == Fate::refused ? texts::screen_refused
-                                         : texts::screen_unanswered);
-    } else if (fate == Fate::confirmed && !is_syncing) {
-      // A check mark stands in for a word that doesn't fit between a person and the receipt.
-      const bool fits = !has_people || board.measure(texts::screen_confirmed).x < 8 * em;
-      board.pick(fits, false)
-          ? void(draw_label(board, reply, texts::screen_confirmed, Color::good))
-          : draw_badge(board, Icon::check, wire.at(0.35f), board.pick(15.f, 10.f), Color::good);
+                 fate == Fate::refused ? texts::screen_refused : texts::screen_unanswered);
+    } else if (model.is_lost(client) && !has_receipt) {
+      draw_stamp(board, reply, texts::screen_lost);
+    } else if (board.fits(texts::screen_confirmed, plan.client.reply_width)) {
+      draw_label(board, reply, texts::screen_confirmed, Color::good);
+    } else {
+      draw_badge(board, Icon::check, reply.box_for({1.5f * em, 1.5f * em}, em).center(), 0.75f * em,
+                 Color::good);
     }
   }
 
-  void draw_verdict() const {
+  [[gnu::noinline]] void draw_verdict() const {
     const std::size_t leaders = cluster.leaders().size();
-    if (!cluster.split() || !cluster.elected() || !cluster.up(0)) return;
     draw_stamp(
-        board, plan.verdict,
+        board, at(plan.verdict),
         fill(leaders > 1 ? texts::stamp_leaders : texts::stamp_deposed, {{"count", leaders}}));
   }
 
   // While the logs differ, the total is left for the learner to work out.
-  void draw_receipt() const {
-    const std::int64_t stored = cluster.value(cluster.leaders().front()),
-                       correct = model.correct_balance();
-    Paper paper{Paper::Kind::receipt,
-                plan.receipt,
-                8.4f * em,
-                texts::right_balance,
-                {{texts::start, money(initial_balance)}},
-                texts::unknown_balance};
+  [[gnu::noinline]] void draw_receipt() const {
+    Paper paper{.top = at(plan.receipt),
+                .width = 8.4f * em,
+                .title = texts::right_balance,
+                .items = {{texts::start, money(initial_balance)}},
+                .value = texts::unknown_balance};
     for (const ClientWrite& write : model.writes()) {
-      if (write.fate == Fate::confirmed)
-        paper.items.push_back(
-            {name_of(write.client()), texts::amounts[write.client()], write.lost});
+      if (write.fate != Fate::confirmed) continue;
+      paper.items.push_back(
+          {texts::people[write.client()], texts::amounts[write.client()], write.lost});
     }
-    if (!is_final) return void(draw_paper(board, paper));
-    paper.title = texts::statement, paper.value = money(stored), paper.footer = 0.7f * em;
-    paper.color = stored == correct ? Color::good : Color::bad;
-    const Point edge{plan.receipt.x, draw_paper(board, paper).bottom()};
-    // Whoever merged the writes by hand will want another try.
-    const std::string wrong = model.resolution() == Resolution::manual
-                                  ? std::string{texts::is_wrong}
-                                  : fill(texts::should_be, {{"balance", money(correct)}});
-    draw_stamp(board, edge, stored == correct ? std::string{texts::is_correct} : wrong,
-               paper.color);
+    if (!model.over()) return void(draw_paper(board, paper));
+    const Reason audit = model.audit();
+    paper.title = texts::statement;
+    paper.value = money(model.stored_balance());
+    paper.footer = 0.7f * em;
+    paper.color = audit.tone == Tone::good ? Color::good : Color::bad;
+    draw_stamp(board, draw_paper(board, paper).bottom_middle(), audit.words, paper.color);
   }
 
-  void draw_prompt() const {
-    const Seats& rows = plan.prompt;
-    const std::string first = money(cluster.value(0)),
-                      second = money(cluster.value(model.target_b()));
-    draw_stamp(board, plan.banner, texts::conflict_detected, Color::bad,
-               board.pick(Size::heading, Size::subhead));
-    board.text(rows[0], texts::which_wins, {Size::subhead});
-    board.text(rows[1] - Point{0, 0.55f * em},
-               fill(texts::either, {{"first", first}, {"second", second}}),
-               {Size::heading, board.hue(Color::bad).text});
-    draw_chip(board, rows[2] - Point{0, 0.3f * em},
-              {texts::last_write_wins, {{"resolve-lww", {}}}});
-    draw_chip(board, rows[3], {texts::manual_resolution, {{"resolve-manual", {}}}});
-    if (draw_stepper(board, rows[4], "manual-balance", Color::idle, 3.6f * em, balance_step))
-      board.text(rows[4], money(model.manual_balance()), {Size::subhead});
+  [[gnu::noinline]] void draw_prompt() const {
+    const Text banner = texts::conflict_detected;
+    draw_stamp(board, at(plan.banner), banner, Color::bad,
+               board.shrunk_to_fit(banner, 0.6f * board.bounds().width, {Size::heading}).size);
+    const Box question = board.text(at(plan.prompt), texts::which_wins, {Size::subhead});
+    const Box values =
+        board.text(below(question, 0),
+                   fill(texts::either, {{"first", money(cluster.value(0))},
+                                        {"second", money(cluster.value(model.target_b()))}}),
+                   {Size::heading, board.hue(Color::bad).text});
+    const Box newest =
+        draw_chip(board, below(values), {texts::last_write_wins, {{"resolve-lww", {}}}});
+    const touch::Action save{{"resolve-manual", {}}};
+    if (!asks_balance && board.offers(save.command)) {
+      asks_balance = draw_asking_chip(board, below(newest, 0.7f), {texts::manual_resolution, save});
+      return;
+    }
+    const std::string balance = money(model.manual_balance());
+    const Box stepper = below(newest, 1.9f).box_for({3.6f * em, 1.9f * em}, em);
+    if (draw_stepper(board, stepper.center(), "manual-balance", Color::idle, stepper.width,
+                     balance_step)) {
+      draw_note(board, above(stepper, 0.2f), texts::choose_balance);
+      board.text(stepper.center(), balance, {Size::subhead});
+    }
+    draw_chip(board, below(stepper), {fill(texts::save_balance, {{"balance", balance}}), save});
   }
 
-  std::optional<Flight> flight_of(const Message& message) const {
+  [[gnu::noinline]] std::optional<Flight> flight_of(const Message& message) const {
     const auto kind = static_cast<Kind>(message.kind);
     const Text label = texts::messages[message.kind].label;
     if (const int client = std::min(message.from, message.to); client < lane_of_node(0)) {
@@ -442,8 +432,9 @@ struct Picture {
 }  // namespace
 
 void SceneView::draw(Canvas& canvas, const Box& area, const SplitBrainScenario& model) {
+  asks_balance_ = asks_balance_ && model.in_conflict();
   Board board{canvas, area, model};
-  Picture{board, model}.draw();
+  Picture{board, model, asks_balance_}.draw();
 }
 
 }  // namespace microsims::split_brain

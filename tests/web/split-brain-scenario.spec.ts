@@ -1,7 +1,7 @@
 // Plays through the Split-Brain Scenario's specification on its page.
 
 import { expect, test } from '@playwright/test';
-import { advance, button, commands, paint, pressAndAdvance, settle, simPage, target } from './sim';
+import { advance, button, commands, paint, pressAndAdvance, settle, showChips, simPage, target } from './sim';
 import colors from '../../sims/colors.json';
 import { fill } from '../sentence.mjs';
 import texts from '../../sims/split_brain_scenario/texts.json';
@@ -22,6 +22,7 @@ const logEntry = (write: string, amount: number): string => fill(texts.write_of,
 test.beforeEach(({ page }) => open(page, '?paused=1'));
 
 test('a node’s chip moves it to the other side of the next partition', async ({ page }) => {
+  await showChips(page);
   await target(page, 'beside-3').click();
   await expect.poll(async () => (await state(page)).nodes[2]!.besideNode1).toBe(true);
 });
@@ -70,6 +71,10 @@ test('the board asks "Which write wins?", and both logs show the chosen balance'
   await pressAndAdvance(page, 'heal', 5);
   await expect(target(page, 'resolve-lww')).toHaveAccessibleName(texts.last_write_wins);
   await expect(page.locator('.prompt')).toBeHidden();
+  await expect(target(page, 'manual-balance+')).toHaveCount(0);
+  await target(page, 'resolve-manual').click();
+  await expect(target(page, 'resolve-manual')).toHaveAccessibleName(fill(texts.save_balance, { balance: '$625' }));
+  expect(await commands(page)).toBe(2);
   await target(page, 'manual-balance+').click();
   await expect.poll(() => commands(page)).toBe(3);
   await target(page, 'resolve-manual').press('Enter');
@@ -82,7 +87,7 @@ test('the board asks "Which write wins?", and both logs show the chosen balance'
 const SOLUTIONS = {
   split: ['cut-1-2', 'cut-1-3'],
   diverge: ['write-a', 'write-b'],
-  resolve: ['heal', 'manual-balance+', 'resolve-manual'],
+  resolve: ['heal', 'resolve-manual', 'manual-balance+', 'resolve-manual'],
   majority: ['cut-1-2', 'cut-1-3', 'write-a', 'write-b'],
   fence: ['cut-1-2', 'cut-1-3', 'write-a'],
   depose: ['cut-1-2', 'cut-1-3', 'cut-1-4', 'start-timeout'],
@@ -98,10 +103,12 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
       for (const [task, moves] of Object.entries(SOLUTIONS)) {
         await open(page, `?task=${task}`);
         if (task === 'majority' || task === 'fence') await button(page, texts[`${task}_answer_2`]).press('Enter');
-        for (const id of moves) {
+        for (const [i, id] of moves.entries()) {
           const before = await commands(page);
+          const onlyAsks = moves[i + 1] === 'manual-balance+';
           await (way === 'keyboard' ? target(page, id).press('Enter') : way === 'touch' ? target(page, id).tap() : target(page, id).click());
-          await expect.poll(() => commands(page), `${task}: ${id}`).toBe(before + 1);
+          if (onlyAsks) await expect(target(page, 'manual-balance+')).toHaveCount(1);
+          await expect.poll(() => commands(page), `${task}: ${id}`).toBe(onlyAsks ? before : before + 1);
           await advance(page, 30);
           await expect(page.locator('.controls .control:visible')).toHaveCount(0);
           await settle(page);

@@ -1,6 +1,7 @@
 #include "stage/cast/chip.hpp"
 
 #include "stage/texts.hpp"
+#include "stage/touch/outcome.hpp"
 
 namespace microsims::cast {
 namespace {
@@ -35,6 +36,14 @@ void conceal_chips(Board& board, const Box& owner, const Chips& chips) {
   touch::reveal_chips_on_tap(board.canvas(), box);
 }
 
+void draw_face(Board& board, const Box& box, const Chip& chip, const touch::Feedback& feedback) {
+  const Command& command = chip.action.command;
+  board.invite(command, box);
+  const Pen::Scope piece = board.piece(box, chip.color);
+  const auto [at, color] = draw_key(board, box, chip.color, board.allows(command), feedback);
+  board.text(at, chip.text, {.color = color});
+}
+
 void draw_chip_in(Board& board, const Box& box, const Chip& chip, const Box* owner) {
   const touch::Action action = action_of(chip);
   touch::Feedback feedback =
@@ -45,10 +54,7 @@ void draw_chip_in(Board& board, const Box& box, const Chip& chip, const Box* own
     feedback.is_hovered |= also.is_hovered;
     feedback.is_pressed |= also.is_pressed;
   }
-  board.invite(action.command, box);
-  const Pen::Scope piece = board.piece(box, chip.color);
-  const auto [at, color] = draw_key(board, box, chip.color, board.allows(action.command), feedback);
-  board.text(at, chip.text, {.color = color});
+  draw_face(board, box, chip, feedback);
 }
 
 bool is_offered(const Board& board, const Chip& chip) {
@@ -112,6 +118,21 @@ Box draw_chip(Board& board, const Anchor& at, const Chip& chip) {
   const Box box = board.box_at(at, chip_size(board, chip.text));
   if (is_offered(board, chip)) draw_chip_in(board, box, chip, nullptr);
   return box;
+}
+
+bool draw_asking_chip(Board& board, const Anchor& at, const Chip& chip) {
+  if (!board.allows(chip.action.command)) {
+    draw_chip(board, at, chip);
+    return false;
+  }
+  Canvas& canvas = board.canvas();
+  const Box box = board.box_at(at, chip_size(board, chip.text));
+  const touch::Thing thing =
+      touch::add_element(canvas, {touch::target_id_of(chip.action.command), board.to_canvas(box)},
+                         action_of(chip), Canvas::Target::Kind::tap, touch::Access::open);
+  const Interaction tap = canvas.input().reach({thing.key, thing.box});
+  draw_face(board, box, chip, touch::feedback_of(canvas, thing, tap));
+  return tap.clicked;
 }
 
 bool draw_stepper(Board& board, Point at, std::string_view control, Color color, float gap,

@@ -44,6 +44,10 @@ void hang_chips(Board& board, const Box& owner, const Chips& chips);
 /// hide it. Returns its bounds, even if it isn't offered.
 Box draw_chip(Board& board, const Anchor& at, const Chip& chip);
 
+/// Like draw_chip(), for a command that needs an answer first, such as an amount. A tap gives no command
+/// and returns true. The view then draws its question, with an ordinary chip that gives the command.
+bool draw_asking_chip(Board& board, const Anchor& at, const Chip& chip);
+
 /// Draws minus and plus chips for a slider control, `gap` apart for its number to fit between them.
 /// Each press moves it by `step`, or by the control's own step if that is 0. Returns whether the
 /// control is offered.

@@ -218,13 +218,12 @@ TEST_CASE("While the clients wait for their answers the partition cannot heal",
   SplitBrainScenario sim{1};
   press_and_wait(sim, "partition", 10);
   CHECK_FALSE(enabled(sim, "heal"));
-  CHECK_THAT(sim.status(), play::HasSentence(texts::heal_later));
+  CHECK(sim.controls().find("heal")->reason() == texts::wait_for_answers.view());
   sim.advance(2);
   CHECK_FALSE(enabled(sim, "heal"));
-  CHECK_THAT(sim.status(), play::HasSentence(texts::heal_later));
+  CHECK_THAT(sim.status(), play::HasSentence(texts::two_lead));
   sim.advance(2);
   CHECK(enabled(sim, "heal"));
-  CHECK_THAT(sim.status(), !play::HasSentence(texts::heal_later));
 }
 
 TEST_CASE("An early heal says at once that there was no second leader", "[split-brain-scenario]") {
@@ -424,8 +423,7 @@ TEST_CASE("A dropped vote leaves the cluster without a leader until the network 
   CHECK(leaders(model).empty());
   CHECK(model.writes()[0].fate == Fate::refused);
   CHECK(model.writes()[1].fate == Fate::refused);
-  CHECK_THAT(model.prompt(),
-             HasSentence(texts::has_refused, {{"node", "Node 2"}, {"write", texts::write_b}}));
+  CHECK_THAT(model.prompt(), HasSentence(texts::both_failed));
   press(*session, "heal");
   CHECK_THAT(model.prompt(), HasSentence(texts::soon_a_vote));
   REQUIRE_FALSE(session->advance(60));

@@ -34,14 +34,18 @@ class SceneAfter {
     }
   }
 
-  /// Activates a target as the keyboard does.
-  void activate(const std::string& id) {
-    Watched watched{session_};
+  /// Activates a target as the keyboard does, and requires that it gives this many commands.
+  void activate(const std::string& id, std::size_t expected = 1) {
+    Watched& watched = redrawn();
     watched.scene.pointer(scene_pane).activate(id);
     const std::vector<Command> commands = watched.frame();
-    REQUIRE(commands.size() == 1);
-    const auto& [control, value] = commands[0];
-    REQUIRE_FALSE((value ? session_.set(control, *value) : session_.press(control)));
+    REQUIRE(commands.size() == expected);
+    for (const auto& [control, value] : commands)
+      REQUIRE_FALSE((value ? session_.set(control, *value) : session_.press(control)));
+  }
+  bool has_target(std::string_view id) {
+    const auto& targets = redrawn().scene.targets();
+    return std::any_of(targets.begin(), targets.end(), [&](auto& each) { return each.id == id; });
   }
 
   /// Where each link's target is.
@@ -58,10 +62,17 @@ class SceneAfter {
   }
 
   Text status() const { return session_.tasks().status().key; }
-  const SplitBrainScenario& bank() const { return play::model_of<SplitBrainScenario>(session_); }
+  const SplitBrainScenario& model() const { return play::model_of<SplitBrainScenario>(session_); }
 
  private:
+  Watched& redrawn() {
+    if (!watched_) watched_.emplace(session_);
+    watched_->frame();
+    return *watched_;
+  }
+
   Session session_{*find_sim("split-brain-scenario"), 1};
+  std::optional<Watched> watched_;
 };
 
 }  // namespace
@@ -72,8 +83,8 @@ TEST_CASE("The Simulation view shows what the specification names", "[split-brai
   CHECK(SceneAfter{"", "partition +9900"}.boards_with(texts::elected_new_leader) == 0);
   SceneAfter{"", "partition +10000"}.shows({texts::elected_new_leader, tenths_text(10)});
   SceneAfter{"", "partition ..."}.shows(
-      {fill(texts::user_balance, {{"balance", money(500)}}),
-       fill(texts::user_balance, {{"balance", money(750)}}),
+      {log_line(texts::write_a, 500, texts::write_request),
+       log_line(texts::write_b, 750, texts::write_request), texts::screen_confirmed,
        fill(texts::log_of, {{"node", "Node 1"}}), brief_entry(texts::write_a, 500),
        fill(texts::log_of, {{"node", "Node 2"}}), brief_entry(texts::write_b, 750)});
   SceneAfter{"", "partition ... heal ..."}.shows(
@@ -82,6 +93,29 @@ TEST_CASE("The Simulation view shows what the specification names", "[split-brai
        fill(texts::either, {{"first", money(500)}, {"second", money(750)}})});
   SceneAfter{"", "partition ... heal ... manual-balance=640 resolve-manual ..."}.shows(
       {brief_entry(texts::manual_brief, 640)});
+}
+
+TEST_CASE("The figure opens with Ann and Ben, and shows a write only once it is sent",
+          "[split-brain-scenario]") {
+  SceneAfter{"", ""}.shows({texts::ann, texts::ben});
+  CHECK(SceneAfter{"", ""}.boards_with(texts::switch_sides) == 0);
+  CHECK(SceneAfter{"", "partition +11000"}.boards_with(texts::write_a) == 0);
+  SceneAfter{"", "partition +11600"}.shows({log_line(texts::write_a, 500, texts::write_request)});
+  CHECK(SceneAfter{"", "partition +11600"}.boards_with(texts::write_b) == 0);
+  SceneAfter{"", "by-hand=true cut-1-2"}.shows({texts::ann_sends, texts::start_timeout});
+}
+
+TEST_CASE("Manual Resolution asks for the balance before it stores one", "[split-brain-scenario]") {
+  for (const auto& [task, script] :
+       {std::pair{"", "partition ... heal ..."}, {"resolve", "heal ..."}}) {
+    SceneAfter scene{task, script};
+    CHECK_FALSE(scene.has_target("manual-balance+"));
+    scene.activate("resolve-manual", 0);
+    CHECK((scene.model().in_conflict() && scene.has_target("resolve-lww")));
+    scene.activate("manual-balance+");
+    scene.activate("resolve-manual");
+    CHECK(scene.model().stored_balance() == balance_of_both);
+  }
 }
 
 TEST_CASE("The timer counts the silence, so it appears only once there is some",
@@ -110,10 +144,11 @@ TEST_CASE("Nothing gives away the right balance before the conflict is resolved"
 
 TEST_CASE("The stepper reaches the right balance and both writes", "[split-brain-scenario]") {
   SceneAfter scene{"resolve", "heal ..."};
+  scene.activate("resolve-manual", 0);
   for (int press = 0; press < 5; ++press) scene.activate("manual-balance-");
-  CHECK(scene.bank().manual_balance() == balance_a);
+  CHECK(scene.model().manual_balance() == balance_a);
   for (int press = 0; press < 10; ++press) scene.activate("manual-balance+");
-  CHECK(scene.bank().manual_balance() == balance_b);
+  CHECK(scene.model().manual_balance() == balance_b);
   for (int press = 0; press < 4; ++press) scene.activate("manual-balance-");
   scene.activate("resolve-manual");
   CHECK(scene.status() == texts::resolve_result_merged);
@@ -173,8 +208,8 @@ TEST_CASE("Tapping a cut link heals only that link", "[split-brain-scenario]") {
     INFO(task << ": " << script);
     SceneAfter scene{task, script};
     scene.activate("heal-1-2");
-    CHECK(scene.bank().reached_by(0) == std::vector<NodeId>{0, 1});
+    CHECK(scene.model().reached_by(0) == std::vector<NodeId>{0, 1});
     scene.activate("heal-1-3");
-    CHECK((scene.bank().cut_links() == 0 && !scene.bank().cluster().split()));
+    CHECK((scene.model().cut_links() == 0 && !scene.model().cluster().split()));
   }
 }

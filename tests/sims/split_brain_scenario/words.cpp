@@ -14,7 +14,7 @@ TEST_CASE("The status line follows an episode, and names a useful control",
   follow("partition", texts::one_account);
   follow("heal", texts::both_confirmed);
   follow("resolve-lww", texts::cannot_both_stay);
-  CHECK(sim.hint().news == fill(texts::one_is_gone, {{"client", texts::client_a}}));
+  CHECK(sim.hint().news == fill(texts::one_is_gone, {{"client", texts::ann}}));
 }
 
 TEST_CASE("Manual Resolution asks before it stores a balance that nobody chose",
@@ -88,4 +88,79 @@ TEST_CASE("The status line names every fenced node", "[split-brain-scenario]") {
   CHECK(sim.hint().news ==
         fill(texts::was_off,
              {{"nodes", "Nodes 1, 3 and 5"}, {"count", 3}, {"write", texts::write_a}}));
+}
+
+TEST_CASE("After a conflict, the status line leads to a majority and then to fencing",
+          "[split-brain-scenario]") {
+  for (const char* answer : {"resolve-lww", "resolve-manual"}) {
+    const auto session = play::open(played_split_brain, "?do=partition@0,heal@16&at=20");
+    const auto sim = [&]() -> auto& {
+      return play::model_of<SplitBrainScenario>(*session);
+    };
+    const auto follow = [&](Text label) {
+      REQUIRE(sim().hint().idea.label == label.view());
+      REQUIRE_FALSE(session->follow(sim().hint().idea));
+      REQUIRE_FALSE(session->advance(30));
+    };
+    CHECK(sim().hint().idea.label.empty());
+    press(*session, answer);
+    REQUIRE_FALSE(session->advance(30));
+    follow(texts::idea_majority);
+    CHECK((sim().outcome().a == Fate::refused && sim().outcome().b == Fate::confirmed));
+    follow(texts::idea_fencing);
+    CHECK(sim().nodes_in(LogCluster::Role::down) == std::vector<NodeId>{0});
+    follow(texts::idea_lone_node);
+    CHECK(sim().nodes_in(LogCluster::Role::down) == std::vector<NodeId>{0, 1});
+    follow(texts::idea_again);
+    CHECK_THAT(sim().hint().news, HasSentence(texts::one_account));
+  }
+}
+
+TEST_CASE("The model says who was wronged, and whether the stored balance is correct",
+          "[split-brain-scenario]") {
+  const auto resolved = [](const char* answer, const char* balance) {
+    auto sim = std::make_unique<SplitBrainScenario>(1);
+    play_to_conflict(*sim);
+    CHECK((sim->is_wronged(0) && sim->is_wronged(1) && !sim->has_changed_history()));
+    play::set(*sim, "manual-balance", balance);
+    press_and_wait(*sim, answer, 5);
+    CHECK(sim->has_changed_history());
+    return sim;
+  };
+  const auto newest = resolved("resolve-lww", "625"), merged = resolved("resolve-manual", "650");
+  CHECK((newest->is_wronged(0) && !newest->is_wronged(1)));
+  CHECK(newest->audit().words == fill(texts::should_be, {{"balance", money(650)}}));
+  CHECK((!merged->is_wronged(0) && !merged->is_wronged(1) && merged->audit().tone == Tone::good));
+  CHECK(resolved("resolve-manual", "625")->audit().words == texts::is_wrong.view());
+}
+
+TEST_CASE("Both writes finish within 13 seconds of playback, and a second try is quicker",
+          "[split-brain-scenario]") {
+  const auto seconds_for_writes = [](Session& session) {
+    const auto sim = [&]() -> auto& {
+      return play::model_of<SplitBrainScenario>(session);
+    };
+    press(session, "partition");
+    int frames = 0;
+    for (; !sim().replies_arrived() && frames < 3000; ++frames) session.tick(0.02);
+    CHECK(sim().controls().find("heal")->is_enabled());
+    return 0.02 * frames;
+  };
+  for (const Named& policy : texts::promotions) {
+    for (const std::uint32_t seed : {1u, 2u, 3u}) {
+      INFO(policy.id << " with seed " << seed);
+      Session session{*find_sim("split-brain-scenario"), seed};
+      session.play_freely();
+      REQUIRE_FALSE(session.set_text("promotion", policy.id));
+      CHECK(seconds_for_writes(session) <= 13);
+    }
+  }
+  Session session{*find_sim("split-brain-scenario"), 1};
+  session.play_freely();
+  CHECK(seconds_for_writes(session) > heartbeat_timeout);
+  for (const char* id : {"heal", "resolve-manual"}) {
+    press(session, id);
+    REQUIRE_FALSE(session.advance(30));
+  }
+  CHECK(seconds_for_writes(session) < 5);
 }
