@@ -29,7 +29,7 @@ struct ClientPlan {
   Side bubble_side = Side::above;
   float bubble_width = 0;
   Spot wire_start{}, wire_bend{};
-  Spot reply{};           // without one, the reply goes on the bubble
+  Spot reply{};           // without one, the reply goes above the bubble
   float reply_width = 0;  // a check mark stands in for a longer word
 };
 
@@ -58,16 +58,15 @@ struct Plans {
 
 // clang-format off
 constexpr ClientPlan wide_clients{
-    .feet = {130, {508, 702}}, .height = {124, 210}, .bubble_width = 200,
-    .wire_start = {190, {340, 446}}, .wire_bend = {190, {256, 330}}, .reply_width = 240};
+    .feet = {104, {508, 702}}, .height = {110, 210}, .bubble_width = 200,
+    .wire_start = {190, {300, 394}}, .wire_bend = {190, {266, 330}}, .reply_width = 240};
 constexpr Plans wide_plans{
     .three = {.node_1 = {330, 186}, .node_3 = {670, 416}, .radius = {70, 70},
               .label_x = 340, .label_width = 250, .low_label_width = 230,
-              .timer = {836, 400}, .verdict = {500, 110}, .banner = {500, 40}, .prompt = {330, 300}},
+              .timer = {836, 400}, .verdict = {500, 110}},
     .five = {.node_1 = {394, 152}, .node_3 = {671, 354}, .node_4 = {500, 478}, .radius = {48, 48},
              .label_x = 352, .label_width = 250, .low_label_width = 138, .lowest_label = Side::left,
-             .timer = {836, 190}, .legend = {40, 36}, .verdict = {252, 172},
-             .banner = {500, 40}, .prompt = {146, 290}},
+             .timer = {836, 190}, .legend = {40, 36}, .verdict = {252, 172}},
     .bank = {.node_1 = {360, 180}, .node_3 = {640, 424}, .radius = {64, 64},
              .label_x = 360, .label_width = 230, .low_label_width = 230,
              .timer = {840, 226}, .banner = {500, 40}, .prompt = {360, 286},
@@ -77,28 +76,28 @@ constexpr Plans wide_plans{
                         .reply = {218, 384}, .reply_width = 160}},
     .figure = {.node_1 = {356, {178, 206}}, .node_3 = {644, {424, 600}}, .radius = {64, 82},
                .label_x = 362, .label_width = 226, .low_label_width = 230,
-               .timer = {860, {172, 212}}, .timer_width = 170, .banner = {500, 42},
+               .timer = {860, {168, 212}}, .timer_width = 170, .banner = {500, 42},
                .prompt = {372, {286, 440}}, .receipt = {400, {316, 470}}, .log = {126, {20, 30}},
                .log_width = 196, .client = wide_clients},
     .five_figure = {.node_1 = {400, {146, 176}}, .node_3 = {664, {324, 430}},
                     .node_4 = {500, {436, 620}}, .radius = {48, 60},
                     .label_x = 368, .label_width = 220, .low_label_width = 150,
-                    .timer = {860, {172, 212}}, .timer_width = 170, .legend = {210, {528, 724}},
+                    .timer = {860, {168, 212}}, .timer_width = 170, .legend = {210, {528, 724}},
                     .banner = {500, 40}, .prompt = {144, {286, 440}}, .log = {126, {20, 30}},
                     .log_width = 196, .client = wide_clients, .prompt_covers_clients = true}};
 
 constexpr ClientPlan narrow_clients{
-    .feet = {34, {60, 124}}, .height = {50, 108}, .is_bust = true,
+    .feet = {28, {60, 92}}, .height = {50, 78}, .is_bust = true,
     .bubble_side = Side::right, .bubble_width = 96,
-    .wire_start = {13, {84, 146}}, .wire_bend = {13, {184, 220}}, .reply_width = 140};
+    .wire_start = {13, {84, 116}}, .wire_bend = {13, {184, 218}},
+    .reply = {118, {82, 104}}, .reply_width = 120};
 constexpr Plans narrow_plans{
     .three = {.node_1 = {108, 118}, .node_3 = {282, 276}, .radius = {44, 44},
               .label_x = 100, .label_width = 160, .low_label_width = 160, .lowest_label = Side::left,
-              .timer = {262, 358}, .verdict = {195, 70}, .banner = {195, 26}, .prompt = {102, 210}},
+              .timer = {262, 358}, .verdict = {195, 70}},
     .five = {.node_1 = {113, 92}, .node_3 = {328, 243}, .node_4 = {195, 340}, .radius = {28, 28},
              .label_x = 100, .label_width = 160, .low_label_width = 88, .lowest_label = Side::left,
-             .timer = {300, 346}, .timer_width = 92, .legend = {12, 388}, .verdict = {195, 68},
-             .banner = {195, 26}, .prompt = {102, 210}},
+             .timer = {300, 346}, .timer_width = 92, .legend = {12, 388}, .verdict = {195, 64}},
     .bank = {.node_1 = {116, 106}, .node_3 = {274, 258}, .radius = {38, 38},
              .label_x = 100, .label_width = 160, .low_label_width = 160,
              .timer = {262, 24}, .idle_timer = {282, 338}, .banner = {195, 26}, .prompt = {102, 200},
@@ -107,20 +106,20 @@ constexpr Plans narrow_plans{
                         .bubble_side = Side::right, .bubble_width = 80,
                         .wire_start = {22, 320}, .wire_bend = {22, 106}, .reply = {22, 210}},
              .prompt_covers_clients = true},
-    .figure = {.node_1 = {132, {184, 220}}, .node_3 = {258, {354, 486}}, .radius = {35, 40},
-               .label_x = 112, .label_width = 150, .low_label_width = 150, .lowest_label = Side::left,
-               .timer = {313, {346, 470}}, .idle_timer = {82, {324, 440}}, .timer_width = 88,
-               .legend = {16, {388, 532}}, .banner = {195, {106, 130}}, .prompt = {98, {230, 350}},
-               .log = {66, {220, 286}}, .log_width = 112, .log_entries = 2,
+    .figure = {.node_1 = {132, {184, 218}}, .node_3 = {258, {354, 486}}, .radius = {37, 40},
+               .label_x = 110, .label_width = 154, .low_label_width = 150, .lowest_label = Side::left,
+               .timer = {314, {346, 470}}, .idle_timer = {82, {324, 440}}, .timer_width = 88,
+               .legend = {16, {388, 532}}, .banner = {195, {106, 130}}, .prompt = {98, {241, 350}},
+               .log = {66, {226, 286}}, .log_width = 112, .log_entries = 2,
                .client = narrow_clients, .has_low_logs = true},
-    .five_figure = {.node_1 = {136, {184, 220}}, .node_3 = {300, {280, 380}},
+    .five_figure = {.node_1 = {136, {184, 218}}, .node_3 = {300, {280, 380}},
                     .node_4 = {195, {362, 496}}, .radius = {25, 32},
-                    .label_x = 112, .label_width = 150, .low_label_width = 100, .lowest_label = Side::left,
-                    .timer = {310, {346, 476}}, .timer_width = 88, .legend = {240, {392, 538}},
+                    .label_x = 110, .label_width = 154, .low_label_width = 100, .lowest_label = Side::left,
+                    .timer = {310, {346, 476}}, .timer_width = 88, .legend = {14, {390, 536}},
                     .client = narrow_clients},
     .five_syncing = {.node_1 = {132, {88, 104}}, .node_3 = {340, {150, 220}},
                      .node_4 = {195, {180, 290}}, .radius = {24, 32},
-                     .label_x = 112, .label_width = 150, .low_label_width = 100,
+                     .label_x = 110, .label_width = 154, .low_label_width = 100,
                      .banner = {195, 28}, .prompt = {195, {216, 350}}}};
 // clang-format on
 

@@ -18,7 +18,9 @@ using Role = LogCluster::Role;
 const Plan& plan_for(const Board& board, const SplitBrainScenario& model) {
   const Plans& plans = board.pick(wide_plans, narrow_plans);
   const bool five = model.cluster().size() > 3;
-  if (board.has_layout(Layout::nodes)) return five ? plans.five : plans.three;
+  // Only a script can cause a conflict in a task without clients.
+  if (board.has_layout(Layout::nodes) && !model.in_conflict())
+    return five ? plans.five : plans.three;
   if (five) return model.is_syncing() ? plans.five_syncing : plans.five_figure;
   return board.has_layout(Layout::bank) ? plans.bank : plans.figure;
 }
@@ -123,8 +125,9 @@ struct Picture {
     if (!is_torn) line = {cuts[0] - beyond, cuts[1] + beyond};
     if (is_planning) {
       board.dashes(line, board.theme().text_soft, 0.1f * em, 0.55f * em, 0.6f * em);
-      const Point end = line.at(model.setup().beside[2] ? 0.5f : model.setup().beside[1] ? 0 : 1);
-      draw_note(board, left_of(Box::around(end, 0, 0)) + Point{0, 0.5f * em}, texts::planned_cut);
+      // The status line describes any other choice of sides.
+      if (model.setup().side(true).size() == 1)
+        draw_note(board, left_of(Box::around(line.at(1) + Point{0, em}, 0, 0)), texts::planned_cut);
       return;
     }
     const Pen::Scope noun = board.as_noun(Color::bad);
@@ -171,7 +174,7 @@ struct Picture {
       if (!has_heartbeat(a, b)) continue;
       const Route link = link_route(a, b);
       const Box middle = Box::around(link.at(a == 1 ? 0.6f : 0.5f), em, em);
-      Anchor where = a == 1 ? right_of(middle, 0.2f) : left_of(middle, 0.2f) + Point{0, 0.8f * em};
+      Anchor where = a == 1 ? right_of(middle, 0.1f) : left_of(middle, 0.2f) + Point{0, 0.8f * em};
       if (plan.legend) {
         const Box arrow{plan.legend.x, at(plan.legend).y, 1.5f * em, 0};
         draw_wire(board, {arrow.left_middle(), arrow.right_middle()}, Color::good);
@@ -225,7 +228,7 @@ struct Picture {
                         : why.tone == Tone::good ? Color::good
                                                  : Color::bad;
     if (node < 2) {
-      const float crown = cluster.role(node) == Role::leader ? 0.58f * radius : 0.2f * radius;
+      const float crown = (is_bare || cluster.role(node) == Role::leader ? 0.58f : 0.2f) * radius;
       const Box top = Mirror{board.bounds(), node == 1}(Box{plan.label_x, token.y - crown, 0, 0});
       draw_label(board, above(top, 0.2f), why.words, color, plan.label_width);
       return;
@@ -258,7 +261,7 @@ struct Picture {
                                   static_cast<float>(seconds / heartbeat_timeout), Color::bad);
       board.text(right_of(dial, 0.3f), tenths_text(seconds),
                  {Size::subhead, board.hue(Color::bad).text});
-      draw_note(board, below(dial, 0.2f) + Point{1.8f * em, 0},
+      draw_note(board, below(dial, 0.2f) + Point{2.2f * em, 0},
                 seconds < heartbeat_timeout ? texts::no_heartbeat : texts::timed_out, Align::center,
                 plan.timer_width);
     } else if (board.offers({"start-timeout", {}}) &&
@@ -326,13 +329,12 @@ struct Picture {
     const std::string request =
         fill(texts::write_request,
              {{"write", name_of(client)}, {"balance", money(model.write_of(client)->balance)}});
-    const bool is_above = toward == Side::above;
     const Box bubble = draw_bubble(
-        board, beside(person.bounds, toward, 0.6f), is_figure ? request : std::string{remark},
-        is_above ? Point{person.bounds.top_middle()} : person.mouth, plan.client.bubble_width);
+        board, beside(person.bounds, toward, 0.5f), is_figure ? request : std::string{remark},
+        toward == Side::above ? Point{person.bounds.top_middle()} : person.mouth,
+        plan.client.bubble_width);
     if (fate == Fate::under_way || model.is_syncing()) return;
-    const Anchor reply = plan.client.reply ? side(at(plan.client.reply))
-                                           : beside(bubble, is_above ? toward : Side::below, 0.2f);
+    const Anchor reply = plan.client.reply ? side(at(plan.client.reply)) : above(bubble, 0.2f);
     if (model.has_failed(client)) {
       draw_stamp(board, reply,
                  fate == Fate::refused ? texts::screen_refused : texts::screen_unanswered);
@@ -378,7 +380,9 @@ struct Picture {
     const Text banner = texts::conflict_detected;
     draw_stamp(board, at(plan.banner), banner, Color::bad,
                board.shrunk_to_fit(banner, 0.6f * board.bounds().width, {Size::heading}).size);
-    const Box question = board.text(at(plan.prompt), texts::which_wins, {Size::subhead});
+    const Box question =
+        board.text(at(plan.prompt), texts::which_wins,
+                   board.shrunk_to_fit(texts::which_wins, 2 * plan.prompt.x - em, {Size::subhead}));
     const Box values =
         board.text(below(question, 0),
                    fill(texts::either, {{"first", money(cluster.value(0))},
