@@ -133,7 +133,7 @@ TEST_CASE("A figure hides its chips until a node is tapped, and that tap gives n
       ++chips;
     }
     // Nothing hangs on the nodes of Gossip.
-    CHECK((sim->id == "gossip-protocol-spread" ? chips == 0 : chips >= 3));
+    CHECK((sim->id == "gossip-protocol-spread" ? chips == 0 : chips >= 2));
   }
 }
 

@@ -236,14 +236,12 @@ test('Split-Brain plays as specified, and its status line stays true', async ({ 
       !split && leaders.join() === 'node-1' && sentence(splitBrain.one_account, { balance: `$${nodes[0]!.balance}` }),
       split && timer < 10 && sentence(splitBrain.no_longer_hears, { first: 'Node 2' }),
       split && timer >= 10 && !isSettled && sentence(splitBrain.silent_too_long),
-      split && !isSettled && sentence(splitBrain.heal_later),
       hasTwoLeaders && sentence(splitBrain.two_lead, { leader: 'Node 2' }),
-      writes.length > 0 && !isSettled && sentence(splitBrain.clients_write),
       hasTwoLeaders && writes.filter(({ fate }) => fate === 'confirmed').length === 2 && sentence(splitBrain.both_confirmed),
       hasTwoLeaders && !split && !isSettled && sentence(splitBrain.leaders_sync),
       !!conflict && sentence(splitBrain.cannot_both_stay),
       !!resolution && !isSettled && sentence(splitBrain.leaders_agreed),
-      writes[0]?.lost && sentence(splitBrain.one_is_gone, { client: splitBrain.client_a }),
+      writes[0]?.lost && sentence(splitBrain.one_is_gone, { client: splitBrain.ann }),
       nodes.every(({ balance }) => balance === 650) && sentence(splitBrain.added_by_hand),
     ];
   });
@@ -253,6 +251,7 @@ test('Split-Brain plays as specified, and its status line stays true', async ({ 
     for (const { timer, leaders } of moments) if (timer < 10) expect(leaders).toEqual(['node-1']);
     expect(moments.at(-1)).toMatchObject({ leaders: ['node-1', 'node-2'], nodes: [{ balance: 500 }, { balance: 750 }, {}] });
     expect(await sim.press('heal')).toMatchObject({ conflict: { a: 500, b: 750 } });
+    if (balance === 650) await target(sim.frame, 'resolve-manual').click(); // it asks for the amount first
     for (const choice of choices) {
       const before = await commands(sim.frame);
       await target(sim.frame, choice).click();

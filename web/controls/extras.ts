@@ -52,7 +52,8 @@ export class Extras {
     this.element.after(this.settings.popover);
     requireElement('.foot').append(timeline);
     if (this.page.matches('.specified')) {
-      this.element.append(this.chipsToggle, ...this.links.children);
+      this.element.append(...this.links.children);
+      tabs.after(this.chipsToggle);
       requireElement('#menu').prepend(this.element);
     } else {
       this.element.append(this.opener, this.links);
