@@ -207,6 +207,14 @@ std::size_t Clusters::last_write_of(Topology topology, std::size_t from) const {
   return write;
 }
 
+std::vector<std::size_t> Clusters::recent_writes(Topology topology, bool of_both) const {
+  const std::vector<Deposit>& all = deposits(topology);
+  if (all.empty()) return {};
+  const std::size_t other = last_write_of(topology, 1 - all.back().client);
+  if (other > 0 && (of_both || all.back().is_concurrent)) return {other, all.size()};
+  return {all.size()};
+}
+
 std::size_t Clusters::unfinished_write(std::size_t from) const {
   const std::size_t write = last_write_of(Topology::leaderless, from);
   if (!rules_.holds_copies || write == 0 || leaderless_.writes()[write - 1].confirmed) return 0;

@@ -86,6 +86,13 @@ class Clusters {
   }
   /// The nodes that the client sent this write to.
   std::vector<NodeId> receivers(Topology topology, std::size_t write) const;
+  /// Whether `from` is a leader that sends its writes to `to`.
+  bool copies_to(Topology topology, NodeId from, NodeId to) const;
+  /// The last write's number, after the other client's last if that was concurrent or `of_both` is set.
+  std::vector<std::size_t> recent_writes(Topology topology, bool of_both) const;
+  /// The client whose recent write has been sent from one node to the other, if any.
+  std::optional<std::size_t> whose_copy(Topology topology, NodeId from, NodeId to,
+                                        bool of_both) const;
   /// The two versions that the node holds until the application picks one, oldest first, or nothing.
   std::vector<BalanceVersion> siblings(Topology topology, NodeId node) const;
   /// The same for any live node that could resolve them.
@@ -135,6 +142,7 @@ class Clusters {
   /// Whether nodes 1 and 2 are partitioned from the others. Ann is on their side, and Ben isn't.
   bool is_cable_cut() const { return is_cable_cut_; }
   bool is_across_cut(NodeId a, NodeId b) const;
+  bool can_reach(NodeId a, NodeId b) const { return up(a) && up(b) && !is_across_cut(a, b); }
   void set_cable_cut(bool is_cut);
 
   // To the stage, the three look like one cluster. Their message numbers are interleaved (1, 4, 7,

@@ -8,6 +8,24 @@ bool Clusters::is_across_cut(NodeId a, NodeId b) const {
   return is_cable_cut_ && World::is_in_region_b(a) != World::is_in_region_b(b);
 }
 
+bool Clusters::copies_to(Topology topology, NodeId from, NodeId to) const {
+  if (from == to || of(topology).role(from) != distributed::replication::Role::leader) return false;
+  return topology == Topology::single_leader || multi_.leader_of(to) == from ||
+         multi_.leader_of(to) == to;
+}
+
+std::optional<std::size_t> Clusters::whose_copy(Topology topology, NodeId from, NodeId to,
+                                                bool of_both) const {
+  std::optional<std::size_t> whose;
+  for (const std::size_t number : recent_writes(topology, of_both)) {
+    const auto& write = of(topology).writes()[number - 1];
+    const bool is_sent = write.had(to) || (can_reach(from, to) && !rules_.holds_copies);
+    if (is_sent && write.had_at[from] < write.had_at[to])
+      whose = deposits(topology)[number - 1].client;
+  }
+  return whose;
+}
+
 void Clusters::set_link(Topology topology, NodeId a, NodeId b, bool is_open) {
   auto& network = of(topology).network();
   is_open && !is_across_cut(a, b) ? network.restore(a, b) : network.cut(a, b);
@@ -48,7 +66,7 @@ std::optional<NodeId> Clusters::copy_waits_at(Topology topology, NodeId node) co
     is_behind = order == Order::before || order == Order::concurrent;
   }
   const bool is_held = !of(topology).network().connected(source, node);
-  if (is_behind && is_held && up(source) && up(node) && !is_across_cut(source, node)) return source;
+  if (is_behind && is_held && can_reach(source, node)) return source;
   return std::nullopt;
 }
 

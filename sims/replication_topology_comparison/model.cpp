@@ -156,6 +156,18 @@ Clusters::Rejection ReplicationTopologyComparison::rejection_by(NodeId node) con
   return {};
 }
 
+bool ReplicationTopologyComparison::is_usual_receiver(Topology topology, NodeId node,
+                                                      std::optional<std::size_t> client) const {
+  const Database& database = protocol_.of(topology);
+  if (topology == Topology::multi_leader && client) return node == Clusters::leaders[*client];
+  if (topology != Topology::leaderless)
+    return database.role(node) == distributed::replication::Role::leader;
+  const std::size_t count = rules_.write_to_all ? World::nodes : rules_.w,
+                    spare = World::nodes - count;
+  const std::size_t first = client ? *client * spare : spare / 2;
+  return database.writes().empty() && node >= first && node < first + count;
+}
+
 bool ReplicationTopologyComparison::has_only_the_race() const {
   return std::all_of(all_topologies.begin(), all_topologies.end(), [this](Topology topology) {
     const std::vector<Deposit>& deposits = protocol_.deposits(topology);

@@ -53,6 +53,9 @@ class ReplicationTopologyComparison
   Clusters::Payload payload(const Message& message) const;
   /// Why this node of the highlighted topology turned down a deposit, if that was the last event.
   Clusters::Rejection rejection_by(NodeId node) const;
+  /// Whether a write would go to this node, from either client if none is given. For Leaderless, that
+  /// is a typical quorum, and only until the first write.
+  bool is_usual_receiver(Topology topology, NodeId node, std::optional<std::size_t> client) const;
   /// Whether every bank has had no deposits, or only two concurrent ones.
   bool has_only_the_race() const;
   /// Whether all three have had those two, and have finished with them.
@@ -86,8 +89,16 @@ class ReplicationTopologyComparison
   ReplicationTopologyComparison(const World& world, distributed::Generator rng);
   bool full() const;
   bool are_both_leaders_up() const;
-  std::string status() const;
-  std::string status_of_writes() const;
+  std::optional<double> latency_ms(Topology topology) const;
+  struct Status {
+    std::string news;
+    Idea idea{};
+  };
+  Status status() const;
+  /// About all three topologies, if one sentence can cover them.
+  std::optional<Status> status_of_comparison() const;
+  Status status_of_writes() const;
+  Status status_without_quorum() const;
   void carry(std::size_t client, NodeId node);
   void declare_hands_on();
   void declare_writes();

@@ -25,7 +25,27 @@ struct TopologyOutcome {
   } kind = none;
   Tone tone = Tone::plain;
   std::string headline{}, detail{};  // each short enough for a phone's column
+
+  bool has_kept_both() const { return kind == ordered || kind == merged; }
 };
+
+/// A client's last deposit, as that client sees it.
+struct Receipt {
+  enum Standing : std::uint8_t { unsent, uncertain, safe, wronged } standing = unsent;
+  std::size_t write = 0;  // its number, or 0 if the client has yet to make one
+  std::int64_t amount = 0, before = 0, after = 0;
+  std::size_t acks = 0;                 // from leaderless nodes
+  std::optional<ClientCounts> clock{};  // while it is one of two conflicting versions
+  bool is_in_hand = true;               // the client has more nodes to take it to
+  bool is_acknowledged = false, is_gone = false, has_won = false;
+  Text fate{}, remark{};  // what has become of it, and what the client says about that
+  Text entry{};           // its line in the ledger of a race
+};
+Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t client);
+/// What a node had to do with losing or keeping Ann's deposit, if anything.
+Text part_in_deposit(const Clusters& clusters, Topology topology, NodeId node);
+/// Whether the two clients' money is lost, in conflict or merged. Otherwise its kind is `none`.
+TopologyOutcome verdict_of(const Clusters& clusters, const Rules& rules, Topology topology);
 
 TopologyOutcome outcome_of(const Clusters& clusters, const Rules& rules, Topology topology);
 
@@ -33,8 +53,12 @@ TopologyOutcome outcome_of(const Clusters& clusters, const Rules& rules, Topolog
 std::string dollars_text(std::int64_t dollars);
 /// Names a write for use in a sentence: "the $100 deposit".
 std::string write_text(const Clusters& clusters, Topology topology, std::size_t write);
-/// The total of the acknowledged deposits that have been discarded, or that no live node has.
-std::int64_t missing_dollars(const Clusters& clusters, Topology topology);
+/// The range of the nodes' balances: "$100 to $300".
+std::string balances_text(const Clusters& clusters, Topology topology);
+/// How long the last multi-leader write took to reach both leaders, if it has.
+std::optional<double> both_leaders_ms(const Clusters& clusters);
+/// Whether the node is up and holds the database's latest write.
+bool has_latest_write(const Clusters& clusters, Topology topology, NodeId node);
 /// How many live nodes have the database's latest write.
 int live_copies(const Clusters& clusters, Topology topology);
 

@@ -15,8 +15,6 @@
 namespace microsims {
 namespace {
 
-using Comparison = ReplicationTopologyComparison;
-
 namespace texts = replication_topology_comparison_texts;
 
 void draw_latency_chart(const Canvas& canvas, const Box& box, std::vector<Bar> bars, Text x_name) {
@@ -28,7 +26,8 @@ void draw_latency_chart(const Canvas& canvas, const Box& box, std::vector<Bar> b
                   .x_name = x_name});
 }
 
-void draw_cost_of_waiting(const Canvas& canvas, const Box& box, const Comparison& model) {
+void draw_cost_of_waiting(const Canvas& canvas, const Box& box,
+                          const ReplicationTopologyComparison& model) {
   std::vector<Bar> bars;
   for (const Named& mode : texts::modes) {
     Rules rules = model.rules();
@@ -43,7 +42,8 @@ void draw_cost_of_waiting(const Canvas& canvas, const Box& box, const Comparison
   draw_latency_chart(canvas, box, std::move(bars), texts::chart_mode);
 }
 
-void draw_cost_of_distance(const Canvas& canvas, const Box& box, const Comparison& model) {
+void draw_cost_of_distance(const Canvas& canvas, const Box& box,
+                           const ReplicationTopologyComparison& model) {
   const World& world = model.world();
   std::vector<Bar> bars;
   for (const Topology topology : all_topologies) {
@@ -62,7 +62,7 @@ void draw_cost_of_distance(const Canvas& canvas, const Box& box, const Compariso
   draw_latency_chart(canvas, box, std::move(bars), texts::topology);
 }
 
-void explain_ratings(const Canvas& canvas, const Box&, const Comparison& model) {
+void explain_ratings(const Canvas& canvas, const Box&, const ReplicationTopologyComparison& model) {
   auto& [lines, table] = canvas.answer();
   lines = {texts::scorecard_finding, texts::scorecard_latency};
   table = {{{""}}};
@@ -82,7 +82,8 @@ void explain_ratings(const Canvas& canvas, const Box&, const Comparison& model) 
 }
 
 template <Topology topology>
-void explain_measurements(const Canvas& canvas, const Box&, const Comparison& model) {
+void explain_measurements(const Canvas& canvas, const Box&,
+                          const ReplicationTopologyComparison& model) {
   canvas.answer().lines = {model.explanation(topology)};
   canvas.answer().table = table_of({title_of(topology), model.measured(topology)});
 }
@@ -102,8 +103,8 @@ constexpr Named moments[] = {{"elected", texts::moment_failover},
                              {"lost", texts::moment_lost},
                              {"settled", texts::moment_resolved}};
 
-class ComparisonView : public ViewOf<Comparison> {
-  void draw(Canvas& canvas, const Box& area, const Comparison& model) override {
+class ComparisonView : public ViewOf<ReplicationTopologyComparison> {
+  void draw(Canvas& canvas, const Box& area, const ReplicationTopologyComparison& model) override {
     using topology_scene::Layout;
     cast::Board board{canvas, area, model};
     if (board.has_layout(Layout::bank)) return topology_scene::draw_bank(board, model);
@@ -112,22 +113,16 @@ class ComparisonView : public ViewOf<Comparison> {
   }
 };
 
-std::array<Text, 3> things_to_try() {
-  return {replication_topology_comparison_texts::try_1,
-          replication_topology_comparison_texts::try_2,
-          replication_topology_comparison_texts::try_3};
-}
-
 }  // namespace
 
 extern const Sim replication_topology_comparison;
-const Sim replication_topology_comparison = sim_of<Comparison, ComparisonView>(
+const Sim replication_topology_comparison = sim_of<ReplicationTopologyComparison, ComparisonView>(
     {.id = "replication-topology-comparison",
      .title = replication_topology_comparison_texts::title,
      .texts = replication_topology_comparison_texts::all_texts,
      .step = 0.15,
      .first = "topology,simulate-write,reset",
-     .first_screen_override = "topology,simulate-write",
+     .first_screen_override = "topology,simulate-write,write-all",
      .moved_from_experiments = "replication,conflicts,keep-first,keep-second,w,r,write-to-all,link",
      .has_controls_on_top = true,
      .questions = questions,
@@ -135,7 +130,6 @@ const Sim replication_topology_comparison = sim_of<Comparison, ComparisonView>(
      .moments = moments,
      .has_board = true,
      .shows = show(topology_scene::Layout::compared),
-     .is_specified = true,
-     .things_to_try = things_to_try});
+     .is_specified = true});
 
 }  // namespace microsims

@@ -13,7 +13,6 @@ namespace {
 
 using tasks::Attempt;
 using tasks::Status;
-using Banks = const ReplicationTopologyComparison&;
 
 constexpr int outlive_crashes = 2;
 
@@ -26,7 +25,8 @@ bool was_reset(const Attempt& attempt) {
 }
 
 // What to say instead of judging a step that is about one bank, if anything.
-std::optional<Status> detour(const Attempt& attempt, Banks banks, Topology topology) {
+std::optional<Status> detour(const Attempt& attempt, const ReplicationTopologyComparison& banks,
+                             Topology topology) {
   if (was_reset(attempt)) return tasks::lost(texts::changed_settings);
   if (banks.topology() == topology) return std::nullopt;
   return tasks::note(texts::other_panel, {{"topology", title_of(topology)}});
@@ -47,7 +47,7 @@ bool lost_acknowledged_write(const Clusters::Database& database) {
   return false;
 }
 
-Status write_goal(const Attempt& attempt, Banks banks) {
+Status write_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   if (const auto miss = rejected(attempt, "not-leader", texts::write_replica)) return *miss;
   // A URL can start the story in any topology.
   const Topology topology = banks.topology();
@@ -57,7 +57,7 @@ Status write_goal(const Attempt& attempt, Banks banks) {
   return tasks::won(topology == Topology::multi_leader ? texts::write_multi : texts::write_result);
 }
 
-Status crash_goal(const Attempt& attempt, Banks banks) {
+Status crash_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   if (const auto status = detour(attempt, banks, Topology::single_leader)) return *status;
   const Clusters& clusters = banks.clusters();
   const auto& bank = clusters.single();
@@ -73,7 +73,7 @@ Status crash_goal(const Attempt& attempt, Banks banks) {
   return bank.live() < World::nodes ? tasks::miss(texts::crash_replica) : Status{};
 }
 
-Status conflict_goal(const Attempt& attempt, Banks banks) {
+Status conflict_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   if (const auto status = detour(attempt, banks, Topology::multi_leader)) return *status;
   const auto& bank = banks.clusters().multi();
   if (!bank.conflicts().empty()) return tasks::won(texts::conflict_result);
@@ -92,7 +92,7 @@ Status conflict_goal(const Attempt& attempt, Banks banks) {
                      {{"node", takers[1] + 1}});
 }
 
-Status quorum_goal(const Attempt& attempt, Banks banks) {
+Status quorum_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   if (const auto status = detour(attempt, banks, Topology::leaderless)) return *status;
   if (const auto miss = rejected(attempt, "no-response", texts::quorum_down)) return *miss;
   const SiblingStore& bank = banks.clusters().leaderless();
@@ -107,14 +107,14 @@ Status quorum_goal(const Attempt& attempt, Banks banks) {
   return copies + 1 == bank.live() ? tasks::note(texts::quorum_acknowledged) : Status{};
 }
 
-bool has_race_ended_in(Banks banks, TopologyOutcome::Kind kind) {
+bool has_race_ended_in(const ReplicationTopologyComparison& banks, TopologyOutcome::Kind kind) {
   return !banks.moving() &&
          banks.outcome(Topology::single_leader).kind == TopologyOutcome::ordered &&
          banks.outcome(Topology::multi_leader).kind == kind &&
          banks.outcome(Topology::leaderless).kind == kind;
 }
 
-Status last_write_wins_goal(const Attempt& attempt, Banks banks) {
+Status last_write_wins_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   if (was_reset(attempt)) return tasks::lost(texts::changed_settings);
   if (!banks.has_only_the_race()) return tasks::lost(texts::other_deposits);
   if (banks.moving()) return tasks::note(texts::race_running);
@@ -124,7 +124,7 @@ Status last_write_wins_goal(const Attempt& attempt, Banks banks) {
              : Status{};
 }
 
-Status crdt_goal(const Attempt& attempt, Banks banks) {
+Status crdt_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   if (attempt.count(resetting) > 0) return tasks::lost(texts::changed_settings);
   const Clusters& clusters = banks.clusters();
   if (clusters.has_undecided() ||
@@ -139,7 +139,7 @@ Status crdt_goal(const Attempt& attempt, Banks banks) {
                                                                 : Status{};
 }
 
-Status outlive_goal(const Attempt& attempt, Banks banks) {
+Status outlive_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   const auto& bank = banks.clusters().single();
   if (lost_acknowledged_write(bank)) return tasks::won(texts::outlive_result);
   if (bank.writes().front().lost) return tasks::lost(texts::outlive_unacknowledged);
@@ -153,7 +153,7 @@ Status outlive_goal(const Attempt& attempt, Banks banks) {
   return tasks::lost(texts::outlive_spread, {{"copies", copies}, {"left", crashes_left}});
 }
 
-Status ghost_goal(const Attempt& attempt, Banks banks) {
+Status ghost_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   const std::vector<Deposit>& deposits = banks.clusters().deposits(Topology::leaderless);
   const SiblingStore& bank = banks.clusters().leaderless();
   const bool has_synced = attempt.count("sync") > 0 && !banks.moving();
@@ -178,7 +178,7 @@ Status ghost_goal(const Attempt& attempt, Banks banks) {
 }
 
 // Ann's side is the smaller one, and node 1 is the first to get her deposit.
-std::string attack_ocean(Banks banks) {
+std::string attack_ocean(const ReplicationTopologyComparison& banks) {
   const std::string start = "cable-cut=true +900 ann-to-1 ... +400 ";
   if (banks.topology() == Topology::single_leader) return start + "ben-to-1 +600";
   const std::size_t w = banks.topology() == Topology::leaderless ? banks.rules().w : 1;
@@ -187,7 +187,7 @@ std::string attack_ocean(Banks banks) {
          " ... +900 node-1=false +1500 cable-cut=false +600 sync ...";
 }
 
-Status ocean_goal(const Attempt& attempt, Banks banks) {
+Status ocean_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   const Topology topology = banks.topology();
   if (attempt.count("cut-off") > 0) {
     if (topology == Topology::single_leader) return tasks::lost(texts::ocean_no_leader);
@@ -279,7 +279,10 @@ const tasks::Story& replication_topology_comparison_story() {
                    .shows = show(Layout::bank, Part::ben, Part::cable),
                    .goal = goal<ocean_goal>,
                    .solution = "topology=leaderless +600 w=2 +600 conflicts=merge +600",
-                   .attack = [](Banks banks) { return attack_ocean(banks); },
+                   .attack =
+                       [](const ReplicationTopologyComparison& banks) {
+                         return attack_ocean(banks);
+                       },
                    .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},

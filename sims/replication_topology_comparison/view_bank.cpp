@@ -16,105 +16,106 @@ using namespace cast;
 enum class Shape { tree, peers, shared_peers, regions };
 
 // The places are Ann's. Ben's are their mirror images.
-struct Customers {
+struct Lobby {
+  Box ground;
   Point feet;
   float height;
   Point deposit;
-  Point words;  // her bubble if she is alone, and otherwise the top of her ticket
-  float width;  // of those words
-  float riser;  // the x at which her wires run up or down
+  float riser;            // the x at which her wires run up or down
+  Side words;             // where her bubble or name goes
+  float words_width;      // of her bubble or ticket
+  Point ticket{};         // the middle of its top edge
+  float stamp_gap = 0;    // under her deposit, in ems
+  Flush fate_flush = {};  // of the label under her ticket
+  bool is_bust = true, has_title = true;
+};
+// A row of nodes, with any leaders above it.
+struct Rack {
+  float radius, row_y, pitch, leader_y = 0;
+  float lane_y = 0;  // where Ann's wires run across
+  Flush stamp = Flush::start;
 };
 struct BankPlan {
-  Box ground;
-  Customers customers;
-  Places seats;
-  float radius;
-  float lane;   // the y at which Ann's wires run across
-  float under;  // the y of the wires between peers
-  Point title;  // left out if it is 0
-  Point verdict, action;
+  Lobby alone, shared;
+  Rack tree, peers, shared_peers, regions;
+  float west_x, east_x;  // of the two regions' leaders
+  Box strait;            // between the two regions' grounds
+  Seats choices;         // of the topology chips
+  bool tickets_cover_choices;
+  Side root_side;  // where the chip or label of a tree's root goes
+  Size title;
+  float reason_width, reads_pitch;
 };
 
-constexpr Box wide_alone{254, 8, 738, 534}, wide_shared{215, 8, 570, 534};
-constexpr Customers wide_ann{{84, 520}, 277, {190, 304}, {120, 160}, 180, 276};
-constexpr Customers wide_both{{64, 180}, 150, {168, 108}, {105, 204}, 190, 234};
-// Indexed by Shape.
-constexpr BankPlan wide_banks[] = {{wide_alone,
-                                    wide_ann,
-                                    {{{622, 135}, {364, 385}, {536, 385}, {708, 385}, {880, 385}}},
-                                    60,
-                                    135,
-                                    0,
-                                    {400, 46},
-                                    {196, 432},
-                                    {}},
-                                   {wide_alone,
-                                    wide_ann,
-                                    {{{354, 300}, {494, 300}, {634, 300}, {774, 300}, {914, 300}}},
-                                    60,
-                                    175,
-                                    425,
-                                    {400, 46},
-                                    {196, 432},
-                                    {634, 490}},
-                                   {wide_shared,
-                                    wide_both,
-                                    {{{284, 240}, {393, 240}, {502, 240}, {611, 240}, {720, 240}}},
-                                    50,
-                                    156,
-                                    335,
-                                    {500, 42},
-                                    {105, 520},
-                                    {500, 510}},
-                                   {wide_shared,
-                                    wide_both,
-                                    {{{322, 196}, {322, 424}, {632, 196}, {550, 424}, {714, 424}}},
-                                    58,
-                                    94,
-                                    0,
-                                    {632, 38},
-                                    {105, 520},
-                                    {632, 312}}};
+constexpr BankPlan wide_bank{
+    .alone = {.ground = {254, 8, 738, 534},
+              .feet = {84, 520},
+              .height = 277,
+              .deposit = {190, 304},
+              .riser = 276,
+              .words = Side::above,
+              .words_width = 180,
+              .stamp_gap = 4,
+              .is_bust = false},
+    .shared = {.ground = {215, 8, 570, 534},
+               .feet = {64, 180},
+               .height = 150,
+               .deposit = {168, 108},
+               .riser = 234,
+               .words = Side::below,
+               .words_width = 190,
+               .ticket = {105, 204}},
+    .tree = {.radius = 60, .row_y = 385, .pitch = 172, .leader_y = 135},
+    .peers = {.radius = 60, .row_y = 300, .pitch = 140, .lane_y = 175},
+    .shared_peers = {.radius = 50, .row_y = 240, .pitch = 109, .lane_y = 156},
+    .regions = {.radius = 58, .row_y = 424, .pitch = 164, .leader_y = 196, .lane_y = 94},
+    .west_x = 322,
+    .east_x = 632,
+    .strait = {405, 76, 70, 466},
+    .choices = {.first = {288, 42}, .step = {212, 0}},
+    .tickets_cover_choices = false,
+    .root_side = Side::right,
+    .title = Size::subhead,
+    .reason_width = 130,
+    .reads_pitch = 74};
 
-constexpr Box narrow_alone{2, 102, 386, 298}, narrow_shared{2, 144, 386, 258};
-constexpr Customers narrow_ann{{212, 92}, 86, {318, 26}, {88, 44}, 130, 318};
-constexpr Customers narrow_both{{28, 72}, 68, {31, 98}, {127, 2}, 122, 31};
-constexpr BankPlan narrow_banks[] = {{narrow_alone,
-                                      narrow_ann,
-                                      {{{195, 168}, {54, 316}, {148, 316}, {242, 316}, {336, 316}}},
-                                      34,
-                                      168,
-                                      0,
-                                      {84, 118},
-                                      {318, 76},
-                                      {}},
-                                     {narrow_alone,
-                                      narrow_ann,
-                                      {{{43, 250}, {119, 250}, {195, 250}, {271, 250}, {347, 250}}},
-                                      33,
-                                      182,
-                                      322,
-                                      {84, 118},
-                                      {318, 76},
-                                      {195, 372}},
-                                     {narrow_shared,
-                                      narrow_both,
-                                      {{{43, 232}, {119, 232}, {195, 232}, {271, 232}, {347, 232}}},
-                                      29,
-                                      184,
-                                      282,
-                                      {},
-                                      {70, 388},
-                                      {300, 386}},
-                                     {narrow_shared,
-                                      narrow_both,
-                                      {{{93, 204}, {93, 334}, {284, 204}, {225, 334}, {343, 334}}},
-                                      34,
-                                      152,
-                                      0,
-                                      {},
-                                      {320, 390},
-                                      {284, 272}}};
+constexpr BankPlan narrow_bank{
+    .alone = {.ground = {2, 102, 386, 298},
+              .feet = {212, 92},
+              .height = 86,
+              .deposit = {318, 26},
+              .riser = 318,
+              .words = Side::left,
+              .words_width = 130,
+              .stamp_gap = 1.2f},
+    .shared = {.ground = {2, 144, 386, 258},
+               .feet = {28, 72},
+               .height = 68,
+               .deposit = {31, 98},
+               .riser = 31,
+               .words = Side::right,
+               .words_width = 122,
+               .ticket = {127, 2},
+               .fate_flush = Flush::end,
+               .has_title = false},
+    .tree = {.radius = 34, .row_y = 316, .pitch = 94, .leader_y = 168},
+    .peers = {.radius = 33, .row_y = 250, .pitch = 76, .lane_y = 182},
+    .shared_peers = {.radius = 29, .row_y = 232, .pitch = 76, .lane_y = 184},
+    .regions = {.radius = 34,
+                .row_y = 334,
+                .pitch = 118,
+                .leader_y = 204,
+                .lane_y = 152,
+                .stamp = Flush::end},
+    .west_x = 93,
+    .east_x = 284,
+    .strait = {140, 144, 42, 258},
+    .choices = {.first = {195, 24}, .step = {0, 42}},
+    .tickets_cover_choices = true,
+    .root_side = Side::left,
+    .title = Size::label,
+    .reason_width = 72,
+    .reads_pitch = 45};
 
 Shape shape_for(const Board& board, const ReplicationTopologyComparison& model) {
   const Topology topology = model.topology();
@@ -127,15 +128,14 @@ Shape shape_for(const Board& board, const ReplicationTopologyComparison& model) 
 class Bank : Diagram {
  public:
   Bank(Board& board, const ReplicationTopologyComparison& model)
-      : Diagram(board, model, model.topology(), {.is_large = true, .shows_whose = true}),
-        shape_(shape_for(board, model)),
-        plan_(board.pick(wide_banks, narrow_banks)[static_cast<int>(shape_)]) {
-    seats_ = plan_.seats;
-    radius_ = plan_.radius;
+      : Diagram(board, model, model.topology(), {.is_large = true, .shows_whose = true}) {
+    radius_ = rack_.radius;
+    for (const NodeId node : World::all) seats_[node] = seat_of(static_cast<int>(node));
   }
 
   void draw() const {
-    draw_grounds();
+    board_.shows(Part::cable) ? draw_regions() : draw_ground(board_, lobby_.ground, 1.3f * em_);
+    draw_heading();
     draw_copy_wires();
     // Beside two clients' reads, there is no room for these.
     const bool has_synced = shape_ != Shape::shared_peers && draw_anti_entropy_wires();
@@ -144,76 +144,41 @@ class Bank : Diagram {
     draw_held_copies();
     for (const NodeId node : World::all) draw_reason(node);
     if (topology_ == Topology::leaderless) draw_quorum(has_synced);
-    is_alone_ ? draw_ann() : draw_both();
-    if (is_missing_money()) {
-      draw_stamp(board_, plan_.verdict,
-                 fill(texts::fate_lost,
-                      {{"amount", dollars_text(missing_dollars(clusters_, topology_))}}));
-    } else if (!clusters_.undecided(topology_).empty() && !is_alone_) {
-      draw_conflict();
-    } else if (model_.outcome(topology_).kind == TopologyOutcome::merged && !model_.moving()) {
-      draw_stamp(board_, plan_.verdict, texts::no_loss, Color::good);
-    }
-    for (std::size_t client = 0; client < (is_alone_ ? 1U : 2U); ++client) draw_deposit(client);
+    const std::size_t clients = is_alone_ ? 1 : 2;
+    for (std::size_t client = 0; client < clients; ++client) draw_customer(client);
+    draw_verdict();
+    for (std::size_t client = 0; client < clients; ++client) draw_deposit(client);
     draw_messages();
   }
 
  private:
-  using Write = distributed::replication::WriteRecord;
+  Mirror side_of(std::size_t client) const { return {board_.bounds(), client == 1}; }
 
-  Point side_of(std::size_t client, Point point) const {
-    return {client == 0 ? point.x : board_.bounds().width - point.x, point.y};
-  }
-  const Write* write_of(std::size_t client) const {
-    const std::size_t number = clusters_.last_write_of(topology_, client);
-    return number > 0 ? &database_.writes()[number - 1] : nullptr;
-  }
-  bool is_acknowledged(const Write* write) const {
-    return write && write->acknowledged_at <= clusters_.now();
-  }
-  bool has_deposit(std::size_t client) const {
-    return !write_of(client) || (topology_ == Topology::leaderless &&
-                                 clusters_.unfinished_write(client) > 0 && !write_of(client)->lost);
-  }
-  // Whether it reached a node, and no live node has it now. Until a failover, it could come back.
-  bool is_gone(const Write* write) const {
-    if (!write || (topology_ == Topology::single_leader && clusters_.is_failover_pending()))
-      return false;
-    bool is_kept = false;
-    for (const NodeId node : World::all) is_kept |= clusters_.up(node) && write->had(node);
-    return write->lost || (!is_kept && write->copies(clusters_.now()) > 0 && database_.live() > 0);
-  }
-  bool is_missing_money() const {
-    return missing_dollars(clusters_, topology_) > 0 &&
-           (is_gone(write_of(0)) || is_gone(write_of(1)));
-  }
-  Mood mood_of(std::size_t client) const {
-    const Write* write = write_of(client);
-    if (is_gone(write)) return Mood::wronged;
-    if (!write) return Mood::calm;
-    return is_acknowledged(write) && clusters_.undecided(topology_).empty() ? Mood::pleased
-                                                                            : Mood::waiting;
+  Point seat_of(int node) const {
+    const Point middle{lobby_.ground.center().x, rack_.row_y};
+    if (shape_ == Shape::tree)
+      return node == 0 ? Point{middle.x, rack_.leader_y} : row(4, middle, rack_.pitch)[node - 1];
+    if (shape_ != Shape::regions) return row(5, middle, rack_.pitch)[node];
+    if (node < 2) return {plan_.west_x, node == 0 ? rack_.leader_y : rack_.row_y};
+    if (node == 2) return {plan_.east_x, rack_.leader_y};
+    return row(2, {plan_.east_x, rack_.row_y}, rack_.pitch)[node - 3];
   }
 
   Route client_route(std::size_t client, NodeId node) const override {
-    const Point start = side_of(client, plan_.customers.deposit), seat = seats_[node];
-    const float riser = side_of(client, {plan_.customers.riser, 0}).x;
-    Route route{start, {riser, start.y}};
+    const Mirror side = side_of(client);
+    const Point start = side(lobby_.deposit), seat = seats_[node];
+    const Point riser = side(Point{lobby_.riser, start.y});
     const bool is_own_side =
         shape_ == Shape::regions && World::is_in_region_b(node) == (client == 1);
     if (is_own_side || shape_ == Shape::tree) {
-      route.add({riser, seat.y - (seat.y > seats_[0].y ? 1.7f * radius_ : 0)});
-      route.add(seat);
-      return route.trimmed(0, radius_ + 3);
+      const Point turn{riser.x, seat.y - (seat.y > seats_[0].y ? 1.7f * radius_ : 0)};
+      return Route{start, riser, turn, seat}.trimmed(0, radius_ + 3);
     }
     // It comes down on the client's side of the node, clear of a crown and of the other's wire.
-    const float lane = plan_.lane - (client == 1 ? 2.4f * wire_width(board_) : 0);
-    const float aside = is_alone_ ? 0 : (leads(node) ? 0.8f : 0.38f) * (client == 0 ? -1.f : 1.f);
-    const float x = seat.x + aside * radius_;
-    route.add({riser, lane});
-    route.add({x, lane});
-    route.add({x, seat.y - std::sqrt(1 - aside * aside) * radius_ - 3});
-    return route;
+    const float y = rack_.lane_y - (client == 1 ? 2.4f * wire_width(board_) : 0);
+    const float aside = is_alone_ ? 0 : (leads(node) ? 0.8f : 0.38f) * side.sign();
+    const Point rim = seat - Point{aside, std::sqrt(1 - aside * aside)} * (radius_ + 3);
+    return {start, riser, {riser.x, y}, {rim.x, y}, rim};
   }
 
   Route node_route(NodeId from, NodeId to) const override {
@@ -226,7 +191,7 @@ class Bank : Diagram {
     }
     if (shape_ != Shape::tree) {
       const Point aside{0.3f * radius_, 0};
-      return lane(start - aside, end + aside, plan_.under).trimmed(radius_, 1.25f * radius_);
+      return lane(start - aside, end + aside, under_row_).trimmed(radius_, 1.25f * radius_);
     }
     // The wires fan out under the leader, and the outer ones turn first.
     const float across = (end.x - seats_[0].x) / (seats_[4].x - seats_[0].x);
@@ -241,65 +206,60 @@ class Bank : Diagram {
     return node_route(from, to).at(leads(to) ? 0.47f : 0.52f);
   }
 
-  void draw_grounds() const {
-    Box ground = plan_.ground;
-    if (board_.shows(Part::cable)) {
-      cut_top(ground, board_.pick(68.f, 0.f));
-      const float west = board_.pick(405.f, 140.f), east = board_.pick(475.f, 182.f);
-      draw_ground(board_, cut_left(ground, west - ground.x), 1.3f * em_);
-      cut_left(ground, east - west);
-      draw_ground(board_, ground, 1.3f * em_);
-      const Point middle{(west + east) / 2, ground.bottom() - 0.9f * em_}, half{3.4f * em_, 0};
-      draw_link(board_, {{middle - half, middle + half}, clusters_.is_cable_cut()});
-      const ImU32 sheath = board_.theme().text_soft;
-      if (!clusters_.is_cable_cut())
-        board_.line({middle - half, middle + half}, sheath, wire_width(board_));
-      for (const Point plug : {middle - half, middle + half})
-        board_.disc(plug, 0.5f * em_, {sheath});
-      board_.text(middle - Point{0, 1.45f * em_}, texts::cable,
-                  {.color = clusters_.is_cable_cut() ? board_.hue(Color::bad).text : 0});
-    } else {
-      draw_ground(board_, ground, 1.3f * em_);
-    }
-    if (board_.allows({"topology", Value{id_of(topology_)}})) return draw_topology_chips();
-    if (plan_.title.x > 0)
-      board_.text(plan_.title, title_of(topology_), {board_.pick(Size::subhead, Size::label)});
+  void draw_regions() const {
+    Box ground = lobby_.ground;
+    cut_top(ground, plan_.strait.y - ground.y);
+    draw_ground(board_, cut_left(ground, plan_.strait.x - ground.x), 1.3f * em_);
+    cut_left(ground, plan_.strait.width);
+    draw_ground(board_, ground, 1.3f * em_);
+    const Box span =
+        Box::around({plan_.strait.center().x, ground.bottom() - 0.9f * em_}, 6.8f * em_, 0);
+    const Route cable{span.left_middle(), span.right_middle()};
+    const bool is_cut = clusters_.is_cable_cut();
+    const ImU32 sheath = board_.theme().text_soft;
+    is_cut ? draw_link(board_, {.route = cable, .is_cut = true})
+           : board_.line(cable, sheath, wire_width(board_));
+    for (const Point plug : cable.points()) board_.disc(plug, 0.5f * em_, {sheath});
+    board_.text(above(span, 0.85f), texts::cable,
+                {.color = is_cut ? board_.hue(Color::bad).text : 0});
   }
 
-  void draw_topology_chips() const {
-    // On the narrow board, the tickets take their place. Any choice clears an attack away.
-    if (!board_.is_wide() && !database_.writes().empty())
-      return draw_chip(board_, {50, 391},
-                       {texts::redesign, {{"topology", Value{id_of(topology_)}}}});
-    const Seats seats = board_.pick(row(3, {500, 42}, 212), column(3, {195, 66}, 42));
+  // The topology's name, or the chips that choose it.
+  void draw_heading() const {
+    const Command keep{"topology", Value{id_of(topology_)}};
+    if (!board_.allows(keep)) {
+      if (lobby_.has_title)
+        board_.text(inside(floor_, Side::above, 0.2f, is_alone_ ? Flush::start : Flush::center),
+                    title_of(topology_), {plan_.title});
+      return;
+    }
+    // Any choice clears an attack away.
+    if (plan_.tickets_cover_choices && !database_.writes().empty())
+      return void(draw_chip(board_, inside(board_.bounds(), Side::below, 0.3f, Flush::start),
+                            {texts::redesign, {keep}}));
     for (const Topology topology : all_topologies) {
-      const Point at = seats[static_cast<int>(topology)];
-      const Text title = title_of(topology);
-      draw_chip(board_, at, {title, {{"topology", Value{id_of(topology)}}}});
-      if (topology != topology_) continue;
-      const Point size = chip_size(board_, title);
-      draw_badge(board_, Icon::check, at + Point{size.x / 2, -0.4f * size.y}, 0.6f * em_,
-                 Color::down);
+      const Box chip = draw_chip(board_, plan_.choices[static_cast<int>(topology)],
+                                 {title_of(topology), {{"topology", Value{id_of(topology)}}}});
+      if (topology == topology_)
+        draw_badge(board_, Icon::check, {chip.right(), chip.y + 3}, 0.6f * em_, Color::down);
     }
   }
 
   void draw_node(NodeId node) const {
     Server server = server_for(node);
-    const Command carry{carry_id(0, node), {}};
-    const bool can_carry = has_deposit(0) && board_.allows(carry);
+    const auto can_carry = [&](std::size_t client) {
+      return receipts_[client].is_in_hand && board_.allows({carry_id(client, node), {}});
+    };
     // Undo brings a node back, so there is no Restart chip.
     if (shape_ == Shape::tree && clusters_.up(node))
       server.chips.all.push_back(crash_chip({node_id(node), false}, true, server.name));
     // Once the deposit has been picked up, the nodes themselves are its targets.
-    if (is_alone_ && can_carry && board_.canvas().input().gestures.picked.empty()) {
-      server.chips.all.push_back(
-          {texts::deliver,
-           {carry, fill(texts::carry, {{"name", texts::ann}, {"node", node + 1}})},
-           Color::write});
+    if (is_alone_ && can_carry(0) && board_.canvas().input().gestures.picked.empty()) {
+      const std::string label = fill(texts::carry, {{"name", texts::ann}, {"node", node + 1}});
+      server.chips.all.push_back({texts::deliver, {{carry_id(0, node), {}}, label}, Color::write});
     }
-    if (shape_ == Shape::tree && node == 0)
-      server.chips.side = board_.pick(Side::right, Side::left);
-    if (!is_alone_ && (can_carry || (has_deposit(1) && board_.allows({carry_id(1, node), {}})))) {
+    if (shape_ == Shape::tree && node == 0) server.chips.side = plan_.root_side;
+    if (!is_alone_ && (can_carry(0) || can_carry(1))) {
       server.chips.is_owner_tappable = false;
       touch::explain(board_.canvas(), board_.to_canvas(bounds_of(node)), texts::pick_a_deposit);
     }
@@ -308,199 +268,164 @@ class Bank : Diagram {
 
   // Why a node turned a deposit down, or what it had to do with losing or keeping one.
   void draw_reason(NodeId node) const {
-    const Point seat = seats_[node];
-    const bool is_head = shape_ == Shape::tree && node == 0;
-    const float width = is_head ? 8 * em_ : board_.pick(130.f, 72.f);
+    const Box token = bounds_of(node);
+    const bool is_root = shape_ == Shape::tree && node == 0;
+    const float width = is_root ? 8 * em_ : plan_.reason_width;
+    const Anchor aside = is_root ? beside(token, plan_.root_side, 1.2f) : below(token, 0.75f);
     if (const auto rejection = model_.rejection_by(node); rejection != Clusters::Rejection::none) {
       // It keeps clear of chips and of waiting copies.
       if (is_alone_ && clusters_.copy_waits_at(topology_, node)) return;
-      const float y = is_alone_              ? -radius_ - 1.5f * em_
-                      : seat.y > seats_[0].y ? radius_ + 1.3f * em_
-                                             : -(leads(node) ? 1.5f : 1) * radius_ - 0.9f * em_;
-      draw_label(board_, seat + Point{0, y},
+      const bool is_low = !is_alone_ && seats_[node].y > seats_[0].y;
+      draw_label(board_, is_low ? below(token, 0.5f) : above(token, leads(node) ? 1.4f : 0.15f),
                  fill(texts::rejections[static_cast<int>(rejection) - 1],
                       {{"name", name_of_client(World::is_in_region_b(node) ? 0 : 1)}}),
                  Color::bad, is_alone_ ? width : 0);
-      return;
-    }
-    const Point beside =
-        is_head ? Point{board_.pick(162.f, -104.f), 0} : Point{0, radius_ + 2.1f * em_};
-    const Write* write = write_of(0);
-    if (shape_ == Shape::regions && node == 0 && is_gone(write) && !clusters_.up(node))
-      draw_label(board_, seat + Point{0, radius_ + 2 * em_}, texts::had_only_copy, Color::bad,
-                 width);
-    if (shape_ != Shape::tree || !write) return;
-    if (board_.shows(Part::roles) && is_head && !clusters_.has_had_crash()) {
-      draw_label(board_, seat + beside, texts::role_of_leader, Color::lead, width);
-      draw_label(board_, {seat.x, seats_[1].y + radius_ + 1.9f * em_}, texts::role_of_replicas,
-                 Color::down);
-    } else if (!clusters_.up(node) && write->had(node)) {
-      draw_label(board_, seat + beside,
-                 write->copies(clusters_.now()) == 1 ? texts::had_only_copy : texts::had_a_copy,
-                 Color::down, width);
-    } else if (write->lost && leads(node)) {
-      draw_label(board_, seat + beside, texts::took_over_without, Color::bad, width);
+    } else if (is_root && board_.shows(Part::roles) && !clusters_.has_had_crash()) {
+      draw_label(board_, aside, texts::role_of_leader, Color::lead, width);
+      draw_label(board_, below(bounds_of(2), 1.1f) + Point{rack_.pitch / 2, 0},
+                 texts::role_of_replicas, Color::down);
+    } else if (shape_ == Shape::tree ||
+               (shape_ == Shape::regions && node == 0 && receipts_[0].is_gone)) {
+      const Text part = part_in_deposit(clusters_, topology_, node);
+      const bool is_to_blame = clusters_.up(node) || !is_alone_;
+      if (!part.empty())
+        draw_label(board_, aside, part, is_to_blame ? Color::bad : Color::down, width);
     }
   }
 
-  // The write quorum, the nodes that each client read, and anti-entropy.
+  // The write quorum, anti-entropy, and the nodes that each client read.
   void draw_quorum(bool has_synced) const {
-    const SiblingStore& store = clusters_.leaderless();
-    const std::string w = fill(texts::badge_w, {{"w", model_.rules().w}});
+    const NamedValues names = {
+        {"r", model_.rules().r}, {"w", model_.rules().w}, {"acks", receipts_[0].acks}};
     if (shape_ == Shape::regions) {
-      draw_stepper(board_, plan_.action, "w", Color::peer, 3 * em_);
-      board_.text(plan_.action, w, {Size::subhead});
-      return;
+      const Point at{plan_.east_x, (rack_.leader_y + rack_.row_y) / 2 + 3};
+      draw_stepper(board_, at, "w", Color::peer, 3 * em_);
+      return void(board_.text(at, fill(texts::badge_w, names), {Size::subhead}));
     }
-    if (board_.allows({"sync", {}}) && !(is_alone_ && has_deposit(0))) {
-      draw_chip(board_, plan_.action, {texts::sync, {{"sync", {}}}, Color::peer});
+    const Anchor foot =
+        is_alone_ ? inside(floor_, Side::below) : inside(floor_, Side::below, -0.5f, Flush::end);
+    if (board_.allows({"sync", {}}) && !(is_alone_ && receipts_[0].is_in_hand)) {
+      draw_chip(board_, foot, {texts::sync, {{"sync", {}}}, Color::peer});
     } else if (has_synced) {
-      draw_label(board_, plan_.action, texts::caught_up, Color::peer);
+      draw_label(board_, foot, texts::caught_up, Color::peer);
     }
     if (is_alone_) {
-      const std::size_t acks = write_of(0) ? store.acknowledgments(write_of(0)->number) : 0;
-      draw_label(board_, {seats_[2].x, plan_.lane - 2.3f * em_},
-                 fill(texts::quorum_count, {{"acks", acks}, {"w", model_.rules().w}}),
-                 is_acknowledged(write_of(0)) ? Color::good : Color::write);
-      return;
+      return void(draw_label(board_, {seats_[2].x, rack_.lane_y - 2.3f * em_},
+                             fill(texts::quorum_count, names),
+                             receipts_[0].is_acknowledged ? Color::good : Color::write));
     }
-    if (database_.writes().empty()) {
-      draw_note(board_, {seats_[2].x, plan_.under + 2 * em_},
-                fill(texts::reads_go_here, {{"r", model_.rules().r}, {"w", model_.rules().w}}),
-                Align::center, 17 * em_);
-    }
-    float y = plan_.under;
-    for (const std::size_t write : recent_writes()) {
+    if (database_.writes().empty())
+      draw_note(board_, below(bounds_of(2), 1.3f), fill(texts::reads_go_here, names), Align::center,
+                17 * em_);
+    float y = bounds_of(0).bottom() + 0.8f * radius_;
+    for (const std::size_t write : clusters_.recent_writes(topology_, true)) {
       const Text name = name_of_client(clusters_.deposits(topology_)[write - 1].client);
-      board_.text({seats_[0].x - radius_, y}, fill(texts::read_nodes, {{"name", name}}),
+      board_.text({bounds_of(0).x, y}, fill(texts::read_nodes, {{"name", name}}),
                   {.color = board_.hue(Color::read).text, .align = Align::left});
       for (const NodeId node : World::all) {
-        if (const std::optional<std::int64_t> balance = store.read_result(write, node))
+        if (const auto balance = clusters_.leaderless().read_result(write, node))
           draw_label(board_, {seats_[node].x, y + 1.5f * em_}, dollars_text(*balance), Color::read);
       }
-      y += board_.pick(74.f, 45.f);
+      y += plan_.reads_pitch;
     }
   }
 
-  void draw_ann() const {
-    const Customers& ann = plan_.customers;
-    const Write* write = write_of(0);
-    const Figure figure =
-        draw_person(board_, {Who::ann, ann.feet, ann.height, mood_of(0), false, !board_.is_wide()});
-    const Text words = !write                    ? texts::says_please
-                       : !is_acknowledged(write) ? texts::says_waiting
-                       : is_gone(write)          ? texts::says_lost
-                                                 : texts::says_saved;
-    draw_bubble(board_, ann.words, words,
-                board_.pick(Point{ann.feet.x + 10, figure.bounds.y - 6},
-                            Point{figure.bounds.x, ann.words.y - 8}),
-                ann.width);
-  }
-
-  void draw_both() const {
-    const Customers& place = plan_.customers;
-    for (const std::size_t client : {0U, 1U}) {
-      draw_person(board_, {client == 0 ? Who::ann : Who::ben, side_of(client, place.feet),
-                           place.height, mood_of(client), client == 1, true});
-      const Point top = side_of(client, place.words);
-      if (const Write* write = write_of(client)) {
-        draw_ticket(client, *write, top);
-      } else {
-        board_.text(
-            {board_.pick(side_of(client, place.feet).x, top.x + (client == 0 ? -40.f : 40.f)),
-             top.y + board_.pick(12.f, 36.f)},
-            name_of_client(client), {Size::subhead});
-      }
+  void draw_customer(std::size_t client) const {
+    const Receipt& receipt = receipts_[client];
+    const Mirror side = side_of(client);
+    const Box body = draw_person(board_, {.who = client == 0 ? Who::ann : Who::ben,
+                                          .feet = side(lobby_.feet),
+                                          .height = lobby_.height,
+                                          .mood = moods[receipt.standing],
+                                          .faces_left = client == 1,
+                                          .is_bust = lobby_.is_bust})
+                         .bounds;
+    const Anchor words = beside(body, side(lobby_.words), 1.2f);
+    if (is_alone_) {
+      const Point edge = outward(lobby_.words).scaled({body.width / 2, body.height / 2 + 6});
+      draw_bubble(board_, words, receipt.remark, edge + body.center(), lobby_.words_width);
+    } else if (receipt.write == 0) {
+      board_.text(words, name_of_client(client), {Size::subhead});
+    } else {
+      const Color color = receipt.is_gone           ? Color::bad
+                          : receipt.has_won         ? color_of(client)
+                          : receipt.is_acknowledged ? Color::good
+                                                    : Color::down;
+      const Box ticket = draw_ticket(client);
+      draw_label(board_, below(ticket, 0.05f, side(lobby_.fate_flush)), receipt.fate, color,
+                 0.92f * lobby_.words_width);
     }
   }
 
-  // What a client wrote, and what has become of it.
-  void draw_ticket(std::size_t client, const Write& write, Point top) const {
-    const SiblingStore& store = clusters_.leaderless();
-    const std::int64_t amount = clusters_.deposits(topology_)[write.number - 1].amount;
+  // What a client wrote, and what it started from.
+  Box draw_ticket(std::size_t client) const {
+    const Receipt& receipt = receipts_[client];
     Paper ticket{.kind = Paper::Kind::ticket,
-                 .top = top,
-                 .width = plan_.customers.width,
+                 .top = side_of(client)(lobby_.ticket),
+                 .width = lobby_.words_width,
                  .title = fill(texts::ticket_title, {{"name", name_of_client(client)}}),
-                 .value = dollars_text(write.value),
+                 .items = {{texts::ticket_before, dollars_text(receipt.before)},
+                           {texts::ticket_added, dollars_text(receipt.amount)}},
+                 .value = dollars_text(receipt.after),
                  .color = color_of(client)};
-    const bool is_leaderless = topology_ == Topology::leaderless;
-    ticket.items = {{is_leaderless ? texts::ticket_read : texts::ticket_before,
-                     dollars_text(is_leaderless ? store.base(write.number) : write.value - amount)},
-                    {texts::ticket_added, dollars_text(amount)}};
-    if (is_leaderless) {
-      const Paper::Item acks{
-          texts::ticket_acks,
-          fill(texts::client_acks,
-               {{"acks", store.acknowledgments(write.number)}, {"w", model_.rules().w}})};
-      ticket.items[1] = acks;
+    if (topology_ == Topology::leaderless) {
+      ticket.items[0].label = texts::ticket_read;
+      ticket.items[1] = {texts::ticket_acks, fill(texts::client_acks, {{"acks", receipt.acks},
+                                                                       {"w", model_.rules().w}})};
+    } else if (receipt.clock) {
+      for (const std::size_t i : {0U, 1U})
+        ticket.items[i] = {node_name(Clusters::leaders[i]),
+                           fill(texts::ticket_writes, {{"count", (*receipt.clock)[i]}})};
     }
     if (shape_ == Shape::shared_peers) {
       ticket.items.insert(ticket.items.begin() + 1,
-                          {texts::ticket_wrote, ticket.value, write.lost});
-      ticket.value = fill(texts::ticket_time, {{"minute", write.number % 10}});
+                          {texts::ticket_wrote, ticket.value, receipt.is_gone});
+      ticket.value = fill(texts::ticket_time, {{"minute", receipt.write % 10}});
     }
-    for (const BalanceVersion& version : clusters_.undecided(topology_)) {
-      if (version.write != write.number || is_leaderless) continue;
-      for (const std::size_t i : {0U, 1U}) {
-        ticket.items[i] = {node_name(Clusters::leaders[i]),
-                           fill(texts::ticket_writes, {{"count", version.clock[i]}})};
-      }
-    }
-    const float bottom = draw_paper(board_, ticket).bottom();
-
-    const bool is_acked = is_acknowledged(&write);
-    const auto* conflict = clusters_.last_conflict(topology_);
-    const bool has_won = conflict && conflict->winner == write.number;
-    const Text fate = write.lost && conflict ? texts::ticket_discarded
-                      : is_gone(&write)      ? texts::ticket_gone
-                      : has_won              ? texts::ticket_wins
-                      : is_acked             ? texts::ticket_acknowledged
-                      : is_leaderless        ? texts::ticket_too_few
-                                             : texts::ticket_waiting;
-    const Color color = is_gone(&write) ? Color::bad
-                        : has_won       ? color_of(client)
-                        : is_acked      ? Color::good
-                                        : Color::down;
-    const float width = board_.pick(170.f, 112.f);
-    // A long word mustn't reach across the middle, into the other client's label.
-    const Point size = board_.measure(fate, {.width = width});
-    const float x =
-        std::min(plan_.customers.words.x, board_.bounds().center().x - size.x / 2 - 0.6f * em_);
-    draw_label(board_, side_of(client, {x, bottom + size.y / 2 + 0.2f * em_}), fate, color, width);
+    return draw_paper(board_, ticket);
   }
 
-  void draw_conflict() const {
-    const std::vector<BalanceVersion> versions = clusters_.undecided(topology_);
-    const Point at = board_.shows(Part::cable) || shape_ != Shape::regions
-                         ? plan_.verdict
-                         : board_.pick(Point{500, 522}, Point{195, 390});
-    draw_stamp(board_, at,
-               fill(texts::either_balance, {{"first", dollars_text(versions[0].value)},
-                                            {"second", dollars_text(versions[1].value)}}));
+  void draw_verdict() const {
+    const TopologyOutcome verdict = verdict_of(clusters_, model_.rules(), topology_);
+    if (verdict.kind == TopologyOutcome::none) return;
+    const bool is_mutual = verdict.kind == TopologyOutcome::conflict && shape_ == Shape::regions &&
+                           !board_.shows(Part::cable);
+    draw_stamp(board_,
+               is_alone_ ? below(deposit_box(0), lobby_.stamp_gap)
+                         : inside(board_.bounds(), Side::below, 0.2f,
+                                  is_mutual ? Flush::center : rack_.stamp),
+               verdict.headline, color_for(verdict.tone));
+  }
+
+  Box deposit_box(std::size_t client) const {
+    const Point size = envelope_size(board_, deposit_text(receipts_[client].amount));
+    return Box::around(side_of(client)(lobby_.deposit), size.x, size.y);
   }
 
   void draw_deposit(std::size_t client) const {
-    const Point at = side_of(client, plan_.customers.deposit);
-    const Write* write = write_of(client);
-    const std::string label =
-        deposit_text(write ? clusters_.deposits(topology_)[write->number - 1].amount
-                           : Clusters::carried_amounts[client]);
-    const Point size = envelope_size(board_, label);
-    const Box box = Box::around(at, size.x, size.y);
-    if (is_gone(write)) return void(draw_dropped_envelope(board_, at, label));
+    const Receipt& receipt = receipts_[client];
+    const Point at = deposit_box(client).center();
+    const std::string label = deposit_text(receipt.amount);
+    if (receipt.is_gone) return void(draw_dropped_envelope(board_, at, label));
     // What remains of a deposit that has been handed over is the start of its wire.
-    if (!has_deposit(client)) return void(draw_label(board_, at, label, color_of(client)));
+    if (!receipt.is_in_hand) return void(draw_label(board_, at, label, color_of(client)));
     draw_movable(
-        board_, deposit_in(box, client),
+        board_, deposit_in(deposit_box(client), client),
         [&](const touch::Move&) { draw_flying_envelope(board_, at, label, color_of(client)); },
         color_of(client));
   }
 
-  Shape shape_;
-  const BankPlan& plan_;
+  const BankPlan& plan_ = board_.pick(wide_bank, narrow_bank);
+  Shape shape_ = shape_for(board_, model_);
   bool is_alone_ = shape_ == Shape::tree || shape_ == Shape::peers;
-  float em_ = board_.em();
+  const Lobby& lobby_ = is_alone_ ? plan_.alone : plan_.shared;
+  const Rack& rack_ = shape_ == Shape::tree      ? plan_.tree
+                      : shape_ == Shape::peers   ? plan_.peers
+                      : shape_ == Shape::regions ? plan_.regions
+                                                 : plan_.shared_peers;
+  Box floor_ = lobby_.ground.inset_by(0.6f * em_);
+  float under_row_ = rack_.row_y + 2.12f * rack_.radius;  // where the wires between peers run
+  Receipt receipts_[2] = {receipt_of(clusters_, topology_, 0), receipt_of(clusters_, topology_, 1)};
 };
 
 }  // namespace

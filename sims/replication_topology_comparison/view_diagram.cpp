@@ -13,6 +13,10 @@ std::string deposit_text(std::int64_t amount) {
   return amount == 0 ? "" : fill(texts::deposit, {{"amount", dollars_text(amount)}});
 }
 
+Color color_for(Tone tone) {
+  return tone == Tone::good ? Color::good : tone == Tone::bad ? Color::bad : Color::down;
+}
+
 Diagram::Diagram(Board& board, const ReplicationTopologyComparison& model, Topology topology,
                  Style style)
     : board_(board),
@@ -27,19 +31,11 @@ bool Diagram::leads(NodeId node) const {
 }
 
 Color Diagram::color_of(std::size_t client) const {
-  return style_.shows_whose && client == 1 ? Color::conflict : Color::write;
+  return client_colors[style_.shows_whose ? client : 0];
 }
 
 Box Diagram::bounds_of(NodeId node) const {
   return Box::around(seats_[node], 2 * radius_, 2 * radius_);
-}
-
-std::vector<std::size_t> Diagram::recent_writes() const {
-  const std::vector<Deposit>& all = clusters_.deposits(topology_);
-  if (all.empty()) return {};
-  const std::size_t other = clusters_.last_write_of(topology_, 1 - all.back().client);
-  if (other > 0 && (style_.shows_whose || all.back().is_concurrent)) return {other, all.size()};
-  return {all.size()};
 }
 
 Server Diagram::server_for(NodeId node) const {
@@ -47,7 +43,7 @@ Server Diagram::server_for(NodeId node) const {
   Server server{.at = seats_[node],
                 .radius = radius_,
                 .number = number_text(node + 1),
-                .name = node_name(node),
+                .name = style_.is_large ? node_name(node) : "",
                 .color = role == Role::leader ? Color::lead
                          : role == Role::peer ? Color::peer
                                               : Color::idle,
@@ -57,7 +53,7 @@ Server Diagram::server_for(NodeId node) const {
   // A node with two versions has no one balance.
   if (!clusters_.siblings(topology_, node).empty()) {
     server.value = texts::unknown_balance;
-  } else if (style_.is_large || !database_.writes().empty()) {
+  } else if (style_.shows_whose || !database_.writes().empty()) {
     server.value = dollars_text(database_.value(node));
   }
   if (role != Role::peer) server.detail = texts::roles[static_cast<int>(role)].label;
@@ -72,7 +68,7 @@ void Diagram::draw_arrow(const Route& route, Color color, bool is_usable) const 
 }
 
 void Diagram::draw_write_wires() const {
-  for (const std::size_t write : recent_writes()) {
+  for (const std::size_t write : clusters_.recent_writes(topology_, style_.shows_whose)) {
     const std::size_t client = clusters_.deposits(topology_)[write - 1].client;
     for (const NodeId node : clusters_.receivers(topology_, write)) {
       draw_arrow(
@@ -83,31 +79,21 @@ void Diagram::draw_write_wires() const {
 }
 
 void Diagram::draw_copy_wires(bool shows_flow) const {
-  const std::vector<std::size_t> recent = shows_flow ? recent_writes() : decltype(recent){};
   // Wires can share a stretch, so the colored ones go on top.
   for (const bool colored : {false, true}) {
     for (const NodeId from : World::all) {
       for (const NodeId to : World::all) {
-        if (!leads(from) || to == from) continue;
-        if (topology_ == Topology::multi_leader && !leads(to) &&
-            clusters_.multi().leader_of(to) != from)
-          continue;
+        if (!clusters_.copies_to(topology_, from, to)) continue;
         // A new leader's wire to the old one would run along its other wires.
         if (style_.is_large && to == 0 && !clusters_.up(to) && !leads(to)) continue;
-        const bool is_usable =
-            clusters_.up(from) && clusters_.up(to) && !clusters_.is_across_cut(from, to);
-        Color color = Color::idle;
-        for (const std::size_t number : recent) {
-          const auto& write = database_.writes()[number - 1];
-          const bool is_sent = write.had(to) || (is_usable && !model_.rules().holds_copies);
-          if (is_sent && write.had_at[from] < write.had_at[to])
-            color = color_of(clusters_.deposits(topology_)[number - 1].client);
-        }
-        if (colored != (color != Color::idle)) continue;
+        const auto client = shows_flow
+                                ? clusters_.whose_copy(topology_, from, to, style_.shows_whose)
+                                : std::nullopt;
+        if (colored != client.has_value()) continue;
         Route route = node_route(from, to);
         // In a panel, each leader draws the half with its own arrowhead, which makes a two-way arrow.
         if (leads(to) && !style_.is_large) route = {route.at(0.5f), route.at(1)};
-        draw_arrow(route, color, is_usable);
+        draw_arrow(route, client ? color_of(*client) : Color::idle, clusters_.can_reach(from, to));
       }
     }
   }

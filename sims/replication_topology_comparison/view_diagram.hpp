@@ -13,8 +13,14 @@ using cast::Point;
 using cast::Route;
 using Places = std::array<Point, World::nodes>;
 
+constexpr Color client_colors[] = {Color::write, Color::conflict};
+/// Indexed by Receipt::Standing.
+constexpr cast::Mood moods[] = {cast::Mood::calm, cast::Mood::waiting, cast::Mood::pleased,
+                                cast::Mood::wronged};
+
 /// "+$100".
 std::string deposit_text(std::int64_t amount);
+Color color_for(Tone tone);
 
 class Diagram {
  public:
@@ -37,8 +43,6 @@ class Diagram {
   bool leads(NodeId node) const;
   Color color_of(std::size_t client) const;
   Box bounds_of(NodeId node) const;
-  /// The numbers of the writes whose wires are shown.
-  std::vector<std::size_t> recent_writes() const;
   cast::Server server_for(NodeId node) const;
 
   void draw_arrow(const Route& route, Color color, bool is_usable = true) const;
@@ -59,7 +63,7 @@ class Diagram {
   Topology topology_;
   Style style_;
   Places seats_{};
-  float radius_ = 0;
+  float radius_ = 0, em_ = board_.em();
 
  private:
   std::optional<cast::Flight> flight_of(const Message& message) const;

@@ -75,6 +75,10 @@ std::vector<Fact> ReplicationTopologyComparison::measured(Topology topology) con
       {"staleShare", texts::old_reads, known.stale_share, reads_unit, analytic.stale_share}};
 }
 
+std::optional<double> ReplicationTopologyComparison::latency_ms(Topology topology) const {
+  return protocol_.of(topology).figures().value_or(Figures{}).latency_ms;
+}
+
 std::vector<Fact> ReplicationTopologyComparison::facts() const {
   std::vector<Fact> facts = measured(topology_);
   double lost = 0;
@@ -175,6 +179,8 @@ std::string ReplicationTopologyComparison::describe() const {
   for (const Topology topology : all_topologies) {
     text = joined(text, who_leads(protocol_, topology, rules_.w));
     text = joined(text, facts_as_sentences(scorecard_of(topology)));
+    if (topology != Topology::single_leader)
+      text = joined(text, texts::footnotes[topology == Topology::leaderless].in_full);
     const Database& database = protocol_.of(topology);
     const auto figures = database.figures();
     if (!figures) continue;
@@ -186,6 +192,8 @@ std::string ReplicationTopologyComparison::describe() const {
                                                      {"detail", result.detail}}));
     }
     text = joined(text, measurements_in_words(topology, *figures));
+    if (const auto both = both_leaders_ms(protocol_); both && topology == Topology::multi_leader)
+      text = joined(text, fill(texts::told_both_leaders, {{"time", ms_text(*both)}}));
   }
   return text;
 }

@@ -1,7 +1,7 @@
 // The specification of Replication Topology Comparison, played through on its page.
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, button, described, openStory, paint, pressBy, simPage, tabTo, target, type Part } from './sim';
+import { advance, button, described, openStory, paint, pressBy, showChips, simPage, tabTo, target, type Part } from './sim';
 import { fill, sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
 import texts from '../../sims/replication_topology_comparison/texts.json';
@@ -31,13 +31,13 @@ const leaders = ({ nodes }: Panel) =>
 /** The colors of the cast's leaders and peers. */
 const [GOLD, TEAL] = [1, 6].map((piece) => Number.parseInt(colors.light.pieces[piece]!.fill.slice(1), 16)) as [number, number];
 
-/** The three panels, within the canvas. The first one is highlighted, so it has no target. */
+/** The three panels' columns, within the canvas. A panel's head is its target, unless it is highlighted. */
 async function panelsOf(page: Page): Promise<Part[]> {
   const canvas = (await page.locator('#canvas').boundingBox())!;
   const second = (await target(page, 'topology=multi-leader').boundingBox())!;
   const third = (await target(page, 'topology=leaderless').boundingBox())!;
   return [2 * second.x - third.x, second.x, third.x].map(
-    (x): Part => [Math.round(x - canvas.x), Math.round(second.y - canvas.y), Math.round(second.width), Math.round(second.height)],
+    (x): Part => [Math.round(x - canvas.x), Math.round(second.y - canvas.y), Math.round(second.width), Math.round(canvas.height / 2)],
   );
 }
 
@@ -75,6 +75,15 @@ test('concurrent writes conflict everywhere but in Single-Leader', async ({ page
   await advance(page, 30);
   const { panels } = await state(page);
   expect(ALL.map((id) => panels[id].nodes[0]?.value)).toEqual(['300', '200', '200']);
+});
+
+test('after Compare All, the status line offers Concurrent Writes', async ({ page }) => {
+  await open(page, '?paused=1');
+  await button(page, texts.write_all).click();
+  await advance(page, 30);
+  await page.getByText(texts.idea_concurrent).click();
+  await advance(page, 30);
+  await expect(page.locator('#sentence')).toContainText(texts.only_single_kept);
 });
 
 test('Simulate Write animates only the selected panel', async ({ page }) => {
@@ -122,15 +131,19 @@ test('a replica turns a deposit down, and the leader takes it', async ({ page })
 
 test('a numbered chip crashes its node in all three panels', async ({ page }) => {
   await open(page, '?paused=1');
+  await showChips(page);
   await target(page, 'node-3').click();
   await expect.poll(async () => Object.values((await state(page)).panels).map(({ nodes }) => nodes[2]?.up)).toEqual([false, false, false]);
 });
 
 test('a rating gives its reason', async ({ page }) => {
   await open(page, '?paused=1');
-  // The third row of the scorecard is this far below the top of its panel, in panel heights.
-  const { x, y, width, height } = (await target(page, 'topology=leaderless').boundingBox())!;
-  await page.mouse.click(x + width / 2, y + 1.35 * height);
+  // The board is centered in the canvas, and its panels start at its top.
+  const canvas = (await page.locator('#canvas').boundingBox())!;
+  const { x, y, width } = (await target(page, 'topology=leaderless').boundingBox())!;
+  const bottom = 2 * canvas.y + canvas.height - y;
+  // However tall it is, the third row of the scorecard is this far above the bottom, in panel widths.
+  await page.mouse.click(x + width / 2, bottom - 0.42 * width);
   await expect(page.getByRole('tooltip')).toContainText(texts.about_leaderless_conflicts);
 });
 

@@ -10,6 +10,7 @@
 #include "../set_up.hpp"
 #include "quorum/staleness.hpp"
 #include "replication_topology_comparison/latency.hpp"
+#include "stage/model/words.hpp"
 
 using namespace microsims;
 using namespace play;
@@ -521,9 +522,58 @@ TEST_CASE("The status line is about the highlighted topology",
           "[replication-topology-comparison]") {
   Comparison sim{1};
   press_and_wait(sim, "concurrent-all", long_enough);
-  CHECK_THAT(sim.hint().news, HasSentence(texts::added_in_turn));
+  CHECK(sim.hint().news == texts::only_single_kept.view());
   choose(sim, multi_leader);
   CHECK(sim.hint().news == texts::conflict_lost.view());
+  choose(sim, single_leader);
+  CHECK(sim.hint().news == texts::added_in_turn.view());
+}
+
+TEST_CASE("A comparison gives Multi-Leader the wait that its rating counts",
+          "[replication-topology-comparison]") {
+  for (std::uint64_t seed = 0; seed < 20; ++seed) {
+    Comparison sim{seed};
+    press_and_wait(sim, "write-all", long_enough);
+    const double both =
+        World::beside_ms + distributed::simulation::to_milliseconds(sim.world().link(0, 2));
+    CHECK_THAT(sim.hint().news,
+               HasSentence(texts::compared, {{"single", ms_text(10)}, {"both", ms_text(both)}}));
+  }
+}
+
+TEST_CASE("A receipt and the verdict follow a deposit that a failover loses",
+          "[replication-topology-comparison]") {
+  auto sim = model_with<Comparison>("hold-copies", "true");
+  const auto receipt = [&] { return receipt_of(sim.clusters(), single_leader, 0); };
+  const auto verdict = [&] { return verdict_of(sim.clusters(), sim.rules(), single_leader); };
+  CHECK(receipt().is_in_hand);
+  press_and_wait(sim, "ann-to-1", long_enough);
+  CHECK(receipt().standing == Receipt::safe);
+  set(sim, "node-1", "false");
+  CHECK_FALSE(receipt().is_gone);
+  CHECK(verdict().kind == TopologyOutcome::none);
+  sim.advance(long_enough);
+  CHECK(receipt().standing == Receipt::wronged);
+  CHECK(verdict().headline == fill(texts::fate_lost, {{"amount", "$100"}}));
+  CHECK(part_in_deposit(sim.clusters(), single_leader, 0).view() == texts::had_only_copy.view());
+  CHECK(part_in_deposit(sim.clusters(), single_leader, 1).view() ==
+        texts::took_over_without.view());
+  CHECK(part_in_deposit(sim.clusters(), single_leader, 2).empty());
+}
+
+TEST_CASE("The receipts of a race say what each rule did with each deposit",
+          "[replication-topology-comparison]") {
+  for (const auto& [policy, ann, ben] :
+       {std::tuple{"last-write-wins", texts::entry_lower, texts::entry_higher},
+        {"merge", texts::entry_counted, texts::entry_counted},
+        {"ask", texts::entry_kept, texts::entry_kept}}) {
+    auto sim = model_with<Comparison>("conflicts", policy);
+    press_and_wait(sim, "concurrent-all", long_enough);
+    CHECK(receipt_of(sim.clusters(), leaderless, 0).entry.view() == ann.view());
+    CHECK(receipt_of(sim.clusters(), leaderless, 1).entry.view() == ben.view());
+    CHECK(receipt_of(sim.clusters(), leaderless, 1).before == 0);
+    CHECK(receipt_of(sim.clusters(), single_leader, 1).before == 100);
+  }
 }
 
 TEST_CASE("One crash has three outcomes", "[replication-topology-comparison]") {

@@ -2,9 +2,11 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../has_sentence.hpp"
 #include "../puzzle_search.hpp"
 #include "../task_walk.hpp"
 #include "replication_topology_comparison/model.hpp"
+#include "stage/model/words.hpp"
 
 using namespace microsims;
 namespace texts = replication_topology_comparison_texts;
@@ -250,26 +252,36 @@ TEST_CASE("The Simulation view shows all that is specified, whichever panel is h
         for (const Text rating : score.ratings) CHECK(play::scene_shows(session, rating, size));
       }
     }
-    // One in each panel, and one on its crash chip.
-    for (const NodeId node : World::all) check_labels(session, phrase({node + 1}), 4);
+    for (const ImVec2 size : topology_boards) {
+      for (const auto& [mark, in_full, in_short] : texts::footnotes)
+        CHECK((play::scene_shows(session, in_full, size) ||
+               play::scene_shows(session, in_short, size)));
+    }
+    for (const NodeId node : World::all) check_labels(session, phrase({node + 1}), 3);
     check_labels(session, fill(texts::badge_w, {{"w", 3}}), 1);
     check_labels(session, texts::client, 3);
   }
   play::moves(session, "write-all ...");
-  check_labels(session, dollars_text(100), 15);
+  // The smallest boards have check marks instead.
+  for (const ImVec2 size : {ImVec2{688, 490}, ImVec2{358, 455}, ImVec2{960, 540}}) {
+    const auto areas = taken_in_scene(session, size);
+    CHECK(std::count_if(areas.begin(), areas.end(),
+                        [](const auto& area) { return area.words == dollars_text(100); }) == 15);
+  }
 }
 
-TEST_CASE("The things to try have the answers that they promise",
+TEST_CASE("The status line follows writes and crashes in each topology",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
   const auto status_after = [&](std::string_view moves, Text sentence, NamedValues values = {}) {
     play::moves(session, moves);
     INFO(moves << ": " << session.model().hint().news);
-    CHECK(session.model().hint().news.ends_with(fill(sentence, values)));
+    CHECK_THAT(session.model().hint().news, play::HasSentence(sentence, values));
   };
   session.play_freely();
+  CHECK(session.model().hint().news == texts::opening.view());
   status_after("simulate-write", texts::flow_single);
-  status_after("...", texts::waited_for_none);
+  status_after("...", texts::waited_for_none, {{"time", ms_text(10)}});
   status_after("topology=multi-leader simulate-write ...", texts::waited_locally);
   status_after("topology=leaderless simulate-write ...", texts::waited_for_w, {{"w", 3}});
   status_after("node-1=false ...", texts::no_failover_leaderless);
@@ -282,9 +294,73 @@ TEST_CASE("The things to try have the answers that they promise",
   status_after("node-3=false", texts::no_leader_left);
   status_after("topology=leaderless", texts::no_failover_leaderless);
   status_after("node-2=false node-4=false node-5=false", texts::all_down);
+}
 
-  session.reset();
-  status_after("topology=single-leader concurrent-all ...", texts::others_conflicted);
-  status_after("topology=leaderless", texts::quorum_only_reveals);
+TEST_CASE("The ideas lead from a comparison to a conflict, its cure and a crash",
+          "[replication-topology-comparison]") {
+  Session session{topology_sim(), 1};
+  session.play_freely();
+  play::moves(session, "simulate-write ...");
+  const auto follow = [&](Text idea, Text result) {
+    REQUIRE(session.model().hint().idea.label == idea.view());
+    REQUIRE_FALSE(session.follow(session.model().hint().idea));
+    REQUIRE_FALSE(session.advance(60));
+    CHECK_THAT(session.model().hint().news, play::HasSentence(result));
+  };
+  follow(texts::write_all, texts::compared);
+  follow(texts::idea_concurrent, texts::only_single_kept);
   check_labels(session, hundred_lost(), 2);
+  follow(texts::idea_merge, texts::all_kept_both);
+  follow(texts::idea_crash, texts::now_leads);
+}
+
+TEST_CASE(
+    "A leaderless write that skipped a live node offers to send to all, with the same nodes down",
+    "[replication-topology-comparison]") {
+  for (const bool has_quorum : {true, false}) {
+    int offers = 0;
+    for (std::uint32_t seed = 1; seed <= 12; ++seed) {
+      Session session{topology_sim(), seed};
+      session.play_freely();
+      play::moves(session, phrase({"topology=leaderless node-1=false node-3=false ",
+                                   has_quorum ? "" : "node-4=false ", "... simulate-write ..."}));
+      const SiblingStore& store = banks_in(session.model()).clusters().leaderless();
+      const bool is_missed =
+          !store.writes().back().confirmed && store.acknowledgments(1) < store.live();
+      const Idea idea = session.model().hint().idea;
+      REQUIRE((idea.label == texts::idea_write_to_all.view()) == is_missed);
+      if (!is_missed) continue;
+      ++offers;
+      REQUIRE_FALSE(session.follow(idea));
+      REQUIRE_FALSE(session.advance(60));
+      CHECK(banks_in(session.model()).clusters().leaderless().live() == (has_quorum ? 3U : 2U));
+      CHECK_THAT(session.model().hint().news,
+                 play::HasSentence(has_quorum ? texts::waited_for_w : texts::too_few_acks));
+    }
+    CHECK(offers > 0);
+  }
+}
+
+TEST_CASE("A tap on any node only reveals the chips, and a tap beside one highlights its panel",
+          "[replication-topology-comparison]") {
+  Session session{topology_sim(), 1};
+  session.play_freely();
+  const ImVec2 size = Watched{session}.options.size;
+  int nodes = 0;
+  Box last;
+  for (const auto& area : drawn_in_scene(session, size)) {
+    if (area.words.size() != 1) continue;
+    ++nodes;
+    if (area.piece.x > last.x) last = area.piece;
+    for (const ImVec2 at : {area.piece.center(), area.piece.inset_by(3).top_middle(),
+                            area.piece.inset_by(3).bottom_middle()}) {
+      Watched watched{session};
+      CHECK(watched.click(at).empty());
+      CHECK(watched.scene.shows_chips);
+    }
+  }
+  CHECK(nodes == 15);
+  const std::vector<Command> given =
+      Watched{session}.click({last.right(), last.bottom() + 1.5f * last.height});
+  CHECK(given == std::vector<Command>{{"topology", Value{"leaderless"}}});
 }
