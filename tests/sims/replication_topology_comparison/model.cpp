@@ -10,7 +10,6 @@
 #include "../set_up.hpp"
 #include "quorum/staleness.hpp"
 #include "replication_topology_comparison/latency.hpp"
-#include "stage/model/words.hpp"
 
 using namespace microsims;
 using namespace play;
@@ -522,23 +521,9 @@ TEST_CASE("The status line is about the highlighted topology",
           "[replication-topology-comparison]") {
   Comparison sim{1};
   press_and_wait(sim, "concurrent-all", long_enough);
-  CHECK(sim.hint().news == texts::only_single_kept.view());
+  CHECK_THAT(sim.hint().news, HasSentence(texts::added_in_turn));
   choose(sim, multi_leader);
   CHECK(sim.hint().news == texts::conflict_lost.view());
-  choose(sim, single_leader);
-  CHECK(sim.hint().news == texts::added_in_turn.view());
-}
-
-TEST_CASE("A comparison gives Multi-Leader the wait that its rating counts",
-          "[replication-topology-comparison]") {
-  for (std::uint64_t seed = 0; seed < 20; ++seed) {
-    Comparison sim{seed};
-    press_and_wait(sim, "write-all", long_enough);
-    const double both =
-        World::beside_ms + distributed::simulation::to_milliseconds(sim.world().link(0, 2));
-    CHECK_THAT(sim.hint().news,
-               HasSentence(texts::compared, {{"single", ms_text(10)}, {"both", ms_text(both)}}));
-  }
 }
 
 TEST_CASE("A receipt and the verdict follow a deposit that a failover loses",

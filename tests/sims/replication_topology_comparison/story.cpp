@@ -296,6 +296,20 @@ TEST_CASE("The status line follows writes and crashes in each topology",
   status_after("node-2=false node-4=false node-5=false", texts::all_down);
 }
 
+TEST_CASE("A comparison gives Multi-Leader the wait that its rating counts",
+          "[replication-topology-comparison]") {
+  for (std::uint32_t seed = 1; seed <= 20; ++seed) {
+    Session session{topology_sim(), seed};
+    session.play_freely();
+    play::moves(session, "write-all ...");
+    const Time link = banks_in(session.model()).world().link(0, 2);
+    const double both = World::beside_ms + distributed::simulation::to_milliseconds(link);
+    CHECK_THAT(
+        session.model().hint().news,
+        play::HasSentence(texts::compared, {{"single", ms_text(10)}, {"both", ms_text(both)}}));
+  }
+}
+
 TEST_CASE("The ideas lead from a comparison to a conflict, its cure and a crash",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
