@@ -161,12 +161,11 @@ test('the topologies play as specified, and their status line stays true', async
   const sim = await openSpecified<TopologyState>(page, 'replication-topology-comparison', ({ topology, panels }, isSettled) => {
     const { writes, measured } = panels[topology]!;
     const [name, description, flow, waitedFor] = WORDS[topology];
-    const withQuorum = (words: string) => fill(words, { w: 3, count: 3 });
-    if (writes === 0) return [sentence(topologies.status_idle, { topology: name, description: withQuorum(description) })];
+    if (writes === 0) return [sentence(topologies.opening), sentence(topologies.status_idle, { topology: name, description })];
     return [
-      !isSettled && sentence(withQuorum(flow)),
-      sentence(topologies.one_answered, { topology: name, time: `${measured.clientLatencyMs} ms` }),
-      sentence(withQuorum(waitedFor)),
+      !isSettled && sentence(flow, topology === 'leaderless' ? { w: 3, count: 3 } : {}),
+      !isSettled && topology === 'leaderless' && sentence(topologies.full_stop, { sentence: topologies.spreading }),
+      sentence(waitedFor, { time: `${measured.clientLatencyMs} ms` }),
     ];
   });
   for (const [i, [topology, [name]]] of Object.entries(WORDS).entries()) {
