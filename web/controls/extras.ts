@@ -84,7 +84,7 @@ export class Extras {
     this.page.classList.toggle('with-timeline', isOpen || !!page.waits);
     this.timelineToggle.hidden = !hasTimeline || needsTimeline || inTask;
     this.timelineToggle.ariaExpanded = `${isOpen}`;
-    this.chipsToggle.hidden = !page.hasSwitch || inTask || !page.targets.length;
+    this.chipsToggle.hidden = !page.hasSwitch || inTask || !page.targets.some(({ kind }) => kind === 'tap');
     this.chipsToggle.ariaPressed = `${page.showsChips}`;
     this.settings.show(settings);
     this.resetRow.show(reset);
