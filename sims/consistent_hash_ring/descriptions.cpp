@@ -109,7 +109,36 @@ std::string ConsistentHashRing::describe_change() const {
   return fill(texts::these_moves, {{"change", change}, {"moves", list_of(moves)}});
 }
 
+// The bars of the histogram while it counts the background keys.
+std::string ConsistentHashRing::describe_sample() const {
+  std::vector<std::string> bars;
+  double fewest = max_keys, most = 0;
+  for (const Node& node : nodes()) {
+    const double keys = background_keys()[node.id];
+    fewest = std::min(fewest, keys);
+    most = std::max(most, keys);
+    bars.push_back(
+        fill(texts::sample_bar, {{"node", node_label(node.id)}, {"count", number_text(keys, 0)}}));
+  }
+  std::string text = nodes().size() <= default_max_nodes
+                         ? fill(texts::sample_bars, {{"bars", list_of(bars)}})
+                         : fill(texts::sample_between, {{"fewest", number_text(fewest, 0)},
+                                                        {"most", number_text(most, 0)}});
+  if (const double gain = background_gain(change_.node); gain != 0) {
+    append(text, {" ", fill(gain > 0 ? texts::sample_joined : texts::sample_left,
+                            {{"node", node_label(change_.node)},
+                             {"count", number_text(gain > 0 ? gain : -gain, 0)}})});
+  }
+  return text;
+}
+
 std::string ConsistentHashRing::describe() const {
+  // Where the sample was asked for, as in the story, it takes the place of the keys on the ring.
+  if (counts_background() && !slider_chose_background_ && !followed()) {
+    return phrase(
+        {fill(texts::ring_now, {{"nodes", nodes().size()}, {"keys", number_text(max_keys, 0)}}),
+         " ", fill(texts::vnodes_now, {{"count", vnodes_}}), " ", describe_sample()});
+  }
   std::string text = fill(texts::ring_now, {{"nodes", nodes().size()}, {"keys", keys_.size()}});
   if (change_.kind != Kind::vnodes)
     append(text, {" ", fill(texts::vnodes_now, {{"count", vnodes_}})});
@@ -136,6 +165,7 @@ std::string ConsistentHashRing::describe() const {
                 " ", as_sentence(counter())});
   const std::string change = describe_change();
   if (!change.empty()) append(text, {" ", change});
+  if (counts_background()) append(text, {" ", describe_sample()});
   if (const auto key = followed()) append(text, {" ", describe_key(*key)});
   return text;
 }

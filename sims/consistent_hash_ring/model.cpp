@@ -311,6 +311,7 @@ std::vector<ConsistentHashRing::Key> ConsistentHashRing::placed_keys(std::size_t
 int ConsistentHashRing::place_keys(bool continues) {
   background_.clear();
   picked_ = 0;
+  demo_ = Demo::lookup;
   clock_ = ends_ = demo_left_ = 0ms;
   std::vector<Key> keys = placed_keys(keys_.size());
   int changed = 0;

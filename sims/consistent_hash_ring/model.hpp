@@ -29,6 +29,16 @@
 
 namespace microsims {
 
+/// One node's keys in the histogram, from the bottom up.
+struct Pile {
+  distributed::NodeId node;
+  double kept = 0, gained = 0, copies = 0, lost = 0;
+  int change = 0;                   // in the keys on the ring that it owns
+  std::vector<std::size_t> keys{};  // the indices of those that it stores, in that order
+
+  double stored() const { return kept + gained + copies; }
+};
+
 class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
  public:
   using Node = distributed::Node;
@@ -78,6 +88,12 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
     NodeId before, after;
   };
 
+  /// An arc that changed hands.
+  struct Handover {
+    Point start, end;
+    NodeId from, to;
+  };
+
   /// A timed explanation that leaves the ring unchanged.
   enum class Demo { lookup, hash_mod, pick };
 
@@ -124,6 +140,15 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   int arrived() const;
   /// With one token per node, the node that gave up or took over an arc in the last change.
   NodeId neighbor() const;
+  /// The arc of the node that last joined, left or moved. There is none with virtual nodes or a
+  /// load limit.
+  std::optional<Handover> handover() const;
+  /// How many keys would change owners on another ring.
+  std::size_t moved_by(const Ring& other) const;
+  /// The node that stores the most keys.
+  NodeId fullest() const;
+  /// Whether a node stores more than `limit` keys once they have all landed. 0 means no limit.
+  bool is_overloaded(NodeId node, int limit) const;
 
   /// From 0 to 1 while this demo plays, and 1 at any other time.
   float progress_of(Demo demo) const;
@@ -145,6 +170,8 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
 
   /// The histogram's bars in node order, including a node that is leaving.
   std::vector<Load> loads() const;
+  /// The same in detail. A removed node keeps its place until the next change.
+  std::vector<Pile> piles() const;
   /// Whether loads() counts the 10,000 background keys instead of the keys on the ring.
   bool counts_background() const { return counted_ == Counted::background; }
   /// How many background keys each node owns, indexed by node number.
@@ -168,6 +195,8 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   /// The last join or removal. Before the first one, a hypothetical join.
   const distributed::MembershipChange& compared_change() const { return compared_; }
   bool has_changed_nodes() const { return compared_.node.id <= max_nodes; }
+  /// Whether there are few enough keys and nodes to draw them under hash % N.
+  bool can_show_hash_mod() const { return keys_.size() <= max_named_keys && nodes().size() <= 6; }
   /// What that change would do to each key under hash % N.
   std::vector<Owners> hash_mod_owners() const;
   /// What it would do to the background keys under each scheme: the ring first, hash % N last.
@@ -189,8 +218,10 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   std::string describe_spread() const;
 
   /// A long migration plays faster, so that nobody waits more than three seconds for its result.
+  /// The comparison with hash % N plays slower, so that it can be read.
   double time_scale() const override {
-    return is_migrating() ? std::max(1., seconds_of(ends_) / 2.8) : 1;
+    if (is_migrating()) return std::max(1., seconds_of(ends_) / 2.8);
+    return progress_of(Demo::hash_mod) < 1 ? 0.6 : 1;
   }
   Milliseconds busy_for() const override { return ends_ - clock_ + demo_left_; }
   void state(Json& json) const override;
@@ -223,14 +254,16 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void change_nodes(NodeId number, bool joins);
   void rebuild_ring(Kind why);
   void schedule_moves();
+  Pile pile_of(NodeId node) const;
   void compare(const Ring& before, const Node& node, bool joins);
 
   std::string describe_move(Text sentence, std::size_t key) const;
   std::string describe_change() const;
   std::string describe_evenness() const;
-  std::string describe_recipients() const;
+  std::string describe_sample() const;
   std::string outcome() const;
   std::string news() const;
+  Idea next_idea() const;
 
   std::vector<std::string> names_;  // indexed by node number
   distributed::Generator initial_rng_, rng_;
@@ -253,7 +286,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   distributed::MembershipChange compared_;
   int total_migrated_ = 0;
   Milliseconds clock_ = 0ms, ends_ = 0ms;
-  Demo demo_ = Demo::lookup;
+  Demo demo_ = Demo::lookup;      // the last one since the ring changed
   Milliseconds demo_left_ = 0ms;  // always 0 during a migration
 
   // Computed on demand, since each one hashes 10,000 keys.

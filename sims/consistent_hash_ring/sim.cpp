@@ -18,10 +18,6 @@ constexpr Question questions[] = {
 
 constexpr Named moments[] = {{"moved", texts::moment_moved}};
 
-std::array<Text, 3> things_to_try() {
-  return {texts::try_1, texts::try_2, texts::try_3};
-}
-
 }  // namespace
 
 extern const Sim consistent_hash_ring;
@@ -40,7 +36,6 @@ const Sim consistent_hash_ring = sim_of<ConsistentHashRing, ConsistentHashRingVi
     .has_board = true,
     .shows = show(ring_scene::Layout::specified),
     .is_specified = true,
-    .things_to_try = things_to_try,
 });
 
 }  // namespace microsims

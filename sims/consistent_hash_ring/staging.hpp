@@ -6,7 +6,7 @@
 namespace microsims::ring_scene {
 
 enum class Layout {
-  specified,  ///< the counter, the ring, and the histogram below it
+  specified,  ///< the ring around its counter, and the histogram below it
   alone,      ///< only the ring, as large as the board allows
   with_load,  ///< the ring and its histogram
   buckets     ///< no ring: the keys are placed by hash % N

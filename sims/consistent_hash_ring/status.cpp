@@ -30,25 +30,6 @@ std::string ConsistentHashRing::describe_evenness() const {
               {{"count", vnodes_}, {"most", now}, {"before", before}});
 }
 
-// A node can take over an arc without receiving any of the labeled keys.
-std::string ConsistentHashRing::describe_recipients() const {
-  constexpr std::size_t max_listed = 4;
-  std::vector<std::string> recipients;
-  for (const Node& node : nodes()) {
-    const auto came = [&](const Key& key) { return key.migrates() && key.owner == node.id; };
-    if (std::any_of(keys_.begin(), keys_.end(), came)) recipients.push_back(node_label(node.id));
-  }
-  return phrase(
-      {fill(texts::shared_out, {{"node", node_label(change_.node)}, {"heirs", compared_.heirs()}}),
-       " ",
-       recipients.empty() ? texts::it_had_no_keys
-       : recipients.size() <= max_listed
-           ? fill(texts::its_keys_went_to,
-                  {{"count", change_.moved}, {"nodes", list_of(recipients)}})
-           : fill(texts::its_keys_went_to_many,
-                  {{"count", change_.moved}, {"nodes", recipients.size()}})});
-}
-
 // The result of a finished join or removal.
 std::string ConsistentHashRing::outcome() const {
   const std::string node = node_label(change_.node);
@@ -73,7 +54,11 @@ std::string ConsistentHashRing::outcome() const {
                                     {"node", node},
                                     {"giver", node_label(neighbor())}});
   }
-  if (vnodes_ > 1) return describe_recipients();
+  if (vnodes_ > 1) {
+    return fill(
+        texts::shared_out,
+        {{"node", node}, {"heirs", compared_.heirs()}, {"count", moved}, {"all", keys_.size()}});
+  }
   if (moved == 0)
     return change_.already_leaving
                ? fill(texts::left_before, {{"node", node}})
@@ -85,11 +70,11 @@ std::string ConsistentHashRing::outcome() const {
 std::string ConsistentHashRing::news() const {
   switch (change_.kind) {
     case Kind::none:
-      if (const auto key = example()) {
+      if (const auto key = example(); key && moving()) {
         return fill(texts::rule_shown,
                     {{"key", key_label(*key)}, {"node", node_label(keys_[*key].owner)}});
       }
-      return bound() == 0 ? texts::rule : texts::limited;
+      return bound() == 0 ? texts::opening : texts::limited;
     case Kind::bound:
       return bound() == 0 ? texts::unlimited : texts::limited;
     case Kind::vnodes:
@@ -102,6 +87,10 @@ std::string ConsistentHashRing::news() const {
     default:
       break;
   }
+  if (demo_ == Demo::hash_mod) {
+    return fill(texts::versus_hash_mod,
+                {{"count", change_.by_hash_mod}, {"moved", change_.moved}, {"all", keys_.size()}});
+  }
   if (!is_migrating())
     return replicas() > 1 ? phrase({outcome(), " ", texts::owners_only}) : outcome();
   if (change_.moved == 0) {
@@ -113,8 +102,22 @@ std::string ConsistentHashRing::news() const {
               {{"node", node_label(change_.node)}});
 }
 
+// Leads from one change to hash % N, then to virtual nodes, and to a removal that they soften.
+Idea ConsistentHashRing::next_idea() const {
+  if (moving() || change_.kind == Kind::none || bound() != 0 || replicas() > 1) return {};
+  if (vnodes_ == 1) {
+    if (change_.is_membership() && demo_ != Demo::hash_mod && can_show_hash_mod())
+      return {texts::compare_hash_mod, "compare-hash-mod"};
+    return {texts::idea_vnodes, "vnodes=50"};
+  }
+  if (change_.kind == Kind::left) return {texts::idea_restart, "vnodes=1,reset"};
+  return can_remove() ? Idea{texts::idea_remove, "remove-node"} : Idea{texts::idea_add, "add-node"};
+}
+
 Hint ConsistentHashRing::hint() const {
-  return {.news = news(), .control = nodes().size() < node_limit_ ? "add-node" : "remove-node"};
+  return {.news = news(),
+          .control = nodes().size() < node_limit_ ? "add-node" : "remove-node",
+          .idea = next_idea()};
 }
 
 }  // namespace microsims

@@ -16,40 +16,31 @@ using ring_scene::even_share;
 using ring_scene::Layout;
 using ring_scene::most_keys;
 using ring_scene::Part;
-using Cluster = const ConsistentHashRing&;
 using Kind = ConsistentHashRing::Kind;
 
 constexpr NodeId node_c = 3, node_f = 6;
 
 // The Simulation view's sentence, for a move that has nothing to do with the goal.
-Status aside(Cluster ring) {
+Status aside(const ConsistentHashRing& ring) {
   return {Status::Kind::note, {}, ring.hint().news};
 }
 
-int owned_by(Cluster ring, NodeId node) {
+int owned_by(const ConsistentHashRing& ring, NodeId node) {
   return static_cast<int>(ring.keys_at(node).size());
 }
 
-NodeId fullest(Cluster ring) {
-  NodeId fullest = ring.nodes().begin()->id;
-  for (const distributed::Node& node : ring.nodes()) {
-    if (ring.stored_at(node.id) > ring.stored_at(fullest)) fullest = node.id;
-  }
-  return fullest;
-}
-
 // How many keys the last change moved from one node to another.
-int handed_over(Cluster ring, NodeId from, NodeId to) {
+int handed_over(const ConsistentHashRing& ring, NodeId from, NodeId to) {
   int count = 0;
   for (const auto& key : ring.keys()) count += key.from == from && key.owner == to;
   return count;
 }
 
-bool has_one_arc_each(Cluster ring) {
+bool has_one_arc_each(const ConsistentHashRing& ring) {
   return ring.vnodes() == 1 && ring.bound() == 0;
 }
 
-bool has_lost_node(Cluster ring) {
+bool has_lost_node(const ConsistentHashRing& ring) {
   return ring.change().kind == Kind::left && !ring.is_migrating();
 }
 
@@ -58,7 +49,7 @@ bool was_rebuilt(const Attempt& attempt) {
   return attempt.count("nodes,keys,layout") > 0;
 }
 
-Status look_up_goal(const Attempt& attempt, Cluster ring) {
+Status look_up_goal(const Attempt& attempt, const ConsistentHashRing& ring) {
   if (ring.picked() == 0) return attempt.marks.empty() ? Status{} : aside(ring);
   if (ring.bound() != 0) return note(texts::needs_one_position);
   const std::string node = node_label(ring.picked());
@@ -68,7 +59,7 @@ Status look_up_goal(const Attempt& attempt, Cluster ring) {
   return note(texts::look_up_right, {{"node", node}, {"key", key_label(ring.probe(0).index)}});
 }
 
-Status add_node_goal(const Attempt& attempt, Cluster ring) {
+Status add_node_goal(const Attempt& attempt, const ConsistentHashRing& ring) {
   if (!has_one_arc_each(ring)) return note(texts::needs_one_position);
   if (was_rebuilt(attempt) || attempt.count("remove-node*") > 0 || ring.nodes().size() > 6 ||
       attempt.count("place-*") > attempt.count("place-6*"))
@@ -81,7 +72,7 @@ Status add_node_goal(const Attempt& attempt, Cluster ring) {
               {{"node", node_label(node_f)}, {"count", taken}, {"giver", node_label(giver)}});
 }
 
-Status hash_mod_goal(const Attempt& attempt, Cluster ring) {
+Status hash_mod_goal(const Attempt& attempt, const ConsistentHashRing& ring) {
   if (was_rebuilt(attempt) || ring.nodes().size() > 6) return note(texts::needs_restart);
   const auto& change = ring.change();
   if (change.kind != Kind::joined || change.node != node_f || ring.nodes().size() != 6)
@@ -92,7 +83,7 @@ Status hash_mod_goal(const Attempt& attempt, Cluster ring) {
       {{"by_hash_mod", change.by_hash_mod}, {"moved", change.moved}, {"all", ring.keys().size()}});
 }
 
-Status hot_spot_goal(const Attempt& attempt, Cluster ring) {
+Status hot_spot_goal(const Attempt& attempt, const ConsistentHashRing& ring) {
   if (!has_one_arc_each(ring)) return note(texts::needs_one_position);
   if (was_rebuilt(attempt)) return note(texts::needs_restart);
   if (attempt.count("remove-node*") > 1) return lost(texts::remove_node_twice);
@@ -110,7 +101,7 @@ Status hot_spot_goal(const Attempt& attempt, Cluster ring) {
                           : say(lost, texts::remove_node_fine);
 }
 
-Status virtual_nodes_goal(const Attempt&, Cluster ring) {
+Status virtual_nodes_goal(const Attempt&, const ConsistentHashRing& ring) {
   if (!ring.counts_background() || ring.bound() != 0) return note(texts::needs_no_limit);
   if (ring.vnodes() == 1) return {};
   const std::string times = number_text(ring.peak_load(), 2);
@@ -120,7 +111,7 @@ Status virtual_nodes_goal(const Attempt&, Cluster ring) {
              {{"times", times}, {"before", number_text(ring.spread_with(1).max_over_mean(), 2)}});
 }
 
-Status share_load_goal(const Attempt&, Cluster ring) {
+Status share_load_goal(const Attempt&, const ConsistentHashRing& ring) {
   if (!ring.counts_background() || ring.bound() != 0) return note(texts::needs_no_limit);
   if (!has_lost_node(ring)) return {};
   const std::size_t heirs = ring.compared_change().heirs(), survivors = ring.nodes().size();
@@ -132,9 +123,9 @@ Status share_load_goal(const Attempt&, Cluster ring) {
                                         {"times", number_text(ring.peak_load(), 2)}});
 }
 
-Status one_move_goal(const Attempt&, Cluster ring) {
+Status one_move_goal(const Attempt&, const ConsistentHashRing& ring) {
   if (ring.change().kind != Kind::placed || ring.is_migrating()) return {};
-  const NodeId node = fullest(ring), mover = ring.change().node;
+  const NodeId node = ring.fullest(), mover = ring.change().node;
   const int keys = owned_by(ring, node);
   if (keys <= even_share) return won(texts::one_move_result, {{"count", ring.change().moved}});
   const bool has_gained = keys > handed_over(ring, node, node);
@@ -144,9 +135,9 @@ Status one_move_goal(const Attempt&, Cluster ring) {
               {{"node", node_label(node)}, {"mover", node_label(mover)}, {"keys", keys}});
 }
 
-Status replicas_goal(const Attempt&, Cluster ring) {
+Status replicas_goal(const Attempt&, const ConsistentHashRing& ring) {
   if (!ring.nodes().contains(node_f) || ring.is_migrating()) return {};
-  const NodeId node = fullest(ring);
+  const NodeId node = ring.fullest();
   const int keys = ring.stored_at(node), own = owned_by(ring, node);
   if (keys <= most_keys) return won(texts::count_replicas_result);
   return lost(texts::count_replicas_over,
@@ -154,7 +145,7 @@ Status replicas_goal(const Attempt&, Cluster ring) {
 }
 
 // Removes the node that leaves the most keys on one survivor.
-std::string worst_failure(Cluster ring) {
+std::string worst_failure(const ConsistentHashRing& ring) {
   NodeId worst = 0;
   int highest = 0;
   for (const distributed::Node& node : ring.nodes()) {
@@ -171,9 +162,9 @@ std::string worst_failure(Cluster ring) {
   return phrase({"remove-node-", worst, " ..."});
 }
 
-Status survive_goal(const Attempt&, Cluster ring) {
+Status survive_goal(const Attempt&, const ConsistentHashRing& ring) {
   if (!has_lost_node(ring)) return {};
-  const NodeId node = fullest(ring), gone = ring.change().node;
+  const NodeId node = ring.fullest(), gone = ring.change().node;
   const int keys = owned_by(ring, node), inherited = handed_over(ring, gone, node);
   if (keys <= most_keys) return won(texts::survive_result);
   return lost(inherited > 0 ? texts::survive_over : texts::survive_full,
@@ -227,7 +218,7 @@ const tasks::Story& consistent_hash_ring_story() {
                  .goal = goal<virtual_nodes_goal>,
                  .solution = "vnodes=2 +1500 vnodes=5 +1500 vnodes=15 +1500 vnodes=50 +600"},
                 {.texts = texts::tasks::share_load(),
-                 .settings = "vnodes=50",
+                 .settings = "vnodes=50&histogram=background",
                  .seed = 1,
                  .controls = "remove-node-*",
                  .shows = show(Layout::with_load, Part::sample),
@@ -256,12 +247,12 @@ const tasks::Story& consistent_hash_ring_story() {
                    .shows = show(Layout::with_load, Part::movable, Part::limit_four),
                    .goal = goal<survive_goal>,
                    .solution = "place-5=160 ... place-5b=350 ...",
-                   .attack = [](Cluster ring) { return worst_failure(ring); },
+                   .attack = [](const ConsistentHashRing& ring) { return worst_failure(ring); },
                    .depth = 2}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .fill =
-          [](Text sentence, Cluster ring) {
+          [](Text sentence, const ConsistentHashRing& ring) {
             return fill(sentence,
                         {{"key", key_label(ring.probe(std::min(ring.found(), 1)).index)}});
           },

@@ -1,8 +1,7 @@
-#include "consistent_hash_ring/view_buckets.hpp"
-
 #include <algorithm>
 
 #include "consistent_hash_ring/texts.hpp"
+#include "consistent_hash_ring/view_parts.hpp"
 #include "hash/xxh64.hpp"
 #include "stage/draw/easing.hpp"
 
@@ -14,13 +13,16 @@ namespace texts = consistent_hash_ring_texts;
 namespace {
 
 struct BucketsPlan {
-  float heading, finding, top, floor, remainders, servers, radius;
+  float heading, finding, remainders, servers;  // the heights of the rows around the piles
+  float radius;
 };
-constexpr BucketsPlan wide_buckets{26, 72, 106, 424, 456, 512, 34};
-constexpr BucketsPlan narrow_buckets{18, 58, 90, 310, 332, 372, 22};
+constexpr BucketsPlan wide_buckets{
+    .heading = 50, .finding = 56, .remainders = 50, .servers = 86, .radius = 34};
+constexpr BucketsPlan narrow_buckets{
+    .heading = 36, .finding = 54, .remainders = 40, .servers = 60, .radius = 22};
 
 // How far the keys are from their old piles to their new ones, from 0 to 1.
-float rehash_progress(Cluster ring) {
+float rehash_progress(const ConsistentHashRing& ring) {
   if (!ring.has_changed_nodes()) return 0;
   if (!ring.is_migrating()) return ring.progress_of(ConsistentHashRing::Demo::hash_mod);
   return progress_between(ring.clock(), 0ms, ring.clock() + ring.busy_for());
@@ -63,13 +65,18 @@ void draw_card(Board& board, const Box& box, std::size_t key, std::uint64_t hash
   const std::string equation = phrase({division, " = ", static_cast<int>(hash % nodes)});
   const Seats lines = column(2, box.center(), 1.15f * em);
   board.text(lines[0], key_label(key), {.color = hue.ink});
-  board.text(lines[1], board.pick(equation, division), {.color = hue.ink, .is_bold = false});
+  board.text(lines[1], board.fitting({equation, division}, box.width - em / 2),
+             {.color = hue.ink, .is_bold = false});
 }
 
 }  // namespace
 
-void draw_buckets(Board& board, Cluster ring) {
+[[gnu::noinline]] void draw_buckets(Board& board, const ConsistentHashRing& ring) {
   const BucketsPlan& plan = board.pick(wide_buckets, narrow_buckets);
+  Box piles = board.bounds();
+  const Box heading = cut_top(piles, plan.heading), finding = cut_top(piles, plan.finding);
+  const Box servers = cut_bottom(piles, plan.servers),
+            remainders = cut_bottom(piles, plan.remainders);
   const auto& change = ring.compared_change();
   const distributed::Nodes& nodes = (change.joined() ? change.after : change.before).nodes();
   const std::size_t before = change.before.nodes().size(), after = change.after.nodes().size();
@@ -82,19 +89,22 @@ void draw_buckets(Board& board, Cluster ring) {
 
   for (const distributed::Node& node : nodes) {
     const float x = x_of(node.id);
-    const Box pile{x - 0.47f * pitch, plan.top, 0.94f * pitch, plan.floor - plan.top};
+    const Box pile{x - 0.47f * pitch, piles.y, 0.94f * pitch, piles.height};
     if (!ring.nodes().contains(node.id)) {
       board.box(pile, 8, {0, board.theme().board_edge});
-      draw_chip(board, pile.center(),
-                {board.pick(texts::add_node, texts::add), {{"add-node", {}}, texts::add_node}});
+      const std::string add = board.fitting({texts::add_node, texts::add}, pile.width - em);
+      if (!ring.has_changed_nodes())
+        draw_chip(board, pile.center(), {add, {{"add-node", {}}, texts::add_node}});
       continue;
     }
     const Hue hue = owner_hue(board.theme(), node.id);
     draw_ground(board, pile, 8);
-    draw_note(board, {x, plan.remainders},
-              fill(board.pick(texts::remainder_is, texts::remainder),
-                   {{"count", ring.nodes().index(node.id)}}));
-    draw_server(board, {.at = {x, plan.servers},
+    const NamedValues remainder = {{"count", ring.nodes().index(node.id)}};
+    draw_note(
+        board, {x, remainders.center().y + 0.3f * em},
+        board.fitting({fill(texts::remainder_is, remainder), fill(texts::remainder, remainder)},
+                      pitch));
+    draw_server(board, {.at = {x, servers.y + 1.1f * plan.radius},
                         .radius = plan.radius,
                         .number = node_label(node.id),
                         .hue = &hue});
@@ -105,7 +115,7 @@ void draw_buckets(Board& board, Cluster ring) {
   const std::vector<std::uint64_t> hashes = short_hashes(owners.size(), before * after);
   float tallest = 5;
   for (const Point level : levels) tallest = std::max({tallest, level.x + 1, level.y + 1});
-  const float unit = (plan.floor - plan.top - 0.3f * em) / tallest;
+  const float unit = (piles.height - 0.3f * em) / tallest;
   int landed = 0;
   for (const bool is_flying : {false, true}) {
     for (std::size_t i = 0; i < owners.size(); ++i) {
@@ -119,7 +129,7 @@ void draw_buckets(Board& board, Cluster ring) {
       if ((gone > 0 && gone < 1) != is_flying) continue;
       landed += gone == 1;
       const auto place = [&](NodeId node, float level) {
-        return Point{x_of(node), plan.floor - 0.15f * em - unit * (level + 0.5f)};
+        return Point{x_of(node), piles.bottom() - 0.15f * em - unit * (level + 0.5f)};
       };
       const Point at =
           between(place(owners[i].before, levels[i].x), place(owners[i].after, levels[i].y), gone);
@@ -134,15 +144,15 @@ void draw_buckets(Board& board, Cluster ring) {
     }
   }
 
-  board.text({middle, plan.heading}, fill(texts::hash_mod, {{"count", ring.nodes().size()}}),
+  board.text(heading.center(), fill(texts::hash_mod, {{"count", ring.nodes().size()}}),
              {Size::figure});
   const float width = board.bounds().width - em;
   if (!ring.has_changed_nodes()) {
-    draw_note(board, {middle, plan.finding}, texts::remainder_picks, Align::center, width);
+    draw_note(board, finding.center(), texts::remainder_picks, Align::center, width);
     return;
   }
   const Pen::Scope noun = board.as_noun(Color::write);
-  board.text({middle, plan.finding},
+  board.text(finding.center(),
              fill(texts::new_remainders, {{"count", landed}, {"all", owners.size()}}),
              {Size::subhead, board.hue(Color::write).text, Align::center, width});
 }

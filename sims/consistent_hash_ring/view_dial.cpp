@@ -55,21 +55,30 @@ void spread_out(std::vector<float>& angles, float radius, Point size) {
 }
 
 Hue owner_hue(const Theme& theme, NodeId node) {
-  const auto piece = [&](Color color) { return theme.pieces[static_cast<std::size_t>(color)]; };
-  const auto painted = [&](ImU32 fill, ImU32 print) {
-    return Hue{fill, mixed(fill, ink, 0.35f), print, mixed(fill, theme.text, 0.55f)};
+  struct Colors {
+    ImU32 fill, print;
   };
-  const Hue hues[] = {piece(Color::read),          piece(Color::peer),
-                      piece(Color::good),          painted(rgb(0xf08bb4), ink),
-                      painted(rgb(0xb3bd4a), ink), piece(Color::conflict),
-                      painted(rgb(0x9ccff5), ink), painted(rgb(0x8a5f4b), white)};
-  return hues[(node - 1) % std::size(hues)];
+  constexpr Colors colors[] = {{rgb(0x4184ff), ink}, {rgb(0x65dfd5), ink},  {rgb(0x00845a), white},
+                               {rgb(0xc6769d), ink}, {rgb(0xcedc73), ink},  {rgb(0x7540bc), white},
+                               {rgb(0x9dcdff), ink}, {rgb(0x734424), white}};
+  const Colors& color = colors[(node - 1) % std::size(colors)];
+  return {.fill = color.fill,
+          .edge = mixed(color.fill, ink, 0.35f),
+          .ink = color.print,
+          .text = mixed(color.fill, theme.text, 0.55f)};
 }
 
-void draw_tag(Board& board, const Box& box, std::string_view words, const Hue& hue,
-              bool has_migrated) {
+void draw_tag(Board& board, Box box, std::string_view words, const Hue& hue, bool has_migrated,
+              std::string_view owner) {
   const Pen::Scope piece = board.piece(box, has_migrated ? Color::write : Color::idle);
   board.box(box, 4, {hue.fill});
+  if (!owner.empty()) {
+    const float width = (0.45f + 0.6f * static_cast<float>(owner.size())) * board.em();
+    const Box end = cut_right(box, width).inset_by(0.1f * board.em());
+    board.box(end, 3, {white});
+    board.text(end.center(), owner, {.color = ink, .is_bold = false});
+    cut_left(box, 0.1f * board.em());
+  }
   board.text(box.center(), words, {.color = hue.ink});
 }
 
@@ -84,6 +93,12 @@ bool Outskirts::is_free(const Box& box) const {
          board_.canvas().is_free(board_.to_canvas(padded)) &&
          std::none_of(taken_.begin(), taken_.end(),
                       [&](const Box& other) { return other.overlaps(padded); });
+}
+
+bool Outskirts::is_clear(std::span<const Point> points) const {
+  return std::all_of(points.begin(), points.end(), [&](Point point) {
+    return board_.canvas().is_free(board_.to_canvas(Box::around(point, 2, 2)));
+  });
 }
 
 std::optional<Box> Outskirts::claim(Point anchor, Point size, float least, float most) {

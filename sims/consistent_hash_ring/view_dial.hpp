@@ -15,7 +15,6 @@
 
 namespace microsims::ring_scene {
 
-using Cluster = const ConsistentHashRing&;
 using Hash = ConsistentHashRing::Point;
 using distributed::NodeId;
 
@@ -27,6 +26,9 @@ struct Dial {
   float band() const { return 0.48f * token; }
   /// How far the nodes are from the center.
   float orbit() const { return radius + 1.42f * token; }
+  /// How far they reach.
+  float reach() const { return orbit() + token; }
+  Box face(cast::Point node) const { return Box::around(node, 2 * token, 2 * token); }
   cast::Point at(float angle, float distance) const;
   cast::Route arc(float from, float sweep, float distance) const;
 };
@@ -38,12 +40,14 @@ float sweep_between(float from, float to);
 /// Pushes things on a circle apart until boxes of this size around them don't overlap.
 void spread_out(std::vector<float>& angles, float radius, cast::Point size);
 
-/// A node's color. It is never orange or red, which mark migrating keys and overload.
+/// A node's color. It is never orange or red, which mark migrating keys and overload. The
+/// eight colors differ in lightness too, so that they stay apart with color blindness.
 Hue owner_hue(const Theme& theme, NodeId node);
 
-/// Draws a key as a flat tag in its owner's color.
-void draw_tag(cast::Board& board, const Box& box, std::string_view words, const Hue& hue,
-              bool has_migrated);
+/// Draws a key as a flat tag in its owner's color. An `owner` is printed at its right end, so that
+/// color isn't the only cue.
+void draw_tag(cast::Board& board, Box box, std::string_view words, const Hue& hue,
+              bool has_migrated, std::string_view owner = "");
 
 /// Finds room outside the ring for chips and labels, since hashes decide where the nodes are.
 class Outskirts {
@@ -56,6 +60,8 @@ class Outskirts {
   std::optional<Box> claim(cast::Point anchor, cast::Point size, float least, float most);
   void take(const Box& box) { taken_.push_back(box); }
   bool is_free(const Box& box) const;
+  /// Whether a line through these points crosses no text and no piece.
+  bool is_clear(std::span<const cast::Point> points) const;
 
  private:
   cast::Board& board_;

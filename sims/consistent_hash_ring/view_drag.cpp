@@ -26,7 +26,7 @@ double clockwise(double from, double to) {
 }
 
 // The angles of the tokens that are drawn as nodes, other than the one that is being dragged.
-std::vector<double> other_tokens(Cluster ring, NodeId node, unsigned token) {
+std::vector<double> other_tokens(const ConsistentHashRing& ring, NodeId node, unsigned token) {
   std::vector<double> angles;
   for (const distributed::Node& other : ring.nodes()) {
     for (unsigned i = 0; i < (ring.vnodes() == 2 ? 2U : 1U); ++i) {
@@ -37,7 +37,8 @@ std::vector<double> other_tokens(Cluster ring, NodeId node, unsigned token) {
 }
 
 // Halfway from a key to whatever comes next, if a token fits there.
-std::optional<int> spot_after(Cluster ring, std::size_t key, std::span<const double> tokens) {
+std::optional<int> spot_after(const ConsistentHashRing& ring, std::size_t key,
+                              std::span<const double> tokens) {
   const double from = Ring::degrees(ring.keys()[key].point);
   double gap = 360;
   for (const double token : tokens) gap = std::min(gap, clockwise(from, token));
@@ -49,8 +50,8 @@ std::optional<int> spot_after(Cluster ring, std::size_t key, std::span<const dou
 
 }  // namespace
 
-TokenDrag drag_token(Board& board, Cluster ring, const Dial& dial, NodeId node, unsigned token,
-                     Point home) {
+TokenDrag drag_token(Board& board, const ConsistentHashRing& ring, const Dial& dial, NodeId node,
+                     unsigned token, Point home) {
   const std::string id = placement_id(node, token);
   const double current = ring.controls().find(id)->number();
   const std::vector<double> others = other_tokens(ring, node, token);
@@ -71,7 +72,7 @@ TokenDrag drag_token(Board& board, Cluster ring, const Dial& dial, NodeId node, 
   touch::Movable object{.id = id,
                         .label = fill(token == 0 ? texts::node_name : texts::node_second,
                                       {{"node", node_label(node)}}),
-                        .box = Box::around(home, 2 * dial.token, 2 * dial.token),
+                        .box = dial.face(home),
                         .spots = {},
                         .command_at = [&](ImVec2 at) -> std::optional<Command> {
                           const auto degrees = degrees_at(at);

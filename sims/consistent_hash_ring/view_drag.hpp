@@ -13,7 +13,7 @@ struct TokenDrag {
 
 /// Makes one of a node's tokens movable from `home`, and circles its spots while it is lifted. The
 /// caller draws the token, because the ring below it shows what the move would do.
-TokenDrag drag_token(cast::Board& board, Cluster ring, const Dial& dial, NodeId node,
-                     unsigned token, cast::Point home);
+TokenDrag drag_token(cast::Board& board, const ConsistentHashRing& ring, const Dial& dial,
+                     NodeId node, unsigned token, cast::Point home);
 
 }  // namespace microsims::ring_scene

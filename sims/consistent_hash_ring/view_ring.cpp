@@ -1,6 +1,7 @@
 #include "consistent_hash_ring/view_ring.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/texts.hpp"
@@ -14,35 +15,18 @@ namespace texts = consistent_hash_ring_texts;
 using Kind = ConsistentHashRing::Kind;
 using Demo = ConsistentHashRing::Demo;
 
-int key_limit(const Board& board, Cluster ring) {
-  if (ring.counts_background()) return 0;
+int key_limit(const Board& board) {
   return board.shows(Part::limit_three)  ? even_share
          : board.shows(Part::limit_four) ? most_keys
                                          : 0;
 }
 
-bool is_overloaded(const Board& board, Cluster ring, NodeId node) {
-  if (ring.is_migrating()) return false;
-  if (const int limit = key_limit(board, ring)) return ring.stored_at(node) > limit;
-  if (ring.change().kind != Kind::left || ring.vnodes() > 1 || node != ring.neighbor() ||
-      ring.change().moved == 0)
-    return false;
-  double own = 0, tallest = 0;
-  for (const auto& load : ring.loads()) {
-    tallest = std::max(tallest, load.keys);
-    if (load.node == node) own = load.keys;
-  }
-  return own == tallest && ring.peak_load() >= 1.5;
-}
-
-RingPicture::RingPicture(Board& board, Cluster ring, const Dial& dial, Point dock)
+RingPicture::RingPicture(Board& board, const ConsistentHashRing& ring, const Dial& dial, Point dock)
     : board_(board),
       ring_(ring),
       dial_(dial),
       shows_sample_(board.shows(Part::sample) && ring.counts_background()),
-      labels_keys_(!shows_sample_ && ring.keys().size() <= ConsistentHashRing::max_named_keys),
-      tag_{board.measure(key_label(9)).x + 0.5f * board.em(), 1.4f * board.em()},
-      key_orbit_(dial.radius - dial.band() - 0.62f * tag_.x) {
+      labels_keys_(!shows_sample_ && ring.keys().size() <= ConsistentHashRing::max_named_keys) {
   if (board.shows(Part::lookup)) {
     // A key stays until its walk has ended, and the second one stays for good.
     probe_ = ring.probe(std::min(1, ring.found() - (ring.progress_of(Demo::pick) < 1)));
@@ -85,7 +69,19 @@ void RingPicture::place_keys() {
   for (std::size_t i = 0; labels_keys_ && i < ring_.keys().size(); ++i)
     key_angles_.push_back(angle_of(ring_.keys()[i].point));
   if (probe_) key_angles_.push_back(angle_of(probe_->point));
-  spread_out(key_angles_, key_orbit_, tag_ + Point{0.3f, 0.3f} * board_.em());
+  const Box widest = tag_at(full_turn / 4, ring_.keys().size());
+  spread_out(key_angles_, widest.center().x - dial_.center.x,
+             Point{widest.width, widest.height} + Point{0.2f, 0.3f} * board_.em());
+}
+
+// A tag hangs just inside the band, and has room for the key's label and its owner's.
+Box RingPicture::tag_at(float angle, std::size_t key) const {
+  const float em = board_.em(), height = 1.4f * em;
+  const bool has_long_names = std::max(ring_.nodes().end()[-1].id, ring_.change().node) > 8;
+  const float width = ((key < 9 ? 2.6f : 3.05f) + (has_long_names ? 0.6f : 0)) * em;
+  const float depth = (std::abs(std::sin(angle)) * width + std::abs(std::cos(angle)) * height) / 2;
+  return Box::around(dial_.at(angle, dial_.radius - dial_.band() - 0.25f * em - depth), width,
+                     height);
 }
 
 void RingPicture::offer_drag(Token& token) {
@@ -95,6 +91,7 @@ void RingPicture::offer_drag(Token& token) {
   token.is_movable = true;
   token.is_lifted = drag.is_lifted;
   has_lifted_ |= drag.is_lifted;
+  board_.canvas().wants_chips |= drag.is_lifted;
   if (drag.degrees) planned_ = ring_.ring_with(token.node, token.index, *drag.degrees);
 }
 
@@ -108,18 +105,18 @@ bool RingPicture::has_migrated(const Key& key) const {
   return board_.shows(Part::newcomer) ? key.owner == ring_.change().node : key.migrates();
 }
 
-std::optional<RingPicture::Handover> RingPicture::handover() const {
-  const auto& change = ring_.change();
-  const bool is_placed = change.kind == Kind::placed && board_.shows(Part::newcomer);
-  if (ring_.vnodes() > 1 || ring_.bound() > 0 || has_lifted_ ||
-      !(change.is_membership() || is_placed))
-    return std::nullopt;
-  const auto& ring = change.kind == Kind::left ? ring_.compared_change().before : ring_.ring();
-  const Hash end = ring.points_of(change.node)[0];
-  const float sweep =
-      full_turn * static_cast<float>(
-                      distributed::arc_balance(ring).shares[ring.nodes().index(change.node)].share);
-  return Handover{angle_of(end) - sweep, sweep, ring.next(end + 1).owner};
+std::vector<std::string> RingPicture::migrated_keys() const {
+  std::vector<std::string> labels;
+  for (std::size_t i = 0; i < ring_.keys().size(); ++i) {
+    const Key& key = ring_.keys()[i];
+    if (has_migrated(key) && !ring_.is_moving(key)) labels.push_back(key_label(i));
+  }
+  return labels;
+}
+
+std::optional<ConsistentHashRing::Handover> RingPicture::handover() const {
+  const bool is_shown = ring_.change().is_membership() || board_.shows(Part::newcomer);
+  return is_shown && !has_lifted_ ? ring_.handover() : std::nullopt;
 }
 
 void RingPicture::draw_arrow(float from, float sweep, ImU32 color) const {
@@ -174,7 +171,8 @@ void RingPicture::draw_arcs(const distributed::Ring& ring) const {
 }
 
 void RingPicture::draw_band() const {
-  if (const auto arc = handover()) draw_glow(arc->from, arc->sweep, Color::write);
+  if (const auto arc = handover())
+    draw_glow(angle_of(arc->start), angle_of(arc->end - arc->start), Color::write);
   if (probe_ && board_.shows(Part::rule)) {
     const Hash way = ring_.ring().next(probe_->point).point - probe_->point;
     draw_glow(angle_of(probe_->point), angle_of(way), Color::read);
@@ -205,8 +203,8 @@ Point RingPicture::flight_position(const Key& key, float angle, float distance) 
 }
 
 // Too many keys to label become dots, and of thousands only the first are drawn.
-void RingPicture::draw_dust() const {
-  const std::size_t most = board_.pick(1500, 800);
+[[gnu::noinline]] void RingPicture::draw_dust() const {
+  const auto most = static_cast<std::size_t>(7 * dial_.radius);
   const auto names = key_names(shows_sample_ ? most : std::min(most, ring_.keys().size()));
   const float size = (names.size() > 200 ? 0.11f : 0.2f) * board_.em();
   const auto& now = ring_.ring();
@@ -227,16 +225,23 @@ void RingPicture::draw_dust() const {
   }
 }
 
-// Draws a key's stem and its dot on the band, and returns the place for its tag.
-Box RingPicture::draw_key(Hash hash, float angle, ImU32 color) const {
-  const Point exact = dial_.at(angle_of(hash), dial_.radius), place = dial_.at(angle, key_orbit_);
-  board_.line({exact, place}, color, 0.15f * board_.em());
+// Joins a key's tag to its dot on the band.
+void RingPicture::draw_stem(Hash hash, const Box& tag, ImU32 color) const {
+  const Point exact = dial_.at(angle_of(hash), dial_.radius);
+  board_.line({exact, nearest_in(tag.inset_by(0.2f * board_.em()), exact)}, color,
+              0.15f * board_.em());
   board_.disc(exact, 0.48f * dial_.band(), {white, ink, 0.1f * board_.em()});
-  return Box::around(place, tag_.x, tag_.y);
 }
 
 void RingPicture::draw_keys() const {
   const Hue& orange = board_.hue(Color::write);
+  for (std::size_t i = 0; i < ring_.keys().size(); ++i) {
+    const Key& key = ring_.keys()[i];
+    const bool is_marked = !planned_ && has_migrated(key);
+    const Pen::Scope noun = board_.as_noun(is_marked ? Color::write : Color::idle);
+    draw_stem(key.point, tag_at(key_angles_[i], i),
+              is_marked ? orange.fill : owner_hue(board_.theme(), key.owner).fill);
+  }
   for (std::size_t i = 0; i < ring_.keys().size(); ++i) {
     const Key& key = ring_.keys()[i];
     const bool moves =
@@ -244,7 +249,7 @@ void RingPicture::draw_keys() const {
     const bool is_followed = ring_.followed() == i, is_marked = !planned_ && has_migrated(key);
     const Hue hue = moves ? orange : owner_hue(board_.theme(), key.owner);
     const Pen::Scope noun = board_.as_noun(is_marked ? Color::write : Color::idle);
-    const Box box = draw_key(key.point, key_angles_[i], is_marked ? orange.fill : hue.fill);
+    const Box box = tag_at(key_angles_[i], i);
     const touch::Action select{
         {"follow-key", is_followed ? 0 : static_cast<double>(i + 1)},
         fill(is_followed ? texts::unfollow : texts::follow, {{"key", key_label(i)}})};
@@ -258,13 +263,13 @@ void RingPicture::draw_keys() const {
     if (is_in_flight(key)) {
       board_.box(box, 4, {board_.theme().board});
     } else {
-      draw_tag(board_, box, key_label(i), hue, is_marked);
+      draw_tag(board_, box, key_label(i), hue, is_marked, node_label(ring_.holder(key)));
     }
   }
 }
 
 // Once its owner is picked, an arrow runs from the key to that node, and the key takes its color.
-void RingPicture::draw_probe() const {
+[[gnu::noinline]] void RingPicture::draw_probe() const {
   const Theme& theme = board_.theme();
   const float walked = ease_in_out(ring_.progress_of(Demo::pick) / 0.6f);
   const bool is_found = ring_.progress_of(Demo::pick) < 1 || ring_.found() >= 2;
@@ -272,34 +277,38 @@ void RingPicture::draw_probe() const {
   const Hue hue = owner_hue(theme, owner);
   if (is_found && !board_.shows(Part::rule))
     draw_arrow(angle_of(probe_->point), angle_of(token - probe_->point) * walked, hue.fill);
-  const Box box = draw_key(probe_->point, key_angles_.back(), theme.text);
+  const Box box = tag_at(key_angles_.back(), probe_->index);
+  const bool is_owned = is_found && walked == 1;
+  draw_stem(probe_->point, box, theme.text);
   board_.box(box.inset_by(-0.2f * board_.em()), 7, {theme.text});
   draw_tag(board_, box, key_label(probe_->index),
-           is_found && walked == 1 ? hue : Hue{theme.region, 0, theme.text, 0}, false);
+           is_owned ? hue : Hue{theme.region, 0, theme.text, 0}, false,
+           is_owned ? node_label(owner) : "?");
 }
 
-void RingPicture::draw_node(const Token& token) const {
+Box RingPicture::draw_node(const Token& token) const {
   const Hue hue = owner_hue(board_.theme(), token.node);
   const bool is_spare = spare_ && &token == &*spare_;
   const bool is_removed = !is_spare && !ring_.nodes().contains(token.node);
-  const bool is_hot =
-      ring_.nodes().contains(token.node) && !planned_ && is_overloaded(board_, ring_, token.node);
-  draw_server(board_, {.at = token.at,
-                       .radius = dial_.token,
-                       .number = node_label(token.node),
-                       .color = is_hot                              ? Color::bad
-                                : token.node == ring_.change().node ? Color::write
-                                                                    : Color::idle,
-                       .health = is_removed ? Health::down
-                                 : is_hot   ? Health::overloaded
-                                            : Health::up,
-                       .glows = token.is_movable && !is_hot && board_.shows(Part::movable),
-                       .chips = {.is_owner_tappable = false},
-                       .hue = &hue,
-                       .group = is_spare ? "spare" : ""});
+  const bool is_hot = !planned_ && ring_.is_overloaded(token.node, key_limit(board_));
+  const Box bounds =
+      draw_server(board_, {.at = token.at,
+                           .radius = dial_.token,
+                           .number = node_label(token.node),
+                           .color = is_hot                              ? Color::bad
+                                    : token.node == ring_.change().node ? Color::write
+                                                                        : Color::idle,
+                           .health = is_removed ? Health::down
+                                     : is_hot   ? Health::overloaded
+                                                : Health::up,
+                           .glows = token.is_movable && !is_hot && board_.shows(Part::movable),
+                           .chips = {.is_owner_tappable = false},
+                           .hue = &hue,
+                           .group = is_spare ? "spare" : ""});
+  return bounds.inset_by(is_hot || is_removed ? -0.3f * dial_.token : 0);
 }
 
-void RingPicture::draw() const {
+void RingPicture::draw() {
   draw_band();
   for (const Token& token : tokens_) {
     if (token.is_lifted && planned_) continue;
@@ -312,18 +321,26 @@ void RingPicture::draw() const {
   }
   labels_keys_ ? draw_keys() : draw_dust();
   if (probe_) draw_probe();
-  for (const Token& token : tokens_) {
-    if (!token.is_lifted) draw_node(token);
+  for (Token& token : tokens_) {
+    if (!token.is_lifted) token.bounds = draw_node(token);
   }
-  if (spare_ && !spare_->is_lifted) draw_node(*spare_);
+  // The specification doesn't name the spare node, so a figure shows it along with the chips.
+  if (!spare_ || spare_->is_lifted || board_.canvas().hides_chips) return;
+  const bool is_back = ring_.change().kind == Kind::left && ring_.change().node == spare_->node;
+  const float room = 2 * (board_.bounds().width - spare_->at.x);
+  draw_note(board_, below(draw_node(*spare_), 0.1f),
+            is_back ? std::string{texts::rejoin}
+                    : board_.fitting({texts::new_node, texts::is_new}, 0.8f * room));
 }
 
 void RingPicture::draw_moving_things() const {
   for (std::size_t i = 0; labels_keys_ && i < ring_.keys().size(); ++i) {
     const Key& key = ring_.keys()[i];
     if (!is_in_flight(key)) continue;
-    draw_flying_envelope(board_, flight_position(key, key_angles_[i], key_orbit_), key_label(i),
-                         Color::write);
+    const Point home = tag_at(key_angles_[i], i).center();
+    draw_flying_envelope(board_,
+                         flight_position(key, key_angles_[i], (home - dial_.center).length()),
+                         key_label(i), Color::write);
   }
   for (const Token& token : tokens_) {
     if (token.is_lifted) draw_node(token);

@@ -14,42 +14,38 @@ struct Token {
   unsigned index;
   float exact, angle;  // its hash, and where it stands once it has made room for its neighbors
   cast::Point at{};
+  Box bounds{};  // once it is drawn, including its badge or rays
   bool is_movable = false, is_lifted = false;
 };
 
 /// The most keys that a node may store in this scene, or 0 if there is no limit.
-int key_limit(const cast::Board& board, Cluster ring);
-/// Whether a node is over that limit or, without one, has just become the busiest by far.
-bool is_overloaded(const cast::Board& board, Cluster ring, NodeId node);
+int key_limit(const cast::Board& board);
 
 class RingPicture {
  public:
   /// Draws the ground and lets nodes be dragged, since the rest of the picture previews the move.
   /// The next node to join waits at `dock`.
-  RingPicture(cast::Board& board, Cluster ring, const Dial& dial, cast::Point dock);
+  RingPicture(cast::Board& board, const ConsistentHashRing& ring, const Dial& dial,
+              cast::Point dock);
 
-  void draw() const;
+  void draw();
   /// Draws what passes over everything else: migrating keys, and a node in the learner's hand.
   void draw_moving_things() const;
 
+  const Dial& dial() const { return dial_; }
   /// Includes the node that was removed last. Empty if there are too many to draw.
   const std::vector<Token>& tokens() const { return tokens_; }
   const Token* token_of(NodeId node) const;
-  const std::optional<Token>& spare() const { return spare_; }
+  bool has_spare() const { return spare_.has_value(); }
   /// The ring as it would be if the lifted node were put down now.
   const std::optional<distributed::Ring>& planned() const { return planned_; }
   /// The key whose owner the learner is looking for.
   const std::optional<ConsistentHashRing::Probe>& probe() const { return probe_; }
   bool shows_sample() const { return shows_sample_; }
-  /// Whether the scene counts this key as moved by the last change.
-  bool has_migrated(const ConsistentHashRing::Key& key) const;
-
-  /// The one arc that changed hands, and its other owner. There is none with virtual nodes.
-  struct Handover {
-    float from, sweep;
-    NodeId neighbor;
-  };
-  std::optional<Handover> handover() const;
+  /// The labels of the keys that the scene counts as moved by the last change.
+  std::vector<std::string> migrated_keys() const;
+  /// The arc to highlight.
+  std::optional<ConsistentHashRing::Handover> handover() const;
 
  private:
   using Key = ConsistentHashRing::Key;
@@ -57,6 +53,8 @@ class RingPicture {
   void place_tokens();
   void place_keys();
   void offer_drag(Token& token);
+  bool has_migrated(const Key& key) const;
+  Box tag_at(float angle, std::size_t key) const;
   bool is_in_flight(const Key& key) const;
   cast::Point flight_position(const Key& key, float angle, float distance) const;
 
@@ -65,17 +63,15 @@ class RingPicture {
   void draw_arcs(const distributed::Ring& ring) const;
   void draw_band() const;
   void draw_dust() const;
-  Box draw_key(Hash hash, float angle, ImU32 color) const;
+  void draw_stem(Hash hash, const Box& tag, ImU32 color) const;
   void draw_keys() const;
   void draw_probe() const;
-  void draw_node(const Token& token) const;
+  Box draw_node(const Token& token) const;
 
   cast::Board& board_;
-  Cluster ring_;
+  const ConsistentHashRing& ring_;
   Dial dial_;
   bool shows_sample_, labels_keys_, has_lifted_ = false;
-  cast::Point tag_;  // the size of a key
-  float key_orbit_;
   std::vector<Token> tokens_;
   std::vector<float> key_angles_;  // the probe's is last
   std::optional<Token> spare_;

@@ -2,8 +2,8 @@
 
 import { expect, test, type Page } from '@playwright/test';
 import {
-  advance, button, controls, described, frames, paint, pressAndAdvance, pressBy, settle, simPage, slideBy, target,
-  type Part,
+  advance, button, controls, described, frames, paint, pressAndAdvance, pressBy, settle, showChips, simPage, slideBy,
+  target, type Part,
 } from './sim';
 import { sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
@@ -18,10 +18,10 @@ interface RingState {
 
 const { open, state } = simPage<RingState>('consistent-hash-ring');
 
-const fillOf = (piece: number) => Number.parseInt(colors.light.pieces[piece]!.fill.slice(1), 16);
-const ORANGE = fillOf(2);
-/** The colors of nodes A to E. */
-const OWNERS = [fillOf(3), fillOf(6), fillOf(4), 0xf08bb4, 0xb3bd4a];
+const ORANGE = Number.parseInt(colors.light.pieces[2]!.fill.slice(1), 16);
+/** The colors of nodes A to E, and of F. */
+const OWNERS = [0x4184ff, 0x65dfd5, 0x00845a, 0xc6769d, 0xcedc73];
+const NEWCOMER = 0x7540bc;
 
 /** The ring's square, and the histogram below it. */
 async function partsOf(page: Page) {
@@ -59,12 +59,12 @@ test('Add Node turns the migrating keys orange, moves them to the new node and c
   const moving = (await state(page)).keys.filter((key) => key.moving);
   expect(moving.map(({ owner }) => owner)).toEqual(['node-6', 'node-6']);
   expect(await orange()).toBeGreaterThan(300);
-  const purple = (await paint(page))(fillOf(7), ring);
+  const purple = (await paint(page))(NEWCOMER, ring);
   expect(await described(page)).toMatch(sentence(texts.counter, { moved: 0, all: 10 }));
 
   await advance(page, 30);
   expect((await state(page)).keys.filter(({ owner, moving }) => owner === 'node-6' && !moving)).toHaveLength(2);
-  expect((await paint(page))(fillOf(7), ring), 'the keys have F’s color').toBeGreaterThan(purple);
+  expect((await paint(page))(NEWCOMER, ring), 'the keys have F’s color').toBeGreaterThan(purple);
   expect(await described(page)).toMatch(sentence(texts.counter, { moved: 2, all: 10 }));
 });
 
@@ -93,6 +93,7 @@ test('Add Node works up to eight nodes, and Remove Node until only the four fixe
 test('a node’s Remove chip removes it, and its keys move clockwise', async ({ page }) => {
   await open(page);
   const before = await state(page);
+  await showChips(page);
   await pressBy(page, 'mouse', 'remove-node-3');
   await expect.poll(async () => (await state(page)).nodes.length).toBe(4);
   const after = await state(page);

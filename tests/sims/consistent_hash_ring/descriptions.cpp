@@ -77,6 +77,8 @@ TEST_CASE("With a load limit the hint does not say that all keys move to the new
 
 TEST_CASE("The hint doesn't give the result until the keys have landed", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
+  CHECK(sim.prompt() == sentence::opening.view());
+  press(sim, "look-up");
   CHECK(sim.prompt() == fill(sentence::rule_shown, {{"key", "k10"}, {"node", "C"}}));
   press(sim, "add-node");
   CHECK_THAT(sim.prompt(), !ContainsSubstring("2"));
@@ -97,9 +99,7 @@ TEST_CASE("The status line says where a removed node's keys went", "[consistent-
         fill(sentence::many_arcs,
              {{"count", 50}, {"before", percent_text(0.32, 0)}, {"most", percent_text(0.25, 0)}}));
   press_and_wait(sim, "remove-node-3", long_enough);
-  CHECK_THAT(sim.hint().news, HasSentence(sentence::shared_out, {{"heirs", 4}}));
-  CHECK_THAT(sim.hint().news,
-             HasSentence(sentence::its_keys_went_to, {{"count", 5}, {"nodes", "A, B, E and F"}}));
+  CHECK_THAT(sim.hint().news, HasSentence(sentence::shared_out, {{"heirs", 4}, {"count", 5}}));
 }
 
 TEST_CASE("With virtual nodes, the status line says how many nodes gave up arcs",
@@ -110,6 +110,32 @@ TEST_CASE("With virtual nodes, the status line says how many nodes gave up arcs"
   int givers = 0;
   for (const auto& node : sim.nodes()) givers += sim.background_gain(node.id) < 0;
   CHECK_THAT(sim.hint().news, HasSentence(sentence::many_joined, {{"givers", givers}}));
+}
+
+TEST_CASE("The ideas lead from hash % N to virtual nodes, and back to the start",
+          "[consistent-hash-ring]") {
+  const auto session = play::open(*find_sim("consistent-hash-ring"), "seed=1&story=0");
+  play::press(*session, "add-node");
+  for (const auto& [idea, news] : {std::pair{sentence::compare_hash_mod, sentence::versus_hash_mod},
+                                   {sentence::idea_vnodes, sentence::many_arcs},
+                                   {sentence::idea_remove, sentence::shared_out},
+                                   {sentence::idea_restart, sentence::opening}}) {
+    REQUIRE_FALSE(session->advance(long_enough));
+    REQUIRE(session->model().hint().idea.label == idea.view());
+    REQUIRE_FALSE(session->follow(session->model().hint().idea));
+    REQUIRE_FALSE(session->advance(long_enough));
+    CHECK_THAT(session->model().hint().news, HasSentence(news));
+  }
+}
+
+TEST_CASE("With virtual nodes, both the counter and the bars are described",
+          "[consistent-hash-ring]") {
+  ConsistentHashRing sim{1};
+  set(sim, "vnodes", "50");
+  CHECK_THAT(sim.describe(), ContainsSubstring(sim.counter()));
+  CHECK_THAT(sim.describe(),
+             HasSentence(sentence::sample_bar,
+                         {{"node", "A"}, {"count", number_text(sim.loads()[0].keys, 0)}}));
 }
 
 TEST_CASE("A node's tooltip has the number on its bar", "[consistent-hash-ring]") {

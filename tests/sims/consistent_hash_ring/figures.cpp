@@ -78,6 +78,35 @@ TEST_CASE("The histogram shows how many keys each node owns", "[consistent-hash-
   CHECK(sim.loads().size() == 5);
 }
 
+TEST_CASE("The piles and the arc say what a change moved", "[consistent-hash-ring]") {
+  ConsistentHashRing sim{1};
+  CHECK_FALSE(sim.handover());
+  CHECK(sim.moved_by(sim.ring_with(6, 0, 200)) == 2);
+  press_and_wait(sim, "add-node", long_enough);
+  CHECK((sim.piles()[2].kept == 1 && sim.piles()[2].lost == 2));
+  CHECK(sim.piles()[5].keys == std::vector<std::size_t>{4, 9});
+  for (const char* change : {"add-node", "remove-node-1", "remove-node-4"}) {
+    press_and_wait(sim, change, long_enough);
+    const auto arc = sim.handover();
+    REQUIRE(arc);
+    for (const Key& key : sim.keys()) {
+      CHECK(key.migrates() == (key.point - arc->start < arc->end - arc->start));
+      if (key.migrates()) CHECK((key.from == arc->from && key.owner == arc->to));
+    }
+  }
+  set(sim, "vnodes", "2");
+  press(sim, "add-node");
+  CHECK_FALSE(sim.handover());
+}
+
+TEST_CASE("A node is overloaded only if it is over a limit", "[consistent-hash-ring]") {
+  const ConsistentHashRing sim{1};
+  REQUIRE(sim.fullest() == 3);
+  CHECK(sim.is_overloaded(3, 2));
+  CHECK_FALSE(sim.is_overloaded(3, 3));
+  CHECK_FALSE(sim.is_overloaded(3, 0));
+}
+
 TEST_CASE("The histogram can be switched to a background of 10,000 keys",
           "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};

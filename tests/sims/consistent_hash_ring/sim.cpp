@@ -34,18 +34,63 @@ Box ring_label(const Watched& watched, std::string_view words) {
 
 }  // namespace
 
-TEST_CASE("The Simulation view has the counter above the ring and the histogram below it",
+TEST_CASE("The figure has the counter inside the ring and the histogram below it",
           "[consistent-hash-ring]") {
   Session session{*find_sim("consistent-hash-ring"), 1};
   session.play_freely();
-  for (const ImVec2 size : both_ring_boards) {
+  for (const ImVec2 size : {ImVec2{688, 508}, {690, 385}, {358, 455}, {390, 410}}) {
     Watched watched{session};
     watched.options.size = size;
     watched.frame();
     const Box ring = bounds_in_ring_scene(watched, "follow-key");
     CHECK(ring_label(watched, "C: 3").y > ring.bottom());
-    CHECK(ring_label(watched, "Keys migrated: 0 / Total keys: 10").y < ring.y + 10);
+    CHECK(ring.contains(ring_label(watched, "Keys migrated: 0 /").center()));
+    CHECK(ring.contains(ring_label(watched, "Total keys: 10").center()));
   }
+}
+
+TEST_CASE("In a book's column the ring is at least 320 px across", "[consistent-hash-ring]") {
+  Session session{*find_sim("consistent-hash-ring"), 1};
+  session.play_freely();
+  Watched watched{session};
+  watched.options.size = {688, 508};
+  watched.frame();
+  // The tags hang inside the band, so the ring is wider than the circle that they reach.
+  const cast::Point center = bounds_in_ring_scene(watched, "follow-key").center();
+  CHECK(2 * (center.y - ring_label(watched, "k7").y) >= 320);
+}
+
+TEST_CASE("Each key's tag names the node that holds it", "[consistent-hash-ring]") {
+  Session session{*find_sim("consistent-hash-ring"), 1};
+  session.play_freely();
+  for (const char* change : {"add-node", "remove-node-1"}) {
+    play::press(session, change);
+    REQUIRE_FALSE(session.advance(play::long_enough));
+    const auto& keys = play::model_of<ConsistentHashRing>(session).keys();
+    for (std::size_t i = 0; i < keys.size(); ++i)
+      CHECK(play::scene_shows(session,
+                              phrase({node_label(keys[i].owner), "\n", key_label(i), "\n"})));
+  }
+}
+
+TEST_CASE("The figure calls no node a hot spot, and adds only the average to 10,000 keys",
+          "[consistent-hash-ring]") {
+  namespace texts = consistent_hash_ring_texts;
+  Session session{*find_sim("consistent-hash-ring"), 1};
+  session.play_freely();
+  play::press(session, "remove-node-3");
+  REQUIRE_FALSE(session.advance(play::long_enough));
+  CHECK_FALSE(play::scene_shows(session, texts::hot_spot));
+  REQUIRE_FALSE(session.set("vnodes", 50.0));
+  std::string words;
+  for (const auto& label : taken_in_scene(session, {688, 508})) {
+    // Leave out the names of nodes and keys, and the counts on the bars.
+    if (label.words.size() > 5) append(words, {label.words, " "});
+  }
+  CHECK(words == phrase({texts::sample_of_10000, " ",
+                         fill(texts::average, {{"count", number_text(2500, 0)}}), " ",
+                         play::model_of<ConsistentHashRing>(session).counter(), " ",
+                         texts::hash_space_range, " "}));
 }
 
 TEST_CASE("Selecting a key traces it, and selecting a bar describes its node",
@@ -68,8 +113,14 @@ TEST_CASE("No node stands on the band, where it could hide a key's position",
     watched.options.size = size;
     watched.frame();
     const cast::Point center = bounds_in_ring_scene(watched, "follow-key").center();
-    const auto distance = [&](std::string_view label) {
-      return (cast::Point{ring_label(watched, label).center()} - center).length();
+    // A node's letter is also on its keys, which are nearer.
+    const auto distance = [&](std::string_view words) {
+      float farthest = 0;
+      for (const auto& label : watched.scene.occupied_areas()) {
+        if (label.words == words)
+          farthest = std::max(farthest, (cast::Point{label.box.center()} - center).length());
+      }
+      return farthest;
     };
     // k3 hashes to within four degrees of A. Half of the space between them is the band's.
     CHECK(distance("A") - distance("k3") > 0.3f * distance("A"));
@@ -90,7 +141,8 @@ TEST_CASE("The ring stays in place from one step to the next", "[consistent-hash
   }
 }
 
-TEST_CASE("Each thing to try works from first load", "[consistent-hash-ring]") {
+TEST_CASE("From first load, a change involves one neighbor and virtual nodes always help",
+          "[consistent-hash-ring]") {
   for (const char* change : {"add-node", "remove-node"}) {
     ConsistentHashRing sim{1};
     play::press_and_wait(sim, change, play::long_enough);
@@ -116,9 +168,13 @@ TEST_CASE("With replicas, no count of owners is passed off as a change in a pile
     REQUIRE_FALSE(session.set("replicas", std::string{has_replicas ? "3" : "1"}));
     play::press(session, "add-node");
     REQUIRE_FALSE(session.advance(play::long_enough));
-    CHECK(play::scene_shows(session, "+2") != has_replicas);
+    CHECK((play::model_of<ConsistentHashRing>(session).piles()[2].lost == 2) != has_replicas);
     CHECK(play::HasSentence(consistent_hash_ring_texts::owners_only)
               .match(session.model().hint().news) == has_replicas);
+    REQUIRE_FALSE(session.open_task(has_replicas ? "count-replicas" : "one-move"));
+    REQUIRE_FALSE(has_replicas ? session.set("place-6", 10.0) : session.set("place-3", 50.0));
+    REQUIRE_FALSE(session.advance(play::long_enough));
+    CHECK(play::scene_shows(session, "+") != has_replicas);
   }
 }
 

@@ -223,6 +223,27 @@ TEST_CASE("With 50 virtual nodes, every survivor gains keys from any removal",
         ring_texts::share_load_too_few);
 }
 
+TEST_CASE("The steps with 10,000 keys describe the counts that they draw",
+          "[consistent-hash-ring][tasks]") {
+  for (const auto& [step, move] :
+       {std::pair{"virtual-nodes", "vnodes=5"}, {"share-load", "remove-node-3 ..."}}) {
+    Session session{ring_sim(), 1};
+    play::open_task(session, step);
+    for (const bool has_moved : {false, true}) {
+      if (has_moved) play::moves(session, move);
+      const ConsistentHashRing& ring = ring_in(session.model());
+      CHECK_THAT(ring.describe(), !ContainsSubstring("k1") && !ContainsSubstring(ring.counter()));
+      for (const auto& load : ring.loads()) {
+        const std::string count = number_text(load.keys, 0);
+        CHECK(play::scene_shows(session, count));
+        CHECK_THAT(ring.describe(),
+                   ContainsSubstring(fill(ring_texts::sample_bar,
+                                          {{"node", node_label(load.node)}, {"count", count}})));
+      }
+    }
+  }
+}
+
 TEST_CASE("The only move that evens out four nodes is C's, into A's arc",
           "[consistent-hash-ring][puzzles]") {
   play::search_puzzle(ring_sim(), "one-move", [](const auto& ending) {

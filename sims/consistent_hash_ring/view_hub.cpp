@@ -1,0 +1,112 @@
+// What is written in the middle of the ring.
+
+#include "consistent_hash_ring/staging.hpp"
+#include "consistent_hash_ring/texts.hpp"
+#include "consistent_hash_ring/view_parts.hpp"
+
+namespace microsims::ring_scene {
+
+using namespace cast;
+namespace texts = consistent_hash_ring_texts;
+using Kind = ConsistentHashRing::Kind;
+
+namespace {
+
+// A number, and the line above or below it that says what it is.
+Box write(Board& board, const Dial& dial, std::string_view number, Side side,
+          std::string_view meaning, ImU32 color = 0) {
+  const Box box =
+      board.text(dial.center - outward(side) * (0.6f * board.em()), number,
+                 board.shrunk_to_fit(number, 0.92f * dial.radius, {Size::figure, color}));
+  board.text(beside(box, side, 0), meaning, {.width = dial.radius, .is_bold = false});
+  return box;
+}
+
+Box write_hash(Board& board, const Dial& dial, std::size_t key, Hash hash) {
+  return write(board, dial, degrees_text(hash), Side::above,
+               fill(texts::hash_of, {{"key", key_label(key)}}));
+}
+
+void write_count(Board& board, const Dial& dial, std::size_t count, std::size_t all, Text what) {
+  const Pen::Scope noun = board.as_noun(Color::write);
+  write(board, dial, fill(texts::count_of, {{"count", count}, {"all", all}}), Side::below, what,
+        board.hue(Color::write).text);
+}
+
+void draw_positions(Board& board, const Dial& dial, int now) {
+  const int more = now < 2 ? 2 : now < 5 ? 5 : now < 15 ? 15 : 50;
+  const Chip split{
+      fill(texts::split, {{"count", more}}),
+      {{"vnodes", static_cast<double>(more)}, fill(texts::split_to, {{"count", more}})}};
+  const bool has_chip =
+      board.shows(Part::split) && now < more && board.allows(split.action.command);
+  const Point middle = dial.center - Point{0, (has_chip ? 2.1f : 0.7f) * board.em()};
+  const Box number = board.text(middle, number_text(now), {Size::figure});
+  const Box words = board.text(below(number, -0.2f), fill(texts::positions_each, {{"count", now}}),
+                               {.is_bold = false});
+  if (has_chip) draw_chip(board, below(words), split);
+}
+
+}  // namespace
+
+[[gnu::noinline]] void draw_hub(Board& board, const ConsistentHashRing& ring,
+                                const RingPicture& picture) {
+  const Dial& dial = picture.dial();
+  const auto& change = ring.change();
+  const std::size_t all = ring.keys().size();
+  if (const auto& planned = picture.planned())
+    return write_count(board, dial, ring.moved_by(*planned), all, texts::would_move);
+  if (picture.has_spare() && !board.has_layout(Layout::specified)) return;
+  if (const auto& probe = picture.probe()) {
+    const Box hash = write_hash(board, dial, probe->index, probe->point);
+    if (const NodeId missed = ring.missed())
+      draw_stamp(board, below(hash, 0.1f), fill(texts::not_owner, {{"node", node_label(missed)}}));
+  } else if (const auto key = ring.followed()) {
+    write_hash(board, dial, *key, ring.keys()[*key].point);
+  } else if (picture.shows_sample() && change.kind == Kind::left) {
+    const std::size_t heirs = ring.compared_change().heirs();
+    write(board, dial, phrase({heirs}), Side::below,
+          fill(texts::heirs, {{"count", heirs}, {"node", node_label(change.node)}}),
+          board.hue(Color::write).text);
+  } else if (board.shows(Part::sample)) {
+    draw_positions(board, dial, ring.vnodes());
+  } else if (const NodeId node = ring.fullest();
+             change.kind == Kind::left && ring.is_overloaded(node, key_limit(board))) {
+    const Box stamp = draw_stamp(board, dial.center, texts::hot_spot);
+    board.text(above(stamp, 0.1f), fill(texts::node_name, {{"node", node_label(node)}}),
+               {Size::subhead});
+    board.text(below(stamp, 0.1f), fill(texts::count_keys, {{"count", ring.stored_at(node)}}),
+               {.is_bold = false});
+  } else if (change.kind != Kind::none && change.kind != Kind::vnodes) {
+    write_count(board, dial, picture.migrated_keys().size(), all,
+                ring.replicas() > 1 ? texts::changed_owners : texts::keys_migrated);
+  } else {
+    write(board, dial, "0–360°", Side::above, texts::hash_space);
+  }
+}
+
+void draw_counter(Board& board, const ConsistentHashRing& ring, const RingPicture& picture,
+                  Text note) {
+  if (picture.planned()) return draw_hub(board, ring, picture);
+  const Dial& dial = picture.dial();
+  const float width = 2 * dial.radius - 8.2f * board.em();  // between the keys
+  // The counter breaks after its slash, in the languages that have one.
+  const std::string counter = ring.counter();
+  const std::size_t slash = counter.find("/ "), half = slash == counter.npos ? slash : slash + 1;
+  const std::string first = counter.substr(0, half);
+  const bool has_moved = ring.change().moved + ring.change().reassigned > 0;
+  Type type = board.shrunk_to_fit(first, width,
+                                  {Size::heading, has_moved ? board.hue(Color::write).text : 0});
+  type.width = width;
+  const Box box = board.text(dial.center, first, type);
+  if (half != counter.npos) board.text(below(box, 0), counter.substr(half + 1), type);
+  std::string above_it = note;
+  if (const auto key = ring.followed()) {
+    above_it = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",
+                       degrees_text(ring.keys()[*key].point)});
+  }
+  if (above_it.empty()) above_it = board.fitting({texts::hash_space_range, "0–360°"}, width);
+  draw_note(board, above(box, 0.2f), above_it, Align::center, width);
+}
+
+}  // namespace microsims::ring_scene
