@@ -133,11 +133,11 @@ std::string ConsistentHashRing::describe_sample() const {
 }
 
 std::string ConsistentHashRing::describe() const {
-  // Where the sample was asked for, as in the story, it takes the place of the keys on the ring.
-  if (counts_background() && !slider_chose_background_ && !followed()) {
-    return phrase(
-        {fill(texts::ring_now, {{"nodes", nodes().size()}, {"keys", number_text(max_keys, 0)}}),
-         " ", fill(texts::vnodes_now, {{"count", vnodes_}}), " ", describe_sample()});
+  // The story draws the sample in place of the keys on the ring, so their counts would mislead.
+  if (counts_background()) {
+    return phrase({fill(texts::ring_of_sample, {{"nodes", nodes().size()}}), " ",
+                   fill(texts::vnodes_now, {{"count", vnodes_}}), " ", describe_sample(),
+                   followed() ? " " + describe_key(*followed()) : ""});
   }
   std::string text = fill(texts::ring_now, {{"nodes", nodes().size()}, {"keys", keys_.size()}});
   if (change_.kind != Kind::vnodes)
@@ -165,7 +165,6 @@ std::string ConsistentHashRing::describe() const {
                 " ", as_sentence(counter())});
   const std::string change = describe_change();
   if (!change.empty()) append(text, {" ", change});
-  if (counts_background()) append(text, {" ", describe_sample()});
   if (const auto key = followed()) append(text, {" ", describe_key(*key)});
   return text;
 }

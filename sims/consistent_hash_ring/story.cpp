@@ -218,7 +218,7 @@ const tasks::Story& consistent_hash_ring_story() {
                  .goal = goal<virtual_nodes_goal>,
                  .solution = "vnodes=2 +1500 vnodes=5 +1500 vnodes=15 +1500 vnodes=50 +600"},
                 {.texts = texts::tasks::share_load(),
-                 .settings = "vnodes=50&histogram=background",
+                 .settings = "vnodes=50",
                  .seed = 1,
                  .controls = "remove-node-*",
                  .shows = show(Layout::with_load, Part::sample),

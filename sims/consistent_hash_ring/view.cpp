@@ -271,13 +271,14 @@ struct RingScene {
     if (picture.probe() || picture.handover() || picture.shows_sample()) explain();
     draw_zero();
     const Text instruction = offer_actions();
+    const bool is_in_hub = is_figure && dial.radius > 10.5f * em;
     if (is_figure) {
-      draw_counter(board, ring, picture, instruction);
+      draw_counter(board, ring, picture, is_in_hub ? instruction : Text{});
     } else {
       draw_hub(board, ring, picture);
       if (const auto arc = picture.handover()) draw_transfer(*arc);
-      if (!instruction.view().empty()) write_in_corner(instruction);
     }
+    if (!is_in_hub && !instruction.view().empty()) write_in_corner(instruction);
     picture.draw_moving_things();
   }
 };

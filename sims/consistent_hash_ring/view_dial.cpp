@@ -58,8 +58,8 @@ Hue owner_hue(const Theme& theme, NodeId node) {
   struct Colors {
     ImU32 fill, print;
   };
-  constexpr Colors colors[] = {{rgb(0x4184ff), ink}, {rgb(0x65dfd5), ink},  {rgb(0x00845a), white},
-                               {rgb(0xc6769d), ink}, {rgb(0xcedc73), ink},  {rgb(0x7540bc), white},
+  constexpr Colors colors[] = {{rgb(0x4184ff), ink}, {rgb(0x3ce1be), ink},  {rgb(0x00845a), white},
+                               {rgb(0xc06e9a), ink}, {rgb(0xcedc73), ink},  {rgb(0x7540bc), white},
                                {rgb(0x9dcdff), ink}, {rgb(0x734424), white}};
   const Colors& color = colors[(node - 1) % std::size(colors)];
   return {.fill = color.fill,

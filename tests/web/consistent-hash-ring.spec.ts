@@ -20,7 +20,7 @@ const { open, state } = simPage<RingState>('consistent-hash-ring');
 
 const ORANGE = Number.parseInt(colors.light.pieces[2]!.fill.slice(1), 16);
 /** The colors of nodes A to E, and of F. */
-const OWNERS = [0x4184ff, 0x65dfd5, 0x00845a, 0xc6769d, 0xcedc73];
+const OWNERS = [0x4184ff, 0x3ce1be, 0x00845a, 0xc06e9a, 0xcedc73];
 const NEWCOMER = 0x7540bc;
 
 /** The ring's square, and the histogram below it. */

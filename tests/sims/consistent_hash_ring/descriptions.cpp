@@ -128,11 +128,12 @@ TEST_CASE("The ideas lead from hash % N to virtual nodes, and back to the start"
   }
 }
 
-TEST_CASE("With virtual nodes, both the counter and the bars are described",
+TEST_CASE("With virtual nodes, the bars and a selected key are described",
           "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   set(sim, "vnodes", "50");
-  CHECK_THAT(sim.describe(), ContainsSubstring(sim.counter()));
+  set(sim, "follow-key", "3");
+  CHECK_THAT(sim.describe(), ContainsSubstring(sim.describe_key(2)));
   CHECK_THAT(sim.describe(),
              HasSentence(sentence::sample_bar,
                          {{"node", "A"}, {"count", number_text(sim.loads()[0].keys, 0)}}));

@@ -268,6 +268,7 @@ TEST_CASE("Changing the virtual nodes reassigns keys at once, and the counter co
   CHECK(sim.counter() ==
         fill(sentence::counter, {{"moved", sim.change().reassigned}, {"all", 10}}));
   for (const Key& key : sim.keys()) CHECK_FALSE(sim.is_moving(key));
+  set(sim, "histogram", "shown");
   CHECK_THAT(sim.describe(), HasSentence(sentence::vnodes_moved_some));
 }
 
@@ -278,6 +279,7 @@ TEST_CASE("Dragging the slider counts reassigned keys from where the drag began"
   REQUIRE(at_once.change().reassigned > 0);
   for (int vnodes = 2; vnodes <= 50; ++vnodes) set(dragged, "vnodes", std::to_string(vnodes));
   CHECK(dragged.change().reassigned == at_once.change().reassigned);
+  set(dragged, "histogram", "shown");
   CHECK_THAT(dragged.describe(), HasSentence(sentence::vnodes_moved_some, {{"before", 1}}));
   set(dragged, "vnodes", "1");
   CHECK_THAT(dragged.describe(), HasSentence(sentence::vnodes_moved_none, {{"before", 1}}));
