@@ -126,8 +126,7 @@ test('the ring plays as specified, and its status line stays true', async ({ pag
       ];
     }
     return [
-      sentence(ring.rule),
-      ...keys.map(({ label, owner }) => sentence(ring.rule_shown, { key: label, node: labelIn(state, owner) })),
+      sentence(ring.opening),
       vnodes === 1 && sentence(ring.one_arc, { most: percent(state) }),
       largestShare(state) < largestShare(earlier) && sentence(ring.many_arcs, { count: vnodes, before: percent(earlier), most: percent(state) }),
     ];
