@@ -46,11 +46,16 @@ function checkAll(cases) {
 test('a download is judged by the program in it, whichever release saved it', () => {
   const firstAdapter = readFileSync('tests/judge/first-adapter.txt', 'utf8');
   const download = wrapForMaelstrom(ECHO);
+  const helped = wrapForMaelstrom(echoing('textOf(request)'));
   checkAll({
     'current.js': [download, 'passed'],
     'first.js': [`#!/usr/bin/env node\nfunction program() {\n${ECHO}}\n\n${firstAdapter}`, 'passed'],
     'signed.js': [`// Alice, 第二组\n/* Homework 1 */\n${download.replace(/^#!.*/, '').replaceAll("'", '"').replaceAll('\n', '\r\n')}`, 'passed'],
-    'with-helper.js': [`${wrapForMaelstrom(echoing('textOf(request)'))}function textOf(request) { return request.body.echo; }`, 'passed'],
+    'with-helper.js': [`${helped}function textOf(request) { return request.body.echo; }`, 'passed'],
+    'helper-below.js': [helped.replace('\n}\n\n', '$&function textOf(request) {\n  return request.body.echo;\n}\n\n'), 'passed'],
+    'constant-below.js': [helped.replace('\n}\n\n', '$&const textOf = (request) => request.body.echo;\n'), 'passed'],
+    'helper-in-adapter.js': [helped.replace(/^connect\(\)/m, 'const textOf = (request) => request.body.echo;\n$&'), 'passed'],
+    'twice.js': [download.replace(ECHO, () => download.replace(/^#!.*/, '')), 'passed'],
     'largest.js': [wrapForMaelstrom(`${ECHO}'${'x'.repeat(19_800)}';`), 'passed'],
     'module.js': [wrapForMaelstrom(`import { randomUUID } from 'node:crypto';\nawait randomUUID();\n${ECHO}`), 'passed'],
     'wrong.js': [wrapForMaelstrom(`\n${echoing('reqest.body')}`), 'failed', /line 2: ReferenceError/],
@@ -161,6 +166,48 @@ test('an export from Canvas, an unzipped folder and sections are not mistaken fo
     { 'am/ann.js': ECHO, 'am/bo.js': ECHO, 'pm/cy/echo.js': ECHO, 'pm/di/echo.js': ECHO, 'pm/ed/': '' },
     { 'ann.js': 'am/ann.js', 'bo.js': 'am/bo.js', cy: 'pm/cy/echo.js', di: 'pm/di/echo.js', ed: /empty/ },
   );
+});
+
+test('in an export from Canvas, a late or repeated upload replaces the earlier one', () => {
+  const names = ['ann_12_301_echo.js', 'ann_LATE_12_350_echo-1.js', 'bo_13_99_server.js', 'bo_13_302_server-1.js', 'cy_14_303_echo.js', 'cy_14_text.html'];
+  const [ann] = checkFolder(Object.fromEntries(names.map((name) => [name, ECHO])), { ann_LATE_12: names[1], bo_13: names[3], cy_14: names[4] });
+  assert.match(ann.warnings.join(), /Earlier.*ann_12_301_echo\.js/);
+});
+
+test('in an export from Moodle, online text and files make one row, with or without folders', () => {
+  for (const separator of ['/', '_/', '_']) {
+    const [ann, annText, boText] = ['Ann Lee_12_assignsubmission_file*echo.js', 'Ann Lee_12_assignsubmission_onlinetext*onlinetext.html', 'Bo Wu_13_assignsubmission_onlinetext*onlinetext.html'].map((name) => name.replace('*', separator));
+    checkFolder({ [ann]: ECHO, [annText]: '<p>Done', [boText]: '<p>Sorry' }, { 'Ann Lee_12': ann, 'Bo Wu_13': /only .*onlinetext\.html/ });
+    checkFolder({ [ann]: ECHO }, { 'Ann Lee_12': ann });
+  }
+});
+
+test('in an export from Blackboard, only the latest attempt counts, and a receipt is no submission', () => {
+  const attempt = (user, day, file) => `HW_1_${user}_attempt_2026-03-${day}-17-05-59${file ? `_${file}` : '.txt'}`;
+  const attempts = [['ann', '09', 'echo.js'], ['ann', '10', 'final.js'], ['b_wu', '09', 'server.js'], ['cy', '09', 'echo.js'], ['cy', '10'], ['4711', '09', 'echo.js'], ['4712', '09', 'echo.js']];
+  const files = Object.fromEntries(attempts.flatMap(([user, day, file]) => [[attempt(user, day, file), ECHO], [attempt(user, day), "Comments: I used node.on('echo')."]]));
+  checkFolder(files, {
+    HW_1_4711: attempt('4711', '09', 'echo.js'),
+    HW_1_4712: attempt('4712', '09', 'echo.js'),
+    HW_1_ann: attempt('ann', '10', 'final.js'),
+    HW_1_b_wu: attempt('b_wu', '09', 'server.js'),
+    HW_1_cy: /receipt but no file/,
+  });
+});
+
+test('of the copies that a browser has numbered, the last one is judged, and a warning names the others', () => {
+  const names = ['ann/echo.js', 'ann/echo (1).js', 'bo/server(2).js', 'bo/server(10).js', 'cy.js', 'cy (1).js', 'team-1.js', 'team-2.js'];
+  const found = checkFolder(Object.fromEntries(names.map((name) => [name, ECHO])), { ann: names[1], bo: names[3], 'cy (1).js': names[5], 'team-1.js': names[6], 'team-2.js': names[7] });
+  assert.deepEqual(found.map(({ warnings }) => /judged: (.*)\.$/.exec(warnings.join())?.[1]), ['echo.js', 'server(2).js', 'cy.js', undefined, undefined]);
+});
+
+test('--seeds fails a program whose bug only a later seed finds, and says which', () => {
+  const [, draw] = /draw (0\.\d+)/.exec(judge('echo', { 'a.js': 'throw `draw ${Math.random()}`;' }, '--seed=2')[0].message);
+  const files = { 'good.js': ECHO, 'rare.js': `if (Math.random() === ${draw}) throw 'rare';\n${ECHO}` };
+  assert.deepEqual(judge('echo', files).map(({ status }) => status), ['passed', 'passed']);
+  const results = judge('echo', files, '--seeds=3');
+  assert.deepEqual(results.map(({ status, seed, seeds }) => [status, seed, seeds]), [['passed', 1, 3], ['failed', 1, 3]]);
+  assert.match(results[1].message, /^From seed 2: .*rare/);
 });
 
 test('a submission without a program makes the exit status 1', () => {

@@ -108,7 +108,7 @@ test('--csv has a row for each file, which a spreadsheet cannot mistake for a fo
   assert.match(head, /^\ufefffile,status,inconclusive,message,/);
   assert.equal(rows.length, 2);
   assert.ok(rows[0].startsWith(`"'=1,""2"".js",passed,false,`), rows[0]);
-  assert.ok(rows[1].endsWith(`,unique-ids,3,1,${version},,,,missing.js`), rows[1]);
+  assert.ok(rows[1].endsWith(`,unique-ids,3,1,${version},,,,missing.js,1`), rows[1]);
 });
 
 test('--trace prints the failing run, and marks the replies that contradict each other', () => {
@@ -154,6 +154,7 @@ test('wrong arguments are explained, with exit status 2', () => {
     '--challenge echo --fast uuid.js': '--fast',
     '--challenge echo --jobs 0 uuid.js': '--jobs takes an integer',
     '--challenge echo --seed 1.5 uuid.js': '--seed takes an integer',
+    '--challenge echo --seeds 0 uuid.js': '--seeds takes an integer from 1 to 100',
     '--challenge echo --rules 1 uuid.js': '--rules takes an integer from 2 to 3',
     '--challenge echo --json --csv uuid.js': 'either --json or --csv',
     '--challenge echo --site sims uuid.js': '--site takes a URL',

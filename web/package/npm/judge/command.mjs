@@ -18,6 +18,7 @@ moment of the failure. In a folder, each file or subfolder is one student's subm
   --trace            also print each failing run, step by step
   --rules N          the version of the rules, 2 or 3 (default: 3)
   --seed N           the seed that the search starts from (default: 1)
+  --seeds N          search from N consecutive seeds, and report the worst verdict (default: 1; use 5 to grade Raft)
   --jobs N           how many programs to judge at once (default: one per core)
   --site URL         link to the sims at this URL, such as https://example.org/sims/ (default: this package's copy)
 
@@ -30,7 +31,8 @@ const OFFLINE_PAGE = new URL('../../../../dist/sims/write-a-node/offline.html', 
 
 /**
  * @typedef {import('./worker.mjs').Outcome} Outcome
- * @typedef {{ challenge: string, rules: number, seed: number, version: string }} Settings  what a verdict depends on
+ * @typedef {{ challenge: string, rules: number, seed: number, seeds: number, version: string }} Settings  what a verdict
+ *   depends on
  * @typedef {{ page: string, isOnSite: boolean, wantsTrace: boolean }} Extras  `page` is the URL that links point to
  * @typedef {import('./submissions.mjs').Submission} Submission
  * @typedef {{ file: string, submission: string, warnings: string[] } & Outcome & Settings} Result
@@ -65,6 +67,7 @@ async function parse(args) {
     challenge: text,
     rules: text,
     seed: text,
+    seeds: text,
     jobs: text,
     site: text,
     json: flag,
@@ -85,6 +88,7 @@ async function parse(args) {
     throw new UsageError(`--site takes a URL such as https://example.org/sims/, not "${site}"`);
   const page = site ? new URL('write-a-node/main.html', site.replace(/\/?$/, '/')) : OFFLINE_PAGE;
   const seed = integerOption('seed', values.seed ?? '1', 0, 2 ** 32 - 1);
+  const seeds = integerOption('seeds', values.seeds ?? '1', 1, Math.min(100, 2 ** 32 - seed));
   const jobs = values.jobs === undefined ? availableParallelism() : integerOption('jobs', values.jobs, 1, 256);
   const rules = integerOption('rules', values.rules ?? '3', 2, 3);
   const { version } = JSON.parse(readFileSync(PACKAGE, 'utf8'));
@@ -95,7 +99,7 @@ async function parse(args) {
     skipped,
     jobs,
     format: FORMATS[json ? 'json' : csv ? 'csv' : 'text'],
-    settings: { challenge, rules, seed, version },
+    settings: { challenge, rules, seed, seeds, version },
     extras: { page: page.href, isOnSite: !!site, wantsTrace: trace },
   };
 }
@@ -123,7 +127,7 @@ async function judgeAll({ submissions, skipped, jobs, format, settings, extras }
       const onProgress = (runs) => progress.update(index, file, runs);
       const outcome = problem
         ? { status: 'error', message: problem }
-        : await judgeInWorker({ file, ...settings, ...extras }, onProgress, interruption);
+        : await judgeFromSeeds({ file, ...settings, ...extras }, onProgress, interruption);
       results[index] = {
         file,
         submission,
@@ -166,7 +170,31 @@ function watchForInterruption() {
 }
 
 /**
- * Each file gets a thread of its own, so that nothing it does can affect the others.
+ * Searches from one seed after another, and returns the worst outcome: a failure, or else an error, or else a pass.
+ * @type {(request: Settings & Extras & { file: string }, onProgress: (runs: number) => void, interruption: Interruption) => Promise<Outcome>}
+ */
+async function judgeFromSeeds(request, onProgress, interruption) {
+  const [first, last] = [request.seed, request.seed + request.seeds - 1];
+  const outcomes = [];
+  for (let seed = first; seed <= last; seed++) {
+    const outcome = await judgeInWorker({ ...request, seed }, onProgress, interruption);
+    if (outcome.status !== 'passed' && !outcome.inconclusive)
+      return outcome.status === 'failed' && last > first
+        ? { ...outcome, message: `From seed ${seed}: ${outcome.message}` }
+        : outcome;
+    outcomes.push(outcome);
+  }
+  const inconclusive = outcomes.find((outcome) => outcome.inconclusive);
+  if (inconclusive || last === first) return inconclusive ?? outcomes[0];
+  return {
+    ...outcomes[0],
+    message: `From seed ${first}: ${outcomes[0].message} The seeds up to ${last} found no failure either.`,
+    warnings: [...new Set(outcomes.flatMap(({ warnings }) => warnings))],
+  };
+}
+
+/**
+ * Each search gets a thread of its own, so that nothing it does can affect the others.
  * @type {(workerData: object, onProgress: (runs: number) => void, interruption: Interruption) => Promise<Outcome>}
  */
 const judgeInWorker = (workerData, onProgress, interruption) =>

@@ -42,6 +42,7 @@ const CSV_COLUMNS = {
   trace: ({ trace }) => trace,
   warnings: ({ warnings }) => warnings.join(' '),
   submission: ({ submission }) => submission,
+  seeds: ({ seeds }) => seeds,
 };
 
 /** @type {Record<'text' | 'json' | 'csv', Format>} */
@@ -97,8 +98,9 @@ function formatSummary(results) {
   const count = (status) => results.filter((result) => result.status === status).length;
   const errors = count('error') ? `, ${count('error')} could not be judged` : '';
   const caveat = count('passed') ? ' Passing is evidence of correctness, not proof.' : '';
-  const [{ challenge, rules, seed, version }] = results;
-  const settings = `Challenge ${challenge}, rules ${rules}, seed ${seed}, version ${version}.`;
+  const [{ challenge, rules, seed, seeds, version }] = results;
+  const from = seeds > 1 ? `seeds ${seed} to ${seed + seeds - 1}` : `seed ${seed}`;
+  const settings = `Challenge ${challenge}, rules ${rules}, ${from}, version ${version}.`;
   return `\n${count('passed')} passed, ${count('failed')} failed${errors}.${caveat}\n${settings}`;
 }
 

@@ -1,8 +1,9 @@
 // Decides what the `judge` command is to judge. Each file or subfolder of a folder is one student's submission, and gets
-// exactly one result, even if there is no program in it.
+// exactly one result, for their latest attempt, even if there is no program in it.
 
 import { readdirSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, extname, join, relative, resolve } from 'node:path';
+import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
+import { parseName } from './names.mjs';
 import { problemWithName, readText } from './programs.mjs';
 
 /**
@@ -21,8 +22,6 @@ const PAPERWORK =
 const DOCUMENT = /\.(md|pdf|docx?)$/i;
 const SCRIPT = /\.[cm]?js$/i;
 const TOOLING = /(^|[\\/._-])(tests?|spec|__tests__|config)[\\/.]/i;
-/** Canvas puts every file of a class in one folder, each named STUDENT_ID_FILEID_NAME. */
-const CANVAS_PREFIX = /^[^_]+(?:_late)?_\d+(?=_\d+_.)/i;
 
 /** @param {string} path */
 function isFolder(path) {
@@ -64,10 +63,7 @@ function textOf(file) {
 }
 
 const withoutExtension = (path) => path.replace(/(\.[cm]?[jt]s)?(\.\w+)?$/i, '');
-const ownName = (file) =>
-  basename(file)
-    .replace(CANVAS_PREFIX, '')
-    .replace(/^_\d+_/, '');
+const ownName = (file) => parseName(file).own;
 
 /** Notepad adds .txt to a name, and a program for Maelstrom often has no extension at all. @param {string} file */
 const isRenamedScript = (file) =>
@@ -91,11 +87,12 @@ function librariesAmong(files) {
 }
 
 /**
- * Picks the program among one student's files.
- * @type {(path: string, submission: string, files: string[], challenge: string) => Submission}
+ * Picks the program among the files of one attempt, which are in `paths`.
+ * @type {(paths: string[], submission: string, files: string[], challenge: string) => Submission}
  */
-function choose(path, submission, files, challenge) {
-  const nameOf = (file) => (file === path || !isFolder(path) ? ownName(file) : relative(path, file));
+function choose(paths, submission, files, challenge) {
+  const [path] = paths;
+  const nameOf = (file) => relative(paths.find((each) => file.startsWith(each + sep)) ?? dirname(file), file);
   const narrowed = (list, test) => (list.some(test) ? list.filter(test) : list);
   const libraries = librariesAmong(files);
   let programs = files.filter((file) => SCRIPT.test(file) || isRenamedScript(file));
@@ -118,6 +115,9 @@ function choose(path, submission, files, challenge) {
   let best = narrowed(programs, (file) => nameOf(file).toLowerCase().split(/[\\/]/).slice(0, -1).includes(challenge));
   best = narrowed(best, (file) => isNamed(file, new RegExp(`^${challenge.replace('-', '[-_]?')}$`, 'i')));
   best = narrowed(best, (file) => isNamed(file, /^(main|index)$/i));
+  const isNewerCopy = (a, b) =>
+    dirname(a) === dirname(b) && ownName(a) === ownName(b) && parseName(a).copy > parseName(b).copy;
+  best = best.filter((file) => !best.some((other) => isNewerCopy(other, file)));
   if (best.length > 1) {
     const names = best.map(nameOf).join(', ');
     const problem = `There are several programs here: ${names}. Name the right one on the command line, or this folder if it holds several students' work.`;
@@ -127,6 +127,22 @@ function choose(path, submission, files, challenge) {
   const others = [...programs, ...foreign].filter((other) => other !== file).map(nameOf);
   const warnings = others.length ? [`Also handed in, but not judged: ${others.join(', ')}.`] : [];
   return { submission, file, warnings };
+}
+
+/**
+ * Picks the program in a student's latest attempt.
+ * @type {(paths: string[], challenge: string) => Submission}
+ */
+function chooseLatest(paths, challenge) {
+  const last = Math.max(...paths.map((path) => parseName(path).attempt));
+  const latest = paths.filter((path) => parseName(path).attempt === last);
+  const isWork = (path) => !parseName(path).isReceipt;
+  const files = latest.filter(isWork).flatMap((path) => filesIn(path));
+  const found = choose(latest, parseName(latest[0]).submission, files, challenge);
+  if (!latest.some(isWork)) found.problem = 'The latest attempt has a receipt but no file. Ask for the program again.';
+  const earlier = paths.filter((path) => !latest.includes(path) && isWork(path)).map((path) => basename(path));
+  if (earlier.length) found.warnings.push(`Earlier attempts, not judged: ${earlier.join(', ')}.`);
+  return found;
 }
 
 /**
@@ -146,23 +162,18 @@ export function findSubmissions(path, challenge, onSkipped, depth = 0) {
   /** @type {Map<string, string[]>} */
   const students = new Map();
   for (const entry of entries) {
-    const canvasName = CANVAS_PREFIX.exec(basename(entry))?.[0];
-    const isExtra = PAPERWORK.test(basename(entry)) || libraries.includes(entry) || accompanies(entry);
-    if (!canvasName && !isFolder(entry) && isExtra) onSkipped(entry);
-    else students.set(canvasName ?? basename(entry), [...(students.get(canvasName) ?? []), entry]);
+    const { student, isExported } = parseName(entry);
+    const isExtra = PAPERWORK.test(ownName(entry)) || libraries.includes(entry) || accompanies(entry);
+    if (!isExported && !isFolder(entry) && isExtra) onSkipped(entry);
+    else students.set(student, [...(students.get(student) ?? []), entry]);
   }
-  if (!students.size) return [choose(path, basename(path), entries, challenge)];
-  const found = [...students].map(([name, paths]) =>
-    choose(
-      paths[0],
-      name,
-      paths.flatMap((each) => filesIn(each)),
-      challenge,
-    ),
-  );
+  if (!students.size) return [choose([path], basename(path), entries, challenge)];
+  const found = [...students.values()].map((paths) => chooseLatest(paths, challenge));
   // These aren't students: the one folder that unzipping an export creates, and sections that each have many programs.
   const paths = [...students.values()].flat();
-  const areGroups = paths.every(isFolder) && (paths.length === 1 || found.every(({ isAmbiguous }) => isAmbiguous));
+  const areGroups =
+    paths.every((each) => isFolder(each) && !parseName(each).isExported) &&
+    (paths.length === 1 || found.every(({ isAmbiguous }) => isAmbiguous));
   return areGroups && depth < 3
     ? paths.flatMap((each) => findSubmissions(each, challenge, onSkipped, depth + 1))
     : found;
