@@ -9,6 +9,7 @@ import { decode } from './decode.mjs';
 import { fill } from './fill.mjs';
 import { parseTranslation } from './json.mjs';
 import { fallbacks, locale } from './language';
+import { missingFile } from './missing-file';
 
 export {
   language,
@@ -92,10 +93,11 @@ async function fetchLanguageFile(
   const inlinedTables = document.getElementById('languages')?.textContent; // offline.html contains its tables
   if (inlinedTables) return JSON.parse(inlinedTables)[name];
   const report = (problem: string) => void cache().problems.push(`shared/languages/${name}.json: ${problem}`);
+  const { href } = new URL(`../shared/languages/${name}.json`, document.baseURI);
   try {
     // These files have no hash in their names, so that translators can edit them. Ask the server whether they changed.
-    const response = await fetch(new URL(`../shared/languages/${name}.json`, document.baseURI), { cache: 'no-cache' });
-    if (!response.ok) throw new Error(`status ${response.status}`);
+    const response = await fetch(href, { cache: 'no-cache' }).catch(() => {});
+    if (!response?.ok) throw missingFile(href, response ? `status ${response.status}` : 'no answer');
     return await read(response, report);
   } catch (error) {
     report((error as Error).message);

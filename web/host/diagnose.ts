@@ -51,5 +51,8 @@ export async function diagnoseMissingSim(url: string, frameDocument: Document | 
   const causes = href.startsWith('file:')
     ? 'A page on a disk needs that file.'
     : 'Scripts cannot see why. If the link works, look for X-Frame-Options or frame-ancestors in its headers, and for frame-src in the policy of this page.';
-  return ['No sim answered at ', link, `. ${causes}`];
+  const picture = element('img', { alt: '', src: href.replace(/([^/]+)\/[^/]+$/, '$1/$1.png') });
+  picture.style.cssText = 'display:block;max-width:100%';
+  picture.onerror = () => picture.remove();
+  return [picture, 'No sim answered at ', link, `. ${causes}`];
 }

@@ -29,7 +29,7 @@ export interface Engine {
   useTexts(table: string): string;
   /**
    * Like useTexts(), but called before start() and keyed by the addresses from textAddresses(). It works as soon as
-   * the code for a translated first frame has loaded (see languagePartOf() in module.ts).
+   * the code for a translated first frame has loaded (see stagesOf() in module.ts).
    */
   useFirstTexts(table: string): void;
   /** Returns a JSON object with the memory address of each English string, by key. */

@@ -1,21 +1,10 @@
-// Loads the WebAssembly module, and tells the user what to do if that fails.
+// Loads the WebAssembly module.
 
+import { missingFile } from '../common/missing-file';
+import { LoadingError } from './diagnosis';
 import type { Engine } from './engine';
-import { meta } from './meta';
-import {
-  partUrl,
-  fetchAndCompilePart,
-  FIRST_PART,
-  isServerNearby,
-  languagePartOf,
-  laterPartsOf,
-  movesPartsOf,
-} from './module';
+import { partUrl, fetchAndCompilePart, FIRST_PART, isServerNearby, stagesOf } from './module';
 import { Parts } from './parts';
-import english from './texts.json';
-import { fallbacks } from '../common/language';
-import { fill } from '../common/fill.mjs';
-import { createTranslator } from '../common/words';
 
 /** This script's build id, which must match those in the module and Emscripten's JavaScript glue code. */
 declare const BUILD: string;
@@ -41,34 +30,8 @@ export interface Surface {
   letter?: DrawGlyph;
 }
 
-/** Explains why the sim didn't load and what may help. `message` is always in English, for scripts to read. */
-export class LoadingError extends Error {
-  /** `stale` means the cause may be a cached file from an older build. */
-  constructor(
-    private readonly key: keyof typeof english,
-    readonly stale = false,
-    private readonly values: Record<string, string> = {},
-  ) {
-    super(fill(english[key], values));
-  }
-
-  /** The message in the user's language, if the translation has loaded. */
-  get words(): string {
-    return createTranslator('module', english)(this.key, this.values);
-  }
-}
-
-/** Stored in history.state during a retry, to prevent a reload loop. */
-const RETRY_STATE = 'microsim-again';
-
 /** The smallest valid module. It stands in for the other parts on the offline page, whose module isn't split. */
 const EMPTY_MODULE = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);
-
-/** The Content Security Policy directive that last blocked something, or ''. */
-let violatedDirective = '';
-addEventListener('securitypolicyviolation', ({ effectiveDirective }) => {
-  violatedDirective = effectiveDirective;
-});
 
 /**
  * `engine` can draw the sim's first frame right away, can make the first moves once `loadMoves` resolves, and can do
@@ -86,8 +49,8 @@ export interface Loaded {
 
 /**
  * Loads the module for a sim. `onChanged` is called whenever the sim's display may have changed, and `surface` once per
- * frame. `loadScript` fetches the script that the first moves need. This function, `loadMoves` and `loadRest` throw a
- * LoadingError on failure.
+ * frame. `loadScript` fetches the script that the first moves need. If a part doesn't load, this function,
+ * `loadMoves` and `loadRest` throw a missingFile().
  */
 export async function loadEngine(
   sim: string,
@@ -95,42 +58,33 @@ export async function loadEngine(
   surface: () => Surface,
   loadScript: () => Promise<unknown>,
 ): Promise<Loaded> {
-  if (typeof WebAssembly !== 'object') {
-    throw new LoadingError('no_wasm');
-  }
-  if (typeof createMicroSims !== 'function') {
-    throw new LoadingError('no_engine', true);
-  }
-  const languageParts = [languagePartOf(sim), `${languagePartOf(sim)}-more`];
-  const movesParts = movesPartsOf(sim);
-  const deferredParts = [...laterPartsOf(sim), ...(fallbacks().length ? languageParts : [])];
-  if (!embeddedModule()) void prefetchInStages([FIRST_PART, sim], movesParts, deferredParts, loadScript);
+  if (typeof WebAssembly !== 'object') throw new LoadingError('no_wasm');
+  if (typeof createMicroSims !== 'function')
+    throw missingFile(document.querySelector<HTMLScriptElement>('[src*="shared/microsims."]')!.src);
+  const [first, moves, rest] = stagesOf(sim);
+  if (!embeddedModule()) void prefetchInStages(first, moves, rest, loadScript);
   const [firstPart, simPart] = await Promise.all([compilePart(FIRST_PART), compilePart(sim)]);
-  if (createMicroSims.build !== BUILD) throw buildMismatchError();
+  if (createMicroSims.build !== BUILD) throw new LoadingError('other_build');
   let engine: Engine | undefined;
   let parts: Parts;
   engine = await new Promise<Engine>((resolve, reject) => {
-    const failed = (cause: unknown) => {
-      console.error(cause);
-      reject(new LoadingError('no_start'));
-    };
     createMicroSims({
       onChanged,
       surface,
       // Instantiate synchronously, because awaiting would cost one event loop turn per part.
       instantiateWasm: (imports, done) => {
         parts = new Parts(imports, function* () {
-          yield* [...movesParts, ...deferredParts, ...languageParts];
-          for (const id of JSON.parse(engine!.simIds()) as string[]) yield* ownParts(id);
+          yield* [...moves, ...rest, ...stagesOf(sim, true).flat()];
+          for (const id of JSON.parse(engine!.simIds()) as string[]) yield* stagesOf(id, false).flat();
         });
         const start = (instance: WebAssembly.Instance) => {
           parts.add(sim, simPart);
           done(instance);
         };
-        parts.begin(firstPart).then(start).catch(failed);
+        parts.begin(firstPart).then(start).catch(reject);
         return {};
       },
-    }).then(resolve, failed);
+    }).then(resolve, reject);
   });
   const load = async (names: string[]) => {
     const missing = names.filter((part) => !parts.has(part));
@@ -138,14 +92,14 @@ export async function loadEngine(
     missing.forEach((part, i) => parts.add(part, modules[i]!));
   };
   const loadOtherSim = (sim: string) => {
-    if (!embeddedModule()) for (const part of [...movesParts, 'more', ...ownParts(sim)]) parts.load(part);
+    if (!embeddedModule()) for (const part of stagesOf(sim, false).flat()) parts.load(part);
   };
   return {
     engine,
-    loadMoves: () => load(movesParts),
-    loadRest: () => load([...movesParts, ...deferredParts]),
+    loadMoves: () => load(moves),
+    loadRest: () => load([...first, ...moves, ...rest]),
     loadOtherSim,
-    loadLanguage: () => load([languagePartOf(sim)]),
+    loadLanguage: () => load(first),
   };
 }
 
@@ -165,8 +119,6 @@ async function prefetchInStages(first: string[], moves: string[], rest: string[]
   await untilOneArrives(rest);
 }
 
-const ownParts = (sim: string) => [sim, `${sim}-moves`, `${sim}-more`];
-
 /** The whole module, gzipped and in base64. Only the offline page embeds it. */
 const embeddedModule = () => document.getElementById('microsims.wasm')?.textContent;
 
@@ -175,73 +127,23 @@ function decompressBase64(base64: string): Promise<ArrayBuffer> {
   return new Response(gzipped.body!.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
 }
 
-const buildMismatchError = () => new LoadingError('other_build', true);
-
 /** Compiles a part of the module, fetching it unless this is the offline page. */
 async function compilePart(part: string): Promise<WebAssembly.Module> {
   const embedded = embeddedModule();
-  const file = partUrl(part);
-  let module: WebAssembly.Module | undefined;
+  if (embedded) return WebAssembly.compile(part === FIRST_PART ? await decompressBase64(embedded) : EMPTY_MODULE);
+  const url = partUrl(part);
+  const isCurrent = (module?: WebAssembly.Module) =>
+    module && new TextDecoder().decode(WebAssembly.Module.customSections(module, 'build')[0]) === BUILD;
+  let module = await fetchAndCompilePart(part).catch(() => undefined);
+  if (isCurrent(module)) return module!;
+  // A cache may have held a bad copy, and streaming compilation fails if the server sends the wrong MIME type.
   try {
-    if (embedded)
-      return await WebAssembly.compile(part === FIRST_PART ? await decompressBase64(embedded) : EMPTY_MODULE);
-    module = await fetchAndCompilePart(part).catch(() => undefined);
-    module ??= await retryCompile(file);
-  } catch (error) {
-    // The browser reports a CSP violation on the next turn of the event loop.
-    await new Promise((next) => setTimeout(next));
-    throw error instanceof LoadingError ? error : diagnoseLoadError(error, file);
+    module = await WebAssembly.compile(await (await fetch(url, { cache: 'reload' })).arrayBuffer());
+  } catch {
+    throw missingFile(url);
   }
-  const [build] = WebAssembly.Module.customSections(module, 'build');
-  if (new TextDecoder().decode(build) !== BUILD) throw buildMismatchError();
+  if (!isCurrent(module)) throw new LoadingError('other_build');
   return module;
-}
-
-/** Retries the fetch, and diagnoses the failure if it happens again. */
-async function retryCompile(file: string): Promise<WebAssembly.Module> {
-  const response = await fetch(file);
-  if (!response.ok) throw new LoadingError('no_file', true, { file });
-  return WebAssembly.compileStreaming(response).catch(async () =>
-    // Streaming compilation fails if the server sends the wrong MIME type.
-    WebAssembly.compile(await (await fetch(file)).arrayBuffer()),
-  );
-}
-
-function diagnoseLoadError(error: unknown, file: string): LoadingError {
-  if (violatedDirective) {
-    return new LoadingError('policy', false, {
-      directive: violatedDirective,
-      scripts: "script-src 'self' 'wasm-unsafe-eval'",
-      connections: "connect-src 'self'",
-    });
-  }
-  if (error instanceof WebAssembly.CompileError) {
-    return new LoadingError('bad_file', true, { file });
-  }
-  if (origin === 'null') {
-    return new LoadingError('no_origin');
-  }
-  return new LoadingError('no_network');
-}
-
-/** Reloads the page, bypassing all caches. Returns false if that has already been tried. */
-export function retryLoad(): boolean {
-  if (history.state === RETRY_STATE) return false;
-  history.replaceState(RETRY_STATE, '');
-  const files = [...document.querySelectorAll('script')].map(({ src }) => src);
-  const parts = [FIRST_PART, meta('microsim')].map(partUrl);
-  Promise.allSettled([...files, ...parts].map((file) => fetch(file, { cache: 'reload' }))).then(() =>
-    location.reload(),
-  );
-  return true;
-}
-
-/**
- * Allows retryLoad() to reload the page again. Call this only after every file has loaded, or a missing file would
- * cause an endless reload loop.
- */
-export function clearRetryState(): void {
-  if (history.state === RETRY_STATE) history.replaceState(null, '');
 }
 
 /**

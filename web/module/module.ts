@@ -1,5 +1,6 @@
 // Fetches the files ("parts") that the WebAssembly module is split into. web/generator/splitter/split.mjs lists them.
 
+import { fallbacks } from '../common/language';
 import { meta } from './meta';
 
 declare global {
@@ -11,14 +12,15 @@ declare global {
 /** The part that every sim needs for its first frame. Each sim also has a part named after it. */
 export const FIRST_PART = 'microsims';
 
-/** The parts that a sim needs for its first moves. */
-export const movesPartsOf = (sim: string): string[] => ['moves', `${sim}-moves`];
-
-/** The remaining parts that a sim needs in English. */
-export const laterPartsOf = (sim: string): string[] => ['more', `${sim}-more`];
-
-/** The extra part that a sim needs for its first frame in a language other than English. */
-export const languagePartOf = (sim: string): string => `${sim}-language`;
+/**
+ * The parts that a sim needs, by stage: for its first frame, for its first moves, and for everything else. A translated
+ * page needs two more than an English one.
+ */
+export const stagesOf = (sim: string, isTranslated = fallbacks().length > 0): [string[], string[], string[]] => [
+  [FIRST_PART, sim, ...(isTranslated ? [`${sim}-language`] : [])],
+  ['moves', `${sim}-moves`],
+  ['more', `${sim}-more`, ...(isTranslated ? [`${sim}-language-more`] : [])],
+];
 
 /** The URL of a part. All parts are in the same folder as the first one. */
 export const partUrl = (part: string): string => meta('microsim-module').replace(/microsims(?=\.[^/]*$)/, part);
@@ -37,4 +39,25 @@ const NEARBY_MS = 30;
 export function isServerNearby(): boolean {
   const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   return !!page?.responseEnd && page.responseEnd - page.requestStart < NEARBY_MS;
+}
+
+/** Stored in history.state during a retry, to prevent a reload loop. */
+const RETRY_STATE = 'microsim-again';
+
+/** Reloads the page and its scripts, in case they came from a cache. Returns false if that has already been tried. */
+export function retryLoad(): boolean {
+  if (history.state === RETRY_STATE) return false;
+  history.replaceState(RETRY_STATE, '');
+  Promise.allSettled([...document.scripts].map(({ src }) => src && fetch(src, { cache: 'reload' }))).then(() =>
+    location.reload(),
+  );
+  return true;
+}
+
+/**
+ * Allows retryLoad() to reload the page again. Call this only after every file has loaded, or a missing file would
+ * cause an endless reload loop.
+ */
+export function clearRetryState(): void {
+  if (history.state === RETRY_STATE) history.replaceState(null, '');
 }

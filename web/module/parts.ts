@@ -1,7 +1,7 @@
 // Links the module from its parts (web/generator/splitter/split.mjs). It can run while some parts are still loading.
 
 import { fetchSync } from '../common/fetch-sync';
-import { partUrl } from './module';
+import { FIRST_PART, partUrl } from './module';
 
 export class Parts {
   private readonly linkedImports: WebAssembly.Imports;
@@ -26,6 +26,7 @@ export class Parts {
       // Chromium won't instantiate more than 8 MB synchronously, and a debug build is larger than that.
       instance = await WebAssembly.instantiate(module, linkedImports);
     }
+    this.loaded.add(FIRST_PART);
     const { exports } = instance;
     const table = exports.table as WebAssembly.Table;
     if (!table) return instance;

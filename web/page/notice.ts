@@ -12,18 +12,23 @@ const say = createTranslator('page', english);
  */
 export const LIVE_REGION_DELAY_MS = 100;
 
-/** Shows the sentences until they are dismissed. */
-export function showNotice(sentences: (string | Node)[]): void {
+/** Shows the sentences and any buttons until they are dismissed, in place of an identical notice. */
+export function showNotice(sentences: (string | Node)[], ...buttons: Node[]): void {
   const dismiss = element('button', { type: 'button', className: 'round', textContent: '×' });
   dismiss.setAttribute('aria-label', say('dismiss'));
   const notice = element(
     'div',
     { className: 'notice' },
     element('div', {}, ...sentences.map((sentence) => element('p', {}, sentence))),
+    ...buttons,
     dismiss,
   );
   dismiss.addEventListener('click', () => removeAndRefocus(notice));
-  setTimeout(() => document.querySelector('.notices')!.prepend(notice), LIVE_REGION_DELAY_MS);
+  setTimeout(() => {
+    const notices = document.querySelector('.notices')!;
+    for (const earlier of notices.children) if (earlier.textContent === notice.textContent) earlier.remove();
+    notices.prepend(notice);
+  }, LIVE_REGION_DELAY_MS);
 }
 
 /** Removes an element and moves focus to the menu's button, so that keyboard users don't lose their place. */

@@ -9,19 +9,24 @@ import { reloadOnQueryChange, pageQuery } from '../common/url';
 import { MicroSimApi } from './api/microsim-api';
 import { initFirstScreen } from './boot/early';
 import { hasBookmark } from '../common/bookmark';
-import { element, requireElement } from '../common/element';
+import { requireElement } from '../common/element';
+import { locale } from '../common/language';
 import type { Engine } from '../module/engine';
 import { reportHeight } from './api/height';
 import { keepLinksOutOfHistory, waitForHostOffer, postToHost } from '../common/host-page';
 import { forwardKeysToHost } from './api/keys';
 import { loadFullTables, applyFirstTable, isTranslated } from './boot/language';
+import { translateStoryOnly } from './boot/story-only';
 import { yieldToVisibleSims } from './boot/neighbors';
-import { clearRetryState, retryLoad, loadEngine, LoadingError } from '../module/loading';
+import { loadEngine } from '../module/loading';
+import { clearRetryState } from '../module/module';
+import { noticeMissingFiles, showFailure } from './failure';
 import { listenToHost, notifyWatcher } from './api/messages';
 import { meta, instanceName } from '../module/meta';
 import { showNotice } from './notice';
 import { Parameters } from './api/parameters';
 import { say } from './say';
+import { followMinimumFontSize } from '../screen/scale';
 import { Screen } from '../screen/screen';
 import {
   trackTheme,
@@ -30,7 +35,6 @@ import {
   startTextOnlyClock,
   applyTheme,
 } from '../screen/environment';
-import { loadTable } from '../common/words';
 import type { Workbench } from '../node/editor/workbench';
 
 /** False in the offline pages of sims without an editor, so that the bundler leaves it out. */
@@ -58,6 +62,7 @@ const engineLoading = yieldToVisibleSims().then(() =>
   ),
 );
 initFirstScreen();
+followMinimumFontSize();
 const screen = new Screen(parameters.renderer, parameters.scale);
 // The <meta> tag holds two heights: on screen, then in print.
 let getPrintHeight = () => Number(meta('microsim-height').split(' ')[1]);
@@ -76,37 +81,24 @@ keepLinksOutOfHistory();
 reloadOnQueryChange(query);
 const readyOrFailed = api.ready.catch(() => {});
 (parameters.changesLayout ? readyOrFailed : Promise.resolve()).then(() => reportHeight(api, () => getPrintHeight()));
-startSim().catch(async (error: LoadingError) => {
-  await loadTable('shared');
-  hideLoadingMessage();
-  root.classList.add('in-words');
-  for (const placeholder of document.querySelectorAll('.story, .controls, .foot, .extras'))
-    (placeholder as HTMLElement).style.display = 'none';
-  const offlineLink = element('a', { href: `offline.html${location.search}${location.hash}` }, say('offline'));
-  const message = error.words ?? error.message;
-  // A page opened from disk has the origin 'null' and can't fetch the module, so suggest offline.html, which embeds it.
-  showNotice(origin === 'null' && meta('microsim-module') ? [message, offlineLink] : [message]);
-  if (error.stale && retryLoad()) return;
-  api.markFailed(error);
-  requireElement('.layout').append(element('p', { id: 'words' }, meta('description')));
-  console.error(error.message);
-});
+startSim().catch((error) => showFailure(error, api));
 
 async function startSim(): Promise<void> {
   const { engine, loadMoves, loadRest: loadModule, loadOtherSim, loadLanguage } = await engineLoading;
   let workbench: Workbench | undefined;
   const hasEditor = !!document.querySelector('.workbench');
   const loadWorkbench = async () => {
-    if (MAY_EDIT && hasEditor)
-      workbench ??= await (await import('../node/editor/workbench').catch(throwMissingScript)).loadWorkbench(engine);
+    if (MAY_EDIT && hasEditor) workbench ??= await (await import('../node/editor/workbench')).loadWorkbench(engine);
   };
   const loadRest = async () => (await Promise.all([loadFullTables(), loadModule(), loadWorkbench()]))[0];
   const { codeNeeded } = parameters;
   // A translation, the editor and a return to a saved place all need the whole module before the first move.
   const movesSuffice = !isTranslated() && !hasEditor && !hasBookmark(api.id);
+  const hasEnglishScene = !screen.unavailable && !screen.canSpell(locale());
   const canDrawEarly =
     (codeNeeded === 'first' || (codeNeeded === 'moves' && movesSuffice)) &&
     !screen.unavailable &&
+    !hasEnglishScene &&
     (await applyFirstTable(engine, BUILD, loadLanguage));
   const canMoveEarly = canDrawEarly && movesSuffice;
   const applyTranslations = canDrawEarly ? undefined : await loadRest();
@@ -114,7 +106,8 @@ async function startSim(): Promise<void> {
 
   const startError = engine.start(api.id, parameters.seed);
   if (startError) throw new Error(startError);
-  let wasTranslationRejected = applyTranslations?.(engine);
+  let wasTranslationRejected = !hasEnglishScene && applyTranslations?.(engine);
+  if (hasEnglishScene) await translateStoryOnly(engine);
   if (!parameters.timeline) engine.leaveTimelineOut();
   parameters.beginWith(engine, workbench?.parameters);
   parameters.play(engine);
@@ -150,13 +143,14 @@ async function startSim(): Promise<void> {
     syncVisibility();
   }
   const { PageUi, answerPrintRequests, measurePrintedHeight, printAsPicture, showTranslationProblems, showWarnings } =
-    await import('./around').catch(throwMissingScript);
+    await import('./around');
   hideLoadingMessage();
 
   showWarnings(parameters);
   await showTranslationProblems(engine, !!wasTranslationRejected);
 
   workbench?.open(api, query, () => onCommand());
+  noticeMissingFiles();
   const ui = new PageUi(api, engine, screen, parameters, () => onCommand());
   const playsScenario = parameters.playsFromStart && !parameters.guide && !parameters.isScored;
   ui.isNarratorLoading = playsScenario;
@@ -178,7 +172,7 @@ async function startSim(): Promise<void> {
     notifyWatcher(api);
   };
   const isGuided = root.classList.contains('guided');
-  if (!isGuided) await ui.keepProgress(query).catch(throwMissingScript);
+  if (!isGuided) await ui.keepProgress(query);
   ui.start();
   update();
   // The engine doesn't call onSimChanged for commands that the page sent, so each change triggers either onSimChanged
@@ -225,10 +219,6 @@ async function startSim(): Promise<void> {
 
   await readyOrFailed;
   postToHost({ type: 'microsim-ready', id: api.id });
-}
-
-function throwMissingScript(): never {
-  throw new LoadingError('no_script', true);
 }
 
 function hideLoadingMessage(): void {

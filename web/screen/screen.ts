@@ -47,7 +47,8 @@ export class Screen implements Surface {
   private readonly panes: PaneCanvas[] = [];
   private readonly resolution = new AdaptiveResolution();
   private engine!: Engine;
-  private drawGlyph?: DrawGlyph;
+  /** Null if the browser doesn't let us read the glyphs that it draws. */
+  private drawGlyph?: DrawGlyph | null;
   private scale = 1;
   private isLowRes = false;
 
@@ -126,11 +127,22 @@ export class Screen implements Surface {
 
   /** Draws a glyph that the module's font lacks. See DrawGlyph. */
   letter(...args: Parameters<DrawGlyph>): number {
+    return this.glyphs()?.(...args) ?? -1;
+  }
+
+  /** Whether the scene can be labeled in a language. The module's font has only Latin letters. */
+  canSpell(language: string): boolean {
+    return language === 'en' || new Intl.Locale(language).maximize().script === 'Latn' || !!this.glyphs();
+  }
+
+  private glyphs(): DrawGlyph | null {
+    if (this.drawGlyph !== undefined) return this.drawGlyph;
     // Attach the canvas to the document so that it inherits the language, which selects the Chinese glyph variants.
-    this.drawGlyph ??= glyphRenderer(
-      document.body.appendChild(element('canvas', { hidden: true })).getContext('2d', { willReadFrequently: true })!,
-    );
-    return this.drawGlyph(...args);
+    const canvas = document.body.appendChild(element('canvas', { hidden: true }));
+    const context = canvas.getContext('2d', { willReadFrequently: true })!;
+    // Firefox's resistFingerprinting returns random pixels, even from a blank canvas. Other browsers only add faint noise.
+    const isReadable = context.getImageData(0, 0, 4, 4).data.every((byte) => byte < 32);
+    return (this.drawGlyph = isReadable ? glyphRenderer(context) : null);
   }
 
   /** Shows the hand cursor over this pane only. */

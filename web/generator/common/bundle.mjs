@@ -33,11 +33,8 @@ export async function bundle(path, { minify, format = 'iife', define = {}, exter
     define: Object.fromEntries(Object.entries(define).map(([name, value]) => [name, JSON.stringify(value)])),
     plugins: [externalModulesPlugin(external), colorsPlugin],
   });
-  // import() has no base URL in a sandboxed iframe, so resolve it against the page's.
-  return outputFiles[0].text.replace(
-    /import\("\.\/([\w.]+)"\)/g,
-    'import(new URL("../shared/$1",document.baseURI).href)',
-  );
+  // web/page/failure.ts defines this function, so that no script that loads on demand can fail silently.
+  return outputFiles[0].text.replace(/import\("\.\/([\w.]+)"\)/g, 'microsimImport("$1")');
 }
 
 /** Keeps the lazily imported modules in `external` out of the bundle, and points their imports at their own files. */

@@ -26,11 +26,18 @@ export function withPolicy(html) {
     .join('; ');
   const charsetTag = '<meta charset="utf-8">';
   if (!html.includes(charsetTag)) throw new Error(`a page lacks ${charsetTag}`);
-  return html.replace(
+  return withoutRocketLoader(html).replace(
     charsetTag,
     () => `${charsetTag}\n    <meta http-equiv="Content-Security-Policy" content="${policy}">`,
   );
 }
+
+/**
+ * Cloudflare's Rocket Loader disables a page's scripts in order to run them itself, which the policy may not allow. It
+ * skips a script that has this attribute before its `src`.
+ */
+const withoutRocketLoader = (html) =>
+  html.replace(/<script((?: src=[^>]*)?>[\s\S]*?<\/script>)/g, '<script data-cfasync="false"$1');
 
 /** The CSP hash source for each inline script or style that matches `pattern`. */
 function inlineHashes(html, pattern) {

@@ -1,6 +1,7 @@
 // Gets the interpreters' WebAssembly modules for the page. Most visitors never need the one of rules 1 and 2.
 
 import { fetchSync } from '../../common/fetch-sync';
+import { missingFile } from '../../common/missing-file';
 import type { InterpreterFile } from '../runtime/install';
 
 /** The names under which the modules are served. */
@@ -9,13 +10,18 @@ declare const INTERPRETER_FILES: Record<InterpreterFile, string>;
 const urlOf = (file: InterpreterFile) => `../shared/${INTERPRETER_FILES[file]}`;
 
 /** offline.html has both files in it. */
-function inlined(file: InterpreterFile): BufferSource | undefined {
+function inlined(file: InterpreterFile): Uint8Array<ArrayBuffer> | undefined {
   const base64 = document.getElementById(file)?.textContent;
   return base64 ? Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)) : undefined;
 }
 
-export const loadInterpreterFile = async (file: InterpreterFile): Promise<BufferSource> =>
-  inlined(file) ?? (await fetch(urlOf(file))).arrayBuffer();
+export async function loadInterpreterFile(file: InterpreterFile): Promise<BufferSource> {
+  const download = async () => (await fetch(urlOf(file))).arrayBuffer();
+  const bytes = inlined(file) ?? (await download().catch(() => {}));
+  // Whatever a network sends in place of a module, it doesn't start with a zero.
+  if (!bytes || new Uint8Array(bytes)[0] !== 0) throw missingFile(urlOf(file));
+  return bytes;
+}
 
 /** Blocks the page, so it's only for a script that changes the rules and expects its verdict at once. */
 export const loadReleasedInterpreterNow = (): BufferSource =>

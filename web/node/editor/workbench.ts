@@ -53,15 +53,9 @@ const exerciseOf = ({ challenge, hunt }: State) =>
   challenge === 'raft' && hunt !== 'none' ? `${challenge}/${hunt}` : challenge;
 
 export async function loadWorkbench(engine: Engine): Promise<Workbench> {
-  const [translate, translationsLoaded] = [createTranslator('', english), loadTable('editor')];
-  try {
-    const loadLater = needsOlderRules(pageQuery()) ? undefined : loadReleasedInterpreterNow;
-    await Promise.all([install(engine, loadInterpreterFile, translate, loadLater), translationsLoaded]);
-  } catch (cause) {
-    await translationsLoaded;
-    // `stale` makes page.ts try a reload, in case a new release has replaced the file that we asked for.
-    throw Object.assign(new Error(translate('noInterpreter'), { cause }), { stale: true });
-  }
+  const loadLater = needsOlderRules(pageQuery()) ? undefined : loadReleasedInterpreterNow;
+  const translate = createTranslator('', english);
+  await Promise.all([install(engine, loadInterpreterFile, translate, loadLater), loadTable('editor')]);
   return new Workbench(engine);
 }
 

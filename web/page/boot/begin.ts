@@ -1,24 +1,16 @@
 // Runs while the main script is still loading. It shows the first buttons and starts compiling the parts of the
 // WebAssembly module that the first frame needs, or all of the sim's parts if the server is nearby. module/loading.ts takes
-// over from there and diagnoses any failure.
+// over from there and page/failure.ts handles any failure.
 
 import { initFirstScreen } from './early';
 import { localizedPage } from '../../common/language';
 import { isTranslated, translateEarly } from './language';
 import { isOutOfView } from './neighbors';
 import { meta } from '../../module/meta';
-import {
-  fetchAndCompilePart,
-  FIRST_PART,
-  isServerNearby,
-  languagePartOf,
-  laterPartsOf,
-  movesPartsOf,
-} from '../../module/module';
+import { fetchAndCompilePart, isServerNearby, retryLoad, stagesOf } from '../../module/module';
 
-const sim = meta('microsim');
-const parts = [FIRST_PART, sim, ...(isTranslated() ? [languagePartOf(sim)] : [])];
-if (isServerNearby() && !isOutOfView()) parts.push(...movesPartsOf(sim), ...laterPartsOf(sim));
+const stages = stagesOf(meta('microsim'), isTranslated());
+const parts = isServerNearby() && !isOutOfView() ? stages.flat() : stages[0];
 if (window.WebAssembly) for (const part of parts) fetchAndCompilePart(part).catch(() => {});
 translateEarly(); // translate the title and first sentence while the style sheet loads
 if (document.readyState === 'loading') document.addEventListener('readystatechange', begin, { once: true });
@@ -26,6 +18,10 @@ else begin();
 
 function begin(): void {
   initFirstScreen();
+  const still = document.querySelector<HTMLElement>('.still')!;
+  still.hidden = true; // in case there is no style sheet
+  // Without the main script, this may be a cached page from an earlier release.
+  addEventListener('load', () => window.microsim || retryLoad() || still.classList.add('instead'));
   // MicroSim validators require the Lesson link to be "." in the HTML, but that page has the answers.
   for (const link of document.querySelectorAll('main header a'))
     link.setAttribute('href', localizedPage(link.getAttribute('href')!.replace(/^\.$/, 'students.html')));

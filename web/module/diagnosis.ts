@@ -1,0 +1,51 @@
+// Finds out why a file didn't load.
+
+import english from './texts.json';
+import { fill } from '../common/fill.mjs';
+
+export type Cause = keyof typeof english;
+
+/** Says why the sim can't run. `message` is always in English, for scripts to read. */
+export class LoadingError extends Error {
+  constructor(
+    readonly key: Cause,
+    readonly values: Record<string, string> = {},
+  ) {
+    super(fill(english[key], values));
+  }
+}
+
+/** The name of the main script, whose hash changes whenever any file that it loads does. */
+const mainScript = document.currentScript?.getAttribute('src') ?? '';
+
+/** The Content Security Policy directive that last blocked our code. Hosts and extensions add scripts of their own. */
+let directive = '';
+addEventListener('securitypolicyviolation', (event) => {
+  if (event.disposition === 'enforce' && /eval$|\/shared\//.test(event.blockedURI))
+    directive = event.effectiveDirective;
+});
+
+/** Also replaces whatever the browser has cached. */
+const fetchAgain = (url: string, redirect: RequestRedirect = 'follow') =>
+  fetch(url, { cache: 'reload', redirect }).catch(() => {});
+
+async function causeFor(url: string): Promise<Cause> {
+  // Our policy blocks a redirect to another origin, which looks like any network error unless it isn't followed.
+  const [file, page] = await Promise.all([fetchAgain(url, 'manual'), fetchAgain(location.href)]);
+  const html = page?.ok && (await page.text());
+  await new Promise((next) => setTimeout(next)); // the browser reports a violation on a later turn of the event loop
+  if (html && !html.includes(mainScript)) return html.includes('microsim-module') ? 'updated' : 'web_page';
+  if (file?.type === 'opaqueredirect') return 'redirected';
+  if (directive) return 'policy';
+  if (!file) return origin === 'null' ? 'no_origin' : page ? 'refused' : 'no_network';
+  if (!file.ok) return file.status === 404 ? 'no_file' : 'refused';
+  return /html/.test(file.headers.get('content-type')!) ? 'web_page' : 'bad_file';
+}
+
+export const diagnose = async (url: string): Promise<LoadingError> =>
+  new LoadingError(await causeFor(url), {
+    file: url.split('/').pop()!,
+    directive,
+    scripts: "script-src 'self' 'wasm-unsafe-eval'",
+    connections: "connect-src 'self'",
+  });
