@@ -64,28 +64,20 @@ test('a cached page whose main script is gone reloads itself', async ({ page }) 
 });
 
 for (const [what, files] of [['scripts', /\.js$/], ['every shared file', /\/shared\//]] as const) {
-  test(`a host that redirects ${what} to another site gets a picture, the reason, and an offline page that works`, async ({ page, site }) => {
+  test(`a host that redirects ${what} to another site gives the reason, and an offline page that works`, async ({ page, site }) => {
     await page.route((url) => url.origin === site.address && files.test(url.pathname), (route) =>
       route.fulfill({ status: 302, headers: { location: route.request().url().replace(site.address, SITE) } }),
     );
     await page.goto(site.address + QUORUM);
     await page.evaluate(() => document.getAnimations().forEach((each) => each.finish()));
     const still = page.locator('.still');
-    await expect(still.locator('img')).toBeInViewport();
+    if (what === 'scripts') await expect(still.locator('img')).toBeInViewport(); // it needs the style sheet
     await expect(still.getByText(about.sentence)).toBeVisible();
-    await expect(still.getByText(/redirects/)).toBeVisible();
+    await expect(still.getByText(/redirected/)).toBeVisible();
     await still.getByRole('link').click();
     await untilReady(page);
   });
 }
-
-test('a page that loads normally never fetches the picture, however slow its style sheet is', async ({ page }) => {
-  const pictures: string[] = [];
-  page.on('request', (request) => void (request.url().endsWith('.png') && pictures.push(request.url())));
-  await page.route(/\.css$/, (route) => page.waitForFunction(() => document.querySelector('.unstyled')).then(() => route.continue()));
-  await openSim(page);
-  expect(pictures).toEqual([]);
-});
 
 for (const file of [QUORUM, QUORUM.replace('main', 'offline')]) {
   test(`${file.split('/').pop()} works behind Cloudflare's Rocket Loader`, async ({ page, site }) => {

@@ -1,4 +1,4 @@
-// Finds out why a file didn't load.
+// Finds out why a sim didn't start, or why a file didn't load.
 
 import english from './texts.json';
 import { fill } from '../common/fill.mjs';
@@ -30,10 +30,11 @@ const fetchAgain = (url: string, redirect: RequestRedirect = 'follow') =>
   fetch(url, { cache: 'reload', redirect }).catch(() => {});
 
 async function causeFor(url: string): Promise<Cause> {
+  await new Promise((next) => setTimeout(next)); // the browser reports a violation on the next turn of the event loop
+  if (!url) return directive ? 'policy' : 'no_start';
   // Our policy blocks a redirect to another origin, which looks like any network error unless it isn't followed.
   const [file, page] = await Promise.all([fetchAgain(url, 'manual'), fetchAgain(location.href)]);
   const html = page?.ok && (await page.text());
-  await new Promise((next) => setTimeout(next)); // the browser reports a violation on a later turn of the event loop
   if (html && !html.includes(mainScript)) return html.includes('microsim-module') ? 'updated' : 'web_page';
   if (file?.type === 'opaqueredirect') return 'redirected';
   if (directive) return 'policy';
@@ -42,7 +43,8 @@ async function causeFor(url: string): Promise<Cause> {
   return /html/.test(file.headers.get('content-type')!) ? 'web_page' : 'bad_file';
 }
 
-export const diagnose = async (url: string): Promise<LoadingError> =>
+/** `url` is the file that didn't load, if there is one. */
+export const diagnose = async (url = ''): Promise<LoadingError> =>
   new LoadingError(await causeFor(url), {
     file: url.split('/').pop()!,
     directive,

@@ -49,8 +49,7 @@ export function noticeMissingFiles(): void {
 /** Replaces the sim with its picture and description, the cause of the `error`, and what would work instead. */
 export async function showFailure(error: Error & { url?: string }, api: MicroSimApi): Promise<void> {
   console.error(error);
-  const failure =
-    error instanceof LoadingError ? error : error.url ? await diagnose(error.url) : new LoadingError('no_start');
+  const failure = error instanceof LoadingError ? error : await diagnose(error.url);
   const { key } = failure;
   const mayBeCached = ['updated', 'other_build', 'no_file', 'web_page', 'bad_file'].includes(key);
   if (mayBeCached && retryLoad()) return;
@@ -61,7 +60,12 @@ export async function showFailure(error: Error & { url?: string }, api: MicroSim
     document.querySelector('.still a') && !['no_wasm', 'no_start', 'policy', 'no_network'].includes(key);
   const href = `offline.html${location.search}${location.hash}`;
   const remedy = isOfflineBetter ? element('a', { href, className: 'plain' }, say('offline')) : reloadButton();
-  const cause = element('div', { className: 'cause' }, element('p', {}, sayCause(failure)), remedy);
+  const cause = element(
+    'div',
+    { className: 'cause' },
+    element('p', {}, element('b', {}, say('only_picture')), ' ', sayCause(failure)),
+    remedy,
+  );
   const picture = element('img', { alt: '', src: `${api.id}${isDark() ? '-dark' : ''}.png` });
   picture.onerror = () => picture.remove();
   const caption = element('figcaption', {}, element('p', { id: 'words' }, summary), cause);

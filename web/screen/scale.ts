@@ -5,7 +5,6 @@ import { embedded } from '../common/host-page';
 
 export const MAX_SCALE = 2;
 const BASE_WINDOW = { width: 1360, height: 680 }; // a larger window scales the page up
-const ORDINARY_TEXT_REM = 0.875;
 const MIN_WIDTH = 320; // the minimum page width, before scaling
 // Round the scale down to a multiple of 1/8, because each new scale has to rasterize the glyphs again.
 const STEPS_PER_UNIT = 8;
@@ -22,14 +21,14 @@ function scaleToFill(width: number, height: number): number {
 }
 
 /**
- * A browser's minimum font size enlarges text but not the rem, so lines would overlap. This raises the rem until the
- * page's ordinary text reaches that minimum by itself.
+ * A browser's minimum font size enlarges text but not the rem, so lines would overlap. This raises the rem to that
+ * minimum, as if the reader had chosen it as their text size.
  */
 export function followMinimumFontSize(): void {
   const probe = document.body.appendChild(document.createElement('div'));
   probe.style.cssText = 'font:1px/1 serif';
   probe.append('x');
-  const rem = probe.offsetHeight / ORDINARY_TEXT_REM;
+  const rem = probe.offsetHeight;
   probe.remove();
   if (rem > 16) document.documentElement.style.setProperty('--least-rem', `${rem}px`);
 }

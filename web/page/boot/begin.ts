@@ -21,7 +21,9 @@ function begin(): void {
   const still = document.querySelector<HTMLElement>('.still')!;
   still.hidden = true; // in case there is no style sheet
   // Without the main script, this may be a cached page from an earlier release.
-  addEventListener('load', () => window.microsim || retryLoad() || still.classList.add('instead'));
+  addEventListener('load', () => {
+    if (!window.microsim && !retryLoad()) Object.assign(still, { hidden: false, className: 'still instead' });
+  });
   // MicroSim validators require the Lesson link to be "." in the HTML, but that page has the answers.
   for (const link of document.querySelectorAll('main header a'))
     link.setAttribute('href', localizedPage(link.getAttribute('href')!.replace(/^\.$/, 'students.html')));
