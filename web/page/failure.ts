@@ -63,7 +63,7 @@ export async function showFailure(error: Error & { url?: string }, api: MicroSim
   const cause = element(
     'div',
     { className: 'cause' },
-    element('p', {}, element('b', {}, say('only_picture')), ' ', sayCause(failure)),
+    element('p', {}, element('b', {}, say('cannot_run')), ' ', sayCause(failure)),
     remedy,
   );
   const picture = element('img', { alt: '', src: `${api.id}${isDark() ? '-dark' : ''}.png` });
