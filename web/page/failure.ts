@@ -71,5 +71,6 @@ export async function showFailure(error: Error & { url?: string }, api: MicroSim
   const caption = element('figcaption', {}, element('p', { id: 'words' }, summary), cause);
   for (const part of document.querySelectorAll('.still, .loading, #words')) part.remove();
   document.querySelector('main')!.append(element('figure', { className: 'still instead' }, picture, caption));
+  document.documentElement.classList.add('failed');
   api.markFailed(failure);
 }

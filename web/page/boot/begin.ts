@@ -22,7 +22,9 @@ function begin(): void {
   still.hidden = true; // in case there is no style sheet
   // Without the main script, this may be a cached page from an earlier release.
   addEventListener('load', () => {
-    if (!window.microsim && !retryLoad()) Object.assign(still, { hidden: false, className: 'still instead' });
+    if (window.microsim || retryLoad()) return;
+    Object.assign(still, { hidden: false, className: 'still instead' });
+    document.documentElement.classList.add('failed');
   });
   // MicroSim validators require the Lesson link to be "." in the HTML, but that page has the answers.
   for (const link of document.querySelectorAll('main header a'))
