@@ -20,6 +20,19 @@ function scaleToFill(width: number, height: number): number {
   return Math.min(width / BASE_WINDOW.width, height / BASE_WINDOW.height);
 }
 
+/**
+ * A browser's minimum font size enlarges text but not the rem, so lines would overlap. This raises the rem to that
+ * minimum, as if the reader had chosen it as their text size.
+ */
+export function followMinimumFontSize(): void {
+  const probe = document.body.appendChild(document.createElement('div'));
+  probe.style.cssText = 'font:1px/1 serif';
+  probe.append('x');
+  const rem = probe.offsetHeight;
+  probe.remove();
+  if (rem > 16) document.documentElement.style.setProperty('--least-rem', `${rem}px`);
+}
+
 /** The scale that applyScale() last set. */
 export const currentScale = (): number => Number(document.documentElement.style.getPropertyValue('--scale')) || 1;
 
