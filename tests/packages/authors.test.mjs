@@ -2,10 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { englishTable } from '../../web/generator/i18n/tables.mjs';
+import { SPECIFIED } from '../../web/package/npm/copy/select.mjs';
 import { checkIndexes } from '../hosts/indexes.mjs';
 import { pageOf, simIn, SITE } from './browser.mjs';
 import { emptyFolder, made, run, version } from './folders.mjs';
@@ -20,17 +21,16 @@ const unpacked = (file) => {
 };
 const folder = unpacked(zip);
 
-test('the first code of its page for authors works under a path, without the files that it says may be deleted', async () => {
-  const course = unpacked(zip);
-  const page = await pageOf(dirname(course));
+const five = unpacked(zip.replace('.zip', '-specified.zip'));
+
+test('the first code of its page for authors works under a path, and comes within 200 words', async () => {
+  const page = await pageOf(dirname(five));
   await page.goto(`${SITE}/${name}/put-it-into-your-book.html`);
-  writeFileSync(join(course, 'page.html'), `<!doctype html>${await page.locator('pre').first().innerText()}`);
-  const spare = await page.locator('.spare td:first-child code').allInnerTexts();
-  assert.ok(spare.includes('offline.html'));
-  run('bash', ['-c', `rm -r sims/*/{${spare}} sims/cap-theorem`], { cwd: course });
+  const [instructions] = (await page.locator('main').innerText()).split('\nThe sims\n');
+  assert.ok(instructions.split(/\s+/).length <= 200, instructions);
+  writeFileSync(join(five, 'page.html'), `<!doctype html>${await page.locator('pre').first().innerText()}`);
   await page.goto(`${SITE}/${name}/page.html`);
   const sim = await simIn(page, 'quorum-calculator');
-  assert.equal(await sim.evaluate(() => microsim.state().w), 2);
   assert.equal(await sim.evaluate(() => microsim.version), version);
 });
 
@@ -46,24 +46,27 @@ test("its lessons don't link to the gallery, which a book doesn't have", () => {
   }
 });
 
-test('its page for authors opens from the disk, and so does a sim that it links to', async () => {
-  const page = await pageOf(folder);
-  await page.goto(`file://${folder}/put-it-into-your-book.html`);
-  assert.match(await page.locator('main').innerText(), new RegExp(`version ${version.replaceAll('.', '\\.')}`));
-  for (const host of ['MkDocs', 'VitePress', 'Moodle']) assert.ok(await page.getByRole('row', { name: host }).count(), host);
-  for (const link of await page.locator('a:not([href^=http])').evaluateAll((all) => all.map(({ href }) => href))) {
-    assert.ok(existsSync(new URL(link.split('#')[0])), link);
+test('the zip of the five has only those, and each opens from the disk', async () => {
+  assert.deepEqual(readdirSync(join(five, 'sims')).sort(), [...SPECIFIED, 'shared'].sort());
+  const page = await pageOf(five);
+  for (const id of SPECIFIED) {
+    await page.goto(`file://${five}/put-it-into-your-book.html`);
+    await page.getByRole('link', { name: englishTable(id).title, exact: true }).click();
+    await page.waitForFunction(() => window.microsim?.frames > 0);
   }
-  await page.getByRole('link', { name: englishTable('quorum-calculator').title, exact: true }).click();
-  await page.waitForFunction(() => window.microsim?.frames > 0);
+  await page.goto(`file://${five}/put-it-into-your-book.html`);
+  assert.ok((await page.locator('main').innerText()).includes(`version ${version}`));
+  await page.locator('a[href*=hosts]').click();
+  for (const host of ['MkDocs', 'VitePress', 'Moodle']) await page.getByRole('row', { name: host }).first().waitFor();
 });
 
-test('every link in its manual leads to a file of the zip', () => {
-  for (const file of ['embed.md', 'embed.html']) {
-    const text = readFileSync(join(folder, 'docs', file), 'utf8').replace(/`+[^`]+`+/g, 'code');
-    const links = [...text.matchAll(/(?:\]\(|<a href=")(?!http)([^#")]+)/g)].map(([, link]) => link);
+test('every link in its instructions leads to a file of the zip', () => {
+  const pages = ['put-it-into-your-book.html', 'docs/embed.md', 'docs/embed.html', 'docs/hosts.md', 'docs/hosts.html'];
+  for (const file of [folder, five].flatMap((each) => pages.map((page) => join(each, page)))) {
+    const text = readFileSync(file, 'utf8').replace(/`+[^`]+`+/g, 'code');
+    const links = [...text.matchAll(/(?:\]\(| href=")(?!\w+:)([^#")]+)/g)].map(([, link]) => link);
     assert.ok(links.length > 1);
-    for (const link of links) assert.ok(existsSync(join(folder, 'docs', link)), link);
+    for (const link of links) assert.ok(existsSync(join(dirname(file), link)), `${file}: ${link}`);
   }
 });
 

@@ -92,15 +92,14 @@ test('the copy of a read-only package can be written, and so can a read-only cop
   }
 });
 
-test('the command updates an older copy, and explains what it refuses', () => {
-  const shared = join(app, 'public/sims/shared');
-  writeFileSync(join(shared, 'page.00000000.js'), 'of an older version');
-  writeFileSync(join(shared, 'notes.txt'), 'of the author');
-  assert.equal(command('copy', 'public').status, 0);
-  assert.deepEqual(['page.00000000.js', 'notes.txt'].map((name) => existsSync(join(shared, name))), [false, true]);
+test('the command takes options, and explains what it refuses', () => {
+  const book = emptyFolder();
+  mkdirSync(join(book, 'docs'));
+  writeFileSync(join(book, 'mkdocs.yml'), '');
+  assert.equal(command('copy', join(book, 'docs'), '--sims=paxos', '--answers').status, 0);
+  assert.deepEqual(['paxos/index.md', 'paxos/answers.html', 'cap-theorem'].map((path) => existsSync(join(book, 'docs/sims', path))), [true, true, false]);
 
-  mkdirSync(join(app, 'other/sims'), { recursive: true });
-  const refusals = { 'copy publik': 'no folder "publik"', copy: 'takes one folder', 'copy other': 'is something else', paste: 'no command "paste"' };
+  const refusals = { 'copy publik': 'no folder "publik"; choose from public', copy: 'takes one folder', paste: 'no command "paste"' };
   for (const [words, why] of Object.entries(refusals)) {
     const { status, stderr } = command(...words.split(' '));
     assert.equal(status, 1);

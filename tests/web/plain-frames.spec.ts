@@ -20,3 +20,27 @@ for (const order of ['before', 'after']) {
     expect(await page.locator('#other').evaluate((frame) => [frame.className, frame.clientHeight])).toEqual(['', 123]);
   });
 }
+
+test("on a dark system, a lesson's snippet stays light in a white page on another origin, until embed.js switches it", async ({ playwright, launchOptions, request }) => {
+  // Playwright's emulation would override what a frame gets from its host, so this sets the browser's own preference.
+  const browser = await playwright.chromium.launch({ ...launchOptions, args: [...(launchOptions.args ?? []), '--blink-settings=preferredColorScheme=0', '--force-dark-mode'] });
+  try {
+    const page = await browser.newPage({ colorScheme: null });
+    const lesson = await (await request.get(QUORUM.replace('main.html', 'index.md'))).text();
+    const snippet = /```html\n(<iframe.*)/.exec(lesson)![1]!.replace(/src=".*?\/sims\//, `src="${SITE}/sims/`);
+    expect(await isDark(await openHost(page, snippet.replace('color-scheme: light', '')))).toBe(true);
+    const sim = await openHost(page, snippet);
+    expect(await isDark(sim)).toBe(false);
+    expect(await sim.evaluate(() => document.fullscreenEnabled)).toBe(true);
+    await page.addScriptTag({ url: SCRIPT_URL });
+    await page.evaluate(() => document.body.classList.add('dark'));
+    await expect.poll(() => isDark(sim)).toBe(true);
+  } finally {
+    await browser.close();
+  }
+});
+
+test('a <micro-sim> on another origin may go full screen', async ({ page }) => {
+  const sim = await openHost(page, `<script src="${SCRIPT_URL}"></script><micro-sim name="quorum-calculator"></micro-sim>`);
+  expect(await sim.evaluate(() => document.fullscreenEnabled)).toBe(true);
+});

@@ -1,6 +1,7 @@
 // Detects, remembers and changes the page's language.
 
 import LANGUAGES from '../../languages/languages.json';
+import { isOmitted } from './omitted';
 
 interface Language {
   name: string;
@@ -26,7 +27,7 @@ export const locale = (): string => (language() in PSEUDO_LOCALES ? 'en' : langu
 
 /** The languages to offer in a menu. */
 export const languages = (): { tag: string; name: string }[] =>
-  Object.entries(LANGUAGES).map(([tag, { name }]) => ({ tag, name }));
+  Object.entries(LANGUAGES).flatMap(([tag, { name }]) => (isOmitted(tag) ? [] : { tag, name }));
 
 /**
  * The tags of the translations to load: the language itself, then its fallbacks. English is left out because it is
@@ -41,7 +42,9 @@ export function matchLanguage(wanted: string): string | undefined {
   const parts = wanted.toLowerCase().split(/[-_]/);
   // For "zh-Hant-TW", also try "zh-Hant", "zh-TW" and "zh".
   const tags = [parts.join('-'), ...parts.slice(1).map((part) => `${parts[0]}-${part}`), parts[0]];
-  return tags.flatMap((tag) => Object.keys(KNOWN_LANGUAGES).filter((known) => known.toLowerCase() === tag))[0];
+  return tags.flatMap((tag) =>
+    Object.keys(KNOWN_LANGUAGES).filter((known) => known.toLowerCase() === tag && !isOmitted(known)),
+  )[0];
 }
 
 /**

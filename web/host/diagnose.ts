@@ -49,7 +49,7 @@ export async function diagnoseMissingSim(url: string, frameDocument: Document | 
   }
   await new Promise((resolve) => setTimeout(resolve, MESSAGE_TIMEOUT_MS));
   const causes = href.startsWith('file:')
-    ? 'A page on a disk needs that file.'
+    ? 'A page on a disk needs that file, which the option --offline adds to a copy.'
     : 'Scripts cannot see why. If the link works, look for X-Frame-Options or frame-ancestors in its headers, and for frame-src in the policy of this page.';
   return ['No sim answered at ', link, `. ${causes}`];
 }

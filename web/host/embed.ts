@@ -3,7 +3,7 @@
 //
 //   <script src="sims/shared/embed.js" defer></script>
 //
-//   <iframe src="sims/quorum-calculator/main.html" title="Quorum Calculator"></iframe>
+//   <iframe src="sims/quorum-calculator/main.html" title="Quorum Calculator" allow="fullscreen"></iframe>
 //   <micro-sim id="quorum" name="quorum-calculator" n="5" w="3" seed="7"></micro-sim>
 //   <a target="quorum" href="sims/quorum-calculator/main.html?n=3">with three replicas</a>
 //

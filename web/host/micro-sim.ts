@@ -82,7 +82,7 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
   state: object | undefined;
   // The iframe lives in a shadow tree, so the page's iframe styles don't affect it and frameworks don't remove it as an
   // unknown child.
-  readonly #frame = element('iframe', { loading: 'lazy' });
+  readonly #frame = element('iframe', { loading: 'lazy', allow: 'fullscreen' });
   readonly #error = element('p', { hidden: true });
   readonly #endTagWarning = element('p', { hidden: true });
   readonly #fallbackContent = element('slot', { hidden: true });

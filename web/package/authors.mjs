@@ -1,31 +1,37 @@
-// The zip for book authors: the sims, the license, and instructions for embedding them.
+// The zips for book authors: a copy of the sims, the license, and instructions for embedding them.
 
 import { loadAbout } from '../generator/common/about.mjs';
+import { bundle } from '../generator/common/bundle.mjs';
 import { text } from '../generator/common/files.mjs';
 import { html } from '../generator/common/markdown.mjs';
 import { withPolicy } from '../generator/common/policy.mjs';
 import { fill } from '../generator/common/template.mjs';
-import { withoutGalleryLink } from './npm/lessons.mjs';
+import { chosenSims, readContents, RECORD, recordOf, selectFiles } from './npm/copy/select.mjs';
+
+const MANUALS = ['embed', 'hosts'];
 
 /**
- * Returns the zip's files as a Map from path to content, all inside a folder called `name`. Each lesson exists as
- * index.md and index.html, but a zip gets only one: MkDocs fails if it finds both, and other site generators fail on
- * the Markdown. The answer key is a copy of index.html, so only MkDocs needs it.
+ * Returns a zip's files as a Map from path to content, all inside a folder called `name`.
+ * @param {{ name: string, version: string, source: string, choices: import('./npm/copy/select.mjs').Choices }} zip
  */
-export function authorsFiles({ name, version, sims, pages, mkdocs }) {
-  const excluded = mkdocs ? /^[^/]+\/index\.html$/ : /^[^/]+\/(index\.md|answers\.html)$/;
-  const files = new Map(
-    [...pages]
-      .filter(([path]) => !excluded.test(path))
-      .map(([path, content]) => [`sims/${path}`, withoutGalleryLink(path, content)]),
-  );
+export async function authorsFiles({ name, version, source, choices }) {
+  const copy = selectFiles(source, choices);
+  copy.set(RECORD, recordOf(choices, copy.keys()));
+  const files = new Map([...copy].map(([path, content]) => [`sims/${path}`, content]));
   files.set('LICENSE', text('LICENSE'));
-  const style = [...pages.keys()].find((path) => /^shared\/reading\..*css$/.test(path));
-  files.set('put-it-into-your-book.html', gettingStartedPage({ version, sims, style, sizes: folderSizes(files) }));
-  for (const page of ['embed.md', 'hosts.md'])
-    files.set(`docs/${page}`, readDoc(page, { 'embed.md': 'embed.md', 'hosts.md': 'hosts.md' }));
-  const manual = html(readDoc('embed.md', { 'hosts.md': '../put-it-into-your-book.html#hosts' }));
-  files.set('docs/embed.html', withPolicy(fill('manual.html', { style, text: manual })));
+  files.set('docs/style.css', await bundle('shell-html/styles/reading.css', { minify: true }));
+  const sims = chosenSims(readContents(source), choices);
+  const example = sims.find(({ id }) => id === 'quorum-calculator').iframe;
+  const rows = sims.map((sim) => fill('book-sim.html', { ...sim, sentence: loadAbout(sim.id).sentence }));
+  files.set('put-it-into-your-book.html', withPolicy(fill('book.html', { version, example, sims: rows.join('') })));
+  const types = copy.has('shared/microsim.d.ts') ? { '../web/microsim.d.ts': '../sims/shared/microsim.d.ts' } : {};
+  for (const manual of MANUALS) {
+    const linkedTo = (type) =>
+      readDoc(manual, { ...types, ...Object.fromEntries(MANUALS.map((each) => [`${each}.md`, `${each}.${type}`])) });
+    const [, title] = /^# (.*)/.exec(linkedTo('md'));
+    files.set(`docs/${manual}.md`, linkedTo('md'));
+    files.set(`docs/${manual}.html`, withPolicy(fill('manual.html', { title, text: html(linkedTo('html')) })));
+  }
   return new Map([...files].map(([path, content]) => [`${name}/${path}`, content]));
 }
 
@@ -35,40 +41,7 @@ export function authorsFiles({ name, version, sims, pages, mkdocs }) {
  * @param {string} page
  * @param {Record<string, string>} targets
  */
-function readDoc(page, targets) {
-  return text(`docs/${page}`).replace(
-    /\[([^\]]+)\]\((?!\w+:|[#/])([^)#]+)(#[^)]*)?\)/g,
-    (_, label, file, fragment = '') => {
-      const target = file === '../web/microsim.d.ts' ? '../sims/shared/microsim.d.ts' : targets[file];
-      return target
-        ? `[${label}](${fragment ? target.split('#')[0] + fragment : target})`
-        : `${label} (see the repository)`;
-    },
+const readDoc = (page, targets) =>
+  text(`docs/${page}.md`).replace(/\[([^\]]+)\]\((?!\w+:|[#/])([^)#]+)(#[^)]*)?\)/g, (_, label, file, fragment = '') =>
+    targets[file] ? `[${label}](${targets[file]}${fragment})` : `${label} (see the repository)`,
   );
-}
-
-/** The getting-started page: the introduction of docs/embed.md followed by all of docs/hosts.md. */
-function gettingStartedPage({ version, sims, style, sizes }) {
-  const targets = { 'embed.md': 'docs/embed.html', 'hosts.md': '#hosts' };
-  const [embed, hosts] = ['embed.md', 'hosts.md'].map((page) => readDoc(page, targets).replace(/^# .*\n/, ''));
-  const start = html(embed.trimStart().split('\n## ')[0]);
-  return withPolicy(
-    fill('book.html', { version, style, ...sizes, start, hosts: html(hosts), sims: sims.map(simRow).join('') }),
-  );
-}
-
-/** The formatted sizes of the sims folder and of the parts that an author may delete to save space. */
-function folderSizes(files) {
-  const size = (pattern) => {
-    const bytes = [...files].reduce((sum, [path, content]) => sum + (pattern.test(path) ? content.length : 0), 0);
-    return `${(bytes / 1e6).toFixed(1)}\u00a0MB`;
-  };
-  return {
-    all: size(/^sims\//),
-    offline: size(/\/offline\.html$/),
-    lessons: size(/\/(runs\/|(index|answers|students|sheet|lab)\.)/),
-    dark: size(/^sims\/[^/]+\/[^/]+-dark\.png$/),
-  };
-}
-
-const simRow = ({ id, title }) => fill('book-sim.html', { id, title, sentence: loadAbout(id).sentence });

@@ -2,14 +2,15 @@
 //
 //   node web/package/make.mjs [authors] [npm] [scorm]
 //
-// `authors` is the zip for books and websites. With no arguments it builds all three. Called by tools/package.
+// `authors` means the zips for books and websites. With no arguments it builds all three. Called by tools/package.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { json, root, text } from '../generator/common/files.mjs';
 import { authorsFiles } from './authors.mjs';
 import { writeEntries } from './entries.mjs';
+import { EVERYTHING, readContents, selectFiles } from './npm/copy/select.mjs';
 import { scormFiles } from './scorm.mjs';
 import { writeZip } from './zip.mjs';
 
@@ -17,30 +18,21 @@ const { name, version } = json('package.json');
 const releaseDate = new Date(/^date-released: (\S+)$/m.exec(text('CITATION.cff'))[1]);
 const outputFolder = join(root, 'packages');
 
-const simsFolder = join(root, 'dist/sims');
-/** Every file in dist/sims, as a Map from its relative path to its content. */
-const pages = new Map(
-  readdirSync(simsFolder, { recursive: true })
-    .filter((path) => statSync(join(simsFolder, path)).isFile())
-    .sort()
-    .map((path) => [path, readFileSync(join(simsFolder, path))]),
-);
-const sims = [...pages]
-  .filter(([path]) => path.endsWith('/metadata.json'))
-  .map(([, content]) => {
-    const { identifier: id, title, canvasHeight } = JSON.parse(content);
-    return { id, title, canvasHeight, version };
-  });
+const source = join(root, 'dist/sims');
+
+/** The zips for authors, by the end of their names. */
+const ZIPS = {
+  '': { ...EVERYTHING, markdown: false },
+  '-mkdocs': { ...EVERYTHING, markdown: true },
+  '-specified': { sims: ['specified'], languages: [], extras: ['offline'], markdown: false },
+};
 
 const FORMATS = {
-  authors() {
-    for (const mkdocs of [false, true]) {
-      const release = `${name}-${version}`;
-      writeZip(
-        join(outputFolder, `${release}${mkdocs ? '-mkdocs' : ''}.zip`),
-        authorsFiles({ name: release, version, sims, pages, mkdocs }),
-        releaseDate,
-      );
+  async authors() {
+    const release = `${name}-${version}`;
+    for (const [suffix, choices] of Object.entries(ZIPS)) {
+      const files = await authorsFiles({ name: release, version, source, choices });
+      writeZip(join(outputFolder, `${release}${suffix}.zip`), files, releaseDate);
     }
   },
   npm() {
@@ -49,7 +41,9 @@ const FORMATS = {
     for (const entry of entries) rmSync(join(root, entry), { recursive: true });
   },
   async scorm() {
-    for (const sim of sims) {
+    for (const { id, title } of readContents(source).sims) {
+      const sim = { id, title, version, canvasHeight: json(`dist/sims/${id}/metadata.json`).canvasHeight };
+      const pages = selectFiles(source, { sims: [id], languages: [], extras: ['offline'], markdown: false });
       writeZip(join(outputFolder, `${sim.id}-${version}-scorm.zip`), await scormFiles(sim, pages), releaseDate);
     }
   },

@@ -4,6 +4,7 @@ import { repairedQuery } from '../common/url';
 import { element, requireElement } from '../common/element';
 import type { PrintRequest } from '../common/print-request';
 import type { Engine } from '../module/engine';
+import { meta } from '../module/meta';
 import { language } from '../common/language';
 import type { Parameters } from './api/parameters';
 import { currentScale } from '../screen/scale';
@@ -43,7 +44,9 @@ export function answerPrintRequests(
     const url = new URL(detail!.address);
     const parameters = parseParameters(repairedQuery(url));
     const sim = url.pathname.split('/').at(-2)!;
-    if (!JSON.parse(engine.simIds()).includes(sim)) return;
+    // An offline page has only its own sim, and no URL from which to load another.
+    const ids = meta('microsim-module') ? JSON.parse(engine.simIds()) : [meta('microsim')];
+    if (!ids.includes(sim)) return;
     // Render only if both sims are in English, because the other sim's translation isn't loaded.
     if (language() !== 'en' || /&lang=(?!en$)/.test(parameters.displayQuery)) return;
     loadSim(sim);

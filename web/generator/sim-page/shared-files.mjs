@@ -7,14 +7,7 @@ import { put, root, text } from '../common/files.mjs';
 import { isHashedName, stampBuildId, hashedName, withHashedNames } from '../common/hashed-names.mjs';
 import { fill } from '../common/template.mjs';
 import { SIM_IDS } from '../i18n/tables.mjs';
-import {
-  FIRST_PART,
-  MOVES_PART,
-  DEFERRED_PART,
-  movesPartOf,
-  deferredPartOf,
-  languagePartOf,
-} from '../splitter/split.mjs';
+import { FIRST_PART, MOVES_PART, DEFERRED_PART, offlinePartOf, ownPartsOf } from '../splitter/split.mjs';
 import { conformance } from './conformance.mjs';
 import { licences } from './licences.mjs';
 import { workbenchFiles } from './workbench.mjs';
@@ -60,12 +53,7 @@ function readParts(folder, wasm) {
   if (existsSync(folder))
     return new Map(readdirSync(folder).map((file) => [parse(file).name, readFileSync(join(folder, file))]));
   const empty = Buffer.from('\0asm\x01\0\0\0', 'latin1');
-  const others = [
-    MOVES_PART,
-    DEFERRED_PART,
-    ...SIM_IDS.flatMap((id) => [id, movesPartOf(id), deferredPartOf(id)]),
-    ...SIM_IDS.map(languagePartOf).flatMap((part) => [part, deferredPartOf(part)]),
-  ];
+  const others = [MOVES_PART, DEFERRED_PART, ...SIM_IDS.flatMap(ownPartsOf)];
   return new Map([[FIRST_PART, wasm], ...others.map((name) => [name, empty])]);
 }
 
@@ -82,6 +70,7 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, module, he
   ]);
   const define = { BUILD: module.build, MAY_EDIT: true, AROUND_CSS, HELP_CSS, GUIDE_CSS };
   const files = { ...module.parts, 'microsims.js': compiledEagerly(module.script), ...workbench.files };
+  for (const id of SIM_IDS) delete files[`${offlinePartOf(id)}.wasm`]; // only offline.html has it
   const lazyUrls = { workbench: `./${hashedName('workbench.js', files['workbench.js'])}` };
   for (const [name, path] of Object.entries(LAZY_SCRIPTS)) {
     const script = await bundle(path, { minify, format: 'esm', define, external: lazyUrls });

@@ -11,6 +11,7 @@ import { offlineTables } from '../i18n/languages.mjs';
 import { englishTable } from '../i18n/tables.mjs';
 import { measurePrintHeight } from '../images/pictures.mjs';
 import { glossaryHtml } from '../site/words.mjs';
+import { offlinePartOf } from '../splitter/split.mjs';
 import { firstScreen } from './first-screen.mjs';
 import { licences } from './licences.mjs';
 import { WRITE_A_NODE } from './workbench.mjs';
@@ -88,15 +89,14 @@ export async function writeOfflinePages({ buildFolder, dist, minify }, { files, 
     ownModule: workbench.inlineModule,
     script: await bundlePageScript(workbench.define),
   };
-  // Every offline page contains the whole module, so compressing it makes a release much smaller.
-  const wasm = gzipSync(module.wasm, { level: 9 }).toString('base64');
   for (const sim of sims) {
+    const wasm = module.parts[`${offlinePartOf(sim.id)}.wasm`] ?? module.wasm; // a quick build isn't split
     const html = fill('offline.html', {
       ...commonValues(sim),
       ...(sim.id === WRITE_A_NODE ? withEditor : withoutEditor),
       page: sim.page(false),
       languages: inlineJson({ ...offlineTables(sim.id), [`en/lessons/${sim.id}`]: englishScenarios(sim.id) }),
-      wasm,
+      wasm: gzipSync(wasm, { level: 9 }).toString('base64'),
       engine: inlineScript(module.script),
     });
     put(`${dist}/sims/${sim.id}/offline.html`, html);

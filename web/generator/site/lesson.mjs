@@ -90,8 +90,14 @@ export function neighborLinks({ previous, next }, page, locale) {
   return `<nav class="neighbors" aria-label="${label}">${link(previous, 'prev', 'lesson.previous')}${link(next, 'next', 'lesson.next')}</nav>`;
 }
 
-const iframeHtml = ({ title, suggestedHeight }, url) =>
-  `<iframe class="microsim" src="${url}" title="${escapeHtml(title)}" height="${suggestedHeight + 2}px" width="100%" scrolling="no" style="border: 0"></iframe>`;
+export const iframeHtml = ({ title, suggestedHeight }, url, style = 'border: 0') =>
+  `<iframe class="microsim" src="${url}" title="${escapeHtml(title)}" height="${suggestedHeight + 2}px" width="100%" scrolling="no" allow="fullscreen" style="${style}"></iframe>`;
+
+/**
+ * A sim can't see the theme of a page on another origin, and would follow the reader's system. Unlike theme=light in the
+ * URL, this style still lets embed.js switch the theme.
+ */
+const CROSS_ORIGIN_STYLE = 'border: 0; color-scheme: light';
 
 function summaryLine(sim, about, locale) {
   const audience = about.gradeLevel.map((level) => locale.words[`lesson.audience.${level}`] ?? level);
@@ -255,7 +261,7 @@ function embedInstructions(sim, locale) {
     return `${locale.markdown(`lesson.embed_${name}`, values)}
 
 \`\`\`html
-${iframeHtml(sim, `${sims}${sim.id}/main.html${fragment && `#${fragment}`}`)}
+${iframeHtml(sim, `${sims}${sim.id}/main.html${fragment && `#${fragment}`}`, CROSS_ORIGIN_STYLE)}
 <script src="${sims}shared/embed.js" defer></script>
 \`\`\``;
   };

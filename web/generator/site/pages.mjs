@@ -16,6 +16,7 @@ import { drawAll } from '../images/render-workers.mjs';
 import { sourceHashes } from '../images/source-hashes.mjs';
 import { chapter } from './chapter.mjs';
 import { conceptPages } from './concepts.mjs';
+import { writeContents } from './contents.mjs';
 import { gallery } from './gallery.mjs';
 import { ANSWER_KEY, lessonHtml, lessonMarkdown } from './lesson.mjs';
 import { metadata } from './metadata.mjs';
@@ -80,6 +81,7 @@ export async function writeSite(site, tags) {
       site: site.siteUrl,
       buildFolder: site.buildFolder,
     });
+  writeContents(site.sims);
 }
 
 /** @type {(engine: Engine, site: Site, tag: string) => Promise<void>} */

@@ -29,6 +29,9 @@ export const movesPartOf = (id) => `${id}-${MOVES_PART}`;
 export const DEFERRED_PART = 'more';
 export const deferredPartOf = (id) => `${id}-${DEFERRED_PART}`;
 export const languagePartOf = (id) => `${id}-language`;
+export const offlinePartOf = (id) => `${id}-offline`;
+/** The parts that only this sim loads. */
+export const ownPartsOf = (id) => [id, movesPartOf(id), deferredPartOf(id), languagePartOf(id), deferredPartOf(languagePartOf(id))];
 
 // A function goes into a shared part only if at least MIN_SIMS_USING sims need it and at most MAX_SIMS_NOT_USING
 // don't. Otherwise each sim that needs it gets its own copy.
@@ -185,7 +188,7 @@ function callGraph(functions) {
  * @param {import('./data.mjs').DataObject[]} objects
  * @returns {IndirectCalls}
  */
-function findIndirectCalls(wat, objects) {
+export function findIndirectCalls(wat, objects) {
   const { head, functions } = parseWat(wat);
   const indices = new Map(functions.map(({ name }, index) => [name, index]));
   const tableEntries = parseTableEntries(head).map((name) => indices.get(name));

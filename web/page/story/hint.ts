@@ -25,8 +25,8 @@ export function markTerms(text: string, { terms }: Page): string {
   return text.replace(new RegExp(`${WORD_BOUNDARY}(${anyTerm})${WORD_BOUNDARY}`, 'gu'), '[[$1]]');
 }
 
-/** An embedded sim leads nowhere, because the author chose what to show. */
-const nextOnPath = () => (embedded ? undefined : document.getElementById('next-sim')?.dataset);
+/** An embedded sim leads nowhere, because the author chose what to show. Nor does one whose copy lacks the next page. */
+const nextOnPath = () => (embedded ? undefined : document.querySelector<HTMLElement>('#next-sim[data-id]')?.dataset);
 
 /** The problem that the next sim solves. */
 export const nextProblem = (): string =>

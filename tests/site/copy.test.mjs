@@ -1,0 +1,200 @@
+// The `copy` command, judged by the files that it leaves. tests/packages/partial-copy.test.mjs plays such a copy.
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { test } from 'node:test';
+import { json, text } from '../../web/generator/common/files.mjs';
+import { SIM_IDS } from '../../web/generator/i18n/tables.mjs';
+import { RECORD, SPECIFIED } from '../../web/package/npm/copy/select.mjs';
+import { emptyFolder } from '../packages/folders.mjs';
+
+const COMMAND = resolve('web/package/npm/command.mjs');
+
+/** A new site whose static files are in `name`. Paths are relative to its sims folder. */
+function newSite(name = 'docs', mkdocsSettings = undefined) {
+  const cwd = emptyFolder();
+  mkdirSync(join(cwd, name));
+  if (mkdocsSettings !== undefined) writeFileSync(join(cwd, 'mkdocs.yml'), mkdocsSettings);
+  const at = (path = '') => join(cwd, name, 'sims', path);
+  const attempt = (...args) => spawnSync('node', [COMMAND, 'copy', ...args], { cwd, encoding: 'utf8' });
+  return {
+    at,
+    attempt,
+    copy(...options) {
+      const { status, stdout, stderr } = attempt(name, ...options);
+      assert.equal(status, 0, stderr);
+      return stdout;
+    },
+    files: () => readdirSync(at(), { recursive: true }).filter((path) => statSync(at(path)).isFile()).sort(),
+    folders: () => readdirSync(at()).sort(),
+    read: (path) => readFileSync(at(path), 'utf8'),
+    write(path, content = 'mine') {
+      mkdirSync(dirname(at(path)), { recursive: true });
+      writeFileSync(at(path), content);
+    },
+  };
+}
+
+test('the five take at most 3 MB and 70 files, with no lesson, translation or offline page', (t) => {
+  const site = newSite();
+  const report = site.copy('--sims=specified');
+  const files = site.files();
+  const bytes = files.reduce((sum, path) => sum + statSync(site.at(path)).size, 0);
+  t.diagnostic(`${files.length} files, ${bytes} bytes`);
+  assert.ok(bytes <= 3e6 && files.length <= 70);
+  assert.ok(report.includes(`${files.length} files`));
+  assert.deepEqual(site.folders(), [...SPECIFIED, 'shared'].sort());
+  assert.deepEqual(files.filter((path) => /\.(html|md)$/.test(path) && !path.endsWith('/main.html')), ['shared/licences.html']);
+  assert.deepEqual(readdirSync(site.at('shared/languages')), ['en']);
+  for (const id of SIM_IDS) assert.equal(files.some((path) => path.includes(id)), SPECIFIED.includes(id), id);
+});
+
+test('an offline page is under 1 MB, except with the editor', (t) => {
+  const sizes = SIM_IDS.filter((id) => id !== 'write-a-node').map((id) => [id, statSync(`dist/sims/${id}/offline.html`).size]);
+  t.diagnostic(sizes.join(' '));
+  assert.deepEqual(sizes.filter(([, bytes]) => bytes >= 1e6), []);
+});
+
+test('it prints an iframe for each sim, with its height and the path for that kind of site', () => {
+  for (const [site, prefix] of [
+    [newSite(), ''],
+    [newSite('docs', 'site_name: A book'), '../'],
+    [newSite('docs', 'use_directory_urls: false'), ''],
+    [newSite('public'), '/'],
+  ]) {
+    const frames = site.copy('--sims=quorum-calculator,paxos').matchAll(/<iframe .*src="(.*?)".* height="(\d+)px".* allow="fullscreen"/g);
+    assert.deepEqual(
+      [...frames].map(([, url, height]) => [url, Number(height)]),
+      ['quorum-calculator', 'paxos'].map((id) => [`${prefix}sims/${id}/main.html`, json(`dist/sims/${id}/metadata.json`).canvasHeight + 2]),
+    );
+  }
+});
+
+test('the README and the manual show the iframe that it prints', () => {
+  for (const [page, site] of [['README.md', newSite('docs', '')], ['docs/embed.md', newSite()]]) {
+    assert.equal(/<iframe .*/.exec(text(page))[0], /<iframe .*/.exec(site.copy('--sims=quorum-calculator'))[0], page);
+  }
+});
+
+for (const options of ['', '--lessons', '--answers --languages=de', '--lessons --offline --languages=all']) {
+  test(`every link leads to a file, and there are answers only if asked for: ${options || 'only sims'}`, () => {
+    for (const site of [newSite(), newSite('docs', '')]) {
+      // Neighbors on the path, a sim with a lab, and the last sim.
+      site.copy('--sims=consistent-hash-ring,sharding-strategies,replication-lag,write-a-node', ...options.split(' ').filter(Boolean));
+      const files = site.files();
+      const exists = (path) => [path, path.replace(/index\.html$/, 'index.md')].some((each) => files.includes(each));
+      for (const file of files.filter((path) => /\.(html|md)$/.test(path) && !path.endsWith('offline.html'))) {
+        const page = site.read(file).replace(/<pre>[\s\S]*?<\/pre>|```[\s\S]*?```/g, '');
+        const links = [...page.matchAll(/\s(?:href|src|srcset)="([^"]*)"|\]\(([^)]*)\)/g)].map((match) => match[1] ?? match[2]);
+        for (const link of links.filter((each) => !/^(\w+:|[?#])/.test(each))) {
+          assert.ok(exists(join(dirname(file), link.replace(/[?#].*/, '').replace(/^\.$/, 'index.html'))), `${file} leads to ${link}`);
+        }
+        if (page.includes('<nav class="top"')) assert.equal(page.includes('class="languages"'), options.includes('languages') && !file.includes('conformance'), file);
+        if (!options.includes('answers')) assert.doesNotMatch(page, /class="answer"|answer key/, file);
+      }
+      assert.equal(files.some((path) => path.includes('/runs/')), options.includes('answers'));
+      assert.equal(files.includes('replication-lag/students.html'), options !== '');
+      assert.equal(files.includes('replication-lag/sheet.de.html'), options.includes('languages'));
+      assert.equal(files.includes('replication-lag/sheet.es.html'), options.includes('all'));
+      assert.ok(!files.includes('replication-lag/index.md') || !files.includes('replication-lag/index.html'));
+      if (options) assert.doesNotMatch(site.read('shared/results.html'), /paxos/);
+    }
+  });
+}
+
+test('without options or an earlier copy, it copies everything', () => {
+  const site = newSite();
+  site.copy();
+  const built = readdirSync('dist/sims', { recursive: true }).filter((path) => statSync(`dist/sims/${path}`).isFile());
+  assert.deepEqual(site.files(), [...built.filter((path) => !/\/(index\.md|answers\.html|contents\.json)$/.test(path)), RECORD].sort());
+  assert.doesNotMatch(site.read('paxos/main.html'), /<meta name="microsim-omits"/);
+});
+
+test("an upgrade keeps the choices and the author's files, and removes only what an earlier copy wrote", () => {
+  const site = newSite();
+  const own = ['my-sim/main.html', 'paxos/notes.md', 'shared/mine.12345678.js'];
+  for (const path of own) site.write(path);
+  site.copy('--sims=paxos,cap-theorem', '--languages=de');
+  const files = site.files();
+  const record = JSON.parse(site.read(RECORD));
+  site.write(RECORD, JSON.stringify({ ...record, files: [...record.files, 'shared/page.00000000.js'] }));
+  for (const path of ['shared/page.00000000.js', 'paxos/main.html']) site.write(path, 'older');
+  site.copy();
+  assert.deepEqual(site.files(), files);
+  assert.match(site.read('paxos/main.html'), /^<!doctype/);
+
+  site.copy('--offline');
+  assert.deepEqual(site.files(), [...files, 'cap-theorem/offline.html', 'paxos/offline.html'].sort());
+  assert.match(site.copy('--sims', 'quorum-calculator'), /Removed.*: cap-theorem, paxos/);
+  assert.deepEqual(site.folders(), ['my-sim', 'paxos', 'quorum-calculator', 'shared']);
+  assert.deepEqual(site.files().filter((path) => /paxos|cap-|\/de\/|offline|mine|my-sim/.test(path)), own);
+});
+
+/** Like a copy by 0.7.0 or earlier: it has no record, and a file of an older build. */
+function unrecordedCopy() {
+  const site = newSite();
+  cpSync('dist/sims', site.at(), { recursive: true, filter: (path) => !/\/(index\.md|answers\.html|contents\.json)$/.test(path) });
+  for (const path of ['shared/page.00000000.js', 'shared/notes.txt', 'paxos/index.md', 'my-sim/main.html']) site.write(path);
+  return site;
+}
+
+test('a copy without a record is upgraded whole, and can then be narrowed', () => {
+  const site = unrecordedCopy();
+  const files = site.files();
+  site.copy();
+  assert.deepEqual(site.files(), [...files.filter((path) => path !== 'shared/page.00000000.js'), RECORD].sort());
+  const fresh = newSite();
+  for (const each of [site, fresh]) each.copy('--sims=specified');
+  assert.deepEqual(site.files(), [...fresh.files(), 'shared/notes.txt', 'paxos/index.md', 'my-sim/main.html'].sort());
+});
+
+test("upgrading a copy without a record doesn't restore what its author deleted, but adds newer sims to a whole one", () => {
+  const site = unrecordedCopy();
+  const remove = (pattern) => site.files().forEach((path) => pattern.test(path) && rmSync(site.at(path)));
+  remove(/^(shared\/)?cap-theorem|offline\.html|\/index[\w.]*\.html/);
+  site.copy();
+  assert.deepEqual(site.files().filter((path) => /^cap-theorem\/(main|offline|index|students)\.html/.test(path)), ['cap-theorem/main.html', 'cap-theorem/students.html']);
+  remove(/^cap-theorem|copied\.json/);
+  site.copy();
+  assert.deepEqual(site.files().filter((path) => path.includes('cap-theorem')), []);
+});
+
+test('a mistake gets a message that says what is allowed, and nothing is written', () => {
+  const site = newSite();
+  const refuses = (args, message) => {
+    const listing = () => existsSync(site.at()) && site.files();
+    const before = listing();
+    const { status, stderr } = site.attempt(...args.split(' '));
+    assert.equal(status, 1, args);
+    assert.match(stderr, message);
+    assert.deepEqual(listing(), before);
+  };
+  refuses('docs --sims=paxos,quorum', /no sim "quorum"; choose from specified, all, .*quorum-calculator/);
+  refuses('docs --sims=', /no sim ""; choose from/);
+  refuses('docs --sims=paxos --languages=fr', /no language "fr"; choose from all, en, de/);
+  refuses('docs --lesson', /no option "--lesson"; choose from .*--lessons/);
+  refuses('doc --sims=paxos', /no folder "doc"; choose from docs/);
+  refuses('--sims=paxos', /takes one folder/);
+  site.write('paxos/main.html');
+  refuses('docs --sims=paxos,cap-theorem', /overwrite .*docs\/sims\/paxos\/main\.html\. Rename/);
+  site.write('cap-theorem');
+  refuses('docs --sims=cap-theorem', /overwrite .*docs\/sims\/cap-theorem\. Rename/);
+  for (const record of ['<<<<<<< HEAD', '{}', '{"choices":{"sims":["all"],"languages":[],"extras":[]},"files":["../index.md"]}']) {
+    site.write(RECORD, record);
+    refuses('docs', /copied\.json is damaged/);
+  }
+});
+
+test("it doesn't copy the build onto itself", () => {
+  const site = newSite();
+  symlinkSync(resolve('dist/sims'), site.at());
+  assert.match(site.attempt('docs').stderr, /is the folder that the sims are copied from/);
+});
+
+test('in a clone, it checks its arguments before it builds', () => {
+  const { status, stdout, stderr } = spawnSync('node', ['web/package/copy.mjs', emptyFolder(), '--sims=raft'], { encoding: 'utf8' });
+  assert.deepEqual([status, stdout], [1, '']);
+  assert.match(stderr, /no sim "raft"; choose from .*leader-election/);
+});

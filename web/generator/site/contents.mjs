@@ -1,0 +1,78 @@
+// Writes sims/shared/contents.json, which says who needs each file in dist/sims. Every package selects its files from
+// this list (web/package/npm/copy/select.mjs).
+
+import { readdirSync, statSync } from 'node:fs';
+import { join, sep } from 'node:path';
+import { put, root, text } from '../common/files.mjs';
+import { isHashedName } from '../common/hashed-names.mjs';
+import { LANGUAGES } from '../i18n/tables.mjs';
+import { WRITE_A_NODE } from '../sim-page/workbench.mjs';
+import { ownPartsOf } from '../splitter/split.mjs';
+import { ANSWER_KEY, iframeHtml } from './lesson.mjs';
+import { simsInOrder } from './path.mjs';
+
+const CONTENTS = 'shared/contents.json';
+
+/** @param {import('./path.mjs').Sim[]} sims */
+export function writeContents(sims) {
+  const folder = join(root, 'dist/sims');
+  const paths = readdirSync(folder, { recursive: true })
+    .map((path) => path.replaceAll(sep, '/'))
+    .filter((path) => path !== CONTENTS && !path.includes('.unfinished-') && statSync(join(folder, path)).isFile())
+    .sort();
+  const ids = sims.map(({ id }) => id);
+  const sourceOf = (isWanted) => paths.flatMap((path) => (isWanted(path) ? text(`dist/sims/${path}`) : [])).join();
+  const simPages = sourceOf((path) => path.endsWith('/main.html'));
+  const otherPages = sourceOf((path) => /\/(?!main\.|offline\.)[\w-]+\.html$/.test(path));
+
+  /** @param {string} name  a file in shared/ */
+  function conditionsOfShared(name) {
+    const plainName = name.replace(/\.[0-9a-f]{8}\./, '.');
+    const owner = ids.find((id) => ownPartsOf(id).some((part) => plainName === `${part}.wasm`));
+    if (owner) return [owner];
+    if (/^(workbench|quickjs)/.test(name)) return [WRITE_A_NODE];
+    if (name.endsWith('.d.ts')) return ['all'];
+    if (name.endsWith('.html')) return name === 'licences.html' ? [] : ['lessons', ...languageOf(name)];
+    return isHashedName(name) && otherPages.includes(name) && !simPages.includes(name) ? ['lessons'] : [];
+  }
+
+  /** @param {string[]} path  a file in shared/languages/ */
+  function conditionsOfTable([tag, ...rest]) {
+    if (!rest.length) return ['translations'];
+    const table = rest.at(-1).replace('.json', '');
+    const owner = table === 'editor' ? WRITE_A_NODE : ids.find((id) => id === table);
+    // An English page fetches only its scenarios. The other English tables are a reference for translators.
+    const language = tag === 'en' && rest[0] !== 'lessons' ? 'translations' : tag;
+    return owner ? [owner, language] : [language];
+  }
+
+  const conditionsOf = ([top, name, ...rest]) => {
+    if (top !== 'shared') return [top, ...conditionsOfOwn(top, name, rest)];
+    return name === 'languages' ? conditionsOfTable(rest) : conditionsOfShared(name);
+  };
+  /** @type {import('../../package/npm/copy/select.mjs').Contents} */
+  const contents = {
+    languages: LANGUAGES,
+    sims: simsInOrder(sims).map((sim) => ({
+      id: sim.id,
+      title: sim.title,
+      iframe: iframeHtml(sim, `sims/${sim.id}/main.html`),
+    })),
+    files: Object.fromEntries(paths.map((path) => [path, conditionsOf(path.split('/'))])),
+  };
+  put(`dist/sims/${CONTENTS}`, JSON.stringify(contents));
+}
+
+/** The conditions for the file or subfolder `name` in a sim's folder. `rest` is the path within that subfolder. */
+function conditionsOfOwn(id, name, rest) {
+  if (name === 'runs') return ['answers', ...rest.slice(0, -1)]; // the storyboard's pictures, by language
+  if (['main.html', `${id}.png`, `${id}-dark.png`].includes(name)) return [];
+  if (name === 'offline.html') return ['offline'];
+  if (name === 'index.md') return ['lessons', 'markdown'];
+  if (name === ANSWER_KEY) return ['answers', 'markdown'];
+  if (name === 'index.html') return ['answers', 'html'];
+  return [name.startsWith('index.') ? 'answers' : 'lessons', ...languageOf(name)];
+}
+
+/** ['de'] for "sheet.de.html", and [] for an English page. */
+const languageOf = (name) => /\.([\w-]+)\.html$/.exec(name)?.slice(1) ?? [];
