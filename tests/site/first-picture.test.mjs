@@ -11,6 +11,8 @@ import { bundle } from '../../web/generator/common/bundle.mjs';
 import { openLink } from '../../web/generator/engine/engine.mjs';
 import { serializeFirstTable, TRANSLATED_TAGS } from '../../web/generator/i18n/languages.mjs';
 import { SIM_IDS } from '../../web/generator/i18n/tables.mjs';
+import { reachableSlots } from '../../web/generator/splitter/pointers.mjs';
+import { ownPartsOf } from '../../web/generator/splitter/split.mjs';
 import { play } from '../../web/generator/splitter/usage.mjs';
 import { windowFactory } from '../../web/generator/engine/window.mjs';
 
@@ -113,6 +115,24 @@ test('a click in the scene is kept if a frame comes while the sim waits for the 
   engine.setVisible(true);
   for (let frame = 0; frame < 4; ++frame) runFrame();
   assert.equal(JSON.parse(engine.history())[0]?.id, 'coordinator');
+});
+
+test("a sim's own parts and its offline module each have every function that it can point to, and little else", async () => {
+  const { slotsBySim, tableSize } = reachableSlots(readFileSync(join(folder, 'microsims.wasm.lto.o')));
+  for (const [i, id] of JSON.parse((await wholePage()).engine.simIds()).entries()) {
+    assert.ok(slotsBySim[i].length > 100 && slotsBySim[i].length < tableSize / 3, id);
+    for (const [first, ...others] of [[`${id}-offline`], ['microsims', 'moves', 'more', ...ownPartsOf(id)]]) {
+      let table;
+      await windowFactory(script)(async (imports) => {
+        const parts = new Parts(imports, () => []);
+        const instance = await parts.begin(moduleOf(first));
+        for (const part of others) parts.add(part, moduleOf(part));
+        table = instance.exports.table;
+        return instance;
+      });
+      assert.deepEqual(slotsBySim[i].filter((slot) => !table.get(slot)), [], `${id}, from ${first}`);
+    }
+  }
 });
 
 for (const id of ids) {

@@ -6,7 +6,8 @@
 //   moves, SIM-moves     the code for the first moves and for a URL's settings: shared, and specific to this sim
 //   more, SIM-more       the remaining code, such as later steps, Messages, Experiments, Share and the recap
 //   SIM-language         code that only translated pages need for their first frame
-//   SIM-language-more    the remaining code that only translated pages need
+//   SIM-language-more    the remaining code that only translated pages need, and any that the sim could reach but didn't
+//   SIM-offline          all of the above in one, for offline.html
 //
 //   node web/generator/splitter/split.mjs microsims FOLDER    splits microsims.wasm and writes the parts to FOLDER
 //
@@ -20,6 +21,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { mapInThreads } from '../common/threads.mjs';
 import { Data, parseDataObjects } from './data.mjs';
+import { reachableSlots } from './pointers.mjs';
 import { instrument, measureUsage } from './usage.mjs';
 import { nameIn, parseWat, encodeString, readRelocations, disassemble, assemble } from './wat.mjs';
 
@@ -31,7 +33,13 @@ export const deferredPartOf = (id) => `${id}-${DEFERRED_PART}`;
 export const languagePartOf = (id) => `${id}-language`;
 export const offlinePartOf = (id) => `${id}-offline`;
 /** The parts that only this sim loads. */
-export const ownPartsOf = (id) => [id, movesPartOf(id), deferredPartOf(id), languagePartOf(id), deferredPartOf(languagePartOf(id))];
+export const ownPartsOf = (id) => [
+  id,
+  movesPartOf(id),
+  deferredPartOf(id),
+  languagePartOf(id),
+  deferredPartOf(languagePartOf(id)),
+];
 
 // A function goes into a shared part only if at least MIN_SIMS_USING sims need it and at most MAX_SIMS_NOT_USING
 // don't. Otherwise each sim that needs it gets its own copy.
@@ -172,6 +180,37 @@ export function assignParts(
   }
 }
 
+/**
+ * A partial copy or an offline page can't fall back on another sim's parts. So this adds to each sim's last part whatever
+ * the sim could call but doesn't have yet. Returns all of each sim's functions, by id.
+ * @param {Map<string, Set<number>>} parts
+ * @param {string[]} ids
+ * @param {string} wat
+ * @param {ReturnType<typeof reachableSlots>} reachable
+ * @returns {Map<string, Set<number>>}
+ */
+export function completeParts(parts, ids, wat, { slotsBySim, tableSize }) {
+  const { head, functions } = parseWat(wat);
+  const indices = new Map(functions.map(({ name }, index) => [name, index]));
+  const table = parseTableEntries(head).map((name) => indices.get(name));
+  const calls = callGraph(functions);
+  const isExact = tableSize === table.length && slotsBySim.length === ids.length;
+  if (!isExact) console.warn("    The object file doesn't match the module's table, so each sim gets all functions");
+  return new Map(
+    ids.map((id, i) => {
+      const own = [FIRST_PART, MOVES_PART, DEFERRED_PART, ...ownPartsOf(id)];
+      const assigned = new Set(own.flatMap((part) => [...parts.get(part)]));
+      const all = new Set([
+        ...assigned,
+        ...(isExact ? slotsBySim[i] : [...table.keys()]).flatMap((s) => table[s] ?? []),
+      ]);
+      for (const from of all) for (const to of calls[from]) all.add(to);
+      for (const index of all) if (!assigned.has(index)) parts.get(own.at(-1)).add(index);
+      return [id, all];
+    }),
+  );
+}
+
 /** The call graph: for each function, the indices of the functions that it calls directly. */
 function callGraph(functions) {
   const indices = new Map(functions.map(({ name }, index) => [name, index]));
@@ -188,7 +227,7 @@ function callGraph(functions) {
  * @param {import('./data.mjs').DataObject[]} objects
  * @returns {IndirectCalls}
  */
-export function findIndirectCalls(wat, objects) {
+function findIndirectCalls(wat, objects) {
   const { head, functions } = parseWat(wat);
   const indices = new Map(functions.map(({ name }, index) => [name, index]));
   const tableEntries = parseTableEntries(head).map((name) => indices.get(name));
@@ -400,7 +439,11 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
     usedByScript(wat, calledSlots),
     findIndirectCalls(wat, objects),
   );
-  const files = [...splitModule(wat, objects, parts)].map(([part, text]) => [join(folder, `${part}.wasm`), text]);
+  const bySim = completeParts(parts, [...uses.keys()], wat, reachableSlots(readFileSync(`${name}.wasm.lto.o`)));
+  const splits = [parts, ...[...bySim].map(([id, all]) => new Map([[offlinePartOf(id), all]]))];
+  const files = splits
+    .flatMap((each) => [...splitModule(wat, objects, each)])
+    .map(([part, text]) => [join(folder, `${part}.wasm`), text]);
   await mapInThreads({ url: new URL('./wat.mjs', import.meta.url).href, factory: 'createWriter' }, files);
   renameSync(folder, destination);
   // Delete the linker's intermediate files, which are large.
