@@ -28,7 +28,7 @@ async function siteWith(options, html = (printed) => printed.match(/<iframe.*/g)
   return { page, faults, open, checkLinks };
 }
 
-/** Follows the story to its recap, and shows the solution of each puzzle. */
+/** Follows the story to its recap, and opens each puzzle on the way. */
 async function playStory(page) {
   const pressStoryButton = () =>
     page.evaluate(() => {
