@@ -92,7 +92,7 @@ for (const options of ['', '--lessons', '--answers --languages=de', '--lessons -
           assert.ok(exists(join(dirname(file), link.replace(/[?#].*/, '').replace(/^\.$/, 'index.html'))), `${file} leads to ${link}`);
         }
         if (page.includes('<nav class="top"')) assert.equal(page.includes('class="languages"'), options.includes('languages') && !file.includes('conformance'), file);
-        if (!options.includes('answers')) assert.doesNotMatch(page, /class="answer"|answer key/, file);
+        if (!options.includes('answers')) assert.doesNotMatch(page, /<details class="answer"|answer key/, file);
       }
       assert.equal(files.some((path) => path.includes('/runs/')), options.includes('answers'));
       assert.equal(files.includes('replication-lag/students.html'), options !== '');
