@@ -63,7 +63,7 @@ test('the zip of the five has only those, and each opens from the disk', async (
 test('every link in its instructions leads to a file of the zip', () => {
   const pages = ['put-it-into-your-book.html', 'docs/embed.md', 'docs/embed.html', 'docs/hosts.md', 'docs/hosts.html'];
   for (const file of [folder, five].flatMap((each) => pages.map((page) => join(each, page)))) {
-    const text = readFileSync(file, 'utf8').replace(/`+[^`]+`+/g, 'code');
+    const text = readFileSync(file, 'utf8').replace(/`+[^`]+`+|<code.*?<\/code>/gs, 'code');
     const links = [...text.matchAll(/(?:\]\(| href=")(?!\w+:)([^#")]+)/g)].map(([, link]) => link);
     assert.ok(links.length > 1);
     for (const link of links) assert.ok(existsSync(join(dirname(file), link)), `${file}: ${link}`);
