@@ -3,7 +3,7 @@
 
 import { element, requireElement } from '../../common/element';
 import { embedded } from '../../common/host-page';
-import { createTranslator } from '../../common/words';
+import { createTranslator, languages } from '../../common/words';
 import type { HelpContent } from './content';
 import { language } from './manual.texts.json';
 import { closeOnChoice } from '../../controls/popovers';
@@ -40,7 +40,7 @@ export class Help {
       this.createButton('share', say('share')),
       ...(lesson ? [lesson] : []),
       this.createButton('help', say('help')),
-      this.createButton('language', sayPageText('language')),
+      ...(languages().length > 1 ? [this.createButton('language', sayPageText('language'))] : []),
     );
     closeOnChoice(menu);
     this.dialog.setAttribute('aria-labelledby', 'help-title');
