@@ -100,7 +100,6 @@ function adaptPage(page, folder, paths, omitted) {
       .replace(/<a class="home".*?<\/a>/, '')
       .replace(/ <a href="(offline\.html)">.*?<\/a>/, unlessDead(''))
       .replace(/(<a class="lesson" href=)"\."(.*?<\/a>)/, has(lessonUrl) ? `$1"${lessonUrl}"$2` : '')
-      .replace(/<a href="(offline\.html)">.*?<\/a>/, unlessDead(''))
       .replace(/(?<=<template id="next-sim") data-id="(.*?)"/, (attribute, id) =>
         has(id ? `../${id}/main.html` : '../shared/results.html') ? attribute : '',
       )
