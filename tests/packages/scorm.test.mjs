@@ -1,6 +1,7 @@
 // The package of a sim on a learning platform. The platform is scorm-again, an open-source SCORM runtime, so that our
 // reading of the standard isn't tested against itself.
 
+import { expect } from '@playwright/test';
 import assert from 'node:assert/strict';
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,13 +22,16 @@ copyFileSync('node_modules/scorm-again/dist/scorm12.min.js', join(folder, 'runti
  * that the runtime rejected. The platform doesn't support the elements that it `lacks`.
  *
  * It commits as Moodle does (mod/scorm/datamodels/scorm_12.js): it sends only what has changed since the last commit, even
- * if that one failed. Each entry in `outages` decides one commit, which is 'ok', 'fails' or 'throws'.
+ * if that one failed. Each entry in `outages` decides one commit, which is 'ok', 'fails' or 'throws'. While it is
+ * `offline`, a commit is lost but reports success (DoRequest in mod/scorm/request.js). Closing a lesson that has no status
+ * completes it, in any mode (StoreData).
  */
-const platform = (cmi, lacks) => `<script src="runtime.js"></script><script>
+const platform = (cmi, lacks, offline) => `<script src="runtime.js"></script><script>
   const runtime = new Scorm12API({ logLevel: 5 });
   runtime.loadFromJSON(${JSON.stringify({ cmi })});
   const record = () => runtime.renderCMIToJSONObject().cmi;
   var [saved, sent, errors, calls, outages] = [record(), record(), [], [], []];
+  var offline = ${offline};
   function copyChanges(now, before, target) {
     for (const [name, value] of Object.entries(now)) {
       if (typeof value === 'object') copyChanges(value, before[name], target[name]);
@@ -38,7 +42,7 @@ const platform = (cmi, lacks) => `<script src="runtime.js"></script><script>
     const [before, outcome = 'ok'] = [sent, outages.shift()];
     sent = record();
     if (outcome === 'throws') throw new DOMException('offline', 'NetworkError');
-    if (outcome === 'ok') copyChanges(sent, before, saved);
+    if (outcome === 'ok' && !offline) copyChanges(sent, before, saved);
     return String(outcome === 'ok');
   }
   var API = {};
@@ -46,6 +50,10 @@ const platform = (cmi, lacks) => `<script src="runtime.js"></script><script>
     API[method] = (...values) => {
       calls.push(method);
       if (${JSON.stringify(lacks)}.includes(values[0])) return 'false';
+      if (method === 'LMSFinish') {
+        if (record().core.lesson_status === 'not attempted') runtime.LMSSetValue('cmi.core.lesson_status', 'completed');
+        commit();
+      }
       const result = runtime[method](...values);
       if (runtime.LMSGetLastError() !== '0') errors.push([method, ...values, runtime.LMSGetLastError()]);
       return method === 'LMSCommit' ? commit() : result;
@@ -54,8 +62,10 @@ const platform = (cmi, lacks) => `<script src="runtime.js"></script><script>
 </script><iframe src="${start}" width="900" height="880"></iframe>`;
 
 /** Opens the lesson in a browser that has never seen it. */
-async function launch(cmi = {}, lacks = []) {
-  const page = await pageOf(folder, platform(cmi, lacks));
+async function launch(cmi = {}, lacks = [], offline = false) {
+  const page = await pageOf(folder, platform(cmi, lacks, offline));
+  // The browser still believes that it is online, as it does when only the server is out of reach.
+  await page.route(`${SITE}/**`, (route) => (offline && route.request().resourceType() === 'fetch' ? route.abort() : route.fallback()));
   await page.goto(`${SITE}/test.html`);
   const saved = () => page.evaluate('saved');
   return {
@@ -63,6 +73,7 @@ async function launch(cmi = {}, lacks = []) {
     sim: await simIn(page, 'quorum-calculator'),
     wrapper: page.frameLocator('iframe'),
     result: () => saved().then(({ core }) => [core.lesson_status, core.score.raw]),
+    setOffline: (value) => page.evaluate(`offline = ${(offline = value)}`),
     /** Closes the lesson, and returns the platform's record. */
     async leave() {
       await page.evaluate(() => document.querySelector('iframe').remove());
@@ -134,6 +145,7 @@ test('a learner takes breaks during the steps and after them, each time in a new
   await third.wrapper.getByText('has your result: 1 of 3').waitFor();
   assert.deepEqual(await third.result(), ['incomplete', '33']);
   await press(third.wrapper, 'Finish');
+  assert.match(await third.wrapper.getByRole('dialog').innerText(), /score of 33%/);
   await press(third.wrapper, 'Finish the Lesson');
   assert.deepEqual(await third.result(), ['completed', '33']);
 
@@ -190,8 +202,10 @@ test('a completed lesson stays completed', async () => {
   assert.equal((await leave()).core.lesson_status, 'completed');
 });
 
-/** Sends the message that a sim sends once its steps are done, and returns the page's notice. */
-async function finish(sim, solved) {
+const untilSays = (wrapper, notice) => expect(wrapper.locator('#report')).toHaveText(notice, { timeout: 20_000 });
+
+/** Sends the message that a sim sends once its steps are done, and waits for that notice. */
+async function finish(sim, solved, notice) {
   await sim.evaluate(
     (solved) =>
       new Promise((done) => {
@@ -201,35 +215,64 @@ async function finish(sim, solved) {
       }),
     solved,
   );
-  return sim.parentFrame().locator('#report').innerText();
+  await untilSays(sim.parentFrame(), notice);
 }
 
 test('a platform may lack the range of the score, but not the score', async () => {
-  assert.match(await finish((await launch({}, ['cmi.core.score.min', 'cmi.core.score.max'])).sim, 1), /has your result: 1 of 2/);
-  assert.match(await finish((await launch({}, ['cmi.core.score.raw'])).sim, 1), /did not accept/);
+  await finish((await launch({}, ['cmi.core.score.min', 'cmi.core.score.max'])).sim, 1, /has your result: 1 of 2/);
+  await finish((await launch({}, ['cmi.core.score.raw'])).sim, 1, /did not accept/);
 });
 
 test("a platform that can't save the learner's place still gets the score, and the learner is told", async () => {
-  assert.match(await finish((await launch({}, ['cmi.suspend_data'])).sim, 1), /has your result.*did not save your place/);
+  await finish((await launch({}, ['cmi.suspend_data'])).sim, 1, /has your result.*did not save your place/);
 });
 
 for (const failure of ['fails', 'throws']) {
   test(`after a commit that ${failure}, the warning stays until the platform really has the result`, async () => {
     const { page, sim, wrapper, result } = await launch();
     await page.evaluate((failure) => outages.push(failure, 'ok', failure), failure);
-    assert.match(await finish(sim, 2), /did not accept.*did not save your place/);
+    await finish(sim, 2, /did not accept.*did not save your place/);
     assert.deepEqual(await result(), ['incomplete', '']);
-    assert.match(await finish(sim, 2), /did not accept/);
+    await finish(sim, 2, /did not accept/);
     await press(wrapper, 'Try Again');
-    assert.match(await wrapper.locator('#report').innerText(), /has your result: 2 of 2.*complete\.$/);
+    await untilSays(wrapper, /has your result: 2 of 2.*complete\.$/);
     assert.deepEqual([await result(), await page.evaluate('saved.suspend_data')], [['completed', '100'], 'place']);
   });
 }
 
+test('a commit that reports success while offline is not believed, and is sent again without a press', async () => {
+  const { page, sim, wrapper, result, setOffline } = await launch();
+  await setOffline(true);
+  await finish(sim, 1, /did not accept/);
+  assert.deepEqual(await result(), ['incomplete', '']);
+  await setOffline(false);
+  await untilSays(wrapper, /has your result: 1 of 2.*finish now\.$/);
+  assert.deepEqual([await result(), await page.evaluate('saved.suspend_data')], [['incomplete', '50'], 'place']);
+});
+
+test('an “incomplete” that was lost is sent again', async () => {
+  const { wrapper, result, setOffline } = await launch({}, [], true);
+  await untilSays(wrapper, /did not save/);
+  assert.deepEqual(await result(), ['not attempted', '']);
+  await setOffline(false);
+  await press(wrapper, 'Try Again');
+  await untilSays(wrapper, /^(?!.*did not)/);
+  assert.deepEqual(await result(), ['incomplete', '']);
+});
+
+test("a preview neither uses up the attempt nor changes one that has begun", async () => {
+  const preview = { lesson_mode: 'browse', credit: 'no-credit' };
+  const { core } = await (await launch({ core: preview })).leave();
+  const entered = await relaunch({ core: { lesson_status: core.lesson_status } });
+  assert.deepEqual(await entered.result(), ['incomplete', '']);
+  const again = await launch({ core: { ...preview, lesson_status: 'incomplete' } });
+  assert.equal((await again.leave()).core.lesson_status, 'incomplete');
+});
+
 test('the best score counts, from an earlier visit or from this one, and a passed lesson stays passed', async () => {
   const { sim, result } = await launch({ core: { lesson_status: 'passed', score: { raw: '50.0' } } });
   for (const [solved, best, said] of [[0, '50', /best result: 50%/], [2, '100', /has your result/], [1, '100', /best result: 100%/]]) {
-    assert.match(await finish(sim, solved), said);
+    await finish(sim, solved, said);
     assert.deepEqual(await result(), ['passed', best]);
   }
 });
@@ -242,9 +285,9 @@ for (const [core, advice] of [
 ]) {
   test(`no result is reported in ${core.lesson_mode} mode with ${core.credit}`, async () => {
     const { sim, leave } = await launch({ core });
-    assert.match(await finish(sim, 2), advice);
+    await finish(sim, 2, advice);
     const record = await leave();
-    assert.deepEqual([record.core.lesson_status, record.core.score.raw], ['not attempted', '']);
+    assert.deepEqual([record.core.lesson_status, record.core.score.raw], ['browsed', '']);
     assert.equal(record.suspend_data, core.lesson_mode === 'normal' ? 'place' : '');
   });
 }

@@ -25,6 +25,8 @@ const NOT_REPORTED_NOTICES = {
 const NOT_ACCEPTED_NOTICE =
   'The learning platform did not accept your result. Check your connection and try again. If that fails, please tell your teacher.';
 
+const RETRY_INTERVAL_MS = 15_000;
+
 const [SCORE, STATUS, PLACE] = ['core.score.raw', 'core.lesson_status', 'suspend_data'];
 
 const notice = requireElement('#report');
@@ -65,6 +67,8 @@ function startSession(record: AttemptRecord): void {
   if (!isGraded) {
     notice.textContent = NOT_REPORTED_NOTICES[isAttempt ? 'no-credit' : mode];
     document.body.prepend(notice); // above the sim, so that the learner reads it before doing the work
+    // Moodle completes a lesson that is closed without a status, even in a preview, and that uses up the attempt.
+    if (/^(not attempted)?$/.test(record.read(STATUS))) void record.store({ [STATUS]: 'browsed' });
   }
   if (isAttempt) recordAttempt(record, isGraded);
   openSim(record.read(PLACE));
@@ -76,15 +80,16 @@ function recordAttempt(record: AttemptRecord, isGraded: boolean): void {
   // Never downgrade a finished lesson. The platform may have set "passed" or "failed" based on the score.
   let isFinished = /^(completed|passed|failed)$/.test(record.read(STATUS));
   // Without "suspend", a platform may start the next visit from scratch.
-  record.store({ 'core.exit': 'suspend', ...(isGraded && !isFinished && { [STATUS]: 'incomplete' }) });
+  void record.store({ 'core.exit': 'suspend', ...(isGraded && !isFinished && { [STATUS]: 'incomplete' }) });
 
   const initialNotice = notice.textContent;
   const [retry, finish] = [requireElement('#retry'), requireElement('#finish')];
   const confirmation = document.querySelector('dialog')!;
   let puzzleIds: string[] = [];
   let report: Report | undefined;
+  let updates = 0;
 
-  const update = (fields: Record<string, string> = {}) => {
+  const update = async (fields: Record<string, string> = {}) => {
     if (!report) return;
     const { step, steps, solved, puzzles, progress } = report;
     const hasResult = isGraded && (step === steps || solved > 0);
@@ -97,9 +102,12 @@ function recordAttempt(record: AttemptRecord, isGraded: boolean): void {
       if (step === steps && solved + forfeited >= puzzles && !isFinished) fields[STATUS] = 'completed';
     }
     isFinished ||= STATUS in fields;
-    record.store(fields);
+    requireElement('#score').textContent = `${best}%`;
+    const thisUpdate = ++updates;
+    await record.store(fields);
+    if (thisUpdate < updates) return;
 
-    const isResultSaved = !hasResult || record.isSaved(SCORE, STATUS);
+    const isResultSaved = record.isSaved(SCORE, STATUS);
     retry.hidden = isResultSaved && record.isSaved(PLACE);
     finish.hidden = !hasResult || isFinished || step < steps;
     const result = `${solved} of ${puzzles} ${puzzles === 1 ? 'puzzle' : 'puzzles'} solved for credit.`;
@@ -108,7 +116,7 @@ function recordAttempt(record: AttemptRecord, isGraded: boolean): void {
       hasResult && (isResultSaved ? describeResult(result, score, best) : NOT_ACCEPTED_NOTICE),
       hasResult && isResultSaved && isFinished && 'The lesson is complete.',
       !finish.hidden && 'You can come back later for the rest, or finish now.',
-      !record.isSaved(PLACE) &&
+      !(record.isSaved(PLACE) && (hasResult || isResultSaved)) &&
         'The learning platform did not save your place, so you may have to start over next time.',
     ];
     const text = sentences.filter(Boolean).join(' ');
@@ -128,6 +136,7 @@ function recordAttempt(record: AttemptRecord, isGraded: boolean): void {
   });
   retry.addEventListener('click', () => update());
   addEventListener('online', () => update());
+  setInterval(() => retry.hidden || update(), RETRY_INTERVAL_MS);
   finish.addEventListener('click', () => confirmation.showModal());
   requireElement('#keep-working').addEventListener('click', () => confirmation.close());
   requireElement('#confirm').addEventListener('click', () => {

@@ -13,7 +13,7 @@ export function withPolicy(html) {
   const directives = {
     'default-src': ["'none'"],
     'script-src': isSim ? [...scripts, "'wasm-unsafe-eval'"] : scripts,
-    'connect-src': isSim ? ["'self'"] : [],
+    'connect-src': isSim || html.includes('src="scorm.js"') ? ["'self'"] : [],
     'style-src': styles,
     'img-src': ["'self'", 'data:'],
     'frame-src': /<iframe|<micro-sim/.test(html) ? ["'self'"] : [],
