@@ -1,7 +1,8 @@
 // A scored story: its predictions with guide=1, and its puzzles with score=puzzles. own-guide.spec.ts covers authors' guides.
 
-import { expect, test, type Frame, type Page } from '@playwright/test';
+import { expect, type Frame, type Page } from '@playwright/test';
 import { advance, followStory, FRAME, openDialog, openHost, openRecap, openStory, openTask, QUORUM, SITE, storyAction, switchTo, takeTurn, untilReady } from './sim';
+import { test } from './site';
 import { fill } from '../sentence.mjs';
 import manual from '../../web/page/help/manual.texts.json';
 import storyTexts from '../../web/page/story/story.texts.json';
@@ -132,22 +133,25 @@ for (const mode of ['guide=1', 'score=puzzles']) {
       activity_id: `${SITE}${QUORUM}#${mode}`,
       state: { step: 5, right: 1 },
     });
-    expect(await stepsDone(await reopen(page, () => page.reload()))).toBe(5);
   });
 }
 
-test("in another site's page, a reload resumes, and a new visit starts over", async ({ page }) => {
-  await takeTurn(await openScored(page, '#score=puzzles'));
-  await page.evaluate(() => history.pushState(null, ''));
-  expect(await stepsDone(await reopen(page, () => page.reload()))).toBe(1);
-  await page.goto('about:blank');
-  const next = await openScored(page, '#score=puzzles');
-  expect(await stepsDone(next)).toBe(0);
+test("in another site's page, the next student inherits no score, even by the same link within seconds", async ({ page, site }) => {
+  site.files['/course.html'] = FRAME.replace('main.html', 'main.html#score=puzzles');
+  await site.open('<a href="course.html">Course</a>');
+  const enter = () => reopen(page, () => page.getByRole('link').click());
+  await takeTurn(await enter());
+  await page.goBack();
+  expect(await stepsDone(await enter())).toBe(0);
+});
 
-  // A history that is full, or a page that swaps its frames, leaves only the time to go by.
-  await takeTurn(next);
-  await page.addInitScript(() => Object.defineProperty(performance, 'timeOrigin', { value: performance.timeOrigin + 60_000 }));
-  expect(await stepsDone(await reopen(page, () => page.reload()))).toBe(0);
+test("a host page's reload keeps the score on its own origin, and the place in an unscored story on any", async ({ page, site }) => {
+  await site.open(`<iframe src="${QUORUM}#score=puzzles" width="690" height="686"></iframe>`);
+  await untilReady(page.frames()[1]!);
+  await takeTurn(page.frames()[1]!);
+  expect(await stepsDone(await reopen(page, () => page.reload()))).toBe(1);
+  await openTask(await openScored(page, '#story=1'), 'shrink');
+  expect(await story(await reopen(page, () => page.reload()))).toMatchObject({ current: 2 });
 });
 
 test("Write a Node's challenge says that help costs the point", async ({ page }) => {

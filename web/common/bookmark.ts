@@ -5,8 +5,6 @@ import { isReopened } from './url';
 interface Bookmark {
   /** When it was saved, in milliseconds since the epoch, so that it can be compared with a later page's load time. */
   when: number;
-  /** The length of the tab's history, which a reload leaves alone. Releases up to 0.6.1 didn't save it. */
-  entries?: number;
   /** The progress that was passed to saveBookmark(). */
   what: unknown;
 }
@@ -14,14 +12,10 @@ interface Bookmark {
 /** How long a host page may take to bring its frame back during a reload. */
 const MAX_RELOAD_MS = 30_000;
 
-/** It is read before the page is left, because by `pagehide` the history may already include the next page. */
-let historyLength: number | undefined;
-const noteHistoryLength = () => void (historyLength = history.length);
-
 const storageKey = (sim: string): string => `microsims-guide-${sim}`;
 
 export function saveBookmark(sim: string, progress: unknown): void {
-  const bookmark = { when: performance.timeOrigin + performance.now(), entries: historyLength, what: progress };
+  const bookmark = { when: performance.timeOrigin + performance.now(), what: progress };
   try {
     sessionStorage.setItem(storageKey(sim), JSON.stringify(bookmark));
   } catch {
@@ -38,13 +32,11 @@ export function hasBookmark(sim: string): boolean {
   }
 }
 
-/** The saved progress, unless this is a new visit, which may be another learner's. Call it before saveBookmark(). */
-export function loadBookmark(sim: string): unknown {
-  noteHistoryLength();
-  addEventListener('beforeunload', noteHistoryLength);
+/** The saved progress, unless this is a new visit, which may be another learner's. */
+export function loadBookmark(sim: string, isScored = true): unknown {
   try {
     const bookmark = JSON.parse(sessionStorage.getItem(storageKey(sim))!) as Bookmark | null;
-    return bookmark && continuesVisit(bookmark) ? bookmark.what : undefined;
+    return bookmark && continuesVisit(bookmark, isScored) ? bookmark.what : undefined;
   } catch {
     return undefined; // storage is blocked
   }
@@ -54,14 +46,15 @@ const navigationOf = ({ performance }: Window) =>
   performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming;
 
 /** Whether this page or its host was reloaded or reached with Back, or this page has reopened itself. */
-function continuesVisit({ when, entries = history.length }: Bookmark): boolean {
+function continuesVisit({ when }: Bookmark, isScored: boolean): boolean {
   if (navigationOf(window).type !== 'navigate') return true;
   const wasJustLeft = performance.timeOrigin - when < MAX_RELOAD_MS;
   if (isReopened()) return wasJustLeft;
   let outermost: Window = window;
   while (outermost.frameElement) outermost = outermost.parent;
-  // A frame can't see how a host on another origin was loaded, but a reload is quick and adds nothing to the history.
-  if (outermost === window && parent !== window) return wasJustLeft && entries === history.length;
+  // A frame can't tell whether a host on another origin was reloaded or opened again. A wrong guess would give one
+  // learner another's score.
+  if (outermost === window && parent !== window) return wasJustLeft && !isScored;
   const { type, domInteractive } = navigationOf(outermost);
   return type !== 'navigate' && when < outermost.performance.timeOrigin + domInteractive;
 }

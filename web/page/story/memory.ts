@@ -44,7 +44,7 @@ export class StoryMemory {
     // Reloading the host page brings back the frame's first URL, even after a change of language.
     // The stamp leaves behind a bookmark from before the progress was cleared.
     const key = `${id}?${isScored ? hostQuery() : query + stamp}`;
-    const saved = loadBookmark(key);
+    const saved = loadBookmark(key, isScored);
     // A reload starts the step over, so a link's run can't take the place of the learner's own attempt. A link to a
     // task alone has just started a fresh attempt, which must still be able to earn credit.
     const isFresh = (progress: string) => !/(^|&)do=/.test(query) && placeIn(progress) === placeIn(engine.progress());
