@@ -4,12 +4,15 @@
 import { element, requireElement, setHidden, setText } from '../common/element';
 import type { Control } from '../microsim';
 import { Pane, type Engine, type Page } from '../module/engine';
+import { meta } from '../module/meta';
 import { RESIZED, type Screen } from '../screen/screen';
 import type { Popups } from './popups';
 import { createTooltipNavigator, showTooltipOnFocus } from './details';
 import { Extras } from './extras';
+import { InFlightList } from './in-flight';
 import { Stage } from './stage';
 import { Targets } from './targets';
+import { TextView } from './text-view';
 import { Timeline } from './timeline';
 import { Row, type Actions } from './widgets';
 import { say } from './say';
@@ -29,9 +32,12 @@ export class ControlLayout {
   private readonly hotspots: Row;
   private hotspotControls: Control[] = [];
   private readonly targets: Targets;
+  /** Only the text-only view has these. It lists the messages in a step that is about dropping them. */
+  private readonly textView?: TextView;
+  private readonly envelopes?: InFlightList;
 
   constructor(
-    engine: Engine,
+    private readonly engine: Engine,
     private readonly screen: Screen,
     actions: Actions,
     popups: Popups,
@@ -51,7 +57,16 @@ export class ControlLayout {
     this.prompt.append(this.promptRow.element);
     this.targets = new Targets(engine, screen);
     scene.append(this.prompt, this.targets.element, this.hotspots.element);
-    if (!screen.unavailable) {
+    if (screen.unavailable) {
+      this.textView = new TextView(engine, meta('microsim'));
+      this.envelopes = new InFlightList(
+        actions,
+        () => {},
+        () => requireElement('.card'),
+      );
+      this.envelopes.element.open = true;
+      scene.append(this.envelopes.element);
+    } else {
       const canvas = requireElement('#canvas');
       scene.append(createTooltipNavigator(Pane.scene, canvas, say('picture_details'), engine, screen));
       showTooltipOnFocus(this.hotspots.element, engine);
@@ -95,6 +110,11 @@ export class ControlLayout {
     this.mainRow.show([...take(({ id }) => page.first.includes(id)), ...(isResetInMainRow ? reset : [])]);
     this.mainRow.element.classList.remove('pending');
     for (const [id, { element }] of this.mainRow.widgets) element.classList.toggle('wanted', page.wanted.includes(id));
+    const isAsText = this.textView?.controlsOf(page);
+    const asText = isAsText && take(isAsText);
+    this.envelopes?.show(
+      isAsText?.({ id: 'drop', place: 'timeline' }) ? (limit) => this.engine.messages(limit) : undefined,
+    );
     this.timeline.show(page);
     this.stage.show(page, (ids) => take(({ id, place }) => ids.includes(id) && place !== 'timeline'));
     const settings = [
@@ -104,8 +124,7 @@ export class ControlLayout {
     this.extras.show(page, { settings, reset: isResetInMainRow ? [] : reset, needsTimeline });
     this.targets.show(page);
     take(({ id }) => page.targets.some(({ control }) => control === id));
-    // Without a canvas, the controls in the scene become ordinary widgets.
-    this.showHotspots(take(({ place, rect }) => (this.screen.unavailable ? place === 'picture' : rect)));
+    this.showHotspots(asText ?? take(({ rect }) => rect));
   }
 
   /**
