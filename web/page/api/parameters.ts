@@ -13,7 +13,6 @@ import { MAX_QUERY_LENGTH, parseBoolean } from '../../common/url';
 import { withDecimalPoint } from '../../common/decimal';
 import { VIEW_CONTROLS } from '../../common/view-controls.mjs';
 import type { Engine, StoryState } from '../../module/engine';
-import { meta } from '../../module/meta';
 import type { Control } from '../../microsim';
 import { embedded } from '../../common/host-page';
 import { MAX_SCALE, parseScale } from '../../screen/scale';
@@ -177,24 +176,11 @@ export class Parameters {
     if (this.playsFromStart && !this.replaysPuzzle(engine)) engine.tell();
   }
 
+  /** Whether the URL plays an attempt at a puzzle. The page opens at its end, and guide/replay.ts takes it from there. */
   private replaysPuzzle(engine: Engine): boolean {
-    const task = this.playsFromStart && this.urlParams.has('do') && this.urlParams.get('task');
-    return !!task && !!readStory(engine)?.puzzles.some(({ id }) => id === task);
-  }
-
-  /**
-   * Plays a link's attempt at a puzzle. The puzzle must be opened at the end of the run first, or the moves would count
-   * as the viewer's own. A design stays at its result, because rewinding it would forget the attack.
-   */
-  private replayPuzzle(engine: Engine, id: string): void {
-    if (readStory(engine)!.screen === 'away') return engine.tell(); // the run isn't an attempt at this puzzle
-    engine.visit(meta('microsim'), this.seed);
-    engine.loadTask(id);
-    const [start, isDesign] = [engine.now(), readStory(engine)!.canAttack];
-    engine.comeBack();
-    if (isDesign) return;
-    engine.seek(start);
-    engine.resume();
+    const { steps = [], puzzles = [] } = readStory(engine) ?? {};
+    const hasTask = (puzzles.length ? puzzles : steps.slice(-1)).some(({ id }) => id === this.urlParams.get('task'));
+    return this.playsFromStart && hasTask && ['do', 'at'].some((name) => this.urlParams.has(name));
   }
 
   /** Whether the page reports the story's score to its host. */
@@ -218,7 +204,8 @@ export class Parameters {
     const id = task ?? story?.steps[0]?.id;
     const error = id !== undefined && this.guide !== 'own' && engine.loadTask(id);
     if (error) this.warn('task', id, 'ignored', JSON.parse(error) as { reason: string });
-    if (this.replaysPuzzle(engine)) this.replayPuzzle(engine, task!);
+    // The run may turn out not to be an attempt at that puzzle.
+    if (this.replaysPuzzle(engine) && readStory(engine)!.screen === 'away') engine.tell();
     if (!this.opensStory) engine.playFreely();
     if (progress && !engine.restoreProgress(progress, true)) this.warn('progress', progress, 'bad_progress');
   }

@@ -1,5 +1,6 @@
 // Narrates a scenario in place of the story: one caption at a time while it plays, and a summary at the end.
 
+import { parseBoolean } from '../../common/url';
 import { createTranslator } from '../../common/words';
 import type { MicroSim } from '../../microsim';
 import type { Engine, Page } from '../../module/engine';
@@ -7,6 +8,8 @@ import { scenarios, type Scenario } from '../lesson';
 import type { Column } from '../story/column';
 import type { Action, Narration, Narrator, Recap } from '../story/narration';
 import { say as sayStoryText } from '../story/say';
+import { ReplayNarrator } from './replay';
+import { ReplayPlayer, runOf } from './replay-player';
 import english from './scenario.texts.json';
 
 const say = createTranslator('page', english);
@@ -16,7 +19,7 @@ const BETWEEN_SENTENCES = /(?<=[.?!][”“»]?)(?= [\p{Lu}\p{Lo}\d“„«¿¡]
 /** How much the card has room for. See max_story_characters in sims/stage/model/story.hpp. */
 const MAX_CARD_CHARACTERS = 160;
 
-/** Starts the narration if the query ("do=write@0&at=4&play=1&theme=dark") matches one of the sim's scenarios. */
+/** Starts the narration if the query ("do=write@0&at=4&play=1&theme=dark") is a scenario or an attempt at a puzzle. */
 export async function narrateScenario(
   query: string,
   sim: MicroSim,
@@ -24,8 +27,10 @@ export async function narrateScenario(
   column: Column,
   displayQuery: string,
 ): Promise<Narrator | undefined> {
-  const commands = commandsOf(sim);
   const params = new URLSearchParams(query);
+  const player = params.has('task') && ReplayPlayer.open(engine, sim.id, Number(params.get('seed')) || 1);
+  if (player) return new ReplayNarrator(player, engine, column, !!parseBoolean(params.get('paused') ?? '0'));
+  const commands = runOf(engine);
   const all = await scenarios(displayQuery);
   // Find the most specific scenario whose parameters all match the query. A scenario may list more than one value for
   // `at`, so that older links still match.
@@ -35,13 +40,6 @@ export async function narrateScenario(
     .sort((a, b) => new Set(b.run.keys()).size - new Set(a.run.keys()).size);
   return found && new ScenarioNarrator(found.scenario, all[found.scenario.followUp], commands, sim, engine, column);
 }
-
-const commandsOf = (sim: MicroSim): string =>
-  sim
-    .history()
-    .filter(({ kind }) => kind === 'command')
-    .map(({ id, at }) => id + at)
-    .join();
 
 class ScenarioNarrator implements Narrator {
   private readonly captions: string[];
@@ -54,7 +52,7 @@ class ScenarioNarrator implements Narrator {
     private readonly followUp: Scenario | undefined,
     private readonly commands: string,
     private readonly sim: MicroSim,
-    engine: Engine,
+    private readonly engine: Engine,
     private readonly column: Column,
   ) {
     const hasCaptions = scenario.captions.length > 0;
@@ -63,7 +61,7 @@ class ScenarioNarrator implements Narrator {
   }
 
   narrate(page: Page): Narration | undefined {
-    if (this.isClosed || commandsOf(this.sim) !== this.commands) return undefined;
+    if (this.isClosed || runOf(this.engine) !== this.commands) return undefined;
     const { scenario, captions } = this;
     const current = page.told ? captions.length : page.caption;
     const isOver = current === captions.length;
