@@ -2,19 +2,45 @@
 
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Frame, type Page, test } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import site from '../../shell-html/texts.json';
 import stage from '../../sims/stage/texts.json';
+import replay from '../../web/page/guide/replay.texts.json';
+import manual from '../../web/page/help/manual.texts.json';
+import report from '../../web/page/results/results.texts.json';
 import texts from '../../web/page/story/story.texts.json';
-import { advance, settle, untilReady } from './sim';
+import { advance, button, FRAME, openDialog, openHost, openPlain, openRecap, settle, state, untilReady } from './sim';
+import { ROOT } from './site';
 
 const STUDENTS = '/sims/quorum-calculator/students.html';
 const RESULTS = '/sims/shared/results.html';
 
 test.use({ viewport: { width: 1280, height: 800 } });
 
-const row = (page: Page) => page.locator('tr.started');
+const row = (page: Page) => page.locator('tbody tr');
 const nextButton = (page: Page) => page.getByRole('button', { name: stage.story_next.replace('{title}', '').trim() });
 const replays = (page: Page) => page.locator('.replays a');
+
+const verdict = (page: Page | Frame) => page.locator('.verdict');
+
+/** Returns a function that presses Copy as text, and returns what was copied. */
+async function watchClipboard(page: Page): Promise<(where: Page | Frame) => Promise<string>> {
+  await page.addInitScript(() => (navigator.clipboard.writeText = async (copied) => void Object.assign(window, { copied })));
+  return async (where) => {
+    await where.getByRole('button', { name: report.results_copy }).click();
+    await expect(where.getByRole('status').getByText(report.results_copied)).toBeVisible();
+    return where.evaluate('copied');
+  };
+}
+
+/** Solves “Survive three crashes” in the text-only view, with the keyboard. */
+async function solveSurvive(sim: Page | Frame): Promise<void> {
+  for (const [id, value] of Object.entries({ n: 7, w: 4, r: 4 })) await sim.locator(`[data-id=${id}] input:visible`).fill(`${value}`, { timeout: 10_000 });
+  await sim.getByRole('button', { name: texts.story_attack }).press('Enter');
+  await advance(sim, 60);
+  await expect(verdict(sim)).toHaveText(texts.story_solved);
+}
 
 /** Follows one of the student page's links, and returns the frame in which it opens. */
 async function follow(page: Page, selector: string): Promise<Frame> {
@@ -41,35 +67,39 @@ async function solveResize(sim: Page | Frame): Promise<void> {
   await settle(sim);
 }
 
-test('a teacher can replay the moves with which a student solved a puzzle', async ({ page, browser }) => {
-  await page.addInitScript(() => (navigator.clipboard.writeText = async (text) => void sessionStorage.setItem('copied', text)));
+test('a student hands in moves and written answers as one text, and a teacher replays the moves', async ({ page, browser }) => {
+  const copy = await watchClipboard(page);
+  const answer = '<img src=x> **2f + 1** &amp;\n- Survive three crashes: =1+1';
   await openStudentPage(page);
   await solveResize(await follow(page, 'a[href$="task=resize"]'));
   await expect(page.locator('[data-puzzle=resize]')).toHaveText(site['lesson.script.solved']);
   await expect(page.locator('[data-puzzle=survive]')).toBeEmpty();
+  await expect(page.locator('.task textarea')).toHaveCount(3);
+  await page.locator('#questions summary').click();
+  await page.locator('#questions textarea').last().fill('Last');
+  await page.getByLabel(report.results_answer).first().fill(answer);
+  await page.reload();
+  await expect(page.getByLabel(report.results_answer).first()).toHaveValue(answer);
 
   await page.getByRole('link', { name: site['results.title'] }).click();
   await expect(row(page).locator('td').nth(1)).toHaveText('1 of 3');
-  await expect(page.getByText(site['results.script.practice'])).toBeVisible();
+  await expect(row(page)).toHaveCount(1);
+  expect(await page.locator('#answers dd').allInnerTexts()).toEqual([answer, 'Last']);
+  await expect(page.locator('#answers dt').first()).toHaveText(/^3\. .*“Survive three crashes”.*fewer replicas\?$/);
+  await expect(page.getByText(report.results_practice)).toBeVisible();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   await page.getByLabel(site['sheet.name']).fill('Ada <L>');
-  await page.getByRole('button', { name: site['results.copy'] }).click();
-  await expect(page.getByRole('status')).toHaveText(site['results.script.copied']);
-  const text = await page.evaluate(() => sessionStorage.getItem('copied')!);
+  const text = await copy(page);
   const url = (await replays(page).getAttribute('href'))!;
-  for (const part of ['Ada <L>', `: ${url}\n`, site['results.script.practice']]) expect(text).toContain(part);
+  for (const part of ['Ada <L>', `: ${url}\n`, `replicas?\n> ${answer.replace('\n', '\n> ')}\n`, report.results_practice]) expect(text).toContain(part);
 
   const teacher = await browser.newPage();
   await teacher.goto(url);
   await untilReady(teacher);
-  await expect(nextButton(teacher)).toBeVisible({ timeout: 30_000 });
-  expect(await teacher.evaluate(() => microsim.state())).toMatchObject({ w: 5, r: 1, lastRead: { stale: true } });
-  await teacher.goto('about:blank');
-  await teacher.goto(`${url}&paused=1`);
-  await untilReady(teacher);
-  expect(await teacher.evaluate(() => microsim.end - microsim.now), 'it starts with the moves still to play').toBeGreaterThan(1);
+  await expect(verdict(teacher)).toHaveText(texts.story_solved, { timeout: 30_000 });
+  expect(await state(teacher)).toMatchObject({ w: 5, r: 1, lastRead: { stale: true } });
   await teacher.goto(new URL(RESULTS, url).href);
-  await expect(teacher.locator('#total'), 'watching earns nothing').toHaveText(site['results.script.nothing']);
+  await expect(teacher.locator('#total'), 'watching earns nothing').toHaveText(report.results_nothing);
   await teacher.close();
 });
 
@@ -86,27 +116,100 @@ test('a puzzle whose solution was shown counts only once it is solved, even afte
   await settle(page);
   const results = await context.newPage();
   await results.goto(RESULTS);
-  await expect(results.locator('#total')).toHaveText(site['results.script.nothing']);
+  await expect(results.locator('#total')).toHaveText(report.results_nothing);
 
   await page.reload();
   await untilReady(page);
   await solveResize(page);
   await expect(replays(results)).toHaveText(/\*$/);
-  await expect(results.locator('#footnote')).toContainText(site['results.script.shown']);
+  await expect(results.locator('#footnote')).toContainText(report.results_shown);
 });
 
-test('the link to a design shows that it survived the attack', async ({ page }) => {
-  await page.goto('/sims/quorum-calculator/main.html?task=survive');
+test("work in another site's frame is handed in from there, and the replay of a design shows each move", async ({ page, browser }) => {
+  const copy = await watchClipboard(page);
+  const frame = await openHost(page, FRAME.replace('main.html', 'main.html#score=puzzles&task=survive&renderer=none'));
+  await solveSurvive(frame);
+  await openDialog(frame, 'share');
+  await expect(frame.getByRole('link', { name: manual.open_full }).last()).toHaveAccessibleDescription(manual.new_tab);
+  await page.keyboard.press('Escape');
+  await openRecap(frame);
+  await frame.getByRole('button', { name: texts.recap_results }).click();
+  await frame.getByLabel(report.results_name).fill('Ada');
+  await frame.getByLabel(report.results_written).fill('N = 2f + 1');
+  const text = await copy(frame);
+  expect(text).toMatch(/Ada.*0 of 5 steps, 1 of 3 puzzles.*\n> N = 2f \+ 1\n/s);
+  expect((await new AxeBuilder({ page }).include(['iframe', '#help']).analyze()).violations).toEqual([]);
+
+  const teacher = await browser.newPage();
+  await teacher.goto(`${/http\S+/.exec(text)![0]}&paused=1`);
+  await expect(button(teacher, replay.replay_play)).toBeVisible();
+  expect(await state(teacher)).not.toMatchObject({ n: 7 });
+  await button(teacher, replay.replay_next).press('Enter');
+  expect(await state(teacher)).toMatchObject({ n: 7 });
+  expect(await state(teacher)).not.toMatchObject({ w: 4 });
+  while (await button(teacher, replay.replay_next).count()) await button(teacher, replay.replay_next).press('Enter');
+  await expect(verdict(teacher)).toHaveText(texts.story_solved);
+  await button(teacher, replay.replay_again).press('Enter');
+  await expect(button(teacher, replay.replay_pause)).toBeVisible();
+  await button(teacher, replay.replay_close).click();
+  await expect(nextButton(teacher)).toBeVisible();
+  await teacher.close();
+
+  await frame.getByText(report.results_clear).click();
+  await frame.getByRole('button', { name: report.results_clear_confirm }).click();
+  await openDialog(frame, 'results');
+  expect(await copy(frame)).not.toMatch(/Ada|http|2f/);
+});
+
+test('a browser that stores nothing says so, and the work can still be handed in', async ({ page }) => {
+  const copy = await watchClipboard(page);
+  await page.addInitScript(() => Object.defineProperty(window, 'localStorage', { get: () => JSON.parse('refused') }));
+  await openPlain(page, '#task=survive&renderer=none');
+  await solveSurvive(page);
+  await openDialog(page, 'results');
+  await expect(page.getByText(report.results_unsaved)).toBeVisible();
+  expect(await copy(page)).toMatch(/1 of 3 puzzles\n.*task=survive/);
+  await page.goto(STUDENTS);
+  await page.getByLabel(report.results_answer).first().fill('Seven');
+  await expect(page.getByText(report.results_unsaved)).toBeInViewport();
+});
+
+test('the student page leaves out the Why of the puzzle that it asks about', async ({ page }) => {
+  await page.goto(STUDENTS);
+  const query = '?task=survive&renderer=none';
+  await page.locator('a[href$="task=survive"]').evaluate((link: HTMLAnchorElement, query) => (link.search = query), query);
+  const solve = async (sim: Page | Frame) => {
+    await sim.evaluate(() => Object.entries({ n: 7, w: 4, r: 4 }).forEach(([id, value]) => microsim.set(id, value)));
+    await sim.getByRole('button', { name: texts.story_attack }).click();
+    await advance(sim, 60);
+    await expect(verdict(sim)).toHaveText(texts.story_solved);
+    return sim.locator('.why').isVisible();
+  };
+  expect(await solve(await follow(page, `a[href$="${query}"]`))).toBe(false);
+  await openPlain(page, query);
+  expect(await solve(page)).toBe(true);
+});
+
+test("finishing a link's attempt says that it earns nothing", async ({ page }) => {
+  await openPlain(page, '?task=resize');
+  await page.goto(await page.evaluate(() => (microsim.set('w', 5), microsim.link('moment'))));
   await untilReady(page);
-  await page.evaluate(() => Object.entries({ n: 7, w: 4, r: 4 }).forEach(([id, value]) => microsim.set(id, value)));
-  await page.getByRole('button', { name: texts.story_attack }).click();
-  await advance(page, 60);
-  await settle(page);
+  await solveResize(page);
+  await expect(page.locator('#sentence')).toContainText(texts.story_from_link);
+});
+
+test("the replay of Write a Node's challenge runs the student's program, and earns nothing", async ({ page, browser }) => {
+  await openPlain(page, '?task=challenge', '/sims/write-a-node/main.html');
+  const program = `${readFileSync(join(ROOT, 'web/node/programs/counter.solution.js'), 'utf8')}// mine`;
+  await page.evaluate((program) => (microsim.program(program), microsim.press('run'), microsim.advance(200)), program);
+  await expect(verdict(page)).toHaveText(texts.story_solved);
   await page.goto(RESULTS);
-  await replays(page).click();
-  await page.waitForURL(/main\.html/);
-  await untilReady(page);
-  await expect(nextButton(page)).toBeVisible();
+  const teacher = await browser.newPage();
+  await teacher.goto((await replays(page).getAttribute('href'))!);
+  await expect(button(teacher, replay.replay_pause)).toBeVisible();
+  await expect(verdict(teacher)).toHaveText(texts.story_solved, { timeout: 30_000 });
+  expect(await teacher.evaluate(() => [microsim.program(), microsim.story().steps.at(-1)!.done])).toEqual([program, false]);
+  await teacher.close();
 });
 
 test("watching a replay doesn't solve the puzzle, even one that starts from an empty run", async ({ page }) => {
@@ -122,14 +225,13 @@ test("watching a replay doesn't solve the puzzle, even one that starts from an e
   await solve();
   await expect(nextButton(page)).toBeVisible();
   await page.goto(RESULTS);
+  const url = (await replays(page).getAttribute('href'))!;
   await page.evaluate(() => localStorage.clear());
-  await replays(page).click();
-  await page.waitForURL(/main\.html/);
-  await untilReady(page);
-  await advance(page, 60);
+  await page.goto(url);
+  await button(page, replay.replay_close).click();
   await expect(nextButton(page)).toBeVisible();
   await page.goto(RESULTS);
-  await expect(page.locator('#total')).toHaveText(site['results.script.nothing']);
+  await expect(page.locator('#total')).toHaveText(report.results_nothing);
 });
 
 test('progress from before replays were saved is listed without links', async ({ page }) => {
@@ -177,20 +279,19 @@ test('an activity that pools results gives each student different reads', async 
   expect(await reads()).not.toEqual(await reads());
 });
 
-test('a student who comes back continues the story, and finds that sim first in the results', async ({ page }) => {
+test('a student who comes back continues the story', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('microsims-finished', 'quorum-calculator/write'));
   await page.goto(STUDENTS);
   await expect(page.locator('a[target=sim]').first()).toHaveAttribute('href', /\?task=read$/);
   await page.goto(STUDENTS.replace('.html', '.es.html'));
   await expect(page.locator('a[target=sim]').first()).toHaveAttribute('href', /\?task=read&lang=es$/);
-  await page.goto(RESULTS);
-  await expect(page.locator('tbody tr').first()).toHaveClass('started');
 });
 
 test('the front page and the results page count the same puzzles', async ({ page }) => {
   await page.goto(RESULTS);
-  const counts = await page.locator('tbody td:nth-of-type(2)').allTextContents();
-  const total = counts.reduce((sum, count) => sum + Number(count.split(' ').at(-1)), 0);
+  const total = await page.evaluate(
+    () => JSON.parse(document.getElementById('outlines')!.textContent!).flatMap(({ puzzles }: { puzzles: [] }) => puzzles).length,
+  );
   await page.goto('/');
   await expect(page.locator('#tally')).toHaveText(new RegExp(`^0 of ${total} `));
 });

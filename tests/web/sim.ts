@@ -78,7 +78,7 @@ async function pressFolded(item: Locator, opener: Locator): Promise<void> {
 }
 
 /** Chooses from the header's menu. */
-export const openDialog = (page: Page | Frame, kind: 'help' | 'share' | 'language'): Promise<void> =>
+export const openDialog = (page: Page | Frame, kind: 'help' | 'share' | 'language' | 'results'): Promise<void> =>
   pressFolded(page.locator(`.opens-${kind}`), page.locator('.dots'));
 
 /** Opens the help from the menu; the key “?” works only while the sim has the focus. */

@@ -1,5 +1,7 @@
 // Records which steps were finished and which puzzles were solved in this browser. The lists never leave the device.
 
+import { keysStartingWith, read, remove, save } from './storage';
+
 /** The sims that were touched at all. Only releases up to 0.6.1 wrote it. */
 const PLAYED_KEY = 'microsims-played';
 /** Its entries are "sim/puzzle". */
@@ -9,22 +11,7 @@ const FINISHED_KEY = 'microsims-finished';
 /** When the progress was last cleared. */
 const CLEARED_KEY = 'microsims-cleared';
 
-/** Empty if storage is blocked. */
-function readList(key: string): string[] {
-  try {
-    return (localStorage.getItem(key) ?? '').split(' ').filter(Boolean);
-  } catch {
-    return [];
-  }
-}
-
-function addToList(key: string, entries: string[]): void {
-  try {
-    localStorage.setItem(key, [...new Set([...readList(key), ...entries])].join(' '));
-  } catch {
-    // Without storage, nothing is remembered.
-  }
-}
+const readList = (key: string): string[] => read(key).split(' ').filter(Boolean);
 
 export const playedSims = (): string[] => readList(PLAYED_KEY);
 
@@ -32,7 +19,7 @@ export const playedSims = (): string[] => readList(PLAYED_KEY);
 export const recentWork = (): string[] => [PLAYED_KEY, SOLVED_KEY, FINISHED_KEY].flatMap(readList).reverse();
 
 /** Changes whenever the progress is cleared, and is empty until then. */
-export const clearedStamp = (): string => readList(CLEARED_KEY).join();
+export const clearedStamp = (): string => read(CLEARED_KEY);
 
 const readTasks = (key: string, sim: string): string[] =>
   readList(key).flatMap((entry) => (entry.startsWith(`${sim}/`) ? [entry.slice(sim.length + 1)] : []));
@@ -40,7 +27,7 @@ const readTasks = (key: string, sim: string): string[] =>
 function addTasks(key: string, sim: string, ids: string[]): void {
   const known = readTasks(key, sim);
   const entries = ids.filter((id) => !known.includes(id)).map((id) => `${sim}/${id}`);
-  if (entries.length) addToList(key, entries);
+  if (entries.length) save(key, [...readList(key), ...entries].join(' '));
 }
 
 /** The ids of a sim's solved puzzles. */
@@ -60,7 +47,6 @@ export function watchProgress(listener: () => void): void {
 }
 
 export function clearPlayed(): void {
-  const results = Object.keys(localStorage).filter((key) => key.startsWith('microsims-result'));
-  for (const key of [PLAYED_KEY, SOLVED_KEY, FINISHED_KEY, ...results]) localStorage.removeItem(key);
-  localStorage.setItem(CLEARED_KEY, `${Date.now()}`);
+  for (const key of [PLAYED_KEY, SOLVED_KEY, FINISHED_KEY, ...keysStartingWith('microsims-result')]) remove(key);
+  save(CLEARED_KEY, `${Date.now()}`);
 }

@@ -1,32 +1,29 @@
-// Remembers the learner's name and how they solved each puzzle, for the results page. Nothing leaves the device.
+// Remembers what the learner hands in: their name, their written answers and how they solved each puzzle.
+
+import { keysStartingWith, read, save } from './storage';
 
 /** Clearing the progress (played.ts) removes every key that starts like this. */
 const PREFIX = 'microsims-result-';
 
-/** 'replay' is the query of a link to the learner's solution. 'shown' is set if they saw ours before they had one. */
-type Kind = 'replay' | 'shown';
+/**
+ * 'replay' is the query of a link to the learner's solution. 'shown' is set if they saw ours before they had one.
+ * An 'answer' is stored with its 'question', so that the two still match after a lesson is reworded.
+ */
+type Kind = 'replay' | 'shown' | 'question' | 'answer';
 
-function read(key: string): string | null {
-  try {
-    return localStorage.getItem(PREFIX + key);
-  } catch {
-    return null; // storage is blocked
-  }
-}
+export const readResult = (kind: Kind, sim: string, id: string): string => read(`${PREFIX}${kind}-${sim}/${id}`);
 
-function save(key: string, value: string): void {
-  try {
-    localStorage.setItem(PREFIX + key, value);
-  } catch {
-    // Without storage, nothing is remembered.
-  }
-}
+export const saveResult = (kind: Kind, sim: string, id: string, value: string): void =>
+  save(`${PREFIX}${kind}-${sim}/${id}`, value);
 
-export const readResult = (kind: Kind, sim: string, puzzle: string): string | null => read(`${kind}-${sim}/${puzzle}`);
+/** A sim's written answers, in the order of their ids. */
+export const readAnswers = (sim: string) =>
+  keysStartingWith(`${PREFIX}answer-${sim}/`)
+    .map((key) => key.split('/')[1]!)
+    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+    .map((id) => ({ id, question: readResult('question', sim, id), answer: readResult('answer', sim, id).trim() }))
+    .filter(({ answer }) => answer);
 
-export const saveResult = (kind: Kind, sim: string, puzzle: string, value: string): void =>
-  save(`${kind}-${sim}/${puzzle}`, value);
+export const readName = (): string => read(`${PREFIX}name`);
 
-export const readName = (): string | null => read('name');
-
-export const saveName = (name: string): void => save('name', name);
+export const saveName = (name: string): void => save(`${PREFIX}name`, name);

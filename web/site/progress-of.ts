@@ -1,7 +1,7 @@
-// What this browser's learner has done in one sim, for the front page, the student page and the results page.
+// What this browser's learner has done in one sim, for the front page, the student page and their results.
 
 import { finishedSteps, solvedPuzzles } from '../common/played';
-import { readResult } from '../common/replays';
+import { readAnswers, readResult } from '../common/replays';
 
 /** The tasks of a sim's story, as the generator embeds them in a page. */
 export interface Outline {
@@ -20,13 +20,14 @@ export const readOutlines = (): Outline[] => JSON.parse(document.getElementById(
 export function progressOf({ id: sim, steps, puzzles }: Outline) {
   const [finished, solved] = [finishedSteps(sim), solvedPuzzles(sim)];
   return {
+    answers: readAnswers(sim),
     finished: steps.filter((id) => finished.includes(id)),
     solved: puzzles
       .map(({ id, title }) => ({
         id,
         title,
         replay: readResult('replay', sim, id),
-        wasShown: readResult('shown', sim, id) !== null,
+        wasShown: !!readResult('shown', sim, id),
       }))
       .filter(({ id, replay }) => replay || solved.includes(id)),
   };

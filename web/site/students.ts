@@ -1,7 +1,11 @@
-// The student page's script. It checks off finished work, and gives a student their own run where a class pools results.
+// The student page's script. It checks off finished work, saves written answers, and gives a student their own run where
+// a class pools results.
 
 import { progressOf, readOutlines } from './progress-of';
 import { watchProgress } from '../common/played';
+import { requireElement, setText } from '../common/element';
+import { hasUnsavedWork } from '../common/storage';
+import { keepAnswer } from '../page/results/report';
 import { say } from './say';
 
 for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-own-run]')) {
@@ -14,6 +18,15 @@ for (const link of document.querySelectorAll('a[target=sim]')) {
 }
 
 const outline = readOutlines()[0]!;
+for (const box of document.querySelectorAll('textarea')) {
+  watchProgress(keepAnswer(box, outline.id, box.dataset.answer!, box.dataset.question!));
+  box.addEventListener('input', () => {
+    const warning = requireElement('.unsaved');
+    if (warning.previousElementSibling !== box) box.after(warning);
+    setText(warning, hasUnsavedWork() ? warning.dataset.text! : '');
+  });
+}
+
 const storyLink = document.querySelector<HTMLAnchorElement>('a[target=sim][href*="?story=1"]');
 function show(): void {
   const { finished, solved } = progressOf(outline);

@@ -30,15 +30,30 @@ export function studentsHtml(sim, about, locale) {
     begin === undefined
       ? ''
       : `<p class="actions"><a href="main.html${escapeHtml(begin)}" target="sim" aria-describedby="task-${i + 1}"${ownRun ? ' data-own-run' : ''}>${locale.html(isStory ? 'students.open_story' : 'students.begin')}</a>${isStory ? '<span class="status"></span>' : ''}</p>`;
+  // A box's number is its key in storage, so the review questions continue from the tasks.
+  const answerBox = (i, question, describedBy) =>
+    `<textarea data-answer="${i + 1}" data-question="${plainText(question)}" aria-label="${yourAnswer}" aria-describedby="${describedBy}" placeholder="${yourAnswer}" dir="auto"></textarea>`;
+  const yourAnswer = escapeHtml(locale.shared['page.results_answer']);
+  const taskHtml = (each, i) =>
+    task(
+      heading(each, i, locale),
+      toHtml(each.text),
+      startLink(each, i),
+      each.answer ? answerBox(i, `${i + 1}\\. ${each.title}: ${each.text}`, `task-${i + 1}`) : '',
+    );
+  const reviewItem = ({ question }, i) =>
+    `<li><div id="review-${i + 1}">${toHtml(locale.prose(question))}</div>${answerBox(tasks.length + i, locale.prose(question), `review-${i + 1}`)}</li>`;
   return locale.fill('students.html', {
     title: sim.title,
     sentence: about.sentence,
     frame: sim.height + 2,
     minutes: lessonMinutes(sim, about),
-    tasks: tasks.map((each, i) => task(heading(each, i, locale), toHtml(each.text), startLink(each, i))).join('\n'),
+    explained: about.explanation?.puzzle ?? '',
+    tasks: tasks.map(taskHtml).join('\n'),
+    unsaved: locale.shared['page.results_unsaved'],
     handIn: locale.html('students.hand_in_text', {}, { sheet: 'sheet.html' }),
     results: RESULTS_URL,
-    questions: toHtml(numbered(about.assessment.map(({ question }) => locale.prose(question)))),
+    questions: `<ol>${about.assessment.map(reviewItem).join('')}</ol>`,
     howToUse: toHtml(numbered(about.howToUse.map((step) => locale.prose(step)))),
     neighbors: neighborLinks(sim, 'students.html', locale),
     outlines: outlinesScript([sim]),
@@ -85,8 +100,16 @@ export const labHtml = ({ id, title, transcript }, locale) =>
 export const resultsHtml = (sims, locale) =>
   locale.fill('results.html', {
     outlines: outlinesScript(simsInOrder(sims, locale)),
-    words: locale.scriptStrings('results'),
+    words: locale.scriptStrings('results', locale.shared, 'page.results'),
   });
+
+/** Markdown as the value of an attribute, without its formatting. */
+const plainText = (markdown) =>
+  html(markdown)
+    .replace(/<[^>]*>/g, '')
+    .replace(/\s+/g, ' ')
+    .replaceAll('"', '&quot;')
+    .trim();
 
 const task = (...parts) => `<div class="task">${parts.join('')}</div>`;
 

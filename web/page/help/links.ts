@@ -30,7 +30,11 @@ export function copyableLink(sim: MicroSim, what: 'settings' | 'moment'): HTMLEl
   });
   const row = element('div', { className: 'link' }, field, copy);
   if (embedded) {
-    row.append(element('a', { href, target: '_blank', rel: 'noopener', className: 'plain' }, say('open_full')));
+    const open = element('a', { href, target: '_blank', rel: 'noopener', className: 'plain' }, say('open_full'));
+    open.setAttribute('aria-describedby', 'new-tab');
+    row.append(open);
   }
-  return element('div', {}, element('label', { htmlFor: id }, name), row, copyStatus);
+  // It comes before the first link, and applies to both.
+  const warning = embedded && what === 'settings' ? element('p', { id: 'new-tab' }, say('new_tab')) : '';
+  return element('div', {}, warning, element('label', { htmlFor: id }, name), row, copyStatus);
 }

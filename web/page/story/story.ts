@@ -14,6 +14,8 @@ import { say } from './say';
 export class StoryNarrator {
   /** Called with the story whenever it may have changed. */
   onChange: (story: StoryState) => void = () => {};
+  /** The last task that was on screen unfinished. A link that opens at a result needs no word about credit. */
+  private lastOpenTask = -1;
 
   constructor(
     private readonly engine: Engine,
@@ -108,6 +110,9 @@ export class StoryNarrator {
     const hasLostPoint = screen === 'result' && this.pointOf(story) === 'lost';
     const state = hasLostPoint ? 'won' : stateOf(story);
     const stars = { solved: puzzles.filter((puzzle) => this.hasStar(puzzle)).length, count: puzzles.length };
+    const task = [...steps, ...puzzles][current];
+    if (screen === 'challenge') this.lastOpenTask = current;
+    const isBorrowed = state === 'won' && current >= steps.length && current === this.lastOpenTask && !task?.shown;
     const hasStar = state === 'solved' && current >= steps.length;
     return {
       state,
@@ -116,15 +121,19 @@ export class StoryNarrator {
         current < steps.length
           ? say('early_step', { step: current + 1, steps: steps.length })
           : say('story_puzzle', { puzzle: current - steps.length + 1, puzzles: puzzles.length }),
-      title: [...steps, ...puzzles][current]?.title ?? '',
-      verdict: hasLostPoint ? lostPointVerdict() : verdictOf(story, this.scoresPredictions),
+      title: task?.title ?? '',
+      verdict:
+        hasLostPoint || isBorrowed
+          ? noCredit(say(hasLostPoint ? 'story_no_point_reason' : 'story_from_link'))
+          : verdictOf(story, this.scoresPredictions),
       stars: hasStar ? say('story_stars', stars) : undefined,
       sentence: story.sentence || statusOf(page),
       question: story.question || story.goal,
       note: story.note
         ? { text: story.note, lead: tone ? say(tone === 'lost' ? 'story_lost' : 'story_not_yet') : '' }
         : undefined,
-      why: story.why,
+      // The student page asks for this puzzle's reason in writing.
+      why: task?.id === frameElement?.getAttribute('data-explained') ? undefined : story.why,
       budget: budget ? { text: budget, used: budgetUsed, most: budgetMost } : undefined,
       hints: current >= steps.length && screen !== 'result' ? this.hintsOf(story) : undefined,
       actions: this.actionsOf(story),
@@ -212,7 +221,11 @@ export class StoryNarrator {
     const right = steps.filter(({ correct }) => correct).length;
     const lab = { label: say('recap_lab'), href: localizedPage('lab.html') };
     const close = () => this.setView('simulation');
-    const next = nextSimActions(this.parameters.displayQuery);
+    const results = document.querySelector<HTMLElement>('.opens-results');
+    const next: Action[] =
+      embedded && results
+        ? [{ label: say('recap_results'), kind: 'plain', run: () => results.click() }]
+        : nextSimActions(this.parameters.displayQuery);
     return {
       eyebrow: count
         ? say(this.parameters.isScored ? 'recap_score' : 'recap_score_of_visit', { right, count })
@@ -251,10 +264,10 @@ function stateOf({ screen, answers, isSolved, tone }: StoryState): NonNullable<N
   return tone === 'lost' ? 'lost' : 'open';
 }
 
-const lostPointVerdict = (): Narration['verdict'] => ({
+const noCredit = (explanation: string): Narration['verdict'] => ({
   text: say('story_no_point'),
   correct: false,
-  explanation: say('story_no_point_reason'),
+  explanation,
 });
 
 function verdictOf(story: StoryState, scoresPredictions: boolean): Narration['verdict'] {

@@ -1,0 +1,85 @@
+// A sim's own results. Browsers give a frame on another site separate storage, which the results page can't see, so the
+// work has to be handed in from here.
+
+import { element } from '../../common/element';
+import { clearPlayed } from '../../common/played';
+import { hasUnsavedWork } from '../../common/storage';
+import type { StoryState } from '../../module/engine';
+import type { Outline } from '../../site/progress-of';
+import type { HelpContent } from '../help/content';
+import { reportsScore } from '../help/reopen';
+import { answerList, copyAsText, footnote, keepAnswer, keepName, resultOf, say, solutionLink, summary } from './report';
+
+/** The id of the dialog's own answer box. The student page's boxes have numbers. */
+const WRITTEN = 'written';
+
+function outlineOf({ sim, engine, title }: HelpContent): Outline {
+  engine.visit(sim.id, 1); // the page's own story may be hidden
+  const { steps, puzzles } = JSON.parse(engine.story()) as StoryState;
+  engine.comeBack();
+  // In a story without puzzles, the challenge in the last step counts as one.
+  return { id: sim.id, title, steps: steps.map(({ id }) => id), puzzles: puzzles.length ? puzzles : steps.slice(-1) };
+}
+
+/** The dialog's title and content. `onClose` closes it. */
+export async function resultsContent(content: HelpContent, onClose: () => void): Promise<[string, HTMLElement]> {
+  await content.sim.ready.catch(() => {}); // it also rejects in a browser that can only run the text view
+  const outline = outlineOf(content);
+  const read = () => resultOf(outline, location.href.split(/[?#]/)[0]!);
+  const result = read();
+  const puzzles = outline.puzzles.map(({ id, title }) => {
+    const solution = result.solved.find((each) => each.id === id);
+    return element(
+      'li',
+      { className: solution ? 'earned' : '' },
+      solution ? solutionLink(solution) : say('results_unsolved', { title }),
+    );
+  });
+
+  const name = element('input', { autocomplete: 'name' });
+  const written = element('textarea', { rows: 3, placeholder: say('results_written_hint') });
+  keepName(name);
+  keepAnswer(written, outline.id, WRITTEN, say('results_written'));
+
+  const [text, status] = [element('pre', { hidden: true }), element('span', { role: 'status' })];
+  const warning = element('p', { className: 'unsaved', role: 'alert' });
+  const oninput = () => {
+    status.textContent = ''; // the copy is out of date
+    warning.textContent = hasUnsavedWork() ? say('results_unsaved') : '';
+  };
+  oninput();
+  const button = (className: string, label: string, onclick: () => void) =>
+    element('button', { type: 'button', className, onclick }, label);
+  const clear = () => {
+    clearPlayed();
+    // The engine can't forget an achievement. A score belongs to this visit, so it stays.
+    if (reportsScore(content.parameters)) onClose();
+    else location.reload();
+  };
+  const body = element(
+    'div',
+    { className: 'report', oninput },
+    warning,
+    element('p', {}, element('b', {}, summary(result))),
+    element('ul', {}, ...puzzles),
+    element('p', { className: 'quiet' }, footnote([result])),
+    answerList(result.answers.filter(({ id }) => id !== WRITTEN)),
+    element('label', {}, say('results_name'), name),
+    element('label', {}, say('results_written'), written),
+    element(
+      'p',
+      { className: 'copy' },
+      button('primary', say('results_copy'), () => copyAsText([read()], text, status)),
+      status,
+    ),
+    text,
+    element(
+      'details',
+      {},
+      element('summary', {}, say('results_clear')),
+      element('p', {}, say('results_clear_warning')),
+      button('plain', say('results_clear_confirm'), clear),
+    ),
+  );
+  return [say('results'), body];
+}

@@ -1,0 +1,102 @@
+// What a student hands in. The results page has it for every sim, and a sim's own dialog for that sim.
+
+import { copyFrom } from '../../common/copy';
+import { element } from '../../common/element';
+import { readName, readResult, saveName, saveResult } from '../../common/replays';
+import { createTranslator, language, locale } from '../../common/words';
+import { type Outline, progressOf } from '../../site/progress-of';
+import english from './results.texts.json';
+
+export const say = createTranslator('page', english);
+
+export type Result = ReturnType<typeof resultOf>;
+type Solution = Result['solved'][number];
+
+/** `pageUrl` is the sim's page, which plays the replays. */
+export function resultOf(outline: Outline, pageUrl: string) {
+  const { finished, solved, answers } = progressOf(outline);
+  const lang = language() === 'en' ? '' : `&lang=${language()}`;
+  return {
+    title: outline.title,
+    isStarted: finished.length + solved.length + answers.length > 0,
+    steps: say('results_share', { part: finished.length, whole: outline.steps.length }),
+    puzzles: say('results_share', { part: solved.length, whole: outline.puzzles.length }),
+    finished,
+    solved: solved.map(({ id, title, replay, wasShown }) => ({
+      id,
+      wasShown,
+      title: wasShown ? `${title}*` : title,
+      // The run goes into the fragment, because a server may reject a long query or drop it in a redirect.
+      url: replay && `${pageUrl}#${replay}&play=1${lang}`,
+    })),
+    answers,
+  };
+}
+
+export const today = (): string => new Date().toLocaleDateString(locale(), { dateStyle: 'long' });
+
+export const total = (results: Result[]): string =>
+  say('results_total', {
+    steps: results.flatMap(({ finished }) => finished).length,
+    puzzles: results.flatMap(({ solved }) => solved).length,
+  });
+
+export const summary = ({ title, steps, puzzles }: Result): string => say('results_sim', { title, steps, puzzles });
+
+export const footnote = (results: Result[]): string =>
+  results.some(({ solved }) => solved.some(({ wasShown }) => wasShown)) ? `* ${say('results_shown')}` : '';
+
+/** The link opens a new tab, so that a frame keeps its place and its score. */
+export const solutionLink = ({ title, url }: Solution): HTMLElement =>
+  url
+    ? element('a', { href: url, target: '_blank', rel: 'noopener' }, title)
+    : element('span', {}, say('results_no_replay', { title }));
+
+export const answerList = (answers: Result['answers']): HTMLElement =>
+  element(
+    'dl',
+    { className: 'answers' },
+    ...answers.flatMap(({ question, answer }) => [
+      element('dt', {}, question),
+      element('dd', { translate: false, dir: 'auto' }, answer),
+    ]),
+  );
+
+function asText(results: Result[]): string {
+  const sims = results.flatMap((result) => [
+    [
+      summary(result),
+      ...result.solved.map(({ title, url }) => `- ${url ? `${title}: ${url}` : say('results_no_replay', { title })}`),
+    ].join('\n'),
+    // Quoting keeps a line of an answer from passing for a result, or for a formula in a spreadsheet.
+    ...result.answers.map(({ question, answer }) => `${question}\n${answer.replace(/^/gm, '> ')}`),
+  ]);
+  const heading = [say('results'), readName().trim(), today()].filter(Boolean).join(' · ');
+  return [heading, total(results), ...sims, footnote(results), say('results_practice')].filter(Boolean).join('\n\n');
+}
+
+/** Copies the results and reports to `status`. If the browser refuses, `text` shows them, selected. */
+export async function copyAsText(results: Result[], text: HTMLElement, status: HTMLElement): Promise<void> {
+  Object.assign(text, { hidden: false, textContent: asText(results) });
+  text.hidden = await copyFrom(text);
+  status.textContent = say(text.hidden ? 'results_copied' : 'results_selected');
+}
+
+export function keepName(field: HTMLInputElement): void {
+  field.value = readName();
+  field.addEventListener('input', () => saveName(field.value));
+}
+
+/** Fills the box with the saved answer, and saves every change. Returns a function that fills it again. */
+export function keepAnswer(box: HTMLTextAreaElement, sim: string, id: string, question: string): () => void {
+  box.addEventListener('input', () => {
+    saveResult('question', sim, id, question);
+    saveResult('answer', sim, id, box.value);
+  });
+  const load = () => {
+    const saved = readResult('answer', sim, id);
+    if (box.value !== saved) box.value = saved; // assigning moves the cursor
+  };
+  load();
+  return load;
+}
