@@ -42,6 +42,12 @@ async function solveSurvive(sim: Page | Frame): Promise<void> {
   await expect(verdict(sim)).toHaveText(texts.story_solved);
 }
 
+async function stepThroughReplay(page: Page): Promise<void> {
+  await button(page, replay.replay_next).waitFor();
+  while (await button(page, replay.replay_next).count()) await button(page, replay.replay_next).press('Enter');
+  await expect(verdict(page)).toHaveText(texts.story_solved);
+}
+
 /** Follows one of the student page's links, and returns the frame in which it opens. */
 async function follow(page: Page, selector: string): Promise<Frame> {
   await Promise.all([page.waitForEvent('framenavigated'), page.locator(selector).click()]);
@@ -147,12 +153,9 @@ test("work in another site's frame is handed in from there, and the replay of a 
   await button(teacher, replay.replay_next).press('Enter');
   expect(await state(teacher)).toMatchObject({ n: 7 });
   expect(await state(teacher)).not.toMatchObject({ w: 4 });
-  while (await button(teacher, replay.replay_next).count()) await button(teacher, replay.replay_next).press('Enter');
-  await expect(verdict(teacher)).toHaveText(texts.story_solved);
+  await stepThroughReplay(teacher);
   await button(teacher, replay.replay_again).press('Enter');
   await expect(button(teacher, replay.replay_pause)).toBeVisible();
-  await button(teacher, replay.replay_close).click();
-  await expect(nextButton(teacher)).toBeVisible();
   await teacher.close();
 
   await frame.getByText(report.results_clear).click();
@@ -198,17 +201,18 @@ test("finishing a link's attempt says that it earns nothing", async ({ page }) =
   await expect(page.locator('#sentence')).toContainText(texts.story_from_link);
 });
 
-test("the replay of Write a Node's challenge runs the student's program, and earns nothing", async ({ page, browser }) => {
+test("the replay of Write a Node's challenge runs the student's program, and lets the teacher test it", async ({ page, browser }) => {
   await openPlain(page, '?task=challenge', '/sims/write-a-node/main.html');
   const program = `${readFileSync(join(ROOT, 'web/node/programs/counter.solution.js'), 'utf8')}// mine`;
-  await page.evaluate((program) => (microsim.program(program), microsim.press('run'), microsim.advance(200)), program);
+  await page.evaluate((program) => (microsim.program(program), microsim.press('find'), microsim.advance(200)), program);
   await expect(verdict(page)).toHaveText(texts.story_solved);
   await page.goto(RESULTS);
   const teacher = await browser.newPage();
   await teacher.goto((await replays(page).getAttribute('href'))!);
-  await expect(button(teacher, replay.replay_pause)).toBeVisible();
-  await expect(verdict(teacher)).toHaveText(texts.story_solved, { timeout: 30_000 });
+  await expect(teacher.locator('#sentence')).toContainText(replay.replay_program.split('.')[0]!, { timeout: 30_000 });
   expect(await teacher.evaluate(() => [microsim.program(), microsim.story().steps.at(-1)!.done])).toEqual([program, false]);
+  await teacher.evaluate(() => (microsim.press('find'), microsim.advance(200)));
+  await expect(verdict(teacher)).toHaveText(texts.story_solved);
   await teacher.close();
 });
 
@@ -228,6 +232,7 @@ test("watching a replay doesn't solve the puzzle, even one that starts from an e
   const url = (await replays(page).getAttribute('href'))!;
   await page.evaluate(() => localStorage.clear());
   await page.goto(url);
+  await stepThroughReplay(page);
   await button(page, replay.replay_close).click();
   await expect(nextButton(page)).toBeVisible();
   await page.goto(RESULTS);

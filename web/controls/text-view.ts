@@ -4,9 +4,6 @@
 import type { Control, Entry } from '../microsim';
 import type { Engine, Page, StoryState } from '../module/engine';
 
-/** The page's own controls, which no task locks. */
-const BUILT_IN = ['explore', 'question', 'pause', 'step', 'speed', 'reset'];
-
 export class TextView {
   private readonly solutions = new Map<string, string[]>();
 
@@ -17,9 +14,9 @@ export class TextView {
 
   /** Returns a test for whether a control belongs in the scene's place. It also answers for "drop". */
   controlsOf({ inTask, locked }: Page): (control: Pick<Control, 'id' | 'place'>) => boolean {
-    // A puzzle or a prediction locks everything that it isn't about.
+    // A puzzle or a prediction locks everything that it isn't about, except for the page's own controls and the experiments'.
     if (Object.keys(locked).length)
-      return ({ id, place }) => !(id in locked) && place !== 'timeline' && !BUILT_IN.includes(id);
+      return ({ id, place }) => !(id in locked) && id !== 'explore' && place !== 'explore' && place !== 'timeline';
     // Write a Node's moves are made in its editor.
     const needed = inTask && !this.engine.program() ? this.controlsInSolution() : [];
     return ({ id, place }) => place === 'picture' || needed.includes(id);

@@ -22,7 +22,7 @@ for (const box of document.querySelectorAll('textarea')) {
   watchProgress(keepAnswer(box, outline.id, box.dataset.answer!, box.dataset.question!));
   box.addEventListener('input', () => {
     const warning = requireElement('.unsaved');
-    if (warning.previousElementSibling !== box) box.after(warning);
+    if (warning.nextElementSibling !== box) box.before(warning);
     setText(warning, hasUnsavedWork() ? warning.dataset.text! : '');
   });
 }

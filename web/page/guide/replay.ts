@@ -1,5 +1,6 @@
 // Narrates the replay of a student's solution: the goal, each move, and whether the moves solve the puzzle.
 
+import { element } from '../../common/element';
 import { createTranslator } from '../../common/words';
 import type { Engine, StoryState } from '../../module/engine';
 import type { Column } from '../story/column';
@@ -17,6 +18,7 @@ const LONGEST_FRAME_SECONDS = 0.25;
 export class ReplayNarrator implements Narrator {
   /** Identifies the run. The replay ends when the viewer changes it. */
   private readonly run: string;
+  private readonly marker = element('span', { className: 'replaying', hidden: true });
   private isClosed = false;
   /** The pending animation frame, or 0 while paused. */
   private frame = 0;
@@ -27,8 +29,9 @@ export class ReplayNarrator implements Narrator {
     private readonly column: Column,
     isPaused: boolean,
   ) {
-    // The card has the replay's controls, and the timeline's would work against them.
-    addStyles(".page:has([data-kind='replay']) :is(.foot, .extras) { display: none; }");
+    // The card has the replay's controls, and the page's own would work against them.
+    addStyles(`.page:has(.replaying) :is(.foot, .extras, :has(> [data-view])) { display: none; }
+      .page:has(.replaying) .story { --lines: 5; }`);
     this.run = runOf(this.engine);
     player.goTo(0);
     if (!isPaused) this.play();
@@ -37,7 +40,7 @@ export class ReplayNarrator implements Narrator {
   narrate(): Narration | undefined {
     if (this.isInterrupted()) return undefined;
     const { moves, made, isOver, task } = this.player;
-    const { screen, goal, sentence, note, definitions } = JSON.parse(this.engine.story()) as StoryState;
+    const { screen, goal, definitions } = JSON.parse(this.engine.story()) as StoryState;
     const act = (label: keyof typeof english, kind: Action['kind'], change: () => void): Action => ({
       label: say(label),
       kind,
@@ -52,28 +55,32 @@ export class ReplayNarrator implements Narrator {
       this.play();
     };
     const isSolved = screen === 'result';
+    // A program passes by surviving a search for bugs, which a link can't record.
+    const needsSearch = !isSolved && !!this.engine.program();
     const lastMove = moves[made - 1];
     return {
-      kind: 'replay',
+      kind: 'story',
+      isPuzzle: true,
+      detail: this.marker,
       state: isOver && isSolved ? 'won' : 'open',
       eyebrow: say('replay'),
       title: task.title,
       question: goal,
-      verdict: isOver
-        ? { text: isSolved ? sayStoryText('story_solved') : say('replay_unsolved'), correct: isSolved }
-        : undefined,
+      verdict:
+        isOver && !needsSearch
+          ? { text: isSolved ? sayStoryText('story_solved') : say('replay_unsolved'), correct: isSolved }
+          : undefined,
       sentence: isOver
-        ? (!isSolved && note) || sentence
+        ? say(isSolved ? 'replay_end' : needsSearch ? 'replay_program' : 'replay_falls_short')
         : lastMove
           ? say('replay_move', { move: made, moves: moves.length, words: lastMove.words })
           : say('replay_start'),
       actions: isOver
-        ? [act('replay_again', 'primary', again)]
+        ? [act('replay_again', 'primary', again), act('replay_close', 'key', () => (this.isClosed = true))]
         : [
             this.frame ? act('replay_pause', 'primary', () => {}) : act('replay_play', 'primary', () => this.play()),
-            act('replay_next', 'quiet', () => this.player.goTo(made + 1)),
+            act('replay_next', 'key', () => this.player.goTo(made + 1)),
           ],
-      dismiss: { label: say('replay_close'), run: act('replay_close', 'quiet', () => this.close()).run! },
       definitions,
       isAnnounced: true,
     };
@@ -97,10 +104,5 @@ export class ReplayNarrator implements Narrator {
   private pause(): void {
     cancelAnimationFrame(this.frame);
     this.frame = 0;
-  }
-
-  private close(): void {
-    this.player.goTo(Infinity);
-    this.isClosed = true;
   }
 }

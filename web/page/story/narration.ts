@@ -75,7 +75,7 @@ export interface Suggestions {
 
 export interface Narration {
   /** Selects the styles. */
-  kind: 'story' | 'hint' | 'guide' | 'scenario' | 'replay';
+  kind: 'story' | 'hint' | 'guide' | 'scenario';
   /** How a story's task stands, which selects the mark beside `question`. */
   state?: 'open' | 'predict' | 'won' | 'solved' | 'lost';
   isPuzzle?: boolean;
