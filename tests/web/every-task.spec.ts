@@ -15,7 +15,7 @@ function solutionsOf(sim: string): { task: string; isPuzzle: boolean; canAttack:
   return JSON.parse(execFileSync('node', ['--input-type=module', '-e', script], { cwd: ROOT, encoding: 'utf8' }));
 }
 
-// Write a Node's moves are made in its editor. homework.spec.ts replays its challenge.
+// Write a Node's moves are made in its editor. homework.spec.ts covers its challenge.
 for (const sim of SIMS.filter((id) => id !== 'write-a-node')) {
   test(`${sim} can be finished in the text-only view, and its puzzles replayed`, { tag: '@thorough' }, async ({ page, browser }) => {
     test.slow();

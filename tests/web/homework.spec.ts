@@ -201,7 +201,7 @@ test("finishing a link's attempt says that it earns nothing", async ({ page }) =
   await expect(page.locator('#sentence')).toContainText(texts.story_from_link);
 });
 
-test("the replay of Write a Node's challenge runs the student's program, and lets the teacher test it", async ({ page, browser }) => {
+test("the replay of Write a Node's challenge opens the student's program for the teacher to test", async ({ page, browser }) => {
   await openPlain(page, '?task=challenge', '/sims/write-a-node/main.html');
   const program = `${readFileSync(join(ROOT, 'web/node/programs/counter.solution.js'), 'utf8')}// mine`;
   await page.evaluate((program) => (microsim.program(program), microsim.press('find'), microsim.advance(200)), program);
@@ -209,7 +209,7 @@ test("the replay of Write a Node's challenge runs the student's program, and let
   await page.goto(RESULTS);
   const teacher = await browser.newPage();
   await teacher.goto((await replays(page).getAttribute('href'))!);
-  await expect(teacher.locator('#sentence')).toContainText(replay.replay_program.split('.')[0]!, { timeout: 30_000 });
+  await untilReady(teacher);
   expect(await teacher.evaluate(() => [microsim.program(), microsim.story().steps.at(-1)!.done])).toEqual([program, false]);
   await teacher.evaluate(() => (microsim.press('find'), microsim.advance(200)));
   await expect(verdict(teacher)).toHaveText(texts.story_solved);
