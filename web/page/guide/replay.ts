@@ -1,0 +1,108 @@
+// Narrates the replay of a student's solution: the goal, each move, and whether the moves solve the puzzle.
+
+import { element } from '../../common/element';
+import { createTranslator } from '../../common/words';
+import type { Engine, StoryState } from '../../module/engine';
+import type { Column } from '../story/column';
+import type { Action, Narration, Narrator } from '../story/narration';
+import { say as sayStoryText } from '../story/say';
+import { addStyles } from '../styles';
+import { type ReplayPlayer, runOf } from './replay-player';
+import english from './replay.texts.json';
+
+const say = createTranslator('page', english);
+
+/** Keeps the replay from skipping ahead after the tab was hidden. */
+const LONGEST_FRAME_SECONDS = 0.25;
+
+export class ReplayNarrator implements Narrator {
+  /** Identifies the run. The replay ends when the viewer changes it. */
+  private readonly run: string;
+  private readonly marker = element('span', { className: 'replaying', hidden: true });
+  private isClosed = false;
+  /** The pending animation frame, or 0 while paused. */
+  private frame = 0;
+
+  constructor(
+    private readonly player: ReplayPlayer,
+    private readonly engine: Engine,
+    private readonly column: Column,
+    isPaused: boolean,
+  ) {
+    // The card has the replay's controls, and the page's own would work against them.
+    addStyles(`.page:has(.replaying) :is(.foot, .extras, :has(> [data-view])) { display: none; }
+      .page:has(.replaying) .story { --lines: 5; }`);
+    this.run = runOf(this.engine);
+    player.goTo(0);
+    if (!isPaused) this.play();
+  }
+
+  narrate(): Narration | undefined {
+    if (this.isInterrupted()) return undefined;
+    const { moves, made, isOver, task } = this.player;
+    const { screen, goal, definitions } = JSON.parse(this.engine.story()) as StoryState;
+    const act = (label: keyof typeof english, kind: Action['kind'], change: () => void): Action => ({
+      label: say(label),
+      kind,
+      run: () => {
+        this.pause();
+        change();
+        this.column.refresh();
+      },
+    });
+    const again = () => {
+      this.player.goTo(0);
+      this.play();
+    };
+    const isSolved = screen === 'result';
+    // A program passes by surviving a search for bugs, which a link can't record.
+    const needsSearch = !isSolved && !!this.engine.program();
+    const lastMove = moves[made - 1];
+    return {
+      kind: 'story',
+      isPuzzle: true,
+      detail: this.marker,
+      state: isOver && isSolved ? 'won' : 'open',
+      eyebrow: say('replay'),
+      title: task.title,
+      question: goal,
+      verdict:
+        isOver && !needsSearch
+          ? { text: isSolved ? sayStoryText('story_solved') : say('replay_unsolved'), correct: isSolved }
+          : undefined,
+      sentence: isOver
+        ? say(isSolved ? 'replay_end' : needsSearch ? 'replay_program' : 'replay_falls_short')
+        : lastMove
+          ? say('replay_move', { move: made, moves: moves.length, words: lastMove.words })
+          : say('replay_start'),
+      actions: isOver
+        ? [act('replay_again', 'primary', again), act('replay_close', 'key', () => (this.isClosed = true))]
+        : [
+            this.frame ? act('replay_pause', 'primary', () => {}) : act('replay_play', 'primary', () => this.play()),
+            act('replay_next', 'key', () => this.player.goTo(made + 1)),
+          ],
+      definitions,
+      isAnnounced: true,
+    };
+  }
+
+  private isInterrupted(): boolean {
+    const isAway = (JSON.parse(this.engine.story()) as StoryState | null)?.screen === 'away';
+    return (this.isClosed ||= isAway || runOf(this.engine) !== this.run);
+  }
+
+  private play(before = performance.now()): void {
+    this.frame = requestAnimationFrame(() => {
+      const now = performance.now();
+      if (this.isInterrupted()) return;
+      const hasMoved = this.player.tick(Math.min((now - before) / 1000, LONGEST_FRAME_SECONDS));
+      if (!this.player.isOver) this.play(now);
+      if (hasMoved) this.column.refresh();
+    });
+  }
+
+  private pause(): void {
+    cancelAnimationFrame(this.frame);
+    this.frame = 0;
+  }
+}
