@@ -6,12 +6,13 @@ import { embedded } from '../../common/host-page';
 import { createTranslator, languages } from '../../common/words';
 import type { HelpContent } from './content';
 import { language } from './manual.texts.json';
+import { results } from '../results/results.texts.json';
 import { closeOnChoice } from '../../controls/popovers';
 import { say } from '../../controls/say';
 
-const sayPageText = createTranslator('page', { language });
+const sayPageText = createTranslator('page', { language, results });
 
-type Kind = 'share' | 'help' | 'language';
+type Kind = 'share' | 'help' | 'language' | 'results';
 
 /** The page stays loaded, so it keeps its run and its score. */
 function createFullScreenButton(): HTMLElement {
@@ -39,6 +40,7 @@ export class Help {
       ...(embedded && document.fullscreenEnabled ? [createFullScreenButton()] : []),
       this.createButton('share', say('share')),
       ...(lesson ? [lesson] : []),
+      this.createButton('results', sayPageText('results')),
       this.createButton('help', say('help')),
       ...(languages().length > 1 ? [this.createButton('language', sayPageText('language'))] : []),
     );
@@ -65,13 +67,13 @@ export class Help {
   }
 
   private async open(kind: Kind): Promise<void> {
-    const { helpDialog, languageDialog, shareDialog } = await import('./manual');
+    const { helpDialog, languageDialog, resultsDialog, shareDialog } = await import('./manual');
     const close = () => this.dialog.close();
     if (this.dialog.open) return;
     this.dialog.replaceChildren(
       kind === 'help'
         ? await helpDialog(this.content, this.shortcutToggle, close)
-        : (kind === 'share' ? shareDialog : languageDialog)(this.content, close),
+        : await { share: shareDialog, language: languageDialog, results: resultsDialog }[kind](this.content, close),
     );
     this.dialog.showModal();
   }

@@ -15,6 +15,7 @@ import { glossaryTerms } from './terms';
 import english from './manual.texts.json';
 import { language, languages, rememberLanguage, createTranslator } from '../../common/words';
 import { sayWarning } from '../api/warnings';
+import { resultsContent } from '../results/dialog';
 import { addStyles } from '../styles';
 
 /** The content of help.css, inserted by the bundler. */
@@ -49,6 +50,11 @@ export function shareDialog(content: HelpContent, onClose: () => void): HTMLElem
 
 export const languageDialog = (content: HelpContent, onClose: () => void): HTMLElement =>
   dialogBody(say('language'), onClose, languageMenu(content), ...translationNote());
+
+export async function resultsDialog(content: HelpContent, onClose: () => void): Promise<HTMLElement> {
+  const [title, body] = await resultsContent(content, onClose);
+  return dialogBody(title, onClose, body);
+}
 
 /** The help dialog, opened by Help or the “?” key. */
 export async function helpDialog(
