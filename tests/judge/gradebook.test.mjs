@@ -202,7 +202,7 @@ test('of the copies that a browser has numbered, the last one is judged, and a w
 });
 
 test('--seeds fails a program whose bug only a later seed finds, and says which', () => {
-  const [, draw] = /draw (0\.\d+)/.exec(judge('echo', { 'a.js': 'throw `draw ${Math.random()}`;' }, '--seed=2')[0].message);
+  const [, draw] = /draw (0\.\d+)/.exec(judge('echo', { 'a.js': "throw 'draw ' + Math.random();" }, '--seed=2')[0].message);
   const files = { 'good.js': ECHO, 'rare.js': `if (Math.random() === ${draw}) throw 'rare';\n${ECHO}` };
   assert.deepEqual(judge('echo', files).map(({ status }) => status), ['passed', 'passed']);
   const results = judge('echo', files, '--seeds=3');
