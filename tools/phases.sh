@@ -8,11 +8,18 @@ mkdir -p "$logs"
 phase() {
   local name=$1 start=$SECONDS log
   shift
+  if ! grep -qiE -e "${PHASES:-}" <<<"$name"; then
+    echo "$name" >>"$logs/skipped"
+    return
+  fi
   log=$logs/$(tr -cs '[:alnum:]\n' - <<<"${name,,}").txt
   say "$name ($log)"
   if ! "$@" >"$log" 2>&1; then
     cat "$log"
-    fail "test: '$name' failed after $((SECONDS - start)) s"
+    [[ ${KEEP_GOING:-} ]] || fail "test: '$name' failed after $((SECONDS - start)) s"
+    say "$name: FAILED after $((SECONDS - start)) s"
+    printf '%5d s  %s (%s)\n' $((SECONDS - start)) "$name" "$log" >>"$logs/failed"
+    return
   fi
   printf '%5d s  %s\n' $((SECONDS - start)) "$name" >>"$logs/times"
   printf '%s\n' "$(say "$name: passed in $((SECONDS - start)) s" && closing_lines "$log")"
@@ -39,7 +46,13 @@ in_parallel() {
   trap - EXIT
 }
 
-show_times() {
-  cat "$logs/times"
+# finish MESSAGE: shows the times, and MESSAGE only if every phase ran and passed.
+finish() {
+  [[ -e $logs/times || -e $logs/failed ]] || fail "test: PHASES='${PHASES:-}' matches none of these phases:
+$(<"$logs/skipped")"
+  [[ ! -e $logs/times ]] || cat "$logs/times"
   printf '%5d s  %s\n' "$SECONDS" 'In total (phases overlap)'
+  [[ ! -e $logs/failed ]] || fail "test: these phases failed:
+$(<"$logs/failed")"
+  if [[ -e $logs/skipped ]]; then say "These phases passed. PHASES left out $(wc -l <"$logs/skipped") others"; else say "$1"; fi
 }
