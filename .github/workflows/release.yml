@@ -1,40 +1,69 @@
-# For each tag, vX.Y.Z from tools/release: builds and tests everything, attaches the packages to a release, and
-# publishes the pages as /X.Y.Z/ and, if none is newer, as /latest/. For that the settings of the repository have
-# to name the branch gh-pages as the source of its pages, once.
+# If the newest release of tools/release isn't published yet, this tests its commit, publishes its pages as /X.Y.Z/ and
+# /latest/, and attaches its packages to a GitHub release. It never replaces either. docs/commands.md has the one setting.
 name: Release
 on:
   push:
+    branches: [main]
     tags: ['v*']
+  workflow_dispatch:
 
-permissions: {}
+permissions:
+  contents: read
+
+concurrency: release # one at a time, so that the next run sees what this one published
 
 jobs:
-  build:
+  find:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
-    container:
-      image: debian:12
-      options: --shm-size=1g # browsers share pictures there
-    env:
-      HOME: /root # Firefox refuses a home that is not its user's
-    permissions:
-      contents: read
+    timeout-minutes: 10
+    outputs:
+      version: ${{ steps.release.outputs.version }}
+      commit: ${{ steps.release.outputs.commit }}
+      site: ${{ steps.site.outputs.url }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+      - name: Look for an unpublished release
+        id: release
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: .ci/unpublished >>"$GITHUB_OUTPUT"
+      - name: Choose the public URL
+        id: site
+        env:
+          SITE: ${{ vars.MICROSIMS_SITE }}
+        run: |
+          host=${GITHUB_REPOSITORY_OWNER,,}.github.io folder=${GITHUB_REPOSITORY#*/}/
+          [[ ${folder,,} != "$host/" ]] || folder=''
+          SITE=${SITE:-$(jq --raw-output '.homepage // empty' package.json)}
+          echo "url=${SITE:-https://$host/${folder}latest/}" >>"$GITHUB_OUTPUT"
+
+  test:
+    needs: find
+    if: needs.find.outputs.commit
+    uses: ./.github/workflows/test.yml
+    with:
+      commit: ${{ needs.find.outputs.commit }}
+
+  package:
+    needs: find
+    if: needs.find.outputs.commit
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container: debian:12
     steps:
       - name: Install git
         run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # the tests of earlier releases come from their commits
-      - name: Compare the tag with the version
-        run: |
-          git config --global --add safe.directory "$PWD"
-          grep -F "\"version\": \"${GITHUB_REF_NAME#v}\"" package.json
-      - name: Build and test
-        run: tools/test --all
+          ref: ${{ needs.find.outputs.commit }}
       - name: Make the packages
         env:
-          MICROSIMS_SITE: ${{ vars.MICROSIMS_SITE }} # the public address, for previews of links
-        run: tools/package
+          MICROSIMS_SITE: ${{ needs.find.outputs.site }}
+        run: |
+          git config --global --add safe.directory "$PWD"
+          tools/package
       - uses: actions/upload-artifact@v7
         with:
           name: packages
@@ -48,11 +77,16 @@ jobs:
           if-no-files-found: error
 
   publish:
-    needs: build
+    needs: [find, test, package]
     runs-on: ubuntu-latest
-    concurrency: publish # one after the other: each adds to the same branch
+    timeout-minutes: 30
     permissions:
       contents: write
+      pages: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      VERSION: ${{ needs.find.outputs.version }}
+      COMMIT: ${{ needs.find.outputs.commit }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -60,11 +94,17 @@ jobs:
       - uses: actions/download-artifact@v8
         with:
           path: built
-      - name: Attach the packages
-        env:
-          GH_TOKEN: ${{ github.token }}
-        run: |
-          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
-          gh release upload "$GITHUB_REF_NAME" built/packages/* --clobber
       - name: Publish the pages
-        run: .ci/publish built/pages "${GITHUB_REF_NAME#v}"
+        run: |
+          .ci/publish built/pages "$VERSION"
+          # A push with the workflow's own token isn't guaranteed to start a Pages build.
+          gh api --silent --method POST 'repos/{owner}/{repo}/pages/builds' ||
+            echo '::notice::To serve the site, choose the gh-pages branch under Settings > Pages.'
+      - name: Publish the packages
+        run: |
+          if [[ $(gh release view "v$VERSION" --json isDraft --jq .isDraft) == false ]]; then exit; fi
+          if ! gh release create "v$VERSION" built/packages/* --target "$COMMIT" --generate-notes; then
+            # The token can't create a tag at a commit whose workflows differ from the default branch's.
+            echo "::error::If GitHub refused to create the tag, run: git push origin $COMMIT:refs/tags/v$VERSION"
+            exit 1
+          fi
