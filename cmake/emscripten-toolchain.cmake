@@ -1,4 +1,4 @@
-# Finds the Emscripten that is on the PATH (Debian's package or an emsdk) and uses its toolchain file.
+# Finds the Emscripten that is on the PATH (Debian's package, an emsdk or conda-forge's) and uses its toolchain file.
 # Not emcmake: Debian's adds a flag for node that newer versions of node reject.
 find_program(EM_CONFIG em-config REQUIRED)
 execute_process(COMMAND "${EM_CONFIG}" EMSCRIPTEN_ROOT
@@ -8,10 +8,8 @@ include("${emscripten_root}/cmake/Modules/Platform/Emscripten.cmake")
 
 find_program(NODE node REQUIRED)
 set(CMAKE_CROSSCOMPILING_EMULATOR "${NODE}")
-execute_process(COMMAND "${NODE}" --version OUTPUT_VARIABLE node_version)
-# Emscripten before 3.1.9 mistakes node's own fetch for the browser's and then fails to load files.
-if(EMSCRIPTEN_VERSION VERSION_LESS 3.1.9 AND node_version MATCHES "^v(1[89]|2[0-9])")
-  list(APPEND CMAKE_CROSSCOMPILING_EMULATOR --no-experimental-fetch)
+if(EMSCRIPTEN_VERSION VERSION_LESS 3.1.9)
+  list(APPEND CMAKE_CROSSCOMPILING_EMULATOR "--require=${CMAKE_CURRENT_LIST_DIR}/no-fetch.cjs")
 endif()
 # Debian keeps acorn, which every optimized link needs, where not every node looks for it. It also asks the
 # Closure Compiler for a language level that only versions of that time know.

@@ -2,9 +2,10 @@
 
 deps=$PWD/.deps
 
-# apt_install PACKAGE...: as root, or through sudo where it exists.
+# apt_install PACKAGE...: as root, or through sudo where it exists. If this system doesn't offer some of the packages, as
+# Ubuntu doesn't offer Debian's browsers, it installs the others and then fails with their names and $advice.
 apt_install() {
-  local as_root=()
+  local as_root=() offered=() unknown=() package policies
   if (($(id -u) != 0)); then
     command -v sudo >/dev/null ||
       fail "$(basename "$0"): there is no sudo here. Run this as root, then start again: apt-get update && apt-get install --no-install-recommends $*"
@@ -12,32 +13,37 @@ apt_install() {
   fi
   say "Installing $* with ${as_root[*]:+sudo }apt (up to a few minutes)"
   "${as_root[@]}" apt-get update -qq
-  "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >/dev/null
+  policies=$'\n'$(LC_ALL=C apt-cache policy "$@" | sed -n '/^[^ ]/h; /^  Candidate: [0-9]/{g;p;}')
+  for package in "$@"; do
+    if [[ $policies == *$'\n'"$package:"* ]]; then offered+=("$package"); else unknown+=("$package"); fi
+  done
+  "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${offered[@]}" >/dev/null
+  ((!${#unknown[@]})) ||
+    fail "$(basename "$0"): this system's apt doesn't offer ${unknown[*]}. Install that another way, or use the dev container. ${advice:-}"
 }
 
 # The Debian mirror that this machine uses: it has the packages of every release. Empty on other systems.
 debian_mirror() {
-  apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' 'Label: Debian' 2>/dev/null |
-    sed -n 1p || true
+  {
+    apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' 'Label: Debian'
+    # On a fresh machine apt has no package lists yet, so go by its sources.
+    apt-get update --print-uris | sed -n "s|^'\(.*/\)dists/$(debian_release)/InRelease.*|\1|p"
+  } 2>/dev/null | sed -n 1p || true
 }
 
 # apt_of SUITE COMMAND...: runs an apt command with a package list and state of its own, from that mirror. It checks
 # the signatures.
 apt_of() {
-  local suite=$1 program=$2 private=$deps/apt/$1 mirror kinds=deb-src
+  local suite=$1 program=$2 private=$deps/apt/$1 mirror kind=deb-src
   shift 2
   local options=(-qq -o "Dir::Etc::SourceList=$private/sources.list" -o Dir::Etc::SourceParts=/dev/null
     -o "Dir::State::Lists=$private/lists" -o "Dir::Cache=$private/cache" -o APT::Sandbox::User=root)
   if [[ ! -e $private/updated ]]; then
     mirror=$(debian_mirror)
-    # On a fresh machine apt has no package lists yet, so go by its sources.
-    [[ $mirror ]] || mirror=$(apt-get update --print-uris 2>/dev/null | sed -n "s|^'\(.*/\)dists/$(debian_release)/InRelease.*|\1|p" | sed -n 1p)
     [[ $mirror ]] || fail "$(basename "$0"): apt knows no mirror of Debian here"
     mkdir -p "$private/lists/partial" "$private/cache/archives/partial"
-    [[ $suite != sid ]] || kinds='deb deb-src' # its programs too, for tools/newest-emscripten
-    [[ ! ${only_programs:-} ]] || kinds=deb
-    printf "%s [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $suite main\n" $kinds \
-      >"$private/sources.list"
+    [[ ! ${only_programs:-} ]] || kind=deb
+    echo "$kind [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $suite main" >"$private/sources.list"
     apt-get "${options[@]}" update
     touch "$private/updated"
   fi

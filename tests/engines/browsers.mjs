@@ -31,7 +31,7 @@ export const BROWSERS = {
 
   async Firefox(start, folder) {
     writeFileSync(join(folder, 'user.js'), 'user_pref("marionette.port", 0);\n'); // any free port
-    start('firefox-esr', ['--headless', '--marionette', '--no-remote', '--profile', folder]);
+    start(process.env.FIREFOX ?? 'firefox-esr', ['--headless', '--marionette', '--no-remote', '--profile', folder]);
     const chosen = join(folder, 'MarionetteActivePort');
     return overSocket(await eventually('Firefox starts', () => existsSync(chosen) && +readFileSync(chosen, 'utf8')));
   },
