@@ -37,8 +37,8 @@ foreach(file IN LISTS recorded)
       set(every 8)
     endif()
     add_test(NAME defaults-${release}-${id} COMMAND ${links} defaults "${file}" ${every})
-    # The default tier changes the defaults only under the newest release's links.
-    set(labels sims)
+    # The ci tier changes the defaults only under the newest release's links.
+    set(labels sims-thorough)
     if(release VERSION_LESS PROJECT_VERSION)
       list(APPEND labels second-tier)
     endif()
