@@ -217,11 +217,12 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   std::string describe_methods() const;
   std::string describe_spread() const;
 
+  /// Whether the comparison with hash % N is on screen. It stays until the ring changes.
+  bool is_comparing() const { return demo_ == Demo::hash_mod; }
+
   /// A long migration plays faster, so that nobody waits more than three seconds for its result.
-  /// The comparison with hash % N plays slower, so that it can be read.
   double time_scale() const override {
-    if (is_migrating()) return std::max(1., seconds_of(ends_) / 2.8);
-    return progress_of(Demo::hash_mod) < 1 ? 0.6 : 1;
+    return is_migrating() ? std::max(1., seconds_of(ends_) / 2.8) : 1;
   }
   Milliseconds busy_for() const override { return ends_ - clock_ + demo_left_; }
   void state(Json& json) const override;

@@ -87,7 +87,7 @@ std::string ConsistentHashRing::news() const {
     default:
       break;
   }
-  if (demo_ == Demo::hash_mod) {
+  if (is_comparing()) {
     return fill(texts::versus_hash_mod,
                 {{"count", change_.by_hash_mod}, {"moved", change_.moved}, {"all", keys_.size()}});
   }
@@ -106,7 +106,7 @@ std::string ConsistentHashRing::news() const {
 Idea ConsistentHashRing::next_idea() const {
   if (moving() || change_.kind == Kind::none || bound() != 0 || replicas() > 1) return {};
   if (vnodes_ == 1) {
-    if (change_.is_membership() && demo_ != Demo::hash_mod && can_show_hash_mod())
+    if (change_.is_membership() && !is_comparing() && can_show_hash_mod())
       return {texts::compare_hash_mod, "compare-hash-mod"};
     return {texts::idea_vnodes, "vnodes=50"};
   }

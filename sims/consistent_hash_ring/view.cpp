@@ -290,9 +290,7 @@ void microsims::ConsistentHashRingView::draw(Canvas& canvas, const Box& area,
                                              const ConsistentHashRing& model) {
   using namespace ring_scene;
   cast::Board board{canvas, area, model};
-  if ((board.has_layout(Layout::buckets) ||
-       model.progress_of(ConsistentHashRing::Demo::hash_mod) < 1) &&
-      model.can_show_hash_mod())
+  if ((board.has_layout(Layout::buckets) || model.is_comparing()) && model.can_show_hash_mod())
     return draw_buckets(board, model);
   const Plans& plans = board.pick(wide_plans, narrow_plans);
   const ScenePlan plan = board.has_layout(Layout::specified)   ? figure_plan(board, plans.figure)

@@ -147,7 +147,8 @@ void draw_card(Board& board, const Box& box, std::size_t key, std::uint64_t hash
   board.text(heading.center(), fill(texts::hash_mod, {{"count", ring.nodes().size()}}),
              {Size::figure});
   const float width = board.bounds().width - em;
-  if (!ring.has_changed_nodes()) {
+  // A count that is still rising would disagree with the status line.
+  if (!ring.has_changed_nodes() || progress < 0.9f) {
     draw_note(board, finding.center(), texts::remainder_picks, Align::center, width);
     return;
   }

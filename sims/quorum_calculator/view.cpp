@@ -14,12 +14,16 @@ namespace texts = quorum_calculator_texts;
 
 struct CalculatorPlan {
   Stretch radius, readouts_height;
-  float bars_width;  // 0 leaves the bars out
+  // The bars go beside the readouts if they have a width, and otherwise above them if there is room.
+  float bars_width = 0, bars_height = 0;
+  float least_cluster_height = 0;
 };
 constexpr CalculatorPlan wide_calculator{
     .radius = {54, 80}, .readouts_height = {150, 216}, .bars_width = 420};
-constexpr CalculatorPlan narrow_calculator{
-    .radius = {28, 40}, .readouts_height = {122, 170}, .bars_width = 0};
+constexpr CalculatorPlan narrow_calculator{.radius = {28, 32},
+                                           .readouts_height = {122, 136},
+                                           .bars_height = 66,
+                                           .least_cluster_height = 284};
 
 // The lines that the specification lists, and the condition of its verdict.
 void draw_readouts(Board& board, const QuorumCalculator& model, Box box) {
@@ -107,7 +111,11 @@ void draw_calculator(Board& board, const QuorumCalculator& model) {
   Box area = board.bounds();
   Box readouts =
       cut_bottom(area, board.stretch(plan.readouts_height)).middle(area.width, 0.8f * em);
-  board.line({readouts.top_left(), {readouts.right(), readouts.y}}, board.theme().board_edge, 2);
+  if (plan.bars_height > 0 && area.height - plan.bars_height >= plan.least_cluster_height)
+    draw_quorums(board, model,
+                 cut_bottom(area, plan.bars_height).inset_by(2).middle(readouts.width), true);
+  board.line({{readouts.x, area.bottom()}, {readouts.right(), area.bottom()}},
+             board.theme().board_edge, 2);
   cut_top(readouts, 0.3f * em);
   if (plan.bars_width > 0) {
     Box bars = cut_left(readouts, plan.bars_width);

@@ -96,23 +96,30 @@ std::optional<ReplicationTopologyComparison::Status>
 ReplicationTopologyComparison::status_of_comparison() const {
   if (rules_.holds_copies || protocol_.deposits(Topology::leaderless).empty()) return std::nullopt;
   const TopologyOutcome::Kind kind = outcome(Topology::leaderless).kind;
-  if (protocol_.deposits(Topology::leaderless).back().is_concurrent) {
-    if (moving()) return Status{texts::race_running_news};
+  if (const auto& deposits = protocol_.deposits(Topology::leaderless);
+      deposits.back().is_concurrent) {
+    const auto with_amounts = [&](Text news) {
+      return fill(news, {{"first", dollars_text(deposits[deposits.size() - 2].amount)},
+                         {"second", dollars_text(deposits.back().amount)}});
+    };
+    if (moving()) return Status{with_amounts(texts::race_running_news)};
     if (outcome(Topology::single_leader).kind != TopologyOutcome::ordered ||
         outcome(Topology::multi_leader).kind != kind)
       return std::nullopt;
     if (kind == TopologyOutcome::merged)
-      return Status{texts::all_kept_both, {texts::idea_crash, "node-1=false"}};
+      return Status{with_amounts(texts::all_kept_both), {texts::idea_crash, "node-1=false"}};
     if (kind != TopologyOutcome::overwritten) return std::nullopt;
-    return Status{texts::only_single_kept, {texts::idea_merge, "conflicts=merge,concurrent-all"}};
+    return Status{with_amounts(texts::only_single_kept),
+                  {texts::idea_merge, "conflicts=merge,concurrent-all"}};
   }
   const auto single = latency_ms(Topology::single_leader),
              quorum = latency_ms(Topology::leaderless), both = both_leaders_ms(protocol_);
   if (single && quorum && both && are_both_leaders_up()) {
+    // The CRDT that comes next starts from an empty account, so this does too, for the same totals.
     return Status{fill(texts::compared, {{"single", ms_text(*single)},
                                          {"both", ms_text(*both)},
                                          {"quorum", ms_text(*quorum)}}),
-                  {texts::idea_concurrent, "concurrent-all"}};
+                  {texts::idea_concurrent, "reset,concurrent-all"}};
   }
   if (moving()) return Status{texts::comparing};
   if (kind == TopologyOutcome::unanswered) return status_without_quorum();
@@ -127,7 +134,9 @@ ReplicationTopologyComparison::Status ReplicationTopologyComparison::status_with
       continue;
     // Changing a setting restarts the nodes, so the idea crashes the same ones again.
     return {
-        fill(texts::missed_quorum, {{"node", node + 1}}),
+        fill(store.live() < static_cast<std::size_t>(rules_.w) ? texts::too_few_up
+                                                               : texts::missed_quorum,
+             {{"node", node + 1}, {"w", rules_.w}}),
         {texts::idea_write_to_all, phrase({"topology=leaderless,write-to-all=true,",
                                            switch_crashed(protocol_, "false"), "simulate-write"})}};
   }
@@ -180,6 +189,11 @@ ReplicationTopologyComparison::Status ReplicationTopologyComparison::status_of_w
       break;
   }
   if (protocol_.has_held_copies(topology_)) return {texts::copies_wait};
+  if (const NodeId leader = protocol_.single().leader();
+      !latency && topology_ == Topology::single_leader &&
+      protocol_.deposits(topology_).back().single_leader != leader)
+    return {fill(texts::leader_crashed, {{"node", leader + 1}}),
+            {texts::idea_retry, "simulate-write"}};
   if (!latency)
     return topology_ == Topology::leaderless ? status_without_quorum()
                                              : Status{texts::client_gets_no_answer, next};

@@ -253,8 +253,9 @@ struct Picture {
 
   void draw_countdown() const {
     // Once it has run out, it gives way to the story's people, and to a lower node's label and wire.
-    const bool has_room = is_bare || (is_figure && !five && model.target_b() == 1 &&
-                                      model.reason_for(2, true).words.empty());
+    const bool has_room =
+        is_bare || (is_figure && !five && !plan.has_low_logs && model.target_b() == 1 &&
+                    model.reason_for(2, true).words.empty());
     if (cluster.split() && !model.is_healing() && (has_room || !model.decided())) {
       const double seconds = std::min(model.timer(), heartbeat_timeout);
       const Box dial = draw_timer(board, at(plan.timer), em,

@@ -83,7 +83,7 @@ test('after Compare All, the status line offers Concurrent Writes', async ({ pag
   await advance(page, 30);
   await page.getByText(texts.idea_concurrent).click();
   await advance(page, 30);
-  await expect(page.locator('#sentence')).toContainText(texts.only_single_kept);
+  await expect(page.locator('#sentence')).toContainText(texts.only_single_kept.replace('{first}', '$$100').replace('{second}', '$$200'));
 });
 
 test('Simulate Write animates only the selected panel', async ({ page }) => {

@@ -288,3 +288,13 @@ TEST_CASE("The attack finds every failure that overloads a node, even on an even
   });
   if (!MICROSIMS_SANITIZED) CHECK(even_but_lost > 0);
 }
+
+TEST_CASE("In the figure, the comparison with hash % N stays until the ring changes",
+          "[consistent-hash-ring]") {
+  const auto session = play::open(*find_sim("consistent-hash-ring"),
+                                  "?seed=1&do=add-node@0,compare-hash-mod@20&at=60");
+  const std::string heading = fill(ring_texts::hash_mod, {{"count", 6}});
+  CHECK(play::scene_shows(*session, heading));
+  REQUIRE_FALSE(session->follow(session->model().hint().idea));
+  CHECK_FALSE(play::scene_shows(*session, heading));
+}

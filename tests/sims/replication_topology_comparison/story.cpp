@@ -324,8 +324,22 @@ TEST_CASE("The ideas lead from a comparison to a conflict, its cure and a crash"
   follow(texts::write_all, texts::compared);
   follow(texts::idea_concurrent, texts::only_single_kept);
   check_labels(session, hundred_lost(), 2);
+  const std::string total = dollars_text(300);
+  CHECK(play::scene_shows(session, total, {1000, 760}));
   follow(texts::idea_merge, texts::all_kept_both);
+  CHECK(play::scene_shows(session, total, {1000, 760}));
   follow(texts::idea_crash, texts::now_leads);
+}
+
+TEST_CASE("A write to a leader that has just crashed can be sent again, to its successor",
+          "[replication-topology-comparison]") {
+  Session session{topology_sim(), 1};
+  session.play_freely();
+  play::moves(session, "node-1=false simulate-write ...");
+  CHECK(session.model().hint().news == fill(texts::leader_crashed, {{"node", 2}}));
+  REQUIRE_FALSE(session.follow(session.model().hint().idea));
+  REQUIRE_FALSE(session.advance(60));
+  CHECK_THAT(session.model().hint().news, !play::HasSentence(texts::leader_crashed));
 }
 
 TEST_CASE(
