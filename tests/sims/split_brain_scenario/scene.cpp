@@ -81,7 +81,9 @@ TEST_CASE("The Simulation view shows what the specification names", "[split-brai
   SceneAfter{"", ""}.shows({"Node 1", "Node 2", "Node 3", texts::role_leader, texts::role_replica});
   SceneAfter{"", "partition +4200"}.shows({tenths_text(4.2)});
   CHECK(SceneAfter{"", "partition +9900"}.boards_with(texts::elected_new_leader) == 0);
-  SceneAfter{"", "partition +10000"}.shows({texts::elected_new_leader, tenths_text(10)});
+  SceneAfter{"", "partition +10000"}.shows({texts::elected_new_leader});
+  // On the narrow board, that label takes the timer's place.
+  CHECK(SceneAfter{"", "partition +10000"}.boards_with(tenths_text(10)) == 1);
   SceneAfter{"", "partition ..."}.shows(
       {log_line(texts::write_a, 500, texts::write_request),
        log_line(texts::write_b, 750, texts::write_request), texts::screen_confirmed,
