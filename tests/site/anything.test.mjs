@@ -12,7 +12,8 @@ const plays = Number(process.env.PLAYS ?? 1);
 // The parts of a page in a frame that the modules use.
 const said = [];
 let hear;
-globalThis.document = { documentElement: { dataset: {}, lang: 'en' } };
+globalThis.document = { documentElement: { dataset: {}, lang: 'en' }, querySelector: () => null };
+globalThis.frameElement = null;
 globalThis.matchMedia = () => ({ addEventListener() {} });
 globalThis.location = { href: 'https://book.example/sims/main.html' };
 globalThis.window = {

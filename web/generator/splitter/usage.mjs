@@ -247,7 +247,6 @@ function playFirstMoves(engine, runFrame, open) {
     if (control.value === undefined) engine.press(control.id);
     else engine.set(control.id, sampleValues(control)[0]);
     watch();
-    engine.followIdea();
   }
   engine.closeMenu();
 }
