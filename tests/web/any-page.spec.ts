@@ -1,5 +1,6 @@
 // A sim in the boxes, on the servers and after the slips that authors have.
 
+import pageTexts from '../../web/page/texts.json';
 import { expect } from '@playwright/test';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -230,7 +231,7 @@ test('from a disk the element shows the offline page, and main.html links to it'
   await simWith(page, { w: 2 });
 
   await page.goto(`file://${folder}${QUORUM}?w=4`);
-  await page.getByRole('link', { name: 'offline.html' }).click();
+  await page.getByRole('link', { name: pageTexts.offline }).click();
   await expect.poll(() => state(page).catch(() => ({}))).toMatchObject({ w: 4 });
 
   rmSync(join(folder, 'sims/quorum-calculator/offline.html'));
@@ -242,7 +243,7 @@ test('from a disk the element shows the offline page, and main.html links to it'
 test('a frame tells its height as Canvas expects it', async ({ page, site }) => {
   await site.open(`<script>onmessage = ({ data }) => { if (data.subject === 'lti.frameResize') sim.height = data.height }</script>
     <iframe id="sim" width="680" src="/sims/paxos/main.html"></iframe>`);
-  const frame = await simWith(page);
+  const frame = await simWith(page, {});
   for (const [width, height] of [[680, 520], [380, 640]]) {
     await page.locator('iframe').evaluate((element, width) => element.setAttribute('width', `${width}`), width);
     await expect.poll(() => frame.evaluate(() => innerHeight)).toBe(height);

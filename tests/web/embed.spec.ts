@@ -313,7 +313,7 @@ test('on a slide that is lower than the sim, the board shrinks only while it is 
   await last.scrollIntoViewIfNeeded();
   expect(await last.evaluate((button) => button.getBoundingClientRect().bottom - innerHeight)).toBeLessThanOrEqual(0);
   await page.locator('#slide').evaluate((slide) => (slide.style.height = '1200px'));
-  await expect.poll(() => lacking(frame)).toBe(0);
+  await expect.poll(() => frame.evaluate(() => innerHeight)).toBe(520);
 });
 
 test('a card with hidden overflow grows with its sim', async ({ page }) => {

@@ -63,7 +63,8 @@ if (globalThis.customElements && !customElements.get('micro-sim')) {
   const startWatchingPage = () => {
     const observer = new MutationObserver(syncThemesAndLanguages);
     for (const target of [document.documentElement, document.body]) observer.observe(target, { attributes: true });
-    syncThemesAndLanguages(); // this also makes sims that loaded before this script report their heights
+    for (const sim of sims()) syncTheme(sim, true); // a sim that loaded before this script replies with its height
+    syncThemesAndLanguages();
     probeFrames();
   };
   if (document.body) startWatchingPage();

@@ -100,7 +100,8 @@ export const createProfiler = (shared) => async (id) => {
     for (let width = 400; width <= 1200; width += 50)
       for (const height of [320, 600]) open(id, { story, width, height });
   }
-  for (let seed = 2; seed < 10; ++seed) open(id, { seed, timeline: false, stored: seed > 5 });
+  for (let seed = 2; seed < 10; ++seed)
+    for (const story of [false, true]) open(id, { seed, story, timeline: false, stored: seed > 5 });
   openPrograms(engine, runFrame, () => open(id));
   const first = covered();
 
