@@ -3,7 +3,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { FRAME, openHost, QUORUM, settle, SITE } from './sim';
+import { FRAME, LAG, openHost, QUORUM, settle, SITE } from './sim';
 
 /** A host that gives each frame the height that it asks for, and records the requests. */
 const GIVING = `<script>
@@ -43,7 +43,7 @@ test('the height settles even if the scrollbar of the host appears and disappear
   </script>`;
   // Around the width at which the page changes its layout, in a window whose height is between the two.
   await page.setViewportSize({ width: 620, height: 600 });
-  const frame = await openHost(page, GIVING + bar + FRAME);
+  const frame = await openHost(page, GIVING + bar + FRAME.replace(QUORUM, LAG));
   for (const width of [600, 590, 575, 590, 620]) {
     await page.setViewportSize({ width, height: 600 });
     await settle(frame);

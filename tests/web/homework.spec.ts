@@ -211,7 +211,7 @@ test("the replay of Write a Node's challenge opens the student's program for the
   await teacher.goto((await replays(page).getAttribute('href'))!);
   await untilReady(teacher);
   expect(await teacher.evaluate(() => [microsim.program(), microsim.story().steps.at(-1)!.done])).toEqual([program, false]);
-  await teacher.evaluate(() => (microsim.press('find'), microsim.advance(200)));
+  await teacher.evaluate(() => (microsim.press('run'), microsim.advance(200), microsim.press('find'), microsim.advance(200)));
   await expect(verdict(teacher)).toHaveText(texts.story_solved);
   await teacher.close();
 });
