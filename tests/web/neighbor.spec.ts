@@ -1,7 +1,7 @@
 // The sim in somebody else's page.
 
 import { expect, type Page, test } from '@playwright/test';
-import { FRAME, frames, middleOf, openHost, openSim, openTab, pixels, QUORUM, settle, state } from './sim';
+import { FRAME, frames, LAG, middleOf, openHost, openSim, openTab, pixels, QUORUM, settle, state } from './sim';
 import { show } from './site';
 
 const RING = '/sims/consistent-hash-ring/main.html';
@@ -68,7 +68,7 @@ test('over the sim the wheel scrolls the host page, even after a click in the si
 
 test('a click in the sim does not scroll the host page', async ({ page }) => {
   await page.setViewportSize({ width: 700, height: 400 });
-  const frame = await openHost(page, `${FRAME.replace('main.html', 'main.html?story=0')}${TALL}`);
+  const frame = await openHost(page, `${FRAME.replace(QUORUM, `${LAG}?story=0`)}${TALL}`);
   await page.evaluate(() => scrollTo(0, 320));
   await page.mouse.click(30, 100); // in the scene, which is half out of sight
   await openTab(frame, 'messages');
