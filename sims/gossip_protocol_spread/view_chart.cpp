@@ -6,7 +6,6 @@
 #include "gossip_protocol_spread/staging.hpp"
 #include "gossip_protocol_spread/view_parts.hpp"
 #include "stage/diagrams/axis.hpp"
-#include "stage/draw/easing.hpp"
 #include "stage/text/figures.hpp"
 
 namespace microsims::gossip_scene {
@@ -53,13 +52,11 @@ ImU32 ink_of(const Board& board, const Curve& curve) {
   Route route = plot.route(curve, curve.is_current);
   // A band still shows when a run follows it exactly.
   if (curve.is_expected) return board.line(route, board.theme().rail, 0.62f * em);
-  if (curve.is_current) {
-    // The last point moves out from the previous one as the round's messages arrive.
-    const bool moves = model.spread().round() > 0 && !board.canvas().reduced_motion();
-    const double arrived =
-        moves ? progress_between(model.clock(), 0ms, GossipProtocolSpread::request_latency) : 1;
-    route.add(plot.at(model.spread().round() + arrived - 1, model.shown_informed()));
-  }
+  // A round's point appears once its messages have arrived.
+  const bool is_in_flight = model.spread().round() > 0 && !board.canvas().reduced_motion() &&
+                            model.clock() < GossipProtocolSpread::request_latency;
+  if (curve.is_current && !is_in_flight)
+    route.add(plot.at(model.spread().round(), model.shown_informed()));
   board.line(route, color, width);
   for (const Point point : route.points()) {
     if (plot.box.width / plot.last_round > 0.9f * em) board.disc(point, 0.26f * em, {color});

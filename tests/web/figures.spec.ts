@@ -47,6 +47,8 @@ for (const [id, specified] of Object.entries(SPECIFIED)) {
     await openSettings(page);
     await expect(page.locator('#settings')).toBeInViewport({ ratio: 1 });
     expect(await page.locator('#canvas').boundingBox(), 'Settings leaves the scene its size').toEqual(before);
+    await page.setViewportSize({ width: 940, height: 642 }); // wider than the figure grows
+    await expect(page.locator('#settings')).toBeInViewport({ ratio: 1 });
   });
 }
 
