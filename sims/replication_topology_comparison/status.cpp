@@ -96,12 +96,12 @@ std::optional<ReplicationTopologyComparison::Status>
 ReplicationTopologyComparison::status_of_comparison() const {
   if (rules_.holds_copies || protocol_.deposits(Topology::leaderless).empty()) return std::nullopt;
   const TopologyOutcome::Kind kind = outcome(Topology::leaderless).kind;
-  if (const auto& deposits = protocol_.deposits(Topology::leaderless);
-      deposits.back().is_concurrent) {
-    const auto with_amounts = [&](Text news) {
-      return fill(news, {{"first", dollars_text(deposits[deposits.size() - 2].amount)},
-                         {"second", dollars_text(deposits.back().amount)}});
-    };
+  const auto with_amounts = [&](Text news, Topology topology = Topology::leaderless) {
+    const auto& deposits = protocol_.deposits(topology);
+    return fill(news, {{"first", dollars_text(deposits[deposits.size() - 2].amount)},
+                       {"second", dollars_text(deposits.back().amount)}});
+  };
+  if (protocol_.deposits(Topology::leaderless).back().is_concurrent) {
     if (moving()) return Status{with_amounts(texts::race_running_news)};
     if (outcome(Topology::single_leader).kind != TopologyOutcome::ordered ||
         outcome(Topology::multi_leader).kind != kind)
@@ -112,6 +112,11 @@ ReplicationTopologyComparison::status_of_comparison() const {
     return Status{with_amounts(texts::only_single_kept),
                   {texts::idea_merge, "conflicts=merge,concurrent-all"}};
   }
+  // The leaders take turns, so two comparisons in quick succession conflict there.
+  if (const auto* conflict = protocol_.last_conflict(Topology::multi_leader);
+      outcome(Topology::multi_leader).kind == TopologyOutcome::overwritten &&
+      conflict->first + 1 == conflict->second)
+    return Status{with_amounts(texts::leaders_overlapped, Topology::multi_leader)};
   const auto single = latency_ms(Topology::single_leader),
              quorum = latency_ms(Topology::leaderless), both = both_leaders_ms(protocol_);
   if (single && quorum && both && are_both_leaders_up()) {

@@ -2,7 +2,7 @@
 
 import { element, requireElement } from '../common/element';
 import type { Control } from '../microsim';
-import { openAbove } from './popovers';
+import { close, openAbove } from './popovers';
 import { say } from './say';
 import { Row, type Actions } from './widgets';
 
@@ -29,6 +29,9 @@ export class Settings {
       }
       requireElement('.layout').classList.toggle('settings-open', opens);
     });
+    // Over a figure, the popover would hide what its buttons set in motion.
+    const starts = '.as-figure .button:not([data-id=step]) > [aria-disabled=false]';
+    popover.addEventListener('click', ({ target }) => (target as Element).matches(starts) && close(popover), true);
     addEventListener('resize', () => popover.matches(':popover-open') && this.measureStage());
     openAbove(popover, requireElement('.specified .story, .page:not(.specified) .extras'));
   }

@@ -331,6 +331,16 @@ TEST_CASE("The ideas lead from a comparison to a conflict, its cure and a crash"
   follow(texts::idea_crash, texts::now_leads);
 }
 
+TEST_CASE("Two quick comparisons say why Multi-Leader lost a deposit",
+          "[replication-topology-comparison]") {
+  Session session{topology_sim(), 1};
+  session.play_freely();
+  play::moves(session, "write-all +250 write-all ...");
+  CHECK(session.model().hint().news ==
+        fill(texts::leaders_overlapped,
+             {{"first", dollars_text(100)}, {"second", dollars_text(200)}}));
+}
+
 TEST_CASE("A write to a leader that has just crashed can be sent again, to its successor",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
