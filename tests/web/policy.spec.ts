@@ -144,9 +144,9 @@ test('a saved copy of the offline page shows the sim, once', async ({ page }, in
   const before = await parts();
   const copy = info.outputPath('copy.html');
   writeFileSync(copy, await page.content());
-  await page.goto(`file://${copy}?w=4`);
+  await page.goto(`file://${copy}?w=1`);
   await untilReady(page);
-  expect(await page.evaluate(() => microsim.state())).toMatchObject({ w: 4 });
+  expect(await page.evaluate(() => microsim.state())).toMatchObject({ w: 1 });
   await settle(page);
   expect(await parts()).toEqual(before);
 });

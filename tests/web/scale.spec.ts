@@ -1,7 +1,7 @@
 // How large a sim is drawn: on a projector, in a slide, in a page with zoom.
 
 import { expect, test, type Frame, type Locator, type Page } from '@playwright/test';
-import { FRAME, openHost, openSim, settle, state, target } from './sim';
+import { FRAME, openHost, openSim, settle, showChips, state, target } from './sim';
 import controlTexts from '../../web/controls/texts.json';
 
 const WITH_TOOLTIPS = '/sims/gossip-protocol-spread/main.html';
@@ -41,6 +41,7 @@ async function expectFollowed(details: Locator, before: unknown): Promise<void> 
 test('a sim alone in a large window fills it, including text and controls', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   await openSim(page);
+  await showChips(page);
   expect((await page.locator('#canvas').boundingBox())!.width).toBeGreaterThan(0.65 * 1920);
   expect(await heightOf(page, '.layout')).toBe(1080);
   expect(await heightOf(page, 'main')).toBeLessThanOrEqual(1080);
@@ -66,6 +67,7 @@ test('in a frame a sim is as large as its address says', async ({ page }) => {
 test('a larger text size in the browser also applies to the picture', async ({ page }) => {
   await page.setViewportSize({ width: 500, height: 600 });
   await openSim(page);
+  await showChips(page);
   const node = await heightOf(page, '[data-target]');
   await (await page.context().newCDPSession(page)).send('Page.setFontSizes', { fontSizes: { standard: 32 } });
   await page.setViewportSize({ width: 1000, height: 1200 });
@@ -77,6 +79,7 @@ test('a larger text size in the browser also applies to the picture', async ({ p
 test('if the scene grows without changing its layout, the buttons over it follow', async ({ page }) => {
   await page.setViewportSize({ width: 1000, height: 1200 });
   await openSim(page);
+  await showChips(page);
   // A canvas this short shows the scene scaled down, so doubling it changes only the scale.
   await resizeCanvas(page, 300, 100);
   await resizeCanvas(page, 600, 200);
