@@ -140,6 +140,7 @@ test('an invalid scale is ignored, with one line of explanation', async ({ page 
 test('if styles zoom the page or enlarge its text, the picture and its controls stay aligned', async ({ page }) => {
   await page.setViewportSize({ width: 1000, height: 1200 });
   await openSim(page, '?scale=1');
+  await showChips(page);
   for (const style of [{ fontSize: '200%' }, { fontSize: '', zoom: '1.5' }]) {
     await page.evaluate((style) => void Object.assign(document.documentElement.style, style), style);
     await expectAligned(page);

@@ -14,7 +14,7 @@ import splitBrain from '../../sims/split_brain_scenario/texts.json';
 function unreachable(ids: string[]): string[] {
   // Below this width a board's text would be too small, so the board scrolls sideways within the stage.
   const scene = innerWidth < 335 ? '.stage' : '#canvas';
-  const selectors = [scene, '#sentence', ...ids.map((id) => `:not(.spots) > .control[data-id="${id}"]`)];
+  const selectors = [scene, '.card .words', ...ids.map((id) => `:not(.spots) > .control[data-id="${id}"]`)];
   return selectors.filter((selector) => {
     const element = document.querySelector(selector);
     if (!element?.checkVisibility({ visibilityProperty: true })) return true;

@@ -11,7 +11,7 @@ const places = (page: Page) =>
 const picker = (page: Page) => page.getByRole('combobox', { name: texts.experiment, exact: true });
 
 test('the tabs swap in place, by mouse and by arrow keys', async ({ page }) => {
-  await openSim(page, '?paused=1', LAG);
+  await openSim(page, '?paused=1', '/sims/paxos/main.html');
   await showTimeline(page);
   const before = await places(page);
   await tab(page, stage.diagram).click();
@@ -96,7 +96,7 @@ test('a prompted control appears only with its question, and never over a board'
   await expect(page.locator('.prompt')).toBeHidden();
 });
 
-test('in a low frame, Settings opens beside the scene, and a refusal appears in front of it', async ({ page }) => {
+test('in a low frame, Settings opens beside the scene', async ({ page }) => {
   await page.setViewportSize({ width: 690, height: 520 });
   await openSim(page, '', '/sims/replica-repair/main.html');
   const box = async (selector: string) => (await page.locator(selector).boundingBox())!;
@@ -106,7 +106,14 @@ test('in a low frame, Settings opens beside the scene, and a refusal appears in 
   expect(scene.x + scene.width).toBeLessThanOrEqual(settings.x);
   expect(scene.width).toBeGreaterThan(360);
   expect(settings.y + settings.height).toBeLessThanOrEqual(status.y);
+  await page.keyboard.press('Escape');
+  await expect(page.locator(':popover-open')).toHaveCount(0);
+  expect(await box('#canvas')).toEqual(before);
+});
 
+test("a figure's Settings shows a refusal in front of itself, and closes when a button starts something", async ({ page }) => {
+  await openSim(page, '', '/sims/replication-topology-comparison/main.html');
+  await openSettings(page);
   await page.locator('#settings button[aria-disabled=true]').first().click({ force: true });
   const isInFront = (tip: HTMLElement) => {
     const { x, y, width, height } = tip.getBoundingClientRect();
@@ -116,9 +123,8 @@ test('in a low frame, Settings opens beside the scene, and a refusal appears in 
     return stack[0] === tip && stack.some(({ id }) => id === 'settings');
   };
   expect(await page.getByRole('tooltip').evaluate(isInFront)).toBe(true);
-  await page.keyboard.press('Escape');
-  await expect(page.locator(':popover-open')).toHaveCount(0);
-  expect(await box('#canvas')).toEqual(before);
+  await widget(page, 'concurrent-all').click();
+  await expect(page.locator('#settings')).toBeHidden();
 });
 
 test('a low frame keeps the tabs, the timeline, Settings and Reset under More', async ({ page }) => {
