@@ -232,7 +232,7 @@ test('a framed sim leads neither home nor to another sim', async ({ page }) => {
 
 test('with only=, the page shows the hint and no story', async ({ page }) => {
   await page.setViewportSize(LAPTOP);
-  await openStory(page, '?only=first');
+  await openStory(page, '?only=first', '/sims/paxos/main.html');
   expect(await story(page)).toEqual({ steps: [], puzzles: [], current: 0, finished: false });
   await expect(sentence(page)).toHaveText(await page.evaluate(() => microsim.hint().words));
   await expect(storyAction(page)).toHaveCount(0);

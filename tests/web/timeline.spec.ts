@@ -31,7 +31,7 @@ async function play(page: Page): Promise<void> {
 
 test('the timeline is one press away, and opens by itself when the sim is paused', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 700 });
-  await openSim(page);
+  await openSim(page, '', '/sims/paxos/main.html');
   const scene = await page.locator('#canvas').boundingBox();
   await expect(bar(page)).toBeHidden();
   await button(page, controlTexts.timeline).click();
@@ -39,7 +39,7 @@ test('the timeline is one press away, and opens by itself when the sim is paused
   expect(await page.locator('#canvas').boundingBox()).toEqual(scene);
   await button(page, controlTexts.timeline).click();
   await expect(bar(page)).toBeHidden();
-  await page.evaluate(() => (microsim.press('simulate-write'), microsim.pause()));
+  await page.evaluate(() => (microsim.press('propose-a'), microsim.pause()));
   await button(page, 'Play').click();
   await expect(bar(page)).toBeVisible();
 });
