@@ -212,7 +212,7 @@ test("the replay of Write a Node's challenge opens the student's program for the
   await untilReady(teacher);
   expect(await teacher.evaluate(() => [microsim.program(), microsim.story().steps.at(-1)!.done])).toEqual([program, false]);
   await teacher.evaluate(() => (microsim.press('run'), microsim.advance(200), microsim.press('find'), microsim.advance(200)));
-  await expect(verdict(teacher)).toHaveText(texts.story_solved);
+  await expect(teacher.locator('#sentence')).toContainText(/^Solved! No bug turned up/); // in the Simulation view
   await teacher.close();
 });
 
