@@ -115,7 +115,7 @@ test('a copy offers only its own languages, and shows English instead of the oth
   await page.waitForURL(/students\.de\.html/);
   await simIn(page, 'paxos');
   await page.goto(`${SITE}/sims/shared/results.de.html`);
-  assert.equal(await page.locator('tbody tr').count(), 1);
+  assert.deepEqual(JSON.parse(await page.locator('#outlines').textContent()).map(({ id }) => id), ['paxos']);
   assert.deepEqual(faults, []);
 });
 
