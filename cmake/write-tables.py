@@ -81,7 +81,7 @@ def write_colors(source: Path, output: Path) -> None:
         if isinstance(color, dict):
             return "{" + ", ".join(packed(color.get(use), f"{key}.{use}") for use in ("fill", "edge", "ink", "text")) + "}"
         if isinstance(color, list):
-            return "{" + ", ".join(packed({"text": theme["text"], **each}, key) for each in color) + "}"
+            return "{" + ", ".join(packed(each, key) for each in color) + "}"
         if not isinstance(color, str) or not re.fullmatch(r"#[0-9a-fA-F]{6}", color):
             sys.exit(f'{source}: "{key}" is {json.dumps(color)}; a color is written like "#0072b2"')
         return "IM_COL32({}, {}, {}, 255)".format(*bytes.fromhex(color[1:]))

@@ -28,7 +28,7 @@ export function setText(target: Element, text: string): void {
   if (contentChanged(target, text)) target.textContent = text;
 }
 
-/** Unlike assigning to `hidden`, this doesn't restyle an element that is hidden already. */
+/** Use this instead of assigning to `hidden`, which restyles an element even if it is hidden already. */
 export function setHidden(target: Element, hidden: boolean): void {
   target.toggleAttribute('hidden', hidden);
 }

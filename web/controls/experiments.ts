@@ -57,7 +57,7 @@ export class Experiments {
     const index = questions.findIndex(({ open }) => open);
     const question = questions[index];
     this.showPicker(questions.filter(({ listed, open }) => listed || open));
-    this.figure.hidden = !question;
+    setHidden(this.figure, !question);
     if (!question) return;
     if (question.id !== this.lastId) {
       this.lastId = question.id;
@@ -81,8 +81,8 @@ export class Experiments {
         index,
         createChart(this.body, Pane.firstQuestion + index, question.words, this.engine, this.screen),
       );
-    for (const [i, chart] of this.charts) chart.hidden = i !== index || !hasChart;
-    this.body.hidden = this.table.hidden && !hasChart;
+    for (const [i, chart] of this.charts) setHidden(chart, i !== index || !hasChart);
+    setHidden(this.body, this.table.hidden && !hasChart);
   }
 
   private showPicker(questions: QuestionState[]): void {
@@ -98,15 +98,15 @@ export class Experiments {
     const index = questions.findIndex(({ open }) => open);
     if (this.picker.selectedIndex !== index) this.picker.selectedIndex = index;
     const position = { number: index + 1, count: questions.length };
-    this.next.hidden = questions.length < 2;
-    this.picker.hidden = this.next.hidden && index >= 0;
+    setHidden(this.next, questions.length < 2);
+    setHidden(this.picker, this.next.hidden && index >= 0);
     this.next.ariaLabel = say('next_experiment', position);
     setText(this.next, `${say('experiment_number', position)} ›`);
   }
 
   private showTable(rows: NonNullable<QuestionState['table']>): void {
     const { table } = this;
-    table.hidden = !rows.length;
+    setHidden(table, !rows.length);
     if (contentChanged(table, this.lastId + rows.map((row) => row.length).join())) table.replaceChildren();
     syncChildren(
       table,

@@ -1,7 +1,7 @@
 // What the Simulation view keeps one press away: the stage's tabs, the timeline, Settings and Reset. They are a row of
 // links, which folds into a More menu where the page has no room for it. A specified sim has them in the header's menu.
 
-import { element, requireElement } from '../common/element';
+import { element, requireElement, setHidden } from '../common/element';
 import type { Control } from '../microsim';
 import type { Engine, Page } from '../module/engine';
 import { closeOnChoice, openAbove } from './popovers';
@@ -82,15 +82,15 @@ export class Extras {
     this.hadReasonToOpen = hasReasonToOpen;
     const isOpen = hasTimeline && (inTask ? page.paused : needsTimeline || this.isTimelineOpen);
     this.page.classList.toggle('with-timeline', isOpen || !!page.waits);
-    this.timelineToggle.hidden = !hasTimeline || needsTimeline || inTask;
+    setHidden(this.timelineToggle, !hasTimeline || needsTimeline || inTask);
     this.timelineToggle.ariaExpanded = `${isOpen}`;
-    this.chipsToggle.hidden = !page.hasSwitch || inTask || !page.targets.some(({ kind }) => kind === 'tap');
+    setHidden(this.chipsToggle, !page.hasSwitch || inTask || !page.targets.some(({ kind }) => kind === 'tap'));
     this.chipsToggle.ariaPressed = `${page.showsChips}`;
     this.settings.show(settings);
     this.resetRow.show(reset);
     // Without a timeline, a paused task needs Settings, which then has Pause.
-    this.element.hidden = inTask && hasTimeline;
-    this.opener.hidden =
-      !reset.length && [this.tabs, this.timelineToggle, this.settings.button].every(({ hidden }) => hidden);
+    setHidden(this.element, inTask && hasTimeline);
+    const items = [this.tabs, this.timelineToggle, this.settings.button];
+    setHidden(this.opener, !reset.length && items.every(({ hidden }) => hidden));
   }
 }

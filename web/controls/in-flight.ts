@@ -1,7 +1,7 @@
 // Lists the messages in flight while the sim is paused, with buttons to drop, delay or duplicate each one. Focusing or
 // hovering over a row highlights its message in the scene and the diagram.
 
-import { element, setText } from '../common/element';
+import { element, setHidden, setText } from '../common/element';
 import type { Message } from '../module/engine';
 import type { Actions } from './widgets';
 import { say } from './say';
@@ -59,7 +59,7 @@ export class InFlightList {
       });
       setText(this.omittedNote, count > messages.length ? say('more', { count: count - messages.length }) : '');
       setText(this.summary, say('in_flight', { count }));
-      this.element.hidden = count === 0;
+      setHidden(this.element, count === 0);
     });
   }
 

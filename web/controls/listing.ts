@@ -1,7 +1,7 @@
 // A block of code in an experiment's answer, with a button that copies it.
 
 import { copyFrom } from '../common/copy';
-import { contentChanged, element, setText } from '../common/element';
+import { contentChanged, element, setHidden, setText } from '../common/element';
 import { say } from './say';
 
 /** A sim marks a paragraph of its answer as code by including a line break. */
@@ -22,7 +22,7 @@ export class Listing {
 
   /** Hides the listing if `code` is empty. */
   show(code = ''): void {
-    this.element.hidden = !code;
+    setHidden(this.element, !code);
     setText(this.copy, say('copy_code'));
     if (!contentChanged(this.code, code)) return;
     this.code.textContent = code;

@@ -1,7 +1,7 @@
 // Temporary overlays: the tooltip, the menu for a message in flight, and the confirmation dialog for destructive
 // commands.
 
-import { element, requireElement, setText } from '../common/element';
+import { element, requireElement, setHidden, setText } from '../common/element';
 import type { Engine, PointerTarget } from '../module/engine';
 import type { Screen } from '../screen/screen';
 import { createMessageMenu } from './in-flight';
@@ -52,7 +52,7 @@ export class Popups {
   showTooltip(text: string, anchor?: DOMRect): void {
     clearTimeout(this.hideTooltipTimer);
     setText(this.tooltip, text);
-    this.tooltip.hidden = !text;
+    setHidden(this.tooltip, !text);
     this.tooltip.classList.remove('definition');
     // An open popover is in the top layer, where only a later popover can appear in front of it.
     this.tooltip.popover = null;
@@ -148,7 +148,7 @@ export class Popups {
     this.refusal = refusal;
     const { menu } = this;
     if (!message && menu.contains(document.activeElement)) requireElement('#canvas').focus({ preventScroll: true });
-    menu.hidden = !message;
+    setHidden(menu, !message);
     if (!message) return menu.replaceChildren();
     const set: Actions['set'] = (id, value) => {
       this.actions.set(id, value);

@@ -1,6 +1,6 @@
 // The Settings button and its popover, which holds the controls that aren't in the main row.
 
-import { element, requireElement } from '../common/element';
+import { element, requireElement, setHidden } from '../common/element';
 import type { Control } from '../microsim';
 import { close, openAbove } from './popovers';
 import { say } from './say';
@@ -38,7 +38,7 @@ export class Settings {
 
   show(controls: Control[]): void {
     this.controls = controls;
-    this.button.hidden = !controls.length;
+    setHidden(this.button, !controls.length);
     if (!this.popover.matches(':popover-open')) return;
     this.row.show(controls);
     if (!controls.length) this.popover.hidePopover();

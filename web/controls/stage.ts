@@ -80,11 +80,11 @@ export class Stage {
     for (const tab of TABS) {
       const button = this.tabs[tab];
       setText(button, labels[tab] || '');
-      button.hidden = !labels[tab];
+      setHidden(button, !labels[tab]);
       if (button.ariaSelected !== `${tab === open}`)
         Object.assign(button, { ariaSelected: `${tab === open}`, tabIndex: tab === open ? 0 : -1 });
     }
-    this.tabList.hidden = !labels.messages && !labels.experiments;
+    setHidden(this.tabList, !labels.messages && !labels.experiments);
     setText(this.pauseNote, open === 'scene' ? page.waits : '');
 
     setHidden(this.messages, open !== 'messages');

@@ -1,7 +1,7 @@
 // Covers the scene's targets with named buttons, which share one tab stop and are reached with the arrow keys. Pointer
 // events pass on to the canvas (screen/canvas.ts), so the sim handles a tap, a drag and a stroke in one place.
 
-import { element } from '../common/element';
+import { element, setHidden } from '../common/element';
 import { Pane, type Engine, type Page, type Target } from '../module/engine';
 import type { Screen } from '../screen/screen';
 import { say } from './say';
@@ -68,7 +68,7 @@ export class Targets {
   show({ targets }: Page): void {
     const focused = this.targets.find(({ id }) => this.buttons.get(id) === document.activeElement);
     this.targets = inReadingOrder(targets);
-    this.element.hidden = !targets.length;
+    setHidden(this.element, !targets.length);
     for (const [id, button] of this.buttons) {
       if (targets.some((target) => target.id === id)) continue;
       button.remove();

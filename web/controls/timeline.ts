@@ -1,6 +1,6 @@
 // The timeline plays the run, steps between events, seeks to any time and names the run's main moments.
 
-import { element, contentChanged, setText } from '../common/element';
+import { contentChanged, element, setHidden, setText } from '../common/element';
 import type { Control } from '../microsim';
 import type { Engine, Page, TimelineState } from '../module/engine';
 import { syncChildren } from './dom';
@@ -80,7 +80,7 @@ export class Timeline {
 
   show(page: Page): void {
     this.page = page;
-    this.element.hidden = this.findControl('time')?.place !== 'timeline';
+    setHidden(this.element, this.findControl('time')?.place !== 'timeline');
     if (this.element.hidden) return;
     for (const [id, button] of this.buttons) {
       const { label, enabled } = this.findControl(id)!;

@@ -7,7 +7,7 @@
 // loads.
 
 import { DATA_SIMS_ADVICE, diagnoseMissingSim } from './diagnose';
-import { element } from '../common/element';
+import { element, setHidden } from '../common/element';
 import { lacksEndTag } from './end-tag';
 import {
   frameUrl,
@@ -121,7 +121,7 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
     void lacksEndTag(this).then((lacks) => {
       if (!lacks) return;
       this.#endTagWarning.textContent = UNCLOSED_MESSAGE;
-      this.#endTagWarning.hidden = this.#fallbackContent.hidden = false;
+      for (const part of [this.#endTagWarning, this.#fallbackContent]) setHidden(part, false);
     });
   }
 
@@ -262,8 +262,8 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
     const isOk = !content.length;
     this.#stopWaiting();
     this.#error.replaceChildren(...content);
-    this.#error.hidden = isOk;
-    this.#fallbackContent.hidden = isOk && this.#endTagWarning.hidden;
-    this.#frame.hidden = !isOk;
+    setHidden(this.#error, isOk);
+    setHidden(this.#fallbackContent, isOk && this.#endTagWarning.hidden);
+    setHidden(this.#frame, !isOk);
   }
 }

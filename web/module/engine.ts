@@ -37,7 +37,7 @@ export interface Engine {
   /** Starts rendering to the Surface (see loading.ts). */
   openWindow(): void;
   /** Reports a pointer event, in CSS pixels relative to the pane. */
-  point(pane: number, what: Point, x: number, y: number): void;
+  point(pane: number, phase: PointerPhase, x: number, y: number): void;
   version(): string;
   /** Returns the suggested next step as JSON (Hint in microsim.d.ts). */
   hint(): string;
@@ -146,7 +146,7 @@ export interface Engine {
   /** The number of frames drawn so far. */
   frames(): number;
   /**
-   * Renders the current state with its title, hint and settings, `width` CSS pixels wide. It needs no window. Use
+   * Renders the current state with its title, status line and settings, `width` CSS pixels wide. It needs no window. Use
    * `new ImageData(data, width, height)` to put it on a canvas. `onPaper` omits the cues that invite a click.
    */
   picture(width: number, pixelRatio: number, dark: boolean, onPaper: boolean): Picture;
@@ -309,15 +309,15 @@ export interface Target {
 
 /** The state of all the HTML around the canvases, except the timeline. */
 export interface Page {
-  /** The two halves of the hint: what happened (`news`) and what to do next (`words`). */
+  /** The two halves of the status line: what happened (`news`) and what to do next (`words`). */
   news: string;
   words: string;
-  /** The control that the hint mentions ('' if none) and the value it asks for. */
+  /** The control that the status line mentions ('' if none) and the value it asks for. */
   control: string;
   value?: Value;
-  /** The label of the link that a figure offers after the hint. Empty if there is none. */
+  /** The label of the link that a figure offers after the status line. Empty if there is none. */
   idea: string;
-  /** The definition of each glossary term in the hint. */
+  /** The definition of each glossary term in the status line. */
   terms: Record<string, string>;
   /** The notice shown while the sim has paused itself at a key event. Otherwise empty. */
   waits: string;
@@ -397,7 +397,7 @@ export interface PointerTarget {
 }
 
 /** The kind of pointer event. `left` means that the pointer left the pane, and `canceled` that its gesture is void. */
-export enum Point {
+export enum PointerPhase {
   moved,
   pressed,
   released,

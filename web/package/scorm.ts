@@ -3,7 +3,7 @@
 // takes no more scores once a completed lesson has been closed, so the lesson stays incomplete until every step is done
 // and either no point is left to earn or the learner chooses to finish.
 
-import { requireElement } from '../common/element';
+import { requireElement, setHidden } from '../common/element';
 import type { FrameMessage, MicroSim } from '../microsim';
 import { AttemptRecord, type ScormApi } from './scorm-record';
 
@@ -108,8 +108,8 @@ function recordAttempt(record: AttemptRecord, isGraded: boolean): void {
     if (thisUpdate < updates) return;
 
     const isResultSaved = record.isSaved(SCORE, STATUS);
-    retry.hidden = isResultSaved && record.isSaved(PLACE);
-    finish.hidden = !hasResult || isFinished || step < steps;
+    setHidden(retry, isResultSaved && record.isSaved(PLACE));
+    setHidden(finish, !hasResult || isFinished || step < steps);
     const result = `${solved} of ${puzzles} ${puzzles === 1 ? 'puzzle' : 'puzzles'} solved for credit.`;
     const sentences = [
       initialNotice,

@@ -18,7 +18,7 @@ import { say } from '../controls/say';
 import type { Screen } from '../screen/screen';
 import { listenToClicker } from './story/clicker';
 import { Column } from './story/column';
-import { narrateHint } from './story/hint';
+import { narrateStatusLine } from './story/status-line';
 import { StoryMemory } from './story/memory';
 import { createReplaySaver } from './story/replays';
 import type { Narration, Narrator } from './story/narration';
@@ -162,7 +162,7 @@ export class PageUi {
     classList.toggle('paused', page.paused);
     const isBorrowed = !!this.narrator || this.isNarratorLoading || !!document.querySelector('.guided');
     this.viewSwitch.show(page.view, page.hasSwitch && !this.parameters.isFigure, isBorrowed);
-    this.layout.show(page, isBorrowed || !!document.querySelector('.hint-only, .has-editor'));
+    this.layout.show(page, isBorrowed || !!document.querySelector('.status-only, .has-editor'));
     this.reader.changed(byCommand);
     this.column.finishShowing();
   }
@@ -171,9 +171,9 @@ export class PageUi {
     const { only } = this.parameters;
     const borrowed = this.narrator?.narrate(page);
     if (!borrowed) this.narrator = undefined;
-    // With `only`, the author's prose is the story, so the page shows just the hint.
+    // With `only`, the author's prose is the story, so the page shows just the status line.
     const told = borrowed ?? this.story.narrate(page);
-    requireElement('.page').classList.toggle('hint-only', !!only && !told);
-    return told ?? narrateHint(page, only ? undefined : this.actions);
+    requireElement('.page').classList.toggle('status-only', !!only && !told);
+    return told ?? narrateStatusLine(page, only ? undefined : this.actions);
   }
 }

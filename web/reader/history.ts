@@ -1,6 +1,6 @@
 // The run's history as a table that a screen reader can navigate.
 
-import { element } from '../common/element';
+import { element, setHidden } from '../common/element';
 import type { Engine } from '../module/engine';
 import type { Entry } from '../microsim';
 import { say } from './say';
@@ -51,7 +51,7 @@ export class HistoryView {
     if (version === this.version) return;
     this.version = version;
     fillRows(this.rows, readHistory(this.engine), past);
-    this.element.hidden = !this.rows.firstChild;
+    setHidden(this.element, !this.rows.firstChild);
   }
 }
 

@@ -1,7 +1,7 @@
 // Routes input between the canvas and the page. Keys, the wheel, zooming and scrolling go to the page. The canvas gets
 // the mouse, taps, drags and strokes.
 
-import { Point } from '../module/engine';
+import { PointerPhase } from '../module/engine';
 import { classifyGesture, isPanning, isZoomedIn, watchZoom } from './gesture';
 
 const RIGHT_BUTTON = 2;
@@ -14,19 +14,19 @@ const DRAGGABLE = '[data-kind=drag], [data-kind=envelope]';
  */
 export function forwardPointerEvents(
   canvas: HTMLCanvasElement,
-  send: (action: Point, x: number, y: number) => void,
+  send: (phase: PointerPhase, x: number, y: number) => void,
 ): void {
   const parent = canvas.parentElement!;
   /** The pointer that is down. It is 'undecided' while it could still scroll, and 'void' once it is canceled. */
   let gesture: { start: PointerEvent; state: 'undecided' | 'pressed' | 'void' } | undefined;
   let blocksContextMenu = false;
-  const sendAt = (action: Point, { clientX, clientY }: PointerEvent) => {
+  const sendAt = (phase: PointerPhase, { clientX, clientY }: PointerEvent) => {
     const { left, top } = canvas.getBoundingClientRect();
-    send(action, clientX - left, clientY - top);
+    send(phase, clientX - left, clientY - top);
   };
   const press = () => {
-    sendAt(Point.moved, gesture!.start);
-    send(Point.pressed, 0, 0);
+    sendAt(PointerPhase.moved, gesture!.start);
+    send(PointerPhase.pressed, 0, 0);
     canvas.classList.add('pressed');
     gesture!.state = 'pressed';
   };
@@ -36,8 +36,8 @@ export function forwardPointerEvents(
   };
   const cancel = () => {
     if (!gesture || gesture.state === 'void') return;
-    if (gesture.state === 'pressed') send(Point.canceled, 0, 0);
-    send(Point.left, 0, 0);
+    if (gesture.state === 'pressed') send(PointerPhase.canceled, 0, 0);
+    send(PointerPhase.left, 0, 0);
     canvas.classList.remove('pressed');
     gesture.state = 'void';
   };
@@ -57,16 +57,16 @@ export function forwardPointerEvents(
     gesture = undefined;
     if (!isPartOfCanvas(event.target)) {
       // A tapped object stays hovered, so that its tooltip stays up, until the user taps elsewhere.
-      if (event.pointerType === 'touch') send(Point.left, 0, 0);
+      if (event.pointerType === 'touch') send(PointerPhase.left, 0, 0);
       return;
     }
-    if (event.button !== 0) return send(Point.canceled, 0, 0);
+    if (event.button !== 0) return send(PointerPhase.canceled, 0, 0);
     gesture = { start: event, state: 'undecided' };
     const canScroll = event.pointerType === 'touch' || event.pointerType === 'pen';
     if (!canScroll || ((event.target as Element).matches(DRAGGABLE) && !isZoomedIn())) beginDrag();
   });
   on('pointermove', (event) => {
-    if (!gesture) return void (event.isPrimary && isPartOfCanvas(event.target) && sendAt(Point.moved, event));
+    if (!gesture) return void (event.isPrimary && isPartOfCanvas(event.target) && sendAt(PointerPhase.moved, event));
     if (!isGesture(event)) return;
     // A second button doesn't fire pointerdown, and a release outside the window may fire nothing.
     if (event.buttons & RIGHT_BUTTON) blocksContextMenu = true;
@@ -77,16 +77,16 @@ export function forwardPointerEvents(
       if (swipe === 'scroll' && !parent.matches('.unscrolled')) cancel();
       else if (swipe) beginDrag();
     }
-    if (gesture?.state === 'pressed') sendAt(Point.moved, event);
+    if (gesture?.state === 'pressed') sendAt(PointerPhase.moved, event);
   });
   on('pointerup', (event) => {
     if (!isGesture(event)) return;
     const isTap = !classifyGesture(gesture!.start, event);
     if (gesture!.state === 'undecided' && isTap) press();
     if (gesture!.state === 'pressed') {
-      send(Point.released, 0, 0);
+      send(PointerPhase.released, 0, 0);
       // A finger that has lifted isn't hovering over the end of its swipe.
-      if (event.pointerType === 'touch' && !isTap) send(Point.left, 0, 0);
+      if (event.pointerType === 'touch' && !isTap) send(PointerPhase.left, 0, 0);
     }
     canvas.classList.remove('pressed');
     gesture = undefined;
@@ -101,12 +101,12 @@ export function forwardPointerEvents(
   on('contextmenu', (event) => blocksContextMenu && event.preventDefault());
   on(
     'keydown',
-    ({ key }) => key === 'Escape' && (gesture?.state === 'pressed' ? cancel() : send(Point.canceled, 0, 0)),
+    ({ key }) => key === 'Escape' && (gesture?.state === 'pressed' ? cancel() : send(PointerPhase.canceled, 0, 0)),
   );
   on('pointerout', (event) => {
     // Moving between the canvas and a target isn't leaving.
     const hasLeft = isPartOfCanvas(event.target) && !isPartOfCanvas(event.relatedTarget);
-    if (hasLeft && event.pointerType !== 'touch' && gesture?.state !== 'pressed') send(Point.left, 0, 0);
+    if (hasLeft && event.pointerType !== 'touch' && gesture?.state !== 'pressed') send(PointerPhase.left, 0, 0);
   });
   watchZoom((isZoomed) => parent.classList.toggle('zoomed', isZoomed));
 }

@@ -1,6 +1,6 @@
 // The chapter page's script. It shows reading progress and solved puzzles, and restores the reader's last position.
 
-import { requireElement } from '../common/element';
+import { requireElement, setHidden } from '../common/element';
 import { solvedPuzzles, watchProgress } from '../common/played';
 import { saveProgress, loadProgress } from './progress';
 
@@ -23,7 +23,7 @@ function showProgress(): void {
   const { id } = headings[sectionAt(innerHeight / 3)]!;
   for (const link of tableOfContents.querySelectorAll('a'))
     link.ariaCurrent = link.hash === `#${id}` ? 'location' : null;
-  if (Math.abs(scrolledSinceResume()) > innerHeight / 4) resumeNotice.hidden = true;
+  if (Math.abs(scrolledSinceResume()) > innerHeight / 4) setHidden(resumeNotice, true);
 }
 
 function savePosition(): void {
@@ -41,15 +41,15 @@ function resumeReading(): void {
   scrollBy(0, Math.min(topOf(headings[i]!) + place![1], topOf(headings[i + 1] ?? requireElement('.end'))));
   const top = topOf(headings[i]!);
   scrolledSinceResume = () => top - topOf(headings[i]!);
-  resumeNotice.hidden = false;
+  setHidden(resumeNotice, false);
   // Hide the notice after a while, since it may cover a button.
-  setTimeout(() => (resumeNotice.hidden ||= !resumeNotice.matches(':hover, :focus-within')), RESUME_NOTICE_MS);
+  setTimeout(() => resumeNotice.matches(':hover, :focus-within') || setHidden(resumeNotice, true), RESUME_NOTICE_MS);
 }
 
 function showSolvedPuzzles(): void {
   for (const puzzle of document.querySelectorAll<HTMLElement>('.puzzle')) {
     const { sim, task } = puzzle.dataset;
-    puzzle.querySelector<HTMLElement>('.solved')!.hidden = !solvedPuzzles(sim!).includes(task!);
+    setHidden(puzzle.querySelector<HTMLElement>('.solved')!, !solvedPuzzles(sim!).includes(task!));
   }
 }
 
@@ -74,7 +74,7 @@ showSolvedPuzzles();
 // A figure is a frame, so what it saves arrives here as it would from another tab.
 watchProgress(showSolvedPuzzles);
 resumeReading();
-progressBar.hidden = false;
+setHidden(progressBar, false);
 showProgress();
 addEventListener('scroll', () => {
   showProgress();

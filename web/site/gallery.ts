@@ -1,6 +1,6 @@
 // The front page's script. It runs the search, and shows this browser's progress along the path.
 
-import { element, requireElement } from '../common/element';
+import { element, requireElement, setHidden } from '../common/element';
 import { clearPlayed, playedSims, recentWork, watchProgress } from '../common/played';
 import { type Outline, progressOf, readOutlines } from './progress-of';
 import { say } from './say';
@@ -88,7 +88,7 @@ function showProgress(): void {
     station.item.ariaCurrent = station === next?.station ? 'step' : null;
   }
   const hasProgress = !!document.querySelector('.played');
-  requireElement('#played').hidden = !hasProgress;
+  setHidden(requireElement('#played'), !hasProgress);
   const tally = score(stations.flatMap(({ puzzle }) => puzzle));
   if (tally.count) requireElement('#tally').replaceChildren(star(true), say('gallery.script.tally', tally));
   continueLink.textContent = hasProgress ? say('gallery.script.continue') : startLabel;

@@ -1,5 +1,6 @@
 // The first script of every site page. It redirects to the reader's language before anything is shown.
 
+import { setHidden } from '../common/element';
 import { language, matchLanguage, preferredLanguage, rememberLanguage } from '../common/language';
 
 const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
@@ -14,7 +15,7 @@ const translationUrl = alternateHref && new URL(alternateHref.split('/').pop()!,
 
 // Avoid a redirect loop on servers that answer a missing file with the English page.
 if (wantedLanguage !== language() && translationUrl && translationUrl !== location.href.split(/[?#]/)[0]) {
-  document.documentElement.hidden = true;
+  setHidden(document.documentElement, true);
   location.replace(translationUrl + location.search + location.hash);
 }
 

@@ -1,6 +1,6 @@
 // The results page's script. It lists what this browser's learner has done, ready to print or to copy as text.
 
-import { element, requireElement } from '../common/element';
+import { element, requireElement, setHidden } from '../common/element';
 import { watchProgress } from '../common/played';
 import {
   answerList,
@@ -42,7 +42,7 @@ function show(): void {
   const results = readResults();
   requireElement('#total').textContent = results.length ? total(results) : say('results_nothing');
   requireElement('time').textContent = today();
-  requireElement('table').hidden = requireElement('.fine').hidden = !results.length;
+  for (const part of ['table', '.fine']) setHidden(requireElement(part), !results.length);
   requireElement('tbody').replaceChildren(...results.map(row));
   requireElement('#answers').replaceChildren(
     ...results.flatMap(({ title, answers }) => (answers.length ? [element('h2', {}, title), answerList(answers)] : [])),

@@ -1,6 +1,6 @@
 // The front page's search box. Its index is a hidden list in the page (web/generator/site/search-index.mjs).
 
-import { requireElement } from '../common/element';
+import { requireElement, setHidden } from '../common/element';
 import { language } from '../common/language';
 import { Matcher, type Searchable } from './matching';
 import { say } from './say';
@@ -55,7 +55,7 @@ function search(query: string): { message: string; entries: Entry[] } {
 
 function showResults(): void {
   const { message, entries } = search(input.value.trim());
-  popup.hidden = false;
+  setHidden(popup, false);
   status.textContent = message;
   results.replaceChildren(...entries.map(({ item }) => item.cloneNode(true)));
 }
@@ -84,7 +84,7 @@ export function startSearch(): void {
   });
   // The results cover part of the page, so hide them while the user is elsewhere.
   for (const type of ['pointerdown', 'focusin'])
-    addEventListener(type, ({ target }) => (popup.hidden = !(target instanceof Node && box.contains(target))));
+    addEventListener(type, ({ target }) => setHidden(popup, !(target instanceof Node && box.contains(target))));
   box.addEventListener('keydown', handleKey);
   // The browser restores the query when the user comes back from a result.
   addEventListener('pageshow', () => {

@@ -77,14 +77,14 @@ function openingOf(engine, id, language, query) {
       labels: story.answers ?? [story.action],
     };
   }
-  const hinted = !story && page.controls.find(({ id, kind }) => id === page.control && kind === 'button');
+  const suggested = !story && page.controls.find(({ id, kind }) => id === page.control && kind === 'button');
   return {
     ...shown,
     eyebrow: strings.early_simulation,
     title: completeTable(id, language).title,
     sentence: story ? page.news || page.words : page.news,
     question: story ? '' : page.words,
-    labels: hinted ? [hinted.label] : [],
+    labels: suggested ? [suggested.label] : [],
   };
 }
 
@@ -125,7 +125,7 @@ function storyHtml({ page, strings, state, eyebrow, title, sentence, question, l
       class: 'story',
       role: 'group',
       'aria-label': state ? strings.early_story : strings.early_simulation,
-      'data-kind': state ? 'story' : 'hint',
+      'data-kind': state ? 'story' : 'status',
       'data-state': state ?? false,
     },
     element(

@@ -1,6 +1,6 @@
 // The dialog that lists a challenge's drafts and lets the learner open or delete them.
 
-import { element } from '../../common/element';
+import { element, setHidden } from '../../common/element';
 import { locale } from '../../common/words';
 import type { Draft, Drafts } from './drafts';
 import { code } from '../editor/highlight';
@@ -80,7 +80,7 @@ export function showDraftsDialog(parent: HTMLElement, { drafts, current, starter
       ((item.nextElementSibling ?? item.previousElementSibling)?.querySelector('button') ?? close).focus();
       item.remove();
       announcement.textContent = say('draftDeleted', { count: list.children.length });
-      empty.hidden = list.children.length > 0;
+      setHidden(empty, list.children.length > 0);
       onDelete();
     });
     const confirmation = element('div', { role: 'group', ariaLabel: say('deleteQuestion') }, confirm, cancel);

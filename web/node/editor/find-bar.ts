@@ -2,7 +2,7 @@
 
 import { StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
-import { element, setText } from '../../common/element';
+import { element, setHidden, setText } from '../../common/element';
 import { say } from '../words';
 import { iconButton } from './markup';
 
@@ -70,14 +70,14 @@ export class FindBar {
     const { from, to } = this.view.state.selection.main;
     const selected = this.view.state.sliceDoc(from, to);
     if (selected && !selected.includes('\n')) this.input.value = selected;
-    this.element.hidden = false;
+    setHidden(this.element, false);
     this.input.focus();
     this.input.select();
     this.select(0);
   }
 
   private close(): void {
-    this.element.hidden = true;
+    setHidden(this.element, true);
     this.view.dispatch({ effects: setQuery.of('') });
     this.view.focus();
   }

@@ -1,6 +1,6 @@
 // Drives the search for a failing run in short time slices, so the page stays responsive, and shows its progress.
 
-import { element, requireElement } from '../../common/element';
+import { element, requireElement, setHidden } from '../../common/element';
 import type { Engine } from '../../module/engine';
 import { button } from './markup';
 import { say } from '../words';
@@ -28,7 +28,7 @@ export class Search {
     // The Stop button is about to disappear, so move the focus to the button that started the search.
     if (!search && this.bar.contains(document.activeElement))
       document.querySelector<HTMLElement>('[data-id=find] button')?.focus({ preventScroll: true });
-    this.bar.hidden = !search;
+    setHidden(this.bar, !search);
     if (!search) return;
     Object.assign(this.progress, { max: search.of, value: search.tried });
     if (!this.isRunning) setTimeout(() => this.runSlice());

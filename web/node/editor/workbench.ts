@@ -4,7 +4,7 @@
 // clear the verdict (whether the run passed, and why not) while the learner is still fixing the bug.
 
 import { pageQuery } from '../../common/url';
-import { element, requireElement, setText } from '../../common/element';
+import { element, requireElement, setHidden, setText } from '../../common/element';
 import { loadTable, createTranslator } from '../../common/words';
 import type { Control, MicroSim } from '../../microsim';
 import type { Engine, StoryState } from '../../module/engine';
@@ -119,7 +119,8 @@ export class Workbench implements ProgramEditor {
       // This button is about to disappear.
       document.querySelector<HTMLElement>('[data-id=run] button')?.focus({ preventScroll: true });
     });
-    requireElement('.scene').append(Object.assign(this.nextChallenge, { hidden: true }));
+    setHidden(this.nextChallenge, true);
+    requireElement('.scene').append(this.nextChallenge);
     this.tabs = new Tabs(() => this.show());
     this.notes = new Notes({
       insertPiece: (id) =>
@@ -169,8 +170,8 @@ export class Workbench implements ProgramEditor {
     this.syncExercise(state);
     this.search.show(running ? search : null);
     requireElement('.page').dataset.challenge = state.challenge;
-    this.nextChallenge.hidden =
-      !solved || !this.nextExercise() || !document.querySelector('[data-id=challenge]:not([hidden])');
+    const canGoOn = solved && this.nextExercise() && document.querySelector('[data-id=challenge]:not([hidden])');
+    setHidden(this.nextChallenge, !canGoOn);
     const line = (this.editor.text === this.engine.program() && verdict?.line) || 0;
     if (line !== this.markedErrorLine) {
       this.editor.markError(line);

@@ -12,8 +12,7 @@ import { HeapObject, type Value } from './values';
 import { addLineMarkers } from './lines';
 import { asScript } from './modules';
 import { fitLine, MAX_LINES, Output } from './output';
-import type { Runtime } from './runtimes';
-import { Thrown, type Context, type Handle, type Sandbox } from './sandbox';
+import { Thrown, type Context, type Handle, type Runtime, type Sandbox } from './sandbox';
 import { explainUnsupported, explainUnsupportedSyntax } from './unsupported';
 import { sayInOneLine } from '../words';
 

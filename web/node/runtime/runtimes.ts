@@ -6,16 +6,7 @@ import { NodeStates } from './node-states';
 import { fitLine } from './output';
 import { ReleasedInterpreter } from './released/interpreter';
 import type { ReleasedQuickJs } from './released/quickjs';
-import type { Context, Sandbox } from './sandbox';
-
-export interface Runtime {
-  readonly js: Sandbox;
-  /** Forgets the previous run. If it `isSilent`, nobody will read its output. */
-  begin(nodeIds: string[], program: string, isSilent: boolean): void;
-  /** Starts a node, delivers a message or fires a timer, and returns the effects. */
-  handle(call: string): string;
-  contextOf(nodeId: string): Context;
-}
+import type { Runtime, Sandbox } from './sandbox';
 
 export class Runtimes {
   // Building an interpreter takes a moment, and most visits need only one.

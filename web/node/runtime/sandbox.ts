@@ -64,3 +64,13 @@ export interface Sandbox {
   takeString(context: Context, value: Handle): string;
   free(context: Context, value: Handle): void;
 }
+
+/** Runs a program on every node, in one sandbox. */
+export interface Runtime {
+  readonly js: Sandbox;
+  /** Forgets the previous run. If it `isSilent`, nobody will read its output. */
+  begin(nodeIds: string[], program: string, isSilent: boolean): void;
+  /** Starts a node, delivers a message or fires a timer, and returns the effects. */
+  handle(call: string): string;
+  contextOf(nodeId: string): Context;
+}

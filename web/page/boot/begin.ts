@@ -2,6 +2,7 @@
 // WebAssembly module that the first frame needs, or all of the sim's parts if the server is nearby. module/loading.ts takes
 // over from there and page/failure.ts handles any failure.
 
+import { setHidden } from '../../common/element';
 import { initFirstScreen } from './early';
 import { localizedPage } from '../../common/language';
 import { isTranslated, translateEarly } from './language';
@@ -19,7 +20,7 @@ else begin();
 function begin(): void {
   initFirstScreen();
   const still = document.querySelector<HTMLElement>('.still')!;
-  still.hidden = true; // in case there is no style sheet
+  setHidden(still, true); // in case there is no style sheet
   // Without the main script, this may be a cached page from an earlier release.
   addEventListener('load', () => {
     if (window.microsim || retryLoad()) return;

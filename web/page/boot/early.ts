@@ -3,7 +3,7 @@
 // the queue is on `window`.
 
 import { pageQuery, parseBoolean } from '../../common/url';
-import { requireElement } from '../../common/element';
+import { requireElement, setHidden } from '../../common/element';
 import { inputValue, placeKnob } from '../../common/inputs';
 import { embedded, isTeaser } from '../../common/host-page';
 import { resolveTheme } from '../../common/host-theme';
@@ -69,15 +69,15 @@ export function initFirstScreen(): void {
   const page = requireElement('.page');
   const has = (...names: string[]) => names.some((name) => params.has(name));
   const guided = params.get('guide') === 'own';
-  const isHintOnly = has('only') && !has('guide', 'score', 'task', 'figure');
-  const leavesStory = guided || isHintOnly || parseBoolean(params.get('story') ?? '') === false;
+  const isStatusOnly = has('only') && !has('guide', 'score', 'task', 'figure');
+  const leavesStory = guided || isStatusOnly || parseBoolean(params.get('story') ?? '') === false;
   const isRun = has('at') || !!params.get('do');
   root.classList.toggle('guided', guided);
-  page.classList.toggle('hint-only', isHintOnly);
+  page.classList.toggle('status-only', isStatusOnly);
   // Lay the page out for the view that the URL is likely to open, so that nothing moves when the sim has loaded.
   if (leavesStory || (isRun && !has('task'))) showView('simulation', guided || has('play'));
   else if (has('story', 'task', 'figure', 'score', 'guide', 'progress')) showFirstStep(page);
-  if (guided || isHintOnly || (isRun && !has('task'))) page.classList.add('with-timeline');
+  if (guided || isStatusOnly || (isRun && !has('task'))) page.classList.add('with-timeline');
   page.classList.toggle('in-task', page.matches('.hands-on[data-view=story]'));
   if (page.dataset.view === 'story') requireElement('.where').textContent = requireElement('.title').textContent;
   translateEarly();
@@ -87,7 +87,7 @@ export function initFirstScreen(): void {
     part.classList.toggle('pending', htmlIsOutdated);
   page.querySelectorAll<HTMLInputElement>('[type=range]').forEach(placeKnob);
   const hideButtons = (hidden: boolean) => {
-    for (const row of page.querySelectorAll<HTMLElement>('.controls, .actions, .stops, .views')) row.hidden = hidden;
+    for (const row of page.querySelectorAll<HTMLElement>('.controls, .actions, .stops, .views')) setHidden(row, hidden);
   };
   hideButtons(false);
   applyScale(parseScale(params.get('scale') ?? '') ?? 0); // last, because it forces a layout

@@ -1,6 +1,6 @@
 // The content of the dialogs that the header's menu opens: Help, Share and Language.
 
-import { element, withElement } from '../../common/element';
+import { element, setHidden, withElement } from '../../common/element';
 import { createHistoryTable } from '../../reader/history';
 import type { HelpContent } from './content';
 import { scenarios, type Scenario } from '../lesson';
@@ -208,7 +208,7 @@ function languageMenu(content: HelpContent): HTMLElement {
   list.addEventListener('change', () => {
     if (!isChoosingByKeyboard) return apply();
     confirm.textContent = say('switch_language', { language: list.selectedOptions[0]!.text });
-    confirm.hidden = list.value === language();
+    setHidden(confirm, list.value === language());
   });
   const label = element('label', { className: 'control' }, element('span', {}, say('language')), list);
   return element('div', { className: 'language' }, label, confirm);

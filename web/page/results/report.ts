@@ -1,7 +1,7 @@
 // What a student hands in. The results page has it for every sim, and a sim's own dialog for that sim.
 
 import { copyFrom } from '../../common/copy';
-import { element } from '../../common/element';
+import { element, setHidden } from '../../common/element';
 import { readName, readResult, saveName, saveResult } from '../../common/replays';
 import { createTranslator, language, locale } from '../../common/words';
 import { type Outline, progressOf } from '../../site/progress-of';
@@ -78,7 +78,7 @@ function asText(results: Result[]): string {
 /** Copies the results and reports to `status`. If the browser refuses, `text` shows them, selected. */
 export async function copyAsText(results: Result[], text: HTMLElement, status: HTMLElement): Promise<void> {
   Object.assign(text, { hidden: false, textContent: asText(results) });
-  text.hidden = await copyFrom(text);
+  setHidden(text, await copyFrom(text));
   status.textContent = say(text.hidden ? 'results_copied' : 'results_selected');
 }
 

@@ -1,6 +1,6 @@
 // Renders a Narration: one step at a time. The HTML already contains the first (shell-html/first-screen.html).
 
-import { contentChanged, element, requireElement, setText } from '../../common/element';
+import { contentChanged, element, requireElement, setHidden, setText } from '../../common/element';
 import { createElement, syncChildren } from '../../controls/dom';
 import type { Popups } from '../../controls/popups';
 import { say as sayControlText } from '../../controls/say';
@@ -97,7 +97,7 @@ export class Column {
     run?.();
   }
 
-  /** Whether the sim's own story is on screen or one press away, rather than a guide, a scenario or just a hint. */
+  /** Whether the sim's own story is on screen or one press away, rather than a guide, a scenario or a status line. */
   showsStory(): boolean {
     return !!this.narration?.stops;
   }
@@ -137,7 +137,7 @@ export class Column {
     this.needsFocus = !!(hasJustWon || hasOpenedRecap) || this.element.contains(focused);
     this.element.dataset.kind = kind;
     this.element.classList.toggle('in-puzzle', !!narration.isPuzzle);
-    this.element.ariaLabel = say(kind === 'hint' ? 'early_simulation' : 'early_story');
+    this.element.ariaLabel = say(kind === 'status' ? 'early_simulation' : 'early_story');
     if (state) this.element.dataset.state = state;
     else delete this.element.dataset.state;
     if (lang) this.element.lang = lang;
@@ -145,7 +145,7 @@ export class Column {
     this.card.dir = kind === 'guide' ? 'auto' : '';
     const where = requireElement('.where');
     for (const part of [this.element, where]) part.classList.remove('pending');
-    setText(where, kind === 'hint' ? '' : title);
+    setText(where, kind === 'status' ? '' : title);
     setText(this.card.querySelector('.eyebrow')!, eyebrow);
     setText(this.card.querySelector('.title')!, title);
     this.showSentence(narration, before);
@@ -189,7 +189,7 @@ export class Column {
   }
 
   private showWhy(why: Narration['why']): void {
-    this.why.hidden = !why;
+    setHidden(this.why, !why);
     if (!contentChanged(this.why, why?.answer ?? '') || !why) return;
     this.why.open = false;
     // A small layout has no room for the question beside the tools, so there it heads the answer.

@@ -45,8 +45,8 @@ export class HintList {
     // A puzzle without hints has only its solution.
     setHidden(this.element, !shown.length && !solution);
     if (this.element.hidden) close(this.element);
-    this.another.hidden = !another;
-    this.solution.hidden = !solution;
+    setHidden(this.another, !another);
+    setHidden(this.solution, !solution);
     markAsStoryAction(this.solution, !!solution);
     if (!contentChanged(this.element, JSON.stringify([shown, solution]))) return;
     this.solution.textContent = solution?.label ?? '';

@@ -75,7 +75,7 @@ export interface Suggestions {
 
 export interface Narration {
   /** Selects the styles. */
-  kind: 'story' | 'hint' | 'guide' | 'scenario';
+  kind: 'story' | 'status' | 'guide' | 'scenario';
   /** How a story's task stands, which selects the mark beside `question`. */
   state?: 'open' | 'predict' | 'won' | 'solved' | 'lost';
   isPuzzle?: boolean;
@@ -107,7 +107,7 @@ export interface Narration {
   dismiss?: { label: string; run: () => void };
   /** The language of an author's guide. */
   lang?: string | undefined;
-  /** Whether screen readers should hear the sentence from the column. The sim itself announces its hints. */
+  /** Whether screen readers should hear the sentence from the column. The sim itself announces its status line. */
   isAnnounced: boolean;
 }
 

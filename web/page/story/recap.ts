@@ -1,6 +1,6 @@
 // The recap of a story or a scenario, which takes the whole stage.
 
-import { contentChanged, element, requireElement, setText } from '../../common/element';
+import { contentChanged, element, requireElement, setHidden, setText } from '../../common/element';
 import { createElement } from '../../controls/dom';
 import { richText, withoutMarkup } from './markup';
 import type { Action, Recap, Topic } from './narration';
@@ -81,9 +81,12 @@ export class RecapView {
     };
     // Text that the reader has unfolded is expected to scroll.
     if (!text.querySelector('[open]')) {
-      viewer?.element.removeAttribute('hidden');
+      if (viewer) setHidden(viewer.element, false);
       fitType();
-      if (viewer?.element.toggleAttribute('hidden', !viewer.isLegible() || overflows())) fitType();
+      if (viewer && (!viewer.isLegible() || overflows())) {
+        setHidden(viewer.element, true);
+        fitType();
+      }
     }
     setTimeout(() => viewer?.draw());
   }

@@ -1,6 +1,6 @@
 // The recap's pictures. They appear one at a time, so that a scene's text can be read.
 
-import { contentChanged, element, setText } from '../../common/element';
+import { contentChanged, element, setHidden, setText } from '../../common/element';
 import { isDark } from '../../screen/environment';
 import { currentScale } from '../../screen/scale';
 import { withoutMarkup } from './markup';
@@ -27,7 +27,7 @@ export class StillViewer {
   private index = 0;
 
   constructor(private readonly stills: Still[]) {
-    this.next.hidden = stills.length < 2;
+    setHidden(this.next, stills.length < 2);
     this.next.addEventListener('click', () => {
       this.index = (this.index + 1) % stills.length;
       this.showCaption();

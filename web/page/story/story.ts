@@ -8,7 +8,7 @@ import type { Engine, Page, StoryState, View } from '../../module/engine';
 import { embedded, isTeaser } from '../../common/host-page';
 import type { Parameters as UrlParameters } from '../api/parameters';
 import { glossaryTerms } from '../help/terms';
-import { markTerms, nextProblem, nextSimActions } from './hint';
+import { markTerms, nextProblem, nextSimActions } from './status-line';
 import type { Action, Hints, Narration, Recap, Stop } from './narration';
 import { say } from './say';
 
@@ -99,7 +99,7 @@ export class StoryNarrator {
     };
     setText(this.idea, page.idea);
     return {
-      kind: 'hint',
+      kind: 'status',
       stops: [],
       ...(page.idea && { detail: this.idea }),
       eyebrow: say('early_simulation'),

@@ -1,6 +1,6 @@
 // What the Simulation view suggests: things to try, and the story. A small layout opens them from a button.
 
-import { contentChanged, element, requireElement } from '../../common/element';
+import { contentChanged, element, requireElement, setHidden } from '../../common/element';
 import { createElement } from '../../controls/dom';
 import { close, openAbove } from '../../controls/popovers';
 import { richText } from './markup';
@@ -27,8 +27,8 @@ export class SuggestionList {
     const { things = [], invitation } = suggestions ?? {};
     if (!contentChanged(this.element, JSON.stringify([things, invitation]))) return;
     close(this.element);
-    this.element.hidden = !things.length && !invitation;
-    this.opener.hidden = !things.length;
+    setHidden(this.element, !things.length && !invitation);
+    setHidden(this.opener, !things.length);
     const items = things.map((thing) => element('li', {}, element('span', {}, ...richText(createElement, thing))));
     this.element.replaceChildren(
       ...(things.length ? [element('h3', {}, say('story_try_this')), element('ul', {}, ...items)] : []),

@@ -9,8 +9,7 @@ import { sayInOneLine, type Key } from '../../words';
 import { explainError } from '../advice';
 import { translateError } from '../errors';
 import { fitLine } from '../output';
-import type { Runtime } from '../runtimes';
-import { Thrown, type Context, type Handle } from '../sandbox';
+import { Thrown, type Context, type Handle, type Runtime } from '../sandbox';
 import type { ReleasedQuickJs } from './quickjs';
 
 /** The contents of inside.txt. */

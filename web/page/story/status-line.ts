@@ -1,4 +1,4 @@
-// Narrates a sim that shows no story: its hint, with a button that does what the hint suggests.
+// Narrates a sim that shows no story: its status line, with a button that does what the status line suggests.
 
 import { localizedPage } from '../../common/language';
 import { translated } from '../../common/words';
@@ -17,7 +17,7 @@ import { say } from './say';
  */
 const WORD_BOUNDARY = '(?!(?<=\\p{LC})\\p{LC})';
 
-/** Marks the page's glossary terms in a part of its hint as `[[terms]]`. */
+/** Marks the page's glossary terms in a part of its status line as `[[terms]]`. */
 export function markTerms(text: string, { terms }: Page): string {
   const names = Object.keys(terms).sort((a, b) => b.length - a.length);
   if (!names.length) return text;
@@ -43,26 +43,26 @@ export function nextSimActions(displayQuery: string): Action[] {
   return [{ label: say('recap_next', { sim }), kind: 'primary', href }];
 }
 
-/** Without `actions`, the hint has no button. */
-export function narrateHint(page: Page, actions?: Actions): Narration {
+/** Without `actions`, the status line has no button. */
+export function narrateStatusLine(page: Page, actions?: Actions): Narration {
   const control = page.controls.find(({ id }) => id === page.control);
   return {
-    kind: 'hint',
+    kind: 'status',
     eyebrow: say('early_simulation'),
     title: document.title,
     sentence: markTerms(page.news, page),
     question: markTerms(page.words, page),
-    actions: actions && control ? [performHint(control, page.value, actions)] : [],
+    actions: actions && control ? [suggestedAction(control, page.value, actions)] : [],
     suggestions: actions && { things: page.thingsToTry, invitation: undefined },
     definitions: page.terms,
     isAnnounced: false,
   };
 }
 
-function performHint(control: Control, hinted: Value | undefined, actions: Actions): Action {
+function suggestedAction(control: Control, suggested: Value | undefined, actions: Actions): Action {
   const { id, kind, label, options = [], optionLabels = options } = control;
   if (kind === 'button') return { label, kind: 'primary', run: () => actions.press(id) };
-  const value = hinted ?? anotherValue(control);
+  const value = suggested ?? anotherValue(control);
   const run = () => actions.set(id, value);
   if (id === 'pause') return { label: sayControlText('play'), kind: 'primary', run };
   if (kind === 'toggle') return { label: say('hint_show_me'), kind: 'primary', run };
@@ -70,7 +70,7 @@ function performHint(control: Control, hinted: Value | undefined, actions: Actio
   return { label: say('hint_set', { control: label, value: shown }), kind: 'primary', run };
 }
 
-/** A value for a hint that accepts any change. */
+/** A value for a status line that accepts any change. */
 function anotherValue({ value, options, min = 0, max = 0 }: Control): Value {
   if (options) return options[(options.indexOf(`${value}`) + 1) % options.length]!;
   return typeof value === 'boolean' ? !value : value === max ? min : max;
