@@ -113,6 +113,6 @@ test('a replay that is not a scenario plays without narration, whose script load
   await openSim(page, '?do=r=1@0,simulate-write@0&at=1');
   expect(requested.filter((url) => url.includes('scenario'))).toEqual([]);
   await openSim(page, '?do=r=1@0,simulate-write@0&at=1&play=1');
-  await expect(page.locator('.story')).toHaveAttribute('data-kind', 'hint');
+  await expect(page.locator('.story')).toHaveAttribute('data-kind', 'status');
   await expect.poll(() => page.evaluate(() => microsim.now)).toBeGreaterThan(0.1);
 });

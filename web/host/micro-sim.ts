@@ -263,7 +263,7 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
     this.#stopWaiting();
     this.#error.replaceChildren(...content);
     setHidden(this.#error, isOk);
-    setHidden(this.#fallbackContent, isOk && this.#endTagWarning.hidden);
+    setHidden(this.#fallbackContent, isOk && !!this.#endTagWarning.hidden);
     setHidden(this.#frame, !isOk);
   }
 }
