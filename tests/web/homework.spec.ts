@@ -175,6 +175,19 @@ test('a browser that stores nothing says so, and the work can still be handed in
   await page.goto(STUDENTS);
   await page.getByLabel(report.results_answer).first().fill('Seven');
   await expect(page.getByText(report.results_unsaved)).toBeInViewport();
+
+  // The student page and its sim hand in together, also after the sim has loaded another task.
+  const task = page.locator('a[href*="task=survive"]');
+  await task.evaluate((link: HTMLAnchorElement) => (link.search = '?task=survive&renderer=none'));
+  const sim = await follow(page, 'a[href*="task=survive"]');
+  await sim.evaluate(() => Object.entries({ n: 7, w: 4, r: 4 }).forEach(([id, value]) => microsim.set(id, value)));
+  await sim.getByRole('button', { name: texts.story_attack }).click();
+  await advance(sim, 60);
+  await expect(sim.locator('#sentence')).toContainText(texts.story_unsaved);
+  const next = await follow(page, 'a[href$="task=resize"]');
+  await page.locator('.actions .primary').click();
+  await expect(next.locator('.report .earned')).toHaveCount(1);
+  await expect(next.locator('.report dd')).toHaveText('Seven');
 });
 
 test('the student page leaves out the Why of the puzzle that it asks about', async ({ page }) => {

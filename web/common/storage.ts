@@ -8,6 +8,10 @@ declare global {
   }
 }
 
+/** The outermost page of this origin, so that the student page and its sim hand in the same work. */
+let holder: Window = window;
+while (holder.frameElement) holder = holder.parent;
+
 function attempt<Result>(use: (storage: Storage) => Result): Result | undefined {
   try {
     return use(localStorage);
@@ -17,23 +21,23 @@ function attempt<Result>(use: (storage: Storage) => Result): Result | undefined 
 }
 
 export const read = (key: string): string =>
-  window.microsimUnsaved?.[key] ?? attempt((storage) => storage.getItem(key)) ?? '';
+  holder.microsimUnsaved?.[key] ?? attempt((storage) => storage.getItem(key)) ?? '';
 
 export function save(key: string, value: string): void {
-  delete window.microsimUnsaved?.[key];
+  delete holder.microsimUnsaved?.[key];
   attempt((storage) => storage.setItem(key, value));
-  if (read(key) !== value) (window.microsimUnsaved ??= {})[key] = value;
+  if (read(key) !== value) (holder.microsimUnsaved ??= {})[key] = value;
 }
 
 export function remove(key: string): void {
-  delete window.microsimUnsaved?.[key];
+  delete holder.microsimUnsaved?.[key];
   attempt((storage) => storage.removeItem(key));
 }
 
 export const keysStartingWith = (prefix: string): string[] =>
-  [...new Set([...(attempt(Object.keys) ?? []), ...Object.keys(window.microsimUnsaved ?? {})])].filter((key) =>
+  [...new Set([...(attempt(Object.keys) ?? []), ...Object.keys(holder.microsimUnsaved ?? {})])].filter((key) =>
     key.startsWith(prefix),
   );
 
 /** Whether some work will be gone once the page is closed. */
-export const hasUnsavedWork = (): boolean => Object.keys(window.microsimUnsaved ?? {}).length > 0;
+export const hasUnsavedWork = (): boolean => Object.keys(holder.microsimUnsaved ?? {}).length > 0;

@@ -27,6 +27,15 @@ for (const box of document.querySelectorAll('textarea')) {
   });
 }
 
+// Work that isn't saved wouldn't reach the results page, so the sim's own dialog shows it.
+requireElement('.actions .primary').addEventListener('click', (event) => {
+  const opener = document.querySelector('iframe')!.contentDocument?.querySelector<HTMLElement>('.opens-results');
+  if (!opener || !hasUnsavedWork()) return;
+  event.preventDefault();
+  requireElement('.sim').scrollIntoView({ block: 'nearest' });
+  opener.click();
+});
+
 const storyLink = document.querySelector<HTMLAnchorElement>('a[target=sim][href*="?story=1"]');
 function show(): void {
   const { finished, solved } = progressOf(outline);

@@ -3,6 +3,7 @@
 
 import { language, locale, localizedPage } from '../../common/language';
 import { element, setText } from '../../common/element';
+import { hasUnsavedWork } from '../../common/storage';
 import type { Actions } from '../../controls/widgets';
 import type { Engine, Page, StoryState, View } from '../../module/engine';
 import { embedded, isTeaser } from '../../common/host-page';
@@ -283,7 +284,8 @@ const noCredit = (explanation: string): Narration['verdict'] => ({
 
 function verdictOf(story: StoryState, scoresPredictions: boolean): Narration['verdict'] {
   const { correct, predicted, isSolved, steps, current } = story;
-  if (isSolved) return { text: say('story_solved'), correct: true };
+  if (isSolved)
+    return { text: say('story_solved'), correct: true, explanation: hasUnsavedWork() ? say('story_unsaved') : '' };
   if (correct === undefined) return undefined;
   const differsFromScore = scoresPredictions && steps[current]?.correct === !correct;
   const explanation = [differsFromScore && say('story_first_try'), story.explanation].filter(Boolean).join(' ');
