@@ -45,16 +45,17 @@ const { link } = pictured(SIM);
 
 /** Calls `look` with the whole module, after each of the runs: loading a page for each would take minutes. */
 async function afterEach(page, runs, look) {
-  await page.open('write-a-node', '', 'offline'); // it also has the interpreter
+  await page.open('write-a-node', '', 'offline'); // for its interpreter; a page has only its own sim's code
   return page.evaluate(
     `async (runs) => {
+      ${readFileSync('build/web/web/microsims.js', 'utf8')};
       ${openLink}
       ${hashOf}
       const module = {};
       (() => { ${await bundle('web/node/runtime/install.ts', { minify: true, format: 'cjs', define: await constants() })} })();
       const bytesOf = (id) => Uint8Array.from(atob(document.getElementById(id).textContent.trim()), (c) => c.charCodeAt(0));
-      const unzipped = new Response(bytesOf('microsims.wasm')).body.pipeThrough(new DecompressionStream('gzip'));
-      const engine = await createMicroSims({ wasmBinary: await new Response(unzipped).arrayBuffer() });
+      const wasm = atob('${readFileSync('build/web/web/microsims.wasm', 'base64')}');
+      const engine = await createMicroSims({ wasmBinary: Uint8Array.from(wasm, (c) => c.charCodeAt(0)) });
       await module.exports.install(engine, bytesOf);
       return runs.map(({ sim, link }) => {
         openLink(engine, sim, link);
@@ -116,6 +117,9 @@ export const CHECKS = {
 
   async 'Experiments opens a question with its chart'(page) {
     await page.open('consistent-hash-ring', '?story=0');
+    await page.settle();
+    const { x, y, width, height } = await page.evaluate(() => document.querySelector('.dots').getBoundingClientRect().toJSON());
+    await page.mouse([x + width / 2, y + height / 2]); // a figure has it in its menu
     await page.mouse(await middleOf(page, 'explore'));
     await eventually('a chart is drawn', () => page.evaluate(() => !!document.querySelector('#experiments canvas[width]')?.offsetHeight));
   },
@@ -147,7 +151,7 @@ export const CHECKS = {
     await page.key('?');
     await eventually('the help is open', () => page.evaluate(() => document.getElementById('help').open));
     await page.key('Escape');
-    assert.ok(!(await page.evaluate(() => document.getElementById('help').open)));
+    await eventually('the help is closed', () => page.evaluate(() => !document.getElementById('help').open));
   },
 
   async 'draws nothing when nothing moves'(page) {
