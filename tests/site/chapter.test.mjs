@@ -109,7 +109,7 @@ const CLAIMS = {
     const { refused, twoWriters } = play('coordination-service', `check-token=true&${STALLED}`);
     assert.deepEqual([refused, twoWriters], [1, false]);
   },
-  'PostgreSQL then aborts the second writer of a row'() {
+  'aborts the second of two concurrent writers of a row'() {
     const { outcome, aborts } = play('isolation-levels', `level=repeatable-read&${IN_TURNS},retry@5,step-2@6,step-2@7,step-2@8&at=8.8`);
     assert.deepEqual([outcome, aborts], [170, 1]);
   },
