@@ -21,7 +21,7 @@ class Controlled : public ModelOf<Controlled> {
   Milliseconds busy_for() const override { return 0ms; }
   void state(Json&) const override {}
   std::string describe() const override { return ""; }
-  Hint hint() const override { return {}; }
+  StatusLine status_line() const override { return {}; }
 
  protected:
   void declare() override {

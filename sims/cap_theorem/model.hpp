@@ -110,10 +110,10 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   double longest_wait() const;
 
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   double time_scale() const override;
 
   std::vector<Lane> lanes() const override;

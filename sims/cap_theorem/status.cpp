@@ -63,7 +63,7 @@ std::string CapTheorem::status() const {
   return is_cut() ? t::network_is_cut : moving() ? t::comparing : t::one_account;
 }
 
-Hint CapTheorem::hint() const {
+StatusLine CapTheorem::status_line() const {
   if (full()) return {.words = full_run, .control = "reset", .id = "full"};
   const SiteRequest* last = last_request();
   return {.news = status(),

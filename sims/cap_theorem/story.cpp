@@ -14,21 +14,20 @@ namespace {
 
 namespace texts = cap_theorem_texts;
 using tasks::lost, tasks::miss, tasks::note, tasks::won;
-using Bank = const CapTheorem&;
 
 constexpr int cash_to_collect = 350, most_withdrawals = 4, most_faults = 2;
 
-std::string cash(Bank bank) {
+std::string cash(const CapTheorem& bank) {
   return CapTheorem::dollars(bank.cash_paid());
 }
 
 // ATM B's latest request, if it is a read that succeeded.
-const SiteRequest* balance_shown_at_b(Bank bank) {
+const SiteRequest* balance_shown_at_b(const CapTheorem& bank) {
   const SiteRequest* last = bank.last_request_at(1);
   return last && !last->writes && last->outcome == SiteRequest::ok ? last : nullptr;
 }
 
-tasks::Status majority_goal(const tasks::Attempt&, Bank bank) {
+tasks::Status majority_goal(const tasks::Attempt&, const CapTheorem& bank) {
   const SiteRequest* read = balance_shown_at_b(bank);
   if (read && read->value != 0 && !read->missed && !read->alone)
     return won(texts::majority_result, {{"balance", bank.money(read->value)}});
@@ -36,7 +35,7 @@ tasks::Status majority_goal(const tasks::Attempt&, Bank bank) {
   return read ? miss(texts::withdraw_first) : tasks::Status{};
 }
 
-tasks::Status partition_goal(const tasks::Attempt&, Bank bank) {
+tasks::Status partition_goal(const tasks::Attempt&, const CapTheorem& bank) {
   if (!bank.is_cut()) {
     const SiteRequest* read = balance_shown_at_b(bank);
     if (read && read == bank.last_request()) return miss(texts::partition_whole);
@@ -49,7 +48,7 @@ tasks::Status partition_goal(const tasks::Attempt&, Bank bank) {
   return has_refused ? miss(texts::partition_unsure) : note(texts::partition_down);
 }
 
-tasks::Status available_goal(const tasks::Attempt&, Bank bank) {
+tasks::Status available_goal(const tasks::Attempt&, const CapTheorem& bank) {
   for (const SiteRequest& read : bank.sites().requests()) {
     if (read.missed) return won(texts::available_result, {{"old", bank.money(read.value)}});
   }
@@ -57,7 +56,7 @@ tasks::Status available_goal(const tasks::Attempt&, Bank bank) {
                                                            : tasks::Status{};
 }
 
-tasks::Status heal_goal(const tasks::Attempt& attempt, Bank bank) {
+tasks::Status heal_goal(const tasks::Attempt& attempt, const CapTheorem& bank) {
   if (attempt.count("overwritten") > 0) {
     // The prediction was about one withdrawal at each ATM.
     const bool took_more = bank.cash_paid() > Account::withdrawal[0] + Account::withdrawal[1];
@@ -68,12 +67,12 @@ tasks::Status heal_goal(const tasks::Attempt& attempt, Bank bank) {
   return bank.diverged() ? note(texts::heal_diverged) : tasks::Status{};
 }
 
-tasks::Status fast_goal(const tasks::Attempt& attempt, Bank) {
+tasks::Status fast_goal(const tasks::Attempt& attempt, const CapTheorem&) {
   if (attempt.count("old-value") == 0) return {};
   return attempt.count("read-answered") > 0 ? won(texts::fast_result) : note(texts::fast_stale);
 }
 
-tasks::Status race_goal(const tasks::Attempt&, Bank bank) {
+tasks::Status race_goal(const tasks::Attempt&, const CapTheorem& bank) {
   if (bank.cash_paid() > bank.opening_balance())
     return won(texts::race_result, {{"cash", cash(bank)}});
   const auto is_up_to_date = [&](std::uint32_t client) {
@@ -87,7 +86,7 @@ tasks::Status race_goal(const tasks::Attempt&, Bank bank) {
   return is_honest ? lost(texts::race_honest) : tasks::Status{};
 }
 
-tasks::Status outage_goal(const tasks::Attempt& attempt, Bank bank) {
+tasks::Status outage_goal(const tasks::Attempt& attempt, const CapTheorem& bank) {
   const auto has_failed = [&](std::uint32_t client) {
     const SiteRequest* last = bank.last_request_at(client);
     return last && last->outcome == SiteRequest::error;
@@ -118,7 +117,7 @@ int most_cash(int balance, std::array<int, 2> held, int left) {
   return most;
 }
 
-tasks::Status heist_goal(const tasks::Attempt& attempt, Bank bank) {
+tasks::Status heist_goal(const tasks::Attempt& attempt, const CapTheorem& bank) {
   std::string payers;
   bool is_busy = false;
   for (const SiteRequest& request : bank.sites().requests()) {

@@ -105,7 +105,7 @@ struct BankScene {
   }
 
   Route route_to(NodeId node) const {
-    return lane(
+    return via_height(
         seat_of(node, site_of(node) ? plan.pitch : 2.4f * wire_width(board), plan.atm.bottom()),
         seat_of(node, plan.pitch, plan.replicas - plan.radius - 2), plan.lane);
   }

@@ -1,4 +1,4 @@
-// The sim's events, facts, state and screen-reader text.
+// The sim's events, metrics, state and screen-reader text.
 
 #include "stage/model/words.hpp"
 
@@ -186,14 +186,14 @@ void CapTheorem::find_witness() {
   }
 }
 
-std::vector<Fact> CapTheorem::facts() const {
+std::vector<Metric> CapTheorem::metrics() const {
   const TwoSites::Measured& measured = protocol_.measured();
   int lost = 0;
   for (std::size_t i = protocol_.first_measured(); i < protocol_.requests().size(); ++i) {
     lost += protocol_.requests()[i].missed != 0;
   }
   const auto tone = [](bool good) { return good ? Tone::good : Tone::bad; };
-  Fact answered{"answered", t::requests_answered, {}, percent_unit, {}, tone(available())};
+  Metric answered{"answered", t::requests_answered, {}, percent_unit, {}, tone(available())};
   if (this->measured()) answered.value = measured.answered_share();
   return {{"consistent", t::linearizable, consistent(), yes_or_no, {}, tone(consistent())},
           answered,
@@ -232,7 +232,7 @@ void CapTheorem::state(Json& json) const {
   json.key("givenUp");
   consistent() ? available() ? json.null() : json.value("A") : json.value("C");
   json.member("pacelc", study().pacelc());
-  write_facts(json, facts());
+  write_metrics(json, metrics());
 }
 
 std::string CapTheorem::describe() const {

@@ -274,7 +274,7 @@ void ClocksAndOrder::state(Json& json) const {
       }
     }
   });
-  write_facts(json, facts());
+  write_metrics(json, metrics());
 }
 
 }  // namespace microsims

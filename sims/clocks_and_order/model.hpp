@@ -73,10 +73,10 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   std::string quoted_headlines(const Writes& writes) const;
 
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   /// Pauses once per clock type while a write is in flight, so the user can make a concurrent one.
   std::string_view moment() const override;
   double time_scale() const override { return is_by_hand_ ? 3 : 1; }

@@ -78,7 +78,7 @@ std::string ClocksAndOrder::status() const {
   return texts::copies_differ;
 }
 
-Hint ClocksAndOrder::hint() const {
+StatusLine ClocksAndOrder::status_line() const {
   if (full()) return {.news = texts::run_is_full, .control = "reset"};
   const bool needs_second_writer = !moment().empty() && chosen() != second_writer();
   return {.news = status(), .control = needs_second_writer ? "node" : "write"};

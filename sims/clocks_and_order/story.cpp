@@ -14,7 +14,6 @@ namespace texts = clocks_and_order_texts;
 namespace {
 
 using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
-using Editors = const ClocksAndOrder&;
 
 constexpr NodeId ben = 1, cleo = 2;
 
@@ -23,7 +22,7 @@ struct Reversal {
 };
 
 // A node that keeps one write although it has a later one. With `is_causal`, the later one had seen it.
-std::optional<Reversal> find_reversal(Editors editors, bool is_causal = false) {
+std::optional<Reversal> find_reversal(const ClocksAndOrder& editors, bool is_causal = false) {
   for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
     const auto kept = editors.copies().values(node, editors.stamp());
     for (const std::size_t write : editors.copies().known(node)) {
@@ -36,14 +35,14 @@ std::optional<Reversal> find_reversal(Editors editors, bool is_causal = false) {
 }
 
 // Whether the node of the latest event has seen another editor's write.
-bool has_heard(Editors editors) {
+bool has_heard(const ClocksAndOrder& editors) {
   const NodeId node = editors.copies().events().events().back().node;
   const auto& known = editors.copies().known(node);
   return std::any_of(known.begin(), known.end(),
                      [&](std::size_t write) { return editors.event(write).node != node; });
 }
 
-Status race(Editors editors, Text result, Text in_order) {
+Status race(const ClocksAndOrder& editors, Text result, Text in_order) {
   if (const auto reversal = find_reversal(editors)) {
     const std::string high = editors.timestamp(reversal->kept),
                       low = editors.timestamp(reversal->later);
@@ -64,23 +63,23 @@ Status race(Editors editors, Text result, Text in_order) {
   return has_compared ? miss(in_order) : note(texts::skew_sending);
 }
 
-Status skew_goal(const Attempt&, Editors editors) {
+Status skew_goal(const Attempt&, const ClocksAndOrder& editors) {
   return race(editors, texts::skew_result, texts::skew_in_order);
 }
 
-Status concurrent_goal(const Attempt&, Editors editors) {
+Status concurrent_goal(const Attempt&, const ClocksAndOrder& editors) {
   return race(editors, texts::concurrent_result, texts::concurrent_in_order);
 }
 
 // Ben's first write, if any.
-std::optional<std::size_t> correction(Editors editors) {
+std::optional<std::size_t> correction(const ClocksAndOrder& editors) {
   for (const std::size_t write : editors.copies().events().writes()) {
     if (editors.event(write).node == ben) return write;
   }
   return std::nullopt;
 }
 
-Status lamport_goal(const Attempt&, Editors editors) {
+Status lamport_goal(const Attempt&, const ClocksAndOrder& editors) {
   const auto write = correction(editors);
   if (!write) {
     Status status;
@@ -98,16 +97,16 @@ Status lamport_goal(const Attempt&, Editors editors) {
   return won(texts::lamport_result, {{"stamp", editors.timestamp(*write)}});
 }
 
-Status vector_goal(const Attempt&, Editors editors) {
+Status vector_goal(const Attempt&, const ClocksAndOrder& editors) {
   return editors.copies().values(ben, editors.stamp()).size() > 1 ? won(texts::vector_result)
                                                                   : Status{};
 }
 
-Status hybrid_goal(const Attempt&, Editors editors) {
+Status hybrid_goal(const Attempt&, const ClocksAndOrder& editors) {
   return correction(editors) ? won(texts::hybrid_result) : Status{};
 }
 
-Status cause_goal(const Attempt& attempt, Editors editors) {
+Status cause_goal(const Attempt& attempt, const ClocksAndOrder& editors) {
   if (find_reversal(editors, true)) return won(texts::cause_result);
   if (attempt.count("save-*,send-*") < 3 || editors.moving()) return {};
   // In three moves, a correction can only be the last event, and its original the first.
@@ -116,7 +115,7 @@ Status cause_goal(const Attempt& attempt, Editors editors) {
   return lost(texts::cause_won, {{"high", editors.timestamp(last)}, {"low", editors.timestamp(0)}});
 }
 
-Status target_goal(const Attempt& attempt, Editors editors) {
+Status target_goal(const Attempt& attempt, const ClocksAndOrder& editors) {
   for (const std::size_t write : editors.copies().events().writes()) {
     if (editors.event(write).node != cleo) continue;
     const std::string stamp = editors.timestamp(write);

@@ -1,4 +1,4 @@
-// The sim's text: timestamps, events, facts and screen-reader descriptions.
+// The sim's text: timestamps, events, metrics and screen-reader descriptions.
 
 #include <algorithm>
 #include <cmath>
@@ -115,7 +115,7 @@ void ClocksAndOrder::record_change(Milliseconds at, NodeId of, const Writes& bef
                static_cast<int>(of));
 }
 
-std::vector<Fact> ClocksAndOrder::facts() const {
+std::vector<Metric> ClocksAndOrder::metrics() const {
   const Writes writes = protocol_.events().writes(), lost = gone();
   std::optional<double> wait;
   if (stamp_ == Stamp::bounded && !writes.empty()) {
@@ -130,7 +130,7 @@ std::vector<Fact> ClocksAndOrder::facts() const {
 }
 
 std::string ClocksAndOrder::describe() const {
-  std::string text = hint().news;
+  std::string text = status_line().news;
   for (NodeId i = 0; i < nodes; ++i) {
     const Writes kept = protocol_.values(i, stamp_);
     append(text, {" ",
@@ -146,7 +146,7 @@ std::string ClocksAndOrder::describe() const {
                                                 {"headline", quoted_headlines({writes[i]})},
                                                 {"stamp", timestamp(writes[i])}})});
   }
-  return phrase({text, " ", facts_as_sentences(facts())});
+  return phrase({text, " ", metrics_as_sentences(metrics())});
 }
 
 distributed::StampStudies ClocksAndOrder::studies() const {

@@ -129,10 +129,10 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   static std::string verdict(const Judged& judged);
 
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   double time_scale() const override;
 
   std::vector<Lane> lanes() const override;

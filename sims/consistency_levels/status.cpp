@@ -39,7 +39,7 @@ std::string ConsistencyLevels::describe_miss(const StoreCall& read) const {
               {{"name", name}, {"author", t::people[client_of(*post)]}, {"node", read.node + 1}});
 }
 
-Hint ConsistencyLevels::hint() const {
+StatusLine ConsistencyLevels::status_line() const {
   if (full()) return {.news = full_run, .control = "reset"};
   if (!waiting_.empty()) return {.news = describe_wait(protocol_.calls()[waiting_.back()])};
   if (protocol_.calls().empty()) {

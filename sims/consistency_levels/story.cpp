@@ -10,13 +10,12 @@ namespace {
 namespace t = consistency_levels_texts;
 using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
 using Anomaly = ConsistencyLevels::Anomaly;
-using Feed = const ConsistencyLevels&;
 
 constexpr NodeId ann = 0, ben = 1, cleo = 2, node_3 = 2;
 constexpr std::uint32_t post = 0, reply = 1;
 
 // The client's latest answered read of a register, or null.
-const StoreCall* last_read(Feed feed, NodeId client, std::uint32_t key) {
+const StoreCall* last_read(const ConsistencyLevels& feed, NodeId client, std::uint32_t key) {
   const StoreCall* last = nullptr;
   for (const StoreCall& call : feed.store().calls()) {
     if (feed.client_of(call) == client && call.kind == Operation::read && call.key == key &&
@@ -26,29 +25,29 @@ const StoreCall* last_read(Feed feed, NodeId client, std::uint32_t key) {
   return last;
 }
 
-bool saw(Feed feed, NodeId client, std::uint32_t key) {
+bool saw(const ConsistencyLevels& feed, NodeId client, std::uint32_t key) {
   const StoreCall* read = last_read(feed, client, key);
   return read && read->write != 0;
 }
 
-bool has(Feed feed, NodeId node, std::uint32_t key) {
+bool has(const ConsistencyLevels& feed, NodeId node, std::uint32_t key) {
   return feed.store().latest(node, key) != 0;
 }
 
 // Whether the client has finished a reload, and isn't in the middle of another.
-bool has_reloaded(Feed feed, NodeId client) {
+bool has_reloaded(const ConsistencyLevels& feed, NodeId client) {
   const StoreCall* read = last_read(feed, client, post);
   return read && read == feed.feed(client).last;
 }
 
-const StoreCall* read_with(Feed feed, Anomaly anomaly) {
+const StoreCall* read_with(const ConsistencyLevels& feed, Anomaly anomaly) {
   for (const StoreCall& call : feed.store().calls()) {
     if (feed.anomaly_of(call) == anomaly) return &call;
   }
   return nullptr;
 }
 
-Status own_goal(const Attempt& attempt, Feed feed) {
+Status own_goal(const Attempt& attempt, const ConsistencyLevels& feed) {
   if (const StoreCall* read = read_with(feed, Anomaly::own_write))
     return won(t::own_result, {{"node", read->node + 1}});
   if (attempt.count("written") == 0) return {};
@@ -56,7 +55,7 @@ Status own_goal(const Attempt& attempt, Feed feed) {
   return saw(feed, ann, post) ? miss(t::own_fresh) : note(t::own_written);
 }
 
-Status back_goal(const Attempt&, Feed feed) {
+Status back_goal(const Attempt&, const ConsistencyLevels& feed) {
   if (const StoreCall* read = read_with(feed, Anomaly::went_back))
     return won(t::back_result, {{"node", read->node + 1}});
   if (feed.store().settled()) return lost(t::own_everywhere);
@@ -64,7 +63,7 @@ Status back_goal(const Attempt&, Feed feed) {
   return last_read(feed, ben, post) ? miss(t::back_unseen) : Status{};
 }
 
-Status session_goal(const Attempt&, Feed feed) {
+Status session_goal(const Attempt&, const ConsistencyLevels& feed) {
   const StoreCall* last = feed.feed(ann).last;
   if (!last || last->kind == Operation::write)
     return has(feed, node_3, post) ? lost(t::session_caught_up) : Status{};
@@ -73,13 +72,13 @@ Status session_goal(const Attempt&, Feed feed) {
   return waited ? won(t::session_result) : lost(t::session_caught_up);
 }
 
-Status early_goal(const Attempt&, Feed feed) {
+Status early_goal(const Attempt&, const ConsistencyLevels& feed) {
   if (read_with(feed, Anomaly::reply_first)) return won(t::early_result);
   if (has(feed, node_3, post)) return lost(t::early_post_arrived);
   return has_reloaded(feed, cleo) ? miss(t::early_nothing) : Status{};
 }
 
-Status causal_goal(const Attempt& attempt, Feed feed) {
+Status causal_goal(const Attempt& attempt, const ConsistencyLevels& feed) {
   const bool has_read = has_reloaded(feed, cleo);
   if (!feed.is_holding_reply(node_3)) return has_read ? miss(t::early_nothing) : Status{};
   // Only a reload after the delivery counts.
@@ -90,7 +89,7 @@ Status causal_goal(const Attempt& attempt, Feed feed) {
   return has_read && is_after ? won(t::causal_result) : note(t::causal_held);
 }
 
-Status strong_goal(const Attempt& attempt, Feed feed) {
+Status strong_goal(const Attempt& attempt, const ConsistencyLevels& feed) {
   if (attempt.count("written") == 0)
     return last_read(feed, cleo, post) ? miss(t::strong_unfinished) : Status{};
   const StoreCall* read = last_read(feed, cleo, post);
@@ -100,7 +99,7 @@ Status strong_goal(const Attempt& attempt, Feed feed) {
 }
 
 // Ann's and Ben's numbers are also those of their nodes and of the registers that they write.
-Status first_goal(const Attempt&, Feed feed) {
+Status first_goal(const Attempt&, const ConsistencyLevels& feed) {
   const auto about = [](auto status, Text words, NodeId client, NodeId node = 0) {
     return status(
         words, {{"name", t::people[client]}, {"other", t::people[1 - client]}, {"node", node + 1}});
@@ -128,7 +127,7 @@ Status first_goal(const Attempt&, Feed feed) {
   return about(note, t::first_half, is_done[ann] ? ann : ben);
 }
 
-bool read_before_replying(Feed feed) {
+bool read_before_replying(const ConsistencyLevels& feed) {
   for (const StoreCall& call : feed.store().calls()) {
     if (feed.client_of(call) != ben) continue;
     if (call.kind == Operation::write) return false;
@@ -137,7 +136,7 @@ bool read_before_replying(Feed feed) {
   return false;
 }
 
-Status phone_goal(const Attempt&, Feed feed) {
+Status phone_goal(const Attempt&, const ConsistencyLevels& feed) {
   if (read_before_replying(feed)) return lost(t::phone_held);
   if (has_reloaded(feed, cleo) && !saw(feed, cleo, post))
     return saw(feed, cleo, reply) ? won(t::phone_result) : lost(t::early_nothing);

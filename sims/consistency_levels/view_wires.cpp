@@ -69,7 +69,7 @@ struct Wiring {
     const Point a = at(from), b = at(to);
     if (from + to == 2) {
       const float y = plan.shelf_y + plan.tile_height / 2 + 5;
-      return lane({a.x, y}, {b.x, y}, plan.lane_y);
+      return via_height({a.x, y}, {b.x, y}, plan.lane_y);
     }
     const NodeId left = std::min(from, to);
     const float parted = board.phase(phrase({"parted ", left}), is_used(left + 1, left));
@@ -134,7 +134,7 @@ struct Wiring {
     const float middle = (foot + end.y) / 2 - 0.1f * em;
     // Ben's wire runs below the others, which make more room for it when he has a reply to reload.
     const float offset = client == 1 ? 1.3f : model.key() == 1 ? -0.6f : 0;
-    return lane(start, end, middle + offset * wire_width(board));
+    return via_height(start, end, middle + offset * wire_width(board));
   }
   Route route_of(const Request& request) const {
     return request_route(request.client, request.node,

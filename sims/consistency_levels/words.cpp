@@ -1,4 +1,4 @@
-// Events, facts, state() and screen-reader text.
+// Events, metrics, state() and screen-reader text.
 
 #include "stage/model/words.hpp"
 
@@ -149,9 +149,9 @@ News ConsistencyLevels::news() const {
   return {Tone::good, verdict(live_)};
 }
 
-std::vector<Fact> ConsistencyLevels::facts() const {
-  Fact took{"latency", t::latency, {}, whole_milliseconds};
-  Fact alone{"answersAlone", t::during_cut, {}, {.yes = t::answers, .no = t::would_wait}};
+std::vector<Metric> ConsistencyLevels::metrics() const {
+  Metric took{"latency", t::latency, {}, whole_milliseconds};
+  Metric alone{"answersAlone", t::during_cut, {}, {.yes = t::answers, .no = t::would_wait}};
   if (!protocol_.calls().empty()) {
     const StoreCall& call = protocol_.calls().back();
     if (call.answered()) took.value = to_milliseconds(call.answered_at - call.sent_at);
@@ -195,7 +195,7 @@ void ConsistencyLevels::state(Json& json) const {
     json.member("operations", draft_.history.size());
     write_levels(draft_);
   });
-  write_facts(json, facts());
+  write_metrics(json, metrics());
 }
 
 std::string ConsistencyLevels::describe() const {
@@ -222,7 +222,7 @@ std::string ConsistencyLevels::describe() const {
   }
   if (cut_) say(t::is_cut, {});
   say(t::served, {{"level", level().label}});
-  return text + facts_as_sentences(facts());
+  return text + metrics_as_sentences(metrics());
 }
 
 std::string ConsistencyLevels::describe_experiments() const {

@@ -226,10 +226,10 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   }
   Milliseconds busy_for() const override { return ends_ - clock_ + demo_left_; }
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
 
  protected:
   void declare() override;

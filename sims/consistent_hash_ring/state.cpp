@@ -7,7 +7,7 @@ namespace microsims {
 
 namespace texts = consistent_hash_ring_texts;
 
-std::vector<Fact> ConsistentHashRing::facts() const {
+std::vector<Metric> ConsistentHashRing::metrics() const {
   const auto keys = static_cast<double>(keys_.size());
   std::optional<double> least, by_hash_mod;
   if (change_.is_membership()) {
@@ -16,7 +16,7 @@ std::vector<Fact> ConsistentHashRing::facts() const {
   }
   const auto count = [](const char* id, Text label, double value,
                         std::optional<double> analytic = {}) {
-    return Fact{id, label, value, {texts::unit_keys, 1, 0}, analytic};
+    return Metric{id, label, value, {texts::unit_keys, 1, 0}, analytic};
   };
   return {count("migrated", texts::fact_migrated, change_.moved, least),
           count("totalKeys", texts::fact_all, keys),
@@ -47,7 +47,7 @@ void ConsistentHashRing::state(Json& json) const {
     if (replicas() > 1) json.values("copies", replicas_of(key), id_of_node);
   });
   json.member("vnodes", vnodes_);
-  write_facts(json, facts());
+  write_metrics(json, metrics());
   json.member("replicas", replicas());
   json.member("capacity", capacity());
   json.member("followed",

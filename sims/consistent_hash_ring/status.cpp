@@ -114,7 +114,7 @@ Idea ConsistentHashRing::next_idea() const {
   return can_remove() ? Idea{texts::idea_remove, "remove-node"} : Idea{texts::idea_add, "add-node"};
 }
 
-Hint ConsistentHashRing::hint() const {
+StatusLine ConsistentHashRing::status_line() const {
   return {.news = news(),
           .control = nodes().size() < node_limit_ ? "add-node" : "remove-node",
           .idea = next_idea()};

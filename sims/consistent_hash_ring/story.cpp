@@ -22,7 +22,7 @@ constexpr NodeId node_c = 3, node_f = 6;
 
 // The Simulation view's sentence, for a move that has nothing to do with the goal.
 Status aside(const ConsistentHashRing& ring) {
-  return {Status::Kind::note, {}, ring.hint().news};
+  return {Status::Kind::note, {}, ring.status_line().news};
 }
 
 int owned_by(const ConsistentHashRing& ring, NodeId node) {

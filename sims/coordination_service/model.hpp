@@ -125,10 +125,10 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   }
 
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   /// "holds-lock" while the holder is about to write, or "holds-lock-checked" if fencing is on.
   std::string_view moment() const override;
   double time_scale() const override;

@@ -82,7 +82,7 @@ std::string CoordinationService::describe_paused(NodeId paused) const {
               {{"worker", name(paused)}});
 }
 
-Hint CoordinationService::hint() const {
+StatusLine CoordinationService::status_line() const {
   if (full()) return {.news = texts::run_is_full, .control = "reset"};
   if (!protocol_.has_majority()) return {.news = texts::too_few_servers};
   if (const auto paused = paused_worker())

@@ -11,11 +11,10 @@ namespace {
 
 using lock_scene::Layout, lock_scene::Part;
 using tasks::Attempt, tasks::lost, tasks::note, tasks::Status, tasks::won;
-using Locks = const CoordinationService&;
 
 constexpr NodeId a = 0, b = 1, c = 2;
 
-Status turns_goal(const Attempt&, Locks locks) {
+Status turns_goal(const Attempt&, const CoordinationService& locks) {
   if (locks.has_written(a) && locks.has_written(b))
     return won(texts::turns_result, {{"total", locks.invoice()}});
   const auto holder = locks.service().about_to_write();
@@ -25,20 +24,20 @@ Status turns_goal(const Attempt&, Locks locks) {
               {{"worker", locks.name(*holder)}, {"total", locks.invoice()}});
 }
 
-Status pause_goal(const Attempt& attempt, Locks locks) {
+Status pause_goal(const Attempt& attempt, const CoordinationService& locks) {
   if (attempt.count("session-ended") > 0 && locks.service().worker(b).believes())
     return won(texts::pause_result);
   return locks.service().worker(a).paused ? note(texts::pause_waiting) : Status{};
 }
 
-Status overwrite_goal(const Attempt& attempt, Locks locks) {
+Status overwrite_goal(const Attempt& attempt, const CoordinationService& locks) {
   if (attempt.count("overwritten") > 0)
     return won(texts::overwrite_result, {{"total", locks.invoice()}});
   if (locks.has_written(a)) return lost(texts::overwrite_too_soon);
   return locks.has_written(b) ? note(texts::overwrite_written) : Status{};
 }
 
-Status fence_goal(const Attempt&, Locks locks) {
+Status fence_goal(const Attempt&, const CoordinationService& locks) {
   const auto& writes = locks.service().writes();
   for (std::size_t i = 0; i < writes.size(); ++i) {
     const auto* newer = writes[i].accepted ? nullptr : locks.stored_before(i);
@@ -49,13 +48,13 @@ Status fence_goal(const Attempt&, Locks locks) {
   return {};
 }
 
-Status servers_goal(const Attempt& attempt, Locks locks) {
+Status servers_goal(const Attempt& attempt, const CoordinationService& locks) {
   if (attempt.count("granted") > 0) return lost(texts::servers_granted);
   const bool is_stuck = !locks.service().has_majority() && locks.service().worker(a).wants;
   return is_stuck ? won(texts::servers_result) : Status{};
 }
 
-Status twice_goal(const Attempt& attempt, Locks locks) {
+Status twice_goal(const Attempt& attempt, const CoordinationService& locks) {
   if (locks.lost_updates() >= 2) return won(texts::twice_result);
   if (locks.lost_updates() == 1) {
     const auto& latest = locks.grants().back();
@@ -71,7 +70,7 @@ Status twice_goal(const Attempt& attempt, Locks locks) {
   return lost(attempt.count("pause-*") > 0 ? texts::twice_too_soon : texts::twice_in_order);
 }
 
-Status unfenced_goal(const Attempt& attempt, Locks locks) {
+Status unfenced_goal(const Attempt& attempt, const CoordinationService& locks) {
   if (attempt.count("refused") > 0) return lost(texts::unfenced_rejected);
   if (attempt.count("pause-b") > 0 && locks.grants().front().worker == b)
     return lost(texts::unfenced_paused_b);

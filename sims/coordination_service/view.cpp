@@ -8,7 +8,6 @@ namespace {
 
 using namespace cast;
 namespace texts = coordination_service_texts;
-using Locks = CoordinationService;
 
 struct LockPlan {
   bool is_wide;
@@ -67,7 +66,7 @@ void draw_lease_key(Board& board, Point at, float scale, bool is_snapped) {
 
 struct LockScene {
   Board& board;
-  const Locks& locks;
+  const CoordinationService& locks;
 
   const LockService& service = locks.service();
   const LockPlan& plan = board.pick(wide_locks, narrow_locks);
@@ -81,7 +80,7 @@ struct LockScene {
   Point seat(NodeId worker) const {
     return (has_three ? plan.three_workers : plan.two_workers)[static_cast<int>(worker)];
   }
-  static Text letter(NodeId worker) { return Locks::letters[worker].label; }
+  static Text letter(NodeId worker) { return CoordinationService::letters[worker].label; }
 
   // --- The lock service
 
@@ -123,7 +122,7 @@ struct LockScene {
     if (room == 0 || grants.empty()) return;
     Log log{{plan.service.center().x, top}, plan.service.width - 24, texts::grants};
     for (std::size_t i = grants.size() - std::min(room, grants.size()); i < grants.size(); ++i) {
-      const Locks::Grant& grant = grants[i];
+      const CoordinationService::Grant& grant = grants[i];
       const bool is_held = i + 1 == grants.size() && service.holder();
       const Text status = is_held             ? texts::grant_held
                           : grant.has_expired ? texts::grant_expired
@@ -218,10 +217,10 @@ struct LockScene {
     }
     const bool is_cramped = !plan.is_wide && has_three && worker == 1;
     const std::string words =
-        write
-            ? fill(has_tokens && !is_cramped ? texts::total_with_token : texts::wrote_total,
-                   {{"total", locks.total(write->token)}, {"token", write->token}})
-            : fill(texts::read_total, {{"total", Locks::dollars(locks.grant_of(self.token).read)}});
+        write ? fill(has_tokens && !is_cramped ? texts::total_with_token : texts::wrote_total,
+                     {{"total", locks.total(write->token)}, {"token", write->token}})
+              : fill(texts::read_total,
+                     {{"total", CoordinationService::dollars(locks.grant_of(self.token).read)}});
     const Color color = !write                                  ? Color::read
                         : write->accepted && !write->overwrites ? Color::write
                                                                 : Color::bad;
@@ -279,15 +278,16 @@ struct LockScene {
     const bool is_paused = service.worker(worker).paused;
     if (!board.shows(Part::moves) && !locks.is_by_hand()) {
       return {{is_paused ? texts::move_resume : texts::move_pause,
-               {{Locks::node_control_id(worker), is_paused},
+               {{CoordinationService::node_control_id(worker), is_paused},
                 fill(is_paused ? texts::tip_resume : texts::tip_pause,
-                     {{"worker", Locks::name(worker)}})}}};
+                     {{"worker", CoordinationService::name(worker)}})}}};
     }
     std::vector<Chip> chips;
     const auto offer = [&](const char* verb, Text text, Text label, Color color) {
-      const Command command{Locks::move_id(verb, worker), {}};
+      const Command command{CoordinationService::move_id(verb, worker), {}};
       if (board.allows(command))
-        chips.push_back({text, {command, fill(label, {{"worker", Locks::name(worker)}})}, color});
+        chips.push_back(
+            {text, {command, fill(label, {{"worker", CoordinationService::name(worker)}})}, color});
     };
     offer("lock", texts::label_acquire, texts::tip_lock, Color::good);
     offer("write", texts::move_write, texts::tip_write, Color::write);
@@ -299,11 +299,13 @@ struct LockScene {
   void draw_worker(NodeId worker) const {
     const auto& self = service.worker(worker);
     const Point at = seat(worker);
-    const std::string item = fill(texts::adds, {{"price", Locks::dollars(Locks::prices[worker])}});
+    const std::string item =
+        fill(texts::adds,
+             {{"price", CoordinationService::dollars(CoordinationService::prices[worker])}});
     draw_server(board, {.at = at,
                         .radius = radius,
                         .number = letter(worker),
-                        .name = Locks::name(worker),
+                        .name = CoordinationService::name(worker),
                         .value = item,
                         .color = self.believes() && !self.paused ? Color::good : Color::idle,
                         .health = self.paused ? Health::frozen : Health::up,
@@ -350,11 +352,12 @@ struct LockScene {
       paper.items.insert(
           paper.items.begin(),
           {fill(plan.is_wide ? texts::item_of : texts::item_of_short, {{"letter", letter(worker)}}),
-           Locks::dollars(Locks::prices[worker]), locks.is_lost(i)});
+           CoordinationService::dollars(CoordinationService::prices[worker]), locks.is_lost(i)});
     }
     if (plan.is_wide && !paper.items.empty() && writes.size() <= most)
-      paper.items.insert(paper.items.begin(),
-                         {texts::first_items, Locks::dollars(Locks::first_total)});
+      paper.items.insert(
+          paper.items.begin(),
+          {texts::first_items, CoordinationService::dollars(CoordinationService::first_total)});
     // On the wide board it grows both ways, to stay level with the middle worker.
     if (plan.is_wide)
       paper.top.y -= 0.7f * em * static_cast<float>(paper.items.size()) + paper.footer / 2;
@@ -393,7 +396,8 @@ struct LockScene {
     // Keep-alives would otherwise hang in midair once the model is idle.
     if (!locks.moving()) return std::nullopt;
     // Lane 0 is storage. All the servers are at the end of the same wire.
-    const bool is_outgoing = message.from >= 1 && message.from <= static_cast<int>(Locks::workers);
+    const bool is_outgoing =
+        message.from >= 1 && message.from <= static_cast<int>(CoordinationService::workers);
     const auto worker = static_cast<NodeId>((is_outgoing ? message.from : message.to) - 1);
     if (worker >= workers) return std::nullopt;
     const bool is_storage = message.from == 0 || message.to == 0;
@@ -405,22 +409,22 @@ struct LockScene {
     const Route route = is_outgoing ? outward : outward.reversed();
     if (static_cast<LockMessage::Kind>(message.kind) == LockMessage::Kind::refused)
       return Flight{route, texts::message_refused, Color::bad};
-    const Locks::Purpose purpose = locks.purpose_of(message.number);
+    const CoordinationService::Purpose purpose = locks.purpose_of(message.number);
     switch (purpose.kind) {
-      case Locks::Purpose::acquire:
+      case CoordinationService::Purpose::acquire:
         return Flight{route, texts::label_acquire, Color::idle};
-      case Locks::Purpose::renew:
+      case CoordinationService::Purpose::renew:
         // On the narrow board, a labeled envelope would hide the token for much of the time.
         return Flight{route, plan.is_wide ? texts::label_renew : Text{}, Color::idle};
-      case Locks::Purpose::release:
+      case CoordinationService::Purpose::release:
         return Flight{route, texts::label_release, Color::idle};
-      case Locks::Purpose::grant:
+      case CoordinationService::Purpose::grant:
         // The service repeats a grant until the worker has heard it.
         if (service.worker(worker).believes()) return std::nullopt;
         return Flight{route, texts::label_granted, Color::good};
-      case Locks::Purpose::expiry:
+      case CoordinationService::Purpose::expiry:
         return Flight{route, texts::expired_stamp, Color::bad};
-      case Locks::Purpose::write:
+      case CoordinationService::Purpose::write:
         return Flight{route, locks.total(purpose.token)};
       default:
         return Flight{route, "", Color::idle};

@@ -1,4 +1,4 @@
-// The sim's events, facts, state and screen reader text.
+// The sim's events, metrics, state and screen reader text.
 
 #include <numeric>
 
@@ -60,11 +60,11 @@ void CoordinationService::record_new_events(Milliseconds) {
   track_messages();
 }
 
-std::vector<Fact> CoordinationService::facts() const {
+std::vector<Metric> CoordinationService::metrics() const {
   const std::size_t believers = protocol_.believers();
-  return {count_fact("believers", texts::fact_believers, double(believers), believers > 1),
-          count_fact("overwritten", texts::fact_overwritten, double(overwritten_), true),
-          count_fact("refused", texts::fact_refused, double(refused_))};
+  return {count_metric("believers", texts::fact_believers, double(believers), believers > 1),
+          count_metric("overwritten", texts::fact_overwritten, double(overwritten_), true),
+          count_metric("refused", texts::fact_refused, double(refused_))};
 }
 
 void CoordinationService::state(Json& json) const {
@@ -96,7 +96,7 @@ void CoordinationService::state(Json& json) const {
     json.member("outcome", write.accepted ? "ok" : "refused");
   });
   json.member("twoWriters", overwritten_ > 0);
-  write_facts(json, facts());
+  write_metrics(json, metrics());
 }
 
 std::string CoordinationService::describe_lock() const {
@@ -138,7 +138,7 @@ std::string CoordinationService::describe_worker(NodeId worker) const {
 std::string CoordinationService::describe() const {
   std::string text = phrase({describe_lock(), " ", describe_storage(), " "});
   for (NodeId worker = 0; worker < workers; ++worker) append(text, {describe_worker(worker), " "});
-  return text + facts_as_sentences(facts());
+  return text + metrics_as_sentences(metrics());
 }
 
 }  // namespace microsims

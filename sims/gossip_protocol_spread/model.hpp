@@ -233,17 +233,17 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void state(Json& json) const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   /// What is happening, in a sentence or two.
   std::string status() const;
 
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   /// The trials' mean rounds and messages to converge.
-  std::vector<Fact> costs(Exchange exchange) const;
+  std::vector<Metric> costs(Exchange exchange) const;
   /// How long each failure detector takes to suspect the crashed node.
-  std::vector<Fact> silences() const;
+  std::vector<Metric> silences() const;
   /// The share of nodes that rumor mongering misses.
-  std::vector<Fact> leftovers() const;
+  std::vector<Metric> leftovers() const;
   /// "Node 2 heard the news from Node 5"
   std::string heard_in_words(std::uint32_t node) const;
   /// What a node knows, and how it found out.

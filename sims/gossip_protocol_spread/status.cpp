@@ -7,7 +7,7 @@ namespace microsims {
 
 namespace texts = gossip_protocol_spread_texts;
 
-Hint GossipProtocolSpread::hint() const {
+StatusLine GossipProtocolSpread::status_line() const {
   return {.news = status(),
           .control = !running()  ? "start"
                      : ticking() ? ""

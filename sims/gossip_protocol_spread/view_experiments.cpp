@@ -31,7 +31,7 @@ void draw_phi(const Canvas& canvas, const Box& box, const GossipProtocolSpread& 
   const auto threshold = static_cast<float>(model.threshold());
   const float last = normal ? 20 : static_cast<float>(distributed::failure::Suspicion::last_sample);
   const float top = std::max(11.f, threshold + 2);
-  const Fact silence = find_fact(model.silences(), normal ? "normal" : "exponential");
+  const Metric silence = find_metric(model.silences(), normal ? "normal" : "exponential");
   canvas.answer().lines = {
       fill(texts::suspected, {{"down", model.down_number()}, {"silence", value_text(silence)}}),
       normal ? std::string{texts::law_normal.view()}
@@ -130,7 +130,7 @@ void draw_styles(Canvas& canvas, const Box& box, const GossipProtocolSpread& mod
                             *hues[index], false, true});
     chart.x_max = std::max(chart.x_max, chart.series.back().points.back().x);
     if (model.runs() == 0) continue;
-    const std::vector<Fact> costs = model.costs(exchange);
+    const std::vector<Metric> costs = model.costs(exchange);
     answer.table.push_back({{name},
                             {number_text(costs[0].value.value_or(0), 1)},
                             {number_text(costs[1].value.value_or(0), 0)}});

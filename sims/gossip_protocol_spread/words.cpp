@@ -21,10 +21,10 @@ constexpr const char* status_ids[] = {"down", "unknown", "new", "spread"};
 
 }  // namespace
 
-std::vector<Fact> GossipProtocolSpread::facts() const {
+std::vector<Metric> GossipProtocolSpread::metrics() const {
   const std::uint32_t round = spread_.round(), live = spread_.live();
-  Fact informed{"informed", texts::fact_informed, static_cast<double>(spread_.informed()),
-                expected_nodes};
+  Metric informed{"informed", texts::fact_informed, static_cast<double>(spread_.informed()),
+                  expected_nodes};
   if (started_ && !is_rumor_ && round >= expected_from_) {
     const std::size_t since = round - expected_from_;
     informed.expected = since < expected_.size() ? expected_[since] : live;
@@ -37,9 +37,9 @@ std::vector<Fact> GossipProtocolSpread::facts() const {
           {"toldNothingNew", texts::fact_in_vain, static_cast<double>(wasted), messages_unit}};
 }
 
-std::vector<Fact> GossipProtocolSpread::costs(Exchange exchange) const {
+std::vector<Metric> GossipProtocolSpread::costs(Exchange exchange) const {
   const SpreadTrials::Tally tally = trials_.tally(exchange, runs());
-  Fact rounds{"meanRounds", texts::fact_rounds, tally.mean_rounds, rounds_unit};
+  Metric rounds{"meanRounds", texts::fact_rounds, tally.mean_rounds, rounds_unit};
   if (exchange == options_.exchange && !analytic_.complete.empty()) {
     rounds.expected = 0;
     for (const double share : analytic_.complete) *rounds.expected += 1 - share;
@@ -47,23 +47,23 @@ std::vector<Fact> GossipProtocolSpread::costs(Exchange exchange) const {
   return {rounds, {"meanMessages", texts::fact_mean_messages, tally.mean_messages, messages_unit}};
 }
 
-std::vector<Fact> GossipProtocolSpread::silences() const {
+std::vector<Metric> GossipProtocolSpread::silences() const {
   const double analytic = threshold_ * suspicion().counted_mean * std::log(10);
   return {{"normal", texts::fact_normal, suspicion().normal.silence(threshold_), seconds_unit},
           {"exponential", texts::fact_exponential, suspicion().exponential.silence(threshold_),
            seconds_unit, analytic}};
 }
 
-std::vector<Fact> GossipProtocolSpread::leftovers() const {
+std::vector<Metric> GossipProtocolSpread::leftovers() const {
   const auto left_by = [](const char* id, Text label, const RumorRepair::Rumor& rumor) {
-    return Fact{id, label, rumor.course.back(), share_left, rumor.law};
+    return Metric{id, label, rumor.course.back(), share_left, rumor.law};
   };
   return {left_by("k1", texts::fact_k1, repair().rumors[0]),
           left_by("k2", texts::fact_k2, repair().rumors[1])};
 }
 
 void GossipProtocolSpread::state(Json& json) const {
-  write_facts(json, facts());
+  write_metrics(json, metrics());
   json.member("fanout", options_.fanout);
   json.member("running", running());
   std::uint32_t i = 0;
@@ -80,7 +80,7 @@ void GossipProtocolSpread::state(Json& json) const {
   json.key("runs").object([&] {
     json.member("count", runs());
     for (const Exchange exchange : all_exchanges) {
-      json.key(id_of(exchanges, exchange)).object([&] { write_facts(json, costs(exchange)); });
+      json.key(id_of(exchanges, exchange)).object([&] { write_metrics(json, costs(exchange)); });
     }
   });
   if (broadcast_) json.member("broadcastInformed", broadcast_->informed);
@@ -93,7 +93,7 @@ void GossipProtocolSpread::state(Json& json) const {
   }
   json.key("suspicion").object([&] {
     json.member("threshold", threshold_);
-    write_facts(json, silences());
+    write_metrics(json, silences());
   });
 }
 
@@ -152,7 +152,7 @@ std::string GossipProtocolSpread::counter() const {
 
 std::string GossipProtocolSpread::rounds_in_words() const {
   std::string words;
-  if (const Fact mean = costs(options_.exchange).front(); mean.value) {
+  if (const Metric mean = costs(options_.exchange).front(); mean.value) {
     words = fill(mean.expected ? texts::mean_predicted : texts::mean_rounds,
                  {{"mean", number_text(*mean.value, 2)},
                   {"predicted", number_text(mean.expected.value_or(0), 2)}}) +
@@ -185,7 +185,7 @@ std::string GossipProtocolSpread::describe_experiments() const {
                                      {"normal", value_text(silence[0])},
                                      {"exponential", value_text(silence[1])}});
   return text + " " +
-         fill(texts::told_repair, {{"share", value_text(find_fact(leftovers(), "k1"))},
+         fill(texts::told_repair, {{"share", value_text(find_metric(leftovers(), "k1"))},
                                    {"nodes", RumorRepair::nodes},
                                    {"cycles", std::ssize(repair().repairs[1].course) - 1}});
 }

@@ -97,13 +97,13 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   LoadHistory load_history() const;
 
   /// The five metrics, with the cost last. Those that miss their target have Tone::bad.
-  std::vector<Fact> facts() const override { return gauges_of(present_); }
+  std::vector<Metric> metrics() const override { return gauges_of(present_); }
   /// The same metrics formatted for display. They update during a measurement.
-  std::vector<Fact> live_metrics() const;
+  std::vector<Metric> live_metrics() const;
   /// The target for the metric with this id, such as "≤ 10 ms". Empty for any other id.
   std::string target_text(std::string_view metric) const;
   /// The metrics, size, capacity and resilience of a design, or nothing if there is none.
-  std::vector<Fact> comparison(const std::optional<Solution>& solution) const;
+  std::vector<Metric> comparison(const std::optional<Solution>& solution) const;
   /// Common rules of thumb, each with the condition under which it holds here.
   std::vector<std::string> claims() const;
   /// "2,000 requests/s on 4 million rows"
@@ -123,7 +123,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   void state(Json& json) const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
 
  protected:
   void declare() override;
@@ -152,16 +152,16 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   void end_event();
   std::string event_words() const;
   std::string price_words() const;
-  std::vector<Fact> gauges_of(const Solution& solution) const;
-  std::vector<Fact> formatted_gauges_of(const Solution& solution) const;
+  std::vector<Metric> gauges_of(const Solution& solution) const;
+  std::vector<Metric> formatted_gauges_of(const Solution& solution) const;
   Solution solution(const Setup& setup, const Gauges& gauges) const;
   bool all_solved() const { return std::popcount(solved_) == int{challenges}; }
   double penalty(const Setup& setup) const;
   const Named& most_urgent_miss() const;
   Advice advice() const;
   std::string while_measuring() const;
-  Hint off_target_hint() const;
-  Hint on_target_hint() const;
+  StatusLine off_target_hint() const;
+  StatusLine on_target_hint() const;
 
   Remedy remedy_ = Remedy::index;
   Challenge challenge_ = Challenge::none;

@@ -90,7 +90,7 @@ std::string GrowADatabase::while_measuring() const {
                        : fill(texts::watch, {{"requests", demand_.requests}});
 }
 
-Hint GrowADatabase::off_target_hint() const {
+StatusLine GrowADatabase::off_target_hint() const {
   const std::string symptom = event_        ? event_words()
                               : is_rising() ? texts::not_for_long
                                             : most_urgent_miss().label;
@@ -110,7 +110,7 @@ Hint GrowADatabase::off_target_hint() const {
           .control = "show-hint"};
 }
 
-Hint GrowADatabase::on_target_hint() const {
+StatusLine GrowADatabase::on_target_hint() const {
   if (budget() > 0)
     return {.news = two_sentences(news().head, news().words), .control = "next-challenge"};
   if (!controls_.find("grow")->is_enabled()) {
@@ -126,11 +126,11 @@ Hint GrowADatabase::on_target_hint() const {
           .control = "grow"};
 }
 
-Hint GrowADatabase::hint() const {
+StatusLine GrowADatabase::status_line() const {
   const bool is_lone_quorum =
       has_tried_ && remedy_ == Remedy::quorum && setup_.majority && setup_.replicas == 0;
   if (measuring()) return {.news = is_lone_quorum ? texts::lone_quorum : while_measuring()};
-  Hint result = meets_targets() ? on_target_hint() : off_target_hint();
+  StatusLine result = meets_targets() ? on_target_hint() : off_target_hint();
   if (is_lone_quorum && !shown_advice_)
     result.news = two_sentences(news().head, texts::lone_quorum);
   return result;

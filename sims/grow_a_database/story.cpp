@@ -10,24 +10,23 @@ namespace {
 
 namespace texts = grow_a_database_texts;
 using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
-using Store = const GrowADatabase&;
 
-std::string load_of(Store store) {
+std::string load_of(const GrowADatabase& store) {
   return percent_text(store.load().busy(), 0);
 }
 
 // Whether the learner has changed something, and its effect is known.
-bool is_measured(const Attempt& attempt, Store store) {
+bool is_measured(const Attempt& attempt, const GrowADatabase& store) {
   return attempt.count("kept,broken") > 0 && !store.measuring();
 }
 
-Status overload_goal(const Attempt& attempt, Store store) {
+Status overload_goal(const Attempt& attempt, const GrowADatabase& store) {
   if (!is_measured(attempt, store)) return {};
   if (store.queue().refused > 0) return won(texts::overload_result);
   return note(texts::overload_fine, {{"load", load_of(store)}});
 }
 
-Status scans_goal(const Attempt& attempt, Store store) {
+Status scans_goal(const Attempt& attempt, const GrowADatabase& store) {
   if (attempt.count("grow,toggle-index,add-cores") == 0) return {};
   const bool has_index = store.database().setup().index;
   if (store.load().busy() > 1) {
@@ -41,7 +40,7 @@ Status scans_goal(const Attempt& attempt, Store store) {
   return miss(texts::scans_costly, {{"count", store.database().setup().cores}});
 }
 
-Status tune_goal(const Attempt& attempt, Store store) {
+Status tune_goal(const Attempt& attempt, const GrowADatabase& store) {
   if (is_measured(attempt, store) && store.meets_targets()) return won(texts::tune_result);
   // Explains the remedy that the learner has just applied.
   const auto& setup = store.database().setup();
@@ -56,12 +55,12 @@ Status tune_goal(const Attempt& attempt, Store store) {
   return words.empty() ? Status{} : note(words);
 }
 
-Status replica_goal(const Attempt& attempt, Store store) {
+Status replica_goal(const Attempt& attempt, const GrowADatabase& store) {
   if (!is_measured(attempt, store) || store.database().setup().replicas == 0) return {};
   return won(texts::replica_result, {{"load", load_of(store)}});
 }
 
-Status shard_goal(const Attempt& attempt, Store store) {
+Status shard_goal(const Attempt& attempt, const GrowADatabase& store) {
   if (attempt.count("add-*,remove-*") == 0) return {};
   const auto& setup = store.database().setup();
   if (setup.machines() > 4) return miss(texts::shard_too_many, {{"count", setup.machines()}});
@@ -74,7 +73,7 @@ Status shard_goal(const Attempt& attempt, Store store) {
                                : miss(texts::shard_behind, {{"load", load_of(store)}});
 }
 
-Status forum_goal(const Attempt& attempt, Store store) {
+Status forum_goal(const Attempt& attempt, const GrowADatabase& store) {
   if (!attempt.was_attacked) {
     const bool is_spent = attempt.count("applied,taken-back") >= 2 && !store.event();
     return is_spent ? note(texts::forum_ready) : Status{};
@@ -86,7 +85,7 @@ Status forum_goal(const Attempt& attempt, Store store) {
   return won(texts::forum_result, {{"time", duration_text(store.lost_seconds())}});
 }
 
-Status likes_goal(const Attempt& attempt, Store store) {
+Status likes_goal(const Attempt& attempt, const GrowADatabase& store) {
   const int changes = attempt.count("applied,taken-back");
   if (changes == 0) return {};
   const bool is_last = changes >= 3;
@@ -160,7 +159,7 @@ const tasks::Story& grow_a_database_story() {
             .goal = goal<forum_goal>,
             .solution = "add-replica ... toggle-cache ...",
             .budget = {"applied,taken-back", 2},
-            .attack = [](Store) { return std::string{"... happen ..."}; },
+            .attack = [](const GrowADatabase&) { return std::string{"... happen ..."}; },
             .depth = 2},
            {.texts = texts::tasks::likes(),
             .start = "challenge=photos ...",

@@ -194,30 +194,31 @@ struct Storefront {
   }
 
   void draw_metrics() const {
-    const std::vector<Fact> facts = model.live_metrics();
-    const auto misses = [&](const char* id) { return find_fact(facts, id).tone == Tone::bad; };
-    std::vector<Named> metrics{std::begin(texts::gauge_tips), std::end(texts::gauge_tips)};
+    const std::vector<Metric> metrics = model.live_metrics();
+    const auto misses = [&](const char* id) { return find_metric(metrics, id).tone == Tone::bad; };
+    std::vector<Named> shown{std::begin(texts::gauge_tips), std::end(texts::gauge_tips)};
     // The narrow board has room for three, and prefers those that miss their targets.
     const bool prefers_answered = misses("answeredShare") && !misses("p99Ms");
     const bool prefers_stale = misses("staleShare") && !misses("atRisk");
-    std::erase_if(metrics, [&](const Named& metric) {
+    std::erase_if(shown, [&](const Named& metric) {
       const std::string_view id = metric.id;
       if (board.is_wide()) return id == "staleShare" && !board.shows(Part::staleness);
       return id == (prefers_answered ? "p99Ms" : "answeredShare") ||
              id == (prefers_stale ? "atRisk" : "staleShare");
     });
     Box rest = plan.metrics;
-    for (const auto& [id, tip] : metrics) {
-      const Box cell = cut_left(rest, plan.metrics.width / static_cast<float>(metrics.size()));
-      const Fact& fact = find_fact(facts, id);
-      const bool has_target = fact.id != "costPerHour" || model.budget() > 0;
-      const bool is_judged = has_target && (fact.value || misses(id));
+    for (const auto& [id, tip] : shown) {
+      const Box cell = cut_left(rest, plan.metrics.width / static_cast<float>(shown.size()));
+      const Metric& metric = find_metric(metrics, id);
+      const bool has_target = metric.id != "costPerHour" || model.budget() > 0;
+      const bool is_judged = has_target && (metric.value || misses(id));
       const Color color = misses(id) ? Color::bad : Color::good;
       const Seats lines = column(3, cell.center(), 0.31f * cell.height);
       board.box(cell.inset_by(2), 0.5f * em, {board.theme().board});
-      board.text(lines[0], fact.label);
-      const Box value = board.text(lines[1] + Point{is_judged ? 0.6f * em : 0, 0}, value_text(fact),
-                                   {Size::subhead, is_judged ? board.hue(color).text : 0});
+      board.text(lines[0], metric.label);
+      const Box value =
+          board.text(lines[1] + Point{is_judged ? 0.6f * em : 0, 0}, value_text(metric),
+                     {Size::subhead, is_judged ? board.hue(color).text : 0});
       if (is_judged) {
         draw_badge(board, misses(id) ? Icon::cross : Icon::check, {value.x - 0.8f * em, lines[1].y},
                    0.6f * em, color);

@@ -183,7 +183,7 @@ struct RemedyChips {
   bool is_dashboard = board.has_layout(Layout::dashboard);
   float em = board.em();
 
-  // The chip that Hint has suggested gets a halo.
+  // The chip that StatusLine has suggested gets a halo.
   void draw_key(Point at, const Chip& chip) const {
     if (model.shown_advice() && model.shown_advice()->control == chip.action.command.id) {
       const Point size = chip_size(board, chip.text);

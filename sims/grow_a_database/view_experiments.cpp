@@ -111,9 +111,9 @@ void draw_load_history(const Canvas& canvas, const Box& box, const GrowADatabase
 
 // The current, saved and cheapest designs side by side.
 void explain_solutions(const Canvas& canvas, const Box&, const GrowADatabase& model) {
-  const std::vector<Fact> columns[] = {model.comparison(model.present()),
-                                       model.comparison(model.kept()),
-                                       model.comparison(model.cheapest())};
+  const std::vector<Metric> columns[] = {model.comparison(model.present()),
+                                         model.comparison(model.kept()),
+                                         model.comparison(model.cheapest())};
   auto& [lines, table] = canvas.answer();
   if (const auto& cheapest = model.cheapest()) {
     lines.push_back(
@@ -130,17 +130,18 @@ void explain_solutions(const Canvas& canvas, const Box&, const GrowADatabase& mo
 
   for (const Named& row : texts::solution_rows) {
     table.push_back({{row.label}});
-    for (const std::vector<Fact>& facts : columns) {
-      if (facts.empty()) continue;
-      const Fact& fact = find_fact(facts, row.id);
-      table.back().push_back({value_text(fact), fact.tone == Tone::bad ? Tone::bad : Tone::plain});
+    for (const std::vector<Metric>& metrics : columns) {
+      if (metrics.empty()) continue;
+      const Metric& metric = find_metric(metrics, row.id);
+      table.back().push_back(
+          {value_text(metric), metric.tone == Tone::bad ? Tone::bad : Tone::plain});
     }
   }
   table.push_back({{texts::row_targets}});
-  for (const std::vector<Fact>& facts : columns) {
-    if (facts.empty()) continue;
-    const bool misses = std::any_of(facts.begin(), facts.end(),
-                                    [](const Fact& fact) { return fact.tone == Tone::bad; });
+  for (const std::vector<Metric>& metrics : columns) {
+    if (metrics.empty()) continue;
+    const bool misses = std::any_of(metrics.begin(), metrics.end(),
+                                    [](const Metric& metric) { return metric.tone == Tone::bad; });
     table.back().push_back(misses ? Cell{texts::targets_missed, Tone::bad}
                                   : Cell{texts::targets_met, Tone::good});
   }

@@ -100,7 +100,7 @@ struct Fleet {
     const float width = wire_width(board), top = y - radius - 4.4f * width;
     if (board.is_wide() && count == 1 && setup.shards == 1 && top > box.y && !model.event()) {
       const Point fork = wire_to(plan.queue.right() + 1.3f * width).at(1);
-      draw_wire(board, lane(fork, seat(1), top).trimmed(0, small + 3), Color::read);
+      draw_wire(board, via_height(fork, seat(1), top).trimmed(0, small + 3), Color::read);
     }
     for (int i = 0; i <= count; ++i) {
       draw_member(first + static_cast<std::uint32_t>(i), between(seat(i), seat(traded(i)), share),

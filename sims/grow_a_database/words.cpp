@@ -32,9 +32,9 @@ Tone tone(bool kept) {
 }
 
 // A sentence can't start with the lowercase "p99".
-std::string spoken(std::vector<Fact> metrics) {
-  find_fact(metrics, "p99Ms").label = texts::spoken_p99.view();
-  return facts_as_sentences(metrics);
+std::string spoken(std::vector<Metric> metrics) {
+  find_metric(metrics, "p99Ms").label = texts::spoken_p99.view();
+  return metrics_as_sentences(metrics);
 }
 
 }  // namespace
@@ -52,7 +52,7 @@ std::string hourly_cost_text(double dollars) {
   return fill(texts::dollars, {{"amount", digits}});
 }
 
-std::vector<Fact> GrowADatabase::gauges_of(const Solution& solution) const {
+std::vector<Metric> GrowADatabase::gauges_of(const Solution& solution) const {
   const Gauges& gauges = solution.gauges;
   return {{.id = "p99Ms",
            .label = texts::fact_p99,
@@ -82,30 +82,30 @@ std::vector<Fact> GrowADatabase::gauges_of(const Solution& solution) const {
            .tone = tone(budget() == 0 || gauges.cost_per_hour <= budget())}};
 }
 
-std::vector<Fact> GrowADatabase::formatted_gauges_of(const Solution& solution) const {
-  std::vector<Fact> facts = gauges_of(solution);
-  find_fact(facts, "p99Ms").unit.decimals = 1;
-  find_fact(facts, "answeredShare").unit.decimals = 1;
-  find_fact(facts, "staleShare").unit.decimals = 1;
-  find_fact(facts, "atRisk").words =
+std::vector<Metric> GrowADatabase::formatted_gauges_of(const Solution& solution) const {
+  std::vector<Metric> metrics = gauges_of(solution);
+  find_metric(metrics, "p99Ms").unit.decimals = 1;
+  find_metric(metrics, "answeredShare").unit.decimals = 1;
+  find_metric(metrics, "staleShare").unit.decimals = 1;
+  find_metric(metrics, "atRisk").words =
       solution.gauges.at_risk_seconds == 0
           ? std::string{texts::nothing.view()}
           : fill(texts::last, {{"time", duration_text(solution.gauges.at_risk_seconds)}});
-  find_fact(facts, "costPerHour").words = hourly_cost_text(solution.gauges.cost_per_hour);
-  return facts;
+  find_metric(metrics, "costPerHour").words = hourly_cost_text(solution.gauges.cost_per_hour);
+  return metrics;
 }
 
-std::vector<Fact> GrowADatabase::live_metrics() const {
+std::vector<Metric> GrowADatabase::live_metrics() const {
   if (!measuring()) return formatted_gauges_of(present_);
-  std::vector<Fact> facts = formatted_gauges_of({setup_, database_.gauges(), load_.busy()});
-  if (passed_ > settled + 200ms) return facts;
+  std::vector<Metric> metrics = formatted_gauges_of({setup_, database_.gauges(), load_.busy()});
+  if (passed_ > settled + 200ms) return metrics;
   for (const char* id : {"p99Ms", "answeredShare", "staleShare"}) {
-    Fact& fact = find_fact(facts, id);
-    fact.value.reset();
-    fact.words = texts::being_measured;
-    fact.tone = Tone::plain;
+    Metric& metric = find_metric(metrics, id);
+    metric.value.reset();
+    metric.words = texts::being_measured;
+    metric.tone = Tone::plain;
   }
-  return facts;
+  return metrics;
 }
 
 std::string GrowADatabase::target_text(std::string_view metric) const {
@@ -123,19 +123,19 @@ std::string GrowADatabase::target_text(std::string_view metric) const {
   return at_most(hourly_cost_text(budget()));
 }
 
-std::vector<Fact> GrowADatabase::comparison(const std::optional<Solution>& solution) const {
+std::vector<Metric> GrowADatabase::comparison(const std::optional<Solution>& solution) const {
   if (!solution) return {};
   const Setup& setup = solution->setup;
-  std::vector<Fact> facts = formatted_gauges_of(*solution);
+  std::vector<Metric> metrics = formatted_gauges_of(*solution);
   const auto outcome = [](bool survives) { return survives ? texts::survives : texts::breaks; };
   const auto add = [&](const char* id, Text label, std::string words) {
-    facts.push_back({.id = id, .label = label, .words = std::move(words)});
+    metrics.push_back({.id = id, .label = label, .words = std::move(words)});
   };
   add("machines", texts::row_machines, phrase({setup.machines(), " × ", setup.cores}));
   add("capacity", texts::row_capacity, number_text(100 * std::floor(solution->capacity / 100), 0));
   add("machineDies", texts::event_machine, outcome(solution->survives_machine));
   add("regionCut", texts::event_region, outcome(solution->survives_region));
-  return facts;
+  return metrics;
 }
 
 std::string GrowADatabase::traffic() const {
@@ -163,7 +163,7 @@ std::string GrowADatabase::price_words() const {
 }
 
 const Named& GrowADatabase::most_urgent_miss() const {
-  const std::vector<Fact> all = facts();
+  const std::vector<Metric> all = metrics();
   // In order of urgency. Latency means little while requests are failing.
   static constexpr Named heads[] = {{"answeredShare", texts::not_answered},
                                     {"p99Ms", texts::too_slow},
@@ -171,7 +171,7 @@ const Named& GrowADatabase::most_urgent_miss() const {
                                     {"atRisk", texts::too_risky},
                                     {"costPerHour", texts::too_dear}};
   return *std::find_if(std::begin(heads), std::end(heads) - 1, [&](const Named& each) {
-    return find_fact(all, each.id).tone == Tone::bad;
+    return find_metric(all, each.id).tone == Tone::bad;
   });
 }
 
@@ -239,8 +239,8 @@ void GrowADatabase::state(Json& json) const {
       json.member(id_of(texts::remedies, each), amount_of(setup_, each));
     }
   });
-  const std::vector<Fact> all = facts();
-  json.key("gauges").object([&] { write_facts(json, all); });
+  const std::vector<Metric> all = metrics();
+  json.key("gauges").object([&] { write_metrics(json, all); });
   json.key("goals").object([&] {
     json.member("p99Ms", goals().p99_ms);
     json.member("answeredShare", goals().answered_share);
@@ -249,8 +249,8 @@ void GrowADatabase::state(Json& json) const {
     json.member("costPerHour", budget() > 0 ? std::optional{budget()} : std::nullopt);
   });
   json.key("broken").array([&] {
-    for (const Fact& fact : all) {
-      if (fact.tone == Tone::bad) json.value(fact.id);
+    for (const Metric& metric : all) {
+      if (metric.tone == Tone::bad) json.value(metric.id);
     }
   });
   json.member("remedy", id_of(texts::remedies, remedy_));
@@ -288,7 +288,7 @@ std::string GrowADatabase::remedies_of(const Setup& setup) const {
 
 std::string GrowADatabase::describe() const {
   const News now = news();
-  const std::vector<Fact> gauges = formatted_gauges_of(present_);
+  const std::vector<Metric> gauges = formatted_gauges_of(present_);
   return phrase(
       {as_sentence(now.head), " ", now.words.empty() ? "" : as_sentence(now.words) + " ",
        fill(texts::machines_said, {{"machines", database_.machines()}, {"cores", setup_.cores}}),

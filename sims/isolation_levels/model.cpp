@@ -204,15 +204,15 @@ void IsolationLevels::state(Json& json) const {
                                   : json.member("value", row.value);
   });
   json.member("serializable", verdict_ ? std::optional{verdict_->is_serializable()} : std::nullopt);
-  write_facts(json, facts());
+  write_metrics(json, metrics());
 }
 
-std::vector<Fact> IsolationLevels::facts() const {
-  Fact result = count_fact("outcome", current_case().outcome, outcome());
+std::vector<Metric> IsolationLevels::metrics() const {
+  Metric result = count_metric("outcome", current_case().outcome, outcome());
   if (shows_anomaly()) result.tone = Tone::bad;
   return {result,
-          count_fact("commits", texts::fact_commits, count_transactions(tx::Status::committed)),
-          count_fact("aborts", texts::fact_aborts, count_transactions(tx::Status::aborted))};
+          count_metric("commits", texts::fact_commits, count_transactions(tx::Status::committed)),
+          count_metric("aborts", texts::fact_aborts, count_transactions(tx::Status::aborted))};
 }
 
 std::vector<Lane> IsolationLevels::lanes() const {

@@ -66,9 +66,9 @@ class IsolationLevels : public ModelOf<IsolationLevels> {
 
   Milliseconds busy_for() const override;
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
   std::optional<std::string> why_fault_not_allowed(const Message&, Fault) const override;

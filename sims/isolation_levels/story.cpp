@@ -7,14 +7,13 @@ namespace microsims::isolation_levels_sim {
 namespace {
 
 using tasks::lost, tasks::note, tasks::won;
-using Run = const IsolationLevels&;
 
-bool has_committed(Run run, int client) {
+bool has_committed(const IsolationLevels& run, int client) {
   return run.schedule().status(client) == tx::Status::committed;
 }
 
 // Whether one transaction committed before the other began, which rules out any anomaly.
-bool is_serial(Run run) {
+bool is_serial(const IsolationLevels& run) {
   const auto& log = run.database().log();
   for (const tx::Execution& execution : log) {
     if (execution.transaction != log.front().transaction) return false;
@@ -23,51 +22,51 @@ bool is_serial(Run run) {
   return false;
 }
 
-tasks::Status outcome_of(Run run, Text anomaly, Text no_anomaly) {
+tasks::Status outcome_of(const IsolationLevels& run, Text anomaly, Text no_anomaly) {
   if (run.shows_anomaly()) return won(anomaly, {{"outcome", run.outcome_text()}});
   return run.verdict() || is_serial(run) ? lost(no_anomaly) : tasks::Status{};
 }
 
 // At read committed, the only newer version that a read can miss is an uncommitted one.
-tasks::Status dirty_read_note(Run run) {
+tasks::Status dirty_read_note(const IsolationLevels& run) {
   for (int i = 0; i < static_cast<int>(run.database().log().size()); ++i) {
     if (run.missed_newer_version(i)) return note(texts::dirty_read_prevented);
   }
   return {};
 }
 
-tasks::Status lost_goal(const tasks::Attempt& attempt, Run run) {
+tasks::Status lost_goal(const tasks::Attempt& attempt, const IsolationLevels& run) {
   const tasks::Status outcome = outcome_of(run, texts::lost_result, texts::lost_serial);
   if (outcome.is_final()) return outcome;
   return attempt.count("waiting") > 0 ? note(texts::lost_waiting) : dirty_read_note(run);
 }
 
-tasks::Status raise_goal(const tasks::Attempt& attempt, Run) {
+tasks::Status raise_goal(const tasks::Attempt& attempt, const IsolationLevels&) {
   return attempt.count("aborted") > 0 ? won(texts::raise_result) : tasks::Status{};
 }
 
-tasks::Status report_goal(const tasks::Attempt&, Run run) {
+tasks::Status report_goal(const tasks::Attempt&, const IsolationLevels& run) {
   const tasks::Status outcome = outcome_of(run, texts::report_result, texts::report_fine);
   if (outcome.is_final()) return outcome;
   if (run.schedule().lines(0)[1].phase != tx::LineState::Phase::done) return dirty_read_note(run);
   return run.outcome() == 1000 ? lost(texts::report_fine) : note(texts::report_finish);
 }
 
-tasks::Status snapshot_goal(const tasks::Attempt& attempt, Run run) {
+tasks::Status snapshot_goal(const tasks::Attempt& attempt, const IsolationLevels& run) {
   const bool has_read = attempt.count("read") > 0 && run.scenario() == Anomaly::read_skew;
   return has_read && run.outcome() == 1000 ? won(texts::snapshot_result) : tasks::Status{};
 }
 
-tasks::Status doctors_goal(const tasks::Attempt&, Run run) {
+tasks::Status doctors_goal(const tasks::Attempt&, const IsolationLevels& run) {
   return outcome_of(run, texts::doctors_result, texts::doctors_serial);
 }
 
-tasks::Status strict_goal(const tasks::Attempt& attempt, Run run) {
+tasks::Status strict_goal(const tasks::Attempt& attempt, const IsolationLevels& run) {
   if (attempt.count("aborted") > 0) return won(texts::strict_result);
   return is_serial(run) ? lost(texts::doctors_serial) : tasks::Status{};
 }
 
-tasks::Status quiet_goal(const tasks::Attempt& attempt, Run run) {
+tasks::Status quiet_goal(const tasks::Attempt& attempt, const IsolationLevels& run) {
   const auto& log = run.database().log();
   if (!log.empty() && run.schedule().client_of(log.front().transaction) != 0)
     return lost(texts::quiet_order);
@@ -76,7 +75,7 @@ tasks::Status quiet_goal(const tasks::Attempt& attempt, Run run) {
   return run.verdict() && run.outcome() == 150 ? won(texts::quiet_result) : tasks::Status{};
 }
 
-tasks::Status queue_goal(const tasks::Attempt&, Run run) {
+tasks::Status queue_goal(const tasks::Attempt&, const IsolationLevels& run) {
   if (run.first_writer() == 1) return lost(texts::queue_order);
   const bool is_ann_on_call = run.database().committed_rows().front().value != 0;
   if (!is_ann_on_call) return lost(texts::queue_left);

@@ -135,17 +135,17 @@ std::string IsolationLevels::describe() const {
   return joined(joined(text, fill(texts::describe_rows, {{"rows", list_of(rows)}})), ending_text());
 }
 
-Hint IsolationLevels::hint() const {
+StatusLine IsolationLevels::status_line() const {
   if (aborted_client()) return {.news = ending_text(), .control = "retry"};
   if (verdict_) return {.news = ending_text(), .control = "start-over"};
-  Hint hint{.news = current_case().introduction,
-            .control = step_controls[schedule_.can_step(0) ? 0 : 1]};
-  if (!database().log().empty()) hint.news = as_sentence(event_text(database().log().back()));
+  StatusLine status{.news = current_case().introduction,
+                    .control = step_controls[schedule_.can_step(0) ? 0 : 1]};
+  if (!database().log().empty()) status.news = as_sentence(event_text(database().log().back()));
   for (const int client : {0, 1}) {
     if (schedule_.attempt(client) > 1 && snapshots_[client].empty())
-      hint.news = fill(texts::news_retrying, {{"name", name(client)}});
+      status.news = fill(texts::news_retrying, {{"name", name(client)}});
   }
-  return hint;
+  return status;
 }
 
 }  // namespace microsims::isolation_levels_sim

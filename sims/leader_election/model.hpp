@@ -126,14 +126,14 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   int chosen_link() const { return link_; }
 
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   /// The message counts of the latest Bully election.
-  std::vector<Fact> price() const;
+  std::vector<Metric> price() const;
   /// Whether each of Raft's safety properties has held so far. Empty for Bully.
-  std::vector<Fact> promises() const;
+  std::vector<Metric> promises() const;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   std::string_view moment() const override;
   double time_scale() const override;
 

@@ -5,7 +5,7 @@
 #include "leader_election/texts.hpp"
 #include "leader_election/view.hpp"
 #include "stage/diagrams/charts.hpp"
-#include "stage/diagrams/facts.hpp"
+#include "stage/diagrams/metrics.hpp"
 
 namespace microsims {
 

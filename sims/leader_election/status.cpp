@@ -78,7 +78,7 @@ double LeaderElection::time_scale() const {
   return is_idling_ ? 0.5 : 1;
 }
 
-Hint LeaderElection::hint() const {
+StatusLine LeaderElection::status_line() const {
   if (is_by_hand_)
     return {.news = by_hand_.news.empty() ? std::string{texts::hand_start.view()} : by_hand_.news};
   if (full())

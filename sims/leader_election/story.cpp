@@ -13,18 +13,17 @@ namespace {
 namespace texts = leader_election_texts;
 using election_scene::Layout, election_scene::Part;
 using tasks::lost, tasks::miss, tasks::note, tasks::won;
-using Cluster = const LeaderElection&;
 
 constexpr NodeId healthy_leader = 1;  // with seed 1
 
 // The result of a task that ends with an election.
-tasks::Status elected(Text result, Cluster model) {
+tasks::Status elected(Text result, const LeaderElection& model) {
   const auto& elections = model.nodes().elections();
   if (elections.empty()) return {};
   return won(result, {{"node", node_name(static_cast<int>(elections.front().winner))}});
 }
 
-tasks::Status crash_goal(const tasks::Attempt& attempt, Cluster model) {
+tasks::Status crash_goal(const tasks::Attempt& attempt, const LeaderElection& model) {
   if (attempt.count("elected") > 0) return elected(texts::crash_result, model);
   if (!model.is_electable()) return miss(texts::crash_too_many);
   if (const auto candidate = model.front_runner())
@@ -33,14 +32,14 @@ tasks::Status crash_goal(const tasks::Attempt& attempt, Cluster model) {
   return model.nodes().all_up() ? tasks::Status{} : miss(texts::crash_follower);
 }
 
-tasks::Status tie_goal(const tasks::Attempt& attempt, Cluster model) {
+tasks::Status tie_goal(const tasks::Attempt& attempt, const LeaderElection& model) {
   if (attempt.count("split-vote") == 0) return {};
   // The result waits for the last messages, so the note stays up until then.
   if (attempt.count("elected") > 0 && !model.moving()) return elected(texts::tie_result, model);
   return attempt.count("stood") >= 4 ? note(texts::tie_voting) : tasks::Status{};
 }
 
-tasks::Status depose_goal(const tasks::Attempt&, Cluster model) {
+tasks::Status depose_goal(const tasks::Attempt&, const LeaderElection& model) {
   if (!model.nodes().all_up()) return miss(texts::depose_crashed);
   for (const Electorate::Election& election : model.nodes().elections()) {
     if (election.winner != healthy_leader)
@@ -54,21 +53,21 @@ tasks::Status depose_goal(const tasks::Attempt&, Cluster model) {
   return is_heard ? miss(texts::depose_followers) : note(texts::depose_missed);
 }
 
-tasks::Status commit_goal(const tasks::Attempt& attempt, Cluster) {
+tasks::Status commit_goal(const tasks::Attempt& attempt, const LeaderElection&) {
   if (attempt.count("entry-committed") > 0) return won(texts::commit_result);
   return attempt.count("append") > 0 ? note(texts::commit_alone) : tasks::Status{};
 }
 
-tasks::Status stale_goal(const tasks::Attempt& attempt, Cluster) {
+tasks::Status stale_goal(const tasks::Attempt& attempt, const LeaderElection&) {
   return attempt.count("election-lost") > 0 ? won(texts::stale_result) : tasks::Status{};
 }
 
-tasks::Status repair_goal(const tasks::Attempt& attempt, Cluster) {
+tasks::Status repair_goal(const tasks::Attempt& attempt, const LeaderElection&) {
   if (attempt.count("overwritten") > 0) return won(texts::repair_result);
   return attempt.count("append") > 0 ? note(texts::repair_conflict) : tasks::Status{};
 }
 
-tasks::Status longest_goal(const tasks::Attempt&, Cluster model) {
+tasks::Status longest_goal(const tasks::Attempt&, const LeaderElection& model) {
   const LogsByHand* logs = model.by_hand();
   if (!logs) return {};
   if (const auto& election = logs->election) {
@@ -89,7 +88,7 @@ tasks::Status longest_goal(const tasks::Attempt&, Cluster model) {
   return can_beat_longest_log(logs->cluster) ? tasks::Status{} : lost(texts::longest_hopeless);
 }
 
-tasks::Status erase_goal(const tasks::Attempt&, Cluster model) {
+tasks::Status erase_goal(const tasks::Attempt&, const LeaderElection& model) {
   const LogsByHand* logs = model.by_hand();
   if (!logs) return {};
   if (!logs->cluster.erased().empty())

@@ -96,7 +96,7 @@ void draw_message_counts(Board& board, const LeaderElection& model) {
   draw_ground(board, board.pick(Box{782, 70, 212, 420}, Box{2, 342, 386, 61}), em);
   board.text(board.pick(Point{888, 102}, Point{195, 353}), texts::bully_title);
   int seat = 0;
-  for (const Fact& count : model.price()) {
+  for (const Metric& count : model.price()) {
     draw_note(board, seats[seat] - Point{0, 0.75f * em}, count.label);
     board.text(seats[seat++] + Point{0, 0.65f * em}, number_text(count.value.value_or(0)),
                {board.pick(Size::heading, Size::subhead)});

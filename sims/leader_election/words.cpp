@@ -56,7 +56,7 @@ std::string id(NodeId node) {
   return node_id(static_cast<int>(node));
 }
 
-Fact kept(std::string_view id, Text promise, bool is_kept) {
+Metric kept(std::string_view id, Text promise, bool is_kept) {
   constexpr Unit unit{.yes = texts::kept, .no = texts::broken};
   return {id, promise, is_kept ? 1.0 : 0.0, unit, {}, is_kept ? Tone::plain : Tone::bad};
 }
@@ -222,14 +222,14 @@ bool LeaderElection::is_missed_for_ever(NodeId leader) const {
   return false;
 }
 
-std::vector<Fact> LeaderElection::facts() const {
+std::vector<Metric> LeaderElection::metrics() const {
   const auto& elections = protocol_.elections();
-  Fact took{"tookMs", texts::without_leader, {}, {milliseconds_unit.name, 1, 0}};
+  Metric took{"tookMs", texts::without_leader, {}, {milliseconds_unit.name, 1, 0}};
   if (!elections.empty()) took.value = to_milliseconds(elections.back().took);
   if (!is_raft()) {
-    auto facts = price();
-    facts.push_back(took);
-    return facts;
+    auto metrics = price();
+    metrics.push_back(took);
+    return metrics;
   }
   const auto& promises = protocol_.raft().promises();
   return {took,
@@ -237,7 +237,7 @@ std::vector<Fact> LeaderElection::facts() const {
           kept("promisesKept", texts::five_promises, !promises.broken())};
 }
 
-std::vector<Fact> LeaderElection::price() const {
+std::vector<Metric> LeaderElection::price() const {
   constexpr Named sorts[] = {{"electionMessages", texts::count_election},
                              {"okMessages", texts::count_ok},
                              {"coordinatorMessages", texts::count_coordinator},
@@ -251,25 +251,25 @@ std::vector<Fact> LeaderElection::price() const {
                                      {sent.answer, expected_count.answer},
                                      {sent.coordinator, expected_count.coordinator},
                                      {sent.total(), expected_count.total()}};
-  std::vector<Fact> facts;
+  std::vector<Metric> metrics;
   for (int i = 0; i < 4; ++i) {
-    Fact fact{sorts[i].id, sorts[i].label, double(counts[i][0])};
-    if (analytic) fact.expected = double(counts[i][1]);
-    facts.push_back(std::move(fact));
+    Metric metric{sorts[i].id, sorts[i].label, double(counts[i][0])};
+    if (analytic) metric.expected = double(counts[i][1]);
+    metrics.push_back(std::move(metric));
   }
-  return facts;
+  return metrics;
 }
 
-std::vector<Fact> LeaderElection::promises() const {
+std::vector<Metric> LeaderElection::promises() const {
   constexpr Text names[] = {texts::one_leader, texts::only_appends, texts::logs_match,
                             texts::leader_has_all, texts::same_order};
   if (!is_raft()) return {};
   const auto& broken = protocol_.raft().promises().broken();
-  std::vector<Fact> facts;
+  std::vector<Metric> metrics;
   for (int i = 0; i < 5; ++i) {
-    facts.push_back(kept("", names[i], !broken || static_cast<int>(broken->promise) != i));
+    metrics.push_back(kept("", names[i], !broken || static_cast<int>(broken->promise) != i));
   }
-  return facts;
+  return metrics;
 }
 
 void LeaderElection::state(Json& json) const {
@@ -313,7 +313,7 @@ void LeaderElection::state(Json& json) const {
   });
   const auto mean = experiment_ ? std::optional{experiment_->mean_ms()} : std::nullopt;
   json.member("meanMsOfExperiment", mean);
-  write_facts(json, facts());
+  write_metrics(json, metrics());
 }
 
 std::string LeaderElection::describe() const {
@@ -353,7 +353,7 @@ std::string LeaderElection::describe() const {
     text.pop_back();
     return text;
   }
-  return text + facts_as_sentences(facts());
+  return text + metrics_as_sentences(metrics());
 }
 
 std::string LeaderElection::describe_experiments() const {

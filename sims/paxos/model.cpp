@@ -270,15 +270,15 @@ void Paxos::state(Json& json) const {
   json.values("chosen", protocol_.chosen(), value_id);
   json.member("duel", seat_.is_duel);
   json.member("livelock", is_livelocked());
-  write_facts(json, facts());
+  write_metrics(json, metrics());
 }
 
-std::vector<Fact> Paxos::facts() const {
+std::vector<Metric> Paxos::metrics() const {
   const std::size_t chosen = protocol_.chosen().size();
-  return {count_fact("valuesChosen", texts::fact_chosen, static_cast<double>(chosen), chosen > 1),
-          count_fact("ballots", texts::fact_ballots, seat_.ballots),
-          count_fact("rejections", texts::fact_rejections, seat_.rejections),
-          count_fact("sent", stage_texts::messages_sent, sent())};
+  return {count_metric("valuesChosen", texts::fact_chosen, static_cast<double>(chosen), chosen > 1),
+          count_metric("ballots", texts::fact_ballots, seat_.ballots),
+          count_metric("rejections", texts::fact_rejections, seat_.rejections),
+          count_metric("sent", stage_texts::messages_sent, sent())};
 }
 
 }  // namespace microsims::paxos_sim

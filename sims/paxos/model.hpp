@@ -91,10 +91,10 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
   const protocol::Message* contents_of(const Message& message) const;
 
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   double time_scale() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;

@@ -4,7 +4,7 @@
 
 namespace microsims::paxos_sim {
 
-Hint Paxos::hint() const {
+StatusLine Paxos::status_line() const {
   const NodeId next = is_chosen(ann) || !protocol_.up(proposer_a) ? proposer_b : proposer_a;
   return {.news = moving() ? progress() : finding(),
           .control = protocol_.up(next) ? (next == proposer_a ? "propose-a" : "propose-b")

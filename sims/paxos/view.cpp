@@ -101,7 +101,7 @@ struct PaxosScene {
     const Point edge = plan.is_wide ? Point{plan.plate.x / 2, 0} : Point{0, plan.plate.y / 2};
     const Point to = on_side_of(proposer, seat(acceptor) - edge);
     const Route whole = plan.is_wide ? Route{from, {from.x, to.y}, to}
-                                     : lane(from, to, on_side_of(proposer, {0, 74}).y);
+                                     : via_height(from, to, on_side_of(proposer, {0, 74}).y);
     return whole.trimmed(plan.proposer_radius, 0);
   }
 

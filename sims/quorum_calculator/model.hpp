@@ -80,23 +80,23 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   /// Trials of the WARS model for the current quorum and latency model.
   const distributed::Wars& wars() const { return measured_.of(quorum_, latency_); }
 
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   /// The guarantee or a fault tolerance in words: "Write fault tolerance: can lose 2 nodes".
-  static std::string label_for(const Fact& fact);
+  static std::string label_for(const Metric& metric);
   /// When the guarantee holds, or why it doesn't: as a sentence, and in short.
   std::pair<Text, Text> guarantee_condition() const;
   /// How many replicas of a write quorum the last read could count on. That is W, unless the write was
   /// unfinished or used a smaller W.
   int write_quorum_met() const;
   /// The latencies from wars(), and the time until reads are fresh.
-  std::vector<Fact> waits() const;
+  std::vector<Metric> waits() const;
   std::string freshness() const;
 
   Milliseconds busy_for() const override;
   void state(Json& json) const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;

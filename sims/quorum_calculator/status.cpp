@@ -7,7 +7,7 @@ namespace microsims {
 
 namespace texts = quorum_calculator_texts;
 
-Hint QuorumCalculator::hint() const {
+StatusLine QuorumCalculator::status_line() const {
   return {.news = status(),
           .control = store_.last_write() ? "simulate-read" : "simulate-write",
           .idea = next_idea()};

@@ -27,7 +27,7 @@ constexpr CalculatorPlan narrow_calculator{.radius = {28, 32},
 
 // The lines that the specification lists, and the condition of its verdict.
 void draw_readouts(Board& board, const QuorumCalculator& model, Box box) {
-  const std::vector<Fact> facts = model.facts();
+  const std::vector<Metric> metrics = model.metrics();
   const auto& [n, w, r] = model.quorum();
   const ImU32 verdict = board.hue(verdict_color(model)).text;
   const float line = box.height / 5;
@@ -44,12 +44,12 @@ void draw_readouts(Board& board, const QuorumCalculator& model, Box box) {
       board.shrunk_to_fit(fill(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", 0}}),
                           0.96f * box.width, {.size = Size::subhead, .is_bold = false});
   for (const char* id : {"writeTolerance", "readTolerance"}) {
-    const Fact& fact = find_fact(facts, id);
+    const Metric& metric = find_metric(metrics, id);
     Type type = tolerance;
-    if (fact.tone == Tone::bad) type.color = board.hue(Color::bad).text;
-    draw_line(QuorumCalculator::label_for(fact), 0.87f, type);
+    if (metric.tone == Tone::bad) type.color = board.hue(Color::bad).text;
+    draw_line(QuorumCalculator::label_for(metric), 0.87f, type);
   }
-  draw_line(QuorumCalculator::label_for(find_fact(facts, "consistent")), 1.16f,
+  draw_line(QuorumCalculator::label_for(find_metric(metrics, "consistent")), 1.16f,
             {Size::heading, verdict});
   const auto [condition, in_short] = model.guarantee_condition();
   const Type note{.color = board.theme().text_soft, .is_bold = false};

@@ -200,7 +200,7 @@ void draw_rule(Board& board, const QuorumCalculator& model, const CafePlan& plan
   const Color color = is_unfinished ? Color::write : verdict_color(model);
   const std::string words =
       board.shows(Part::guarantee)
-          ? QuorumCalculator::label_for(find_fact(model.facts(), "consistent"))
+          ? QuorumCalculator::label_for(find_metric(model.metrics(), "consistent"))
       : is_unfinished
           ? texts::no_write_quorum
           : fill(w + r > n ? texts::least_overlap : texts::no_overlap, {{"sum", w + r}});

@@ -22,7 +22,7 @@ void draw_staleness(const Canvas& canvas, const Box& box, const QuorumCalculator
     bars.push_back({number_text(size), 100 * distributed::stale_read_probability({n, w, size}),
                     size == r ? theme.red : mixed(theme.red, theme.plain, 0.6f), size == r});
   }
-  const std::string share = value_text(find_fact(model.facts(), "staleReadProbability"));
+  const std::string share = value_text(find_metric(model.metrics(), "staleReadProbability"));
   canvas.answer().lines = {
       fill(model.quorum().consistent() ? texts::none_misses : texts::miss_by_counting,
            {{"w", w}, {"r", r}, {"share", share}}),
@@ -38,11 +38,11 @@ void draw_staleness(const Canvas& canvas, const Box& box, const QuorumCalculator
 }
 
 void draw_freshness(const Canvas& canvas, const Box& box, const QuorumCalculator& model) {
-  const std::vector<Fact> waits = model.waits();
+  const std::vector<Metric> waits = model.waits();
   canvas.answer().lines = {fill(texts::trials, {{"sentence", model.freshness()}}),
-                           facts_as_sentences(pick(waits, {"slowReads", "slowWrites"})),
-                           facts_as_sentences(pick(waits, {"halfOfReads", "halfOfWrites"}))};
-  const double end = std::max(1.0, *find_fact(waits, "freshAfter").value * 1.1);
+                           metrics_as_sentences(pick(waits, {"slowReads", "slowWrites"})),
+                           metrics_as_sentences(pick(waits, {"halfOfReads", "halfOfWrites"}))};
+  const double end = std::max(1.0, *find_metric(waits, "freshAfter").value * 1.1);
   const auto fresh = [&](double t) { return 100 * model.wars().fresh_probability(t); };
   draw_line_chart(canvas, box,
                   {.series = {{"", curve(0, end, 60, fresh), canvas.theme().blue}},
@@ -53,9 +53,9 @@ void draw_freshness(const Canvas& canvas, const Box& box, const QuorumCalculator
 }
 
 void draw_availability(const Canvas& canvas, const Box& box, const QuorumCalculator& model) {
-  const auto facts = model.facts();
-  const Fact& writes = find_fact(facts, "writeAvailability");
-  const Fact& reads = find_fact(facts, "readAvailability");
+  const auto metrics = model.metrics();
+  const Metric& writes = find_metric(metrics, "writeAvailability");
+  const Metric& reads = find_metric(metrics, "readAvailability");
   const double up = model.node_availability();
   canvas.answer().lines = {fill(
       texts::availability_finding,
@@ -65,7 +65,8 @@ void draw_availability(const Canvas& canvas, const Box& box, const QuorumCalcula
                   .y_max = 100,
                   .x_name = texts::up_percent,
                   .y_name = texts::availability_percent};
-  const auto add = [&](std::string_view name, const Fact& now, const Hue& hue, auto availability) {
+  const auto add = [&](std::string_view name, const Metric& now, const Hue& hue,
+                       auto availability) {
     const auto percent = [&](double uptime) {
       return 100 * availability(model.quorum(), uptime / 100);
     };

@@ -29,12 +29,13 @@ struct Replicas {
   Route write_route(int node) const {
     const float gap = 1.5f * wire_width(board);
     const auto from_end = static_cast<float>(std::min(node, count - 1 - node));
-    return lane(row(count, shelf.writer + Point{0, gap / 3}, gap)[node],
-                seats[node] - Point{0, radius + 2}, shelf.writer.y + gap * (1.3f + from_end));
+    return via_height(row(count, shelf.writer + Point{0, gap / 3}, gap)[node],
+                      seats[node] - Point{0, radius + 2}, shelf.writer.y + gap * (1.3f + from_end));
   }
 
   Route read_route(int node) const {
-    return lane(seats[node] + Point{0, radius}, shelf.reader, shelf.reader.y - 1.4f * board.em());
+    return via_height(seats[node] + Point{0, radius}, shelf.reader,
+                      shelf.reader.y - 1.4f * board.em());
   }
 
   Color color_of(int node) const {

@@ -94,15 +94,15 @@ void QuorumCalculator::note(const Store::News& news, Milliseconds at) {
   }
 }
 
-std::vector<Fact> QuorumCalculator::facts() const {
+std::vector<Metric> QuorumCalculator::metrics() const {
   const auto& [n, w, r] = quorum_;
   const Tone tone = quorum_.consistent() ? Tone::good : Tone::bad;
   const double up = node_availability();
   const auto tolerance = [&](const char* id, Text label, int nodes) {
-    return Fact{id, label, nodes, nodes_unit, {}, down() > nodes ? Tone::bad : Tone::plain};
+    return Metric{id, label, nodes, nodes_unit, {}, down() > nodes ? Tone::bad : Tone::plain};
   };
   const auto share = [](const char* id, Text label, double value) {
-    return Fact{id, label, value, percent_unit};
+    return Metric{id, label, value, percent_unit};
   };
   return {
       {"sum", texts::sum, w + r, plain_number, {}, tone},
@@ -115,11 +115,12 @@ std::vector<Fact> QuorumCalculator::facts() const {
       share("readAvailability", texts::reads_succeed, distributed::read_availability(quorum_, up))};
 }
 
-std::string QuorumCalculator::label_for(const Fact& fact) {
-  if (fact.id.ends_with("Tolerance")) {
-    return fill(texts::can_lose, {{"fact", fact.label}, {"count", static_cast<int>(*fact.value)}});
+std::string QuorumCalculator::label_for(const Metric& metric) {
+  if (metric.id.ends_with("Tolerance")) {
+    return fill(texts::can_lose,
+                {{"fact", metric.label}, {"count", static_cast<int>(*metric.value)}});
   }
-  return fill(texts::tells, {{"fact", fact.label}, {"value", value_text(fact)}});
+  return fill(texts::tells, {{"fact", metric.label}, {"value", value_text(metric)}});
 }
 
 // The verdict is about the current W, which the last write may not have used.
@@ -136,10 +137,10 @@ int QuorumCalculator::write_quorum_met() const {
   return write && current_sale() ? std::min(quorum_.w, count(write->answered)) : quorum_.w;
 }
 
-std::vector<Fact> QuorumCalculator::waits() const {
+std::vector<Metric> QuorumCalculator::waits() const {
   const auto& wars = this->wars();
   const auto time = [](const char* id, Text label, double value) {
-    return Fact{id, label, value, {milliseconds_unit.name, 1, value < 100 ? 2 : 0}};
+    return Metric{id, label, value, {milliseconds_unit.name, 1, value < 100 ? 2 : 0}};
   };
   return {time("freshAfter", "", wars.t_visibility(0.999)),
           time("slowReads", texts::slow_reads, wars.read_latency(0.999)),
@@ -151,7 +152,7 @@ std::vector<Fact> QuorumCalculator::waits() const {
 std::string QuorumCalculator::freshness() const {
   const Control& latency = *controls_.find("latency");
   const std::string& name = latency.options[static_cast<std::size_t>(latency_)].label;
-  const Fact fresh = find_fact(waits(), "freshAfter");
+  const Metric fresh = find_metric(waits(), "freshAfter");
   return quorum_.consistent() ? fill(texts::fresh_by_counting, {{"latency", name}})
          : *fresh.value > 0
              ? fill(texts::fresh_later, {{"latency", name}, {"time", value_text(fresh)}})
@@ -164,7 +165,7 @@ void QuorumCalculator::state(Json& json) const {
   json.member("n", quorum_.n);
   json.member("w", quorum_.w);
   json.member("r", quorum_.r);
-  write_facts(json, facts());
+  write_metrics(json, metrics());
   json.key("nodes").array([&] {
     for (int i = 0; i < quorum_.n; ++i) {
       const bool wrote = is_in(last.last_write(), i), was_read = is_in(read, i);
@@ -190,7 +191,7 @@ void QuorumCalculator::state(Json& json) const {
 }
 
 std::string QuorumCalculator::describe() const {
-  const auto facts = this->facts();
+  const auto metrics = this->metrics();
   std::string text = fill(quorum_.consistent() ? texts::told_more : texts::told_not_more,
                           {{"n", quorum_.n}, {"sum", quorum_.w + quorum_.r}});
   const auto say = [&text](Text sentence, NamedValues values) {
@@ -201,7 +202,7 @@ std::string QuorumCalculator::describe() const {
     append(text, {" ", describe_with(sentence, request, nodes)});
   };
   for (const char* id : {"consistent", "writeTolerance", "readTolerance"}) {
-    say(texts::full_stop, {{"sentence", label_for(find_fact(facts, id))}});
+    say(texts::full_stop, {{"sentence", label_for(find_metric(metrics, id))}});
   }
   if (must_meet() != quorum_.consistent()) {
     say(texts::verdict_from_next_write, {{"needed", store_.waited_for()}});
@@ -236,13 +237,13 @@ std::string QuorumCalculator::describe() const {
 }
 
 std::string QuorumCalculator::describe_experiments() const {
-  const auto facts = this->facts();
+  const auto metrics = this->metrics();
   const auto waits =
       pick(this->waits(), {"slowReads", "slowWrites", "halfOfReads", "halfOfWrites"});
-  return phrase({facts_as_sentences(pick(facts, {"staleReadProbability"})), " ", freshness(), " ",
-                 facts_as_sentences(waits), " ",
+  return phrase({metrics_as_sentences(pick(metrics, {"staleReadProbability"})), " ", freshness(),
+                 " ", metrics_as_sentences(waits), " ",
                  fill(texts::with_each_up, {{"share", percent_text(node_availability())}}), " ",
-                 facts_as_sentences(pick(facts, {"writeAvailability", "readAvailability"}))});
+                 metrics_as_sentences(pick(metrics, {"writeAvailability", "readAvailability"}))});
 }
 
 std::vector<int> QuorumCalculator::overlap() const {

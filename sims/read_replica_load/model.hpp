@@ -93,14 +93,14 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   };
   const std::optional<Guess>& guess() const { return guess_; }
 
-  std::vector<Fact> facts() const override;
-  /// The facts as the user sees them. Unlike in state(), failures are a share of the requests that
+  std::vector<Metric> metrics() const override;
+  /// The metrics as the user sees them. Unlike in state(), failures are a share of the requests that
   /// have finished, and there is no latency without a reply to measure.
-  std::vector<Fact> displayed_facts() const;
-  /// The facts that can be compared with queueing theory.
-  std::vector<Fact> table() const;
-  /// Sentences about the facts with these ids, and about requests that went wrong.
-  std::string describe_facts(std::initializer_list<const char*> ids) const;
+  std::vector<Metric> displayed_metrics() const;
+  /// The metrics that can be compared with queueing theory.
+  std::vector<Metric> table() const;
+  /// Sentences about the metrics with these ids, and about requests that went wrong.
+  std::string describe_metrics(std::initializer_list<const char*> ids) const;
   std::string describe_trouble() const;
 
   Milliseconds busy_for() const override {
@@ -109,7 +109,7 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   void state(Json& json) const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   double time_scale() const override { return test_.drains() ? 3 : 1; }
 
  protected:

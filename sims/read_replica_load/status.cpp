@@ -29,7 +29,7 @@ std::string ReadReplicaLoad::status() const {
   return rate > peak_rate(nodes() - 1) ? fill(texts::too_many, {{"rate", rate}}) : texts::keeps_up;
 }
 
-Hint ReadReplicaLoad::hint() const {
+StatusLine ReadReplicaLoad::status_line() const {
   return {.news = status(), .control = test_.under_load() ? "rate" : "measure"};
 }
 

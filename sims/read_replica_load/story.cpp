@@ -15,27 +15,26 @@ namespace texts = read_replica_load_texts;
 using distributed::simulation::seconds;
 using replica_scene::Layout, replica_scene::Part;
 using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
-using Cluster = const ReadReplicaLoad&;
 using Trouble = ReadReplicaLoad::Trouble;
 
 // Whether the current settings have run long enough to judge them.
-bool is_measured(Cluster cluster) {
+bool is_measured(const ReadReplicaLoad& cluster) {
   return cluster.test().measured() >= seconds(1);
 }
 
 // The expected utilization of the busiest node, so that a lucky second can't meet a goal.
-double busiest(Cluster cluster) {
+double busiest(const ReadReplicaLoad& cluster) {
   double most = 0;
   for (std::uint32_t node = 0; node <= cluster.options().replicas; ++node)
     most = std::max(most, utilisation_law(cluster.options(), node));
   return most;
 }
 
-bool keeps_up(Cluster cluster) {
+bool keeps_up(const ReadReplicaLoad& cluster) {
   return is_measured(cluster) && cluster.test().trouble() == Trouble::none;
 }
 
-Status limit_goal(const Attempt& attempt, Cluster cluster) {
+Status limit_goal(const Attempt& attempt, const ReadReplicaLoad& cluster) {
   const double rate = cluster.options().traffic.mean_rate,
                writes = rate * (1 - cluster.options().read_share);
   if (cluster.nothing_measured() && attempt.count("more-traffic") == 0) return {};
@@ -47,20 +46,20 @@ Status limit_goal(const Attempt& attempt, Cluster cluster) {
   return note(busiest(cluster) > 0.999 ? texts::limit_full : texts::limit_spare);
 }
 
-Status grow_goal(const Attempt& attempt, Cluster cluster) {
+Status grow_goal(const Attempt& attempt, const ReadReplicaLoad& cluster) {
   if (busiest(cluster) < 1)
     return keeps_up(cluster) ? won(texts::grow_result) : note(texts::grow_draining);
   if (attempt.count("add-replica") == 0) return {};
   return note(texts::grow_short, {{"count", cluster.options().replicas}});
 }
 
-Status bulk_goal(const Attempt&, Cluster cluster) {
+Status bulk_goal(const Attempt&, const ReadReplicaLoad& cluster) {
   return cluster.nodes() >= 4 && is_measured(cluster)
              ? won(texts::bulk_result, {{"count", cluster.nodes()}})
              : Status{};
 }
 
-Status spike_goal(const Attempt& attempt, Cluster cluster) {
+Status spike_goal(const Attempt& attempt, const ReadReplicaLoad& cluster) {
   const auto& history = cluster.test().seconds();
   const bool has_lasted =
       history.size() >= 3 && history.end()[-3].attempts > 2 * history.end()[-3].answers;
@@ -68,13 +67,13 @@ Status spike_goal(const Attempt& attempt, Cluster cluster) {
   return attempt.count("burst") > 0 ? note(texts::spike_waiting) : Status{};
 }
 
-Status fewest_goal(const Attempt&, Cluster cluster) {
+Status fewest_goal(const Attempt&, const ReadReplicaLoad& cluster) {
   if (busiest(cluster) > 0.95)
     return lost(texts::fewest_busy, {{"share", percent_text(busiest(cluster), 0)}});
   return cluster.nodes() > 5 ? lost(texts::fewest_many) : won(texts::fewest_result);
 }
 
-Status calm_goal(const Attempt& attempt, Cluster cluster) {
+Status calm_goal(const Attempt& attempt, const ReadReplicaLoad& cluster) {
   const int changes = attempt.count("admit-*,add-replica");
   if (changes == 0) return {};
   const bool is_calm = keeps_up(cluster), admits_all = cluster.options().traffic.mean_rate >= 8000;
@@ -134,7 +133,7 @@ const tasks::Story& read_replica_load_story() {
                    .shows = show(Layout::cluster, Part::design),
                    .goal = goal<fewest_goal>,
                    .solution = "replicas=4 +600 reads-go-to=all",
-                   .attack = [](Cluster) { return std::string{"measure +3000"}; },
+                   .attack = [](const ReadReplicaLoad&) { return std::string{"measure +3000"}; },
                    .depth = 2,
                    .pace = 0ms},
                   {.texts = texts::tasks::calm(),

@@ -121,7 +121,7 @@ struct ReplicaScene {
       for (std::uint32_t node = 0; node <= replicas; ++node) {
         const double rate = load_of(options, node).reads;
         const float x = x_of(node) + (node == 0 && writes > 0 ? 0.3f * tray_of(0).width : 0);
-        const Route route = lane(source, {x, plan.tray - 2}, plan.bus);
+        const Route route = via_height(source, {x, plan.tray - 2}, plan.bus);
         if (is_used && rate > 0)
           draw_flow(route, rate + retries / readers_of(options), Color::read);
         if (!is_used && rate <= 0 && node > 0) draw_idle_wire(board, route.trimmed(0, 4));
@@ -137,8 +137,9 @@ struct ReplicaScene {
     // The replicas get only the writes that the leader has accepted.
     const double accepted = writes / std::max(1.0, utilisation_law(options, 0));
     for (std::uint32_t node = 1; node <= replicas; ++node) {
-      const Route route = lane({plan.leader, plan.token},
-                               {x_of(node), plan.token + 1.46f * radius_of(node)}, plan.trunk);
+      const Route route =
+          via_height({plan.leader, plan.token}, {x_of(node), plan.token + 1.46f * radius_of(node)},
+                     plan.trunk);
       writes > 0 ? draw_flow(route, accepted, Color::write) : draw_idle_wire(board, route);
     }
     if (replicas == 0 || writes <= 0 || is_lagging) return;

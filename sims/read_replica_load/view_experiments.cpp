@@ -6,7 +6,7 @@
 #include "read_replica_load/texts.hpp"
 #include "stage/diagrams/axis.hpp"
 #include "stage/diagrams/charts.hpp"
-#include "stage/diagrams/facts.hpp"
+#include "stage/diagrams/metrics.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -56,7 +56,7 @@ std::string routing_finding(const std::vector<ReadReplicaLoad::Trial>& trials) {
 void draw_measurements(const Canvas& canvas, const Box&, const ReadReplicaLoad& model) {
   canvas.answer() = {
       {measuring_progress(model)},
-      table_of({.title = "", .facts = model.table(), .expected_label = texts::predicted})};
+      table_of({.title = "", .metrics = model.table(), .expected_label = texts::predicted})};
 }
 
 void draw_scaling(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
@@ -120,7 +120,7 @@ void draw_retries(const Canvas& canvas, const Box& box, const ReadReplicaLoad& m
                            : retries                                          ? texts::retries_on
                                                                               : texts::retries_off};
   if (!model.nothing_measured())
-    canvas.answer().lines.push_back(model.describe_facts({"failedShare"}));
+    canvas.answer().lines.push_back(model.describe_metrics({"failedShare"}));
   // Dips from earlier settings would look like storms.
   const auto seconds = model.recent_seconds();
   Series attempts{texts::seconds_sent, {}, canvas.theme().purple, true};

@@ -1,4 +1,4 @@
-// The facts, state and screen reader text of Read Replicas.
+// The metrics, state and screen reader text of Read Replicas.
 
 #include <algorithm>
 #include <cmath>
@@ -34,11 +34,11 @@ std::string percent(double share) {
 
 }  // namespace
 
-std::vector<Fact> ReadReplicaLoad::facts() const {
-  std::vector<Fact> facts;
-  const auto add = [&facts](const char* id, std::string_view label, std::optional<double> value,
-                            const Unit& unit, std::optional<double> analytic = {}) {
-    facts.push_back({id, std::string{label}, value, unit, analytic});
+std::vector<Metric> ReadReplicaLoad::metrics() const {
+  std::vector<Metric> metrics;
+  const auto add = [&metrics](const char* id, std::string_view label, std::optional<double> value,
+                              const Unit& unit, std::optional<double> analytic = {}) {
+    metrics.push_back({id, std::string{label}, value, unit, analytic});
   };
   const auto tally = test_.tally();
   const bool known = !nothing_measured();
@@ -89,39 +89,40 @@ std::vector<Fact> ReadReplicaLoad::facts() const {
   add("attemptsPerRequest", texts::attempts, share(tally.attempts, tally.sent), plain_number);
   const bool unanswered = tally.refused + tally.failed + tally.wasted > 0;
   if (unanswered && tally.throughput() < 0.97 * rate) {
-    find_fact(facts, "throughput").tone = find_fact(facts, "readThroughput").tone = Tone::bad;
+    find_metric(metrics, "throughput").tone = find_metric(metrics, "readThroughput").tone =
+        Tone::bad;
   }
-  if (capacity < reads) find_fact(facts, "capacity").tone = Tone::bad;
-  return facts;
+  if (capacity < reads) find_metric(metrics, "capacity").tone = Tone::bad;
+  return metrics;
 }
 
-std::vector<Fact> ReadReplicaLoad::displayed_facts() const {
-  std::vector<Fact> all = facts();
+std::vector<Metric> ReadReplicaLoad::displayed_metrics() const {
+  std::vector<Metric> all = metrics();
   const auto tally = test_.tally();
   if (nothing_measured()) return all;
   // Requests sent before the measurement can fail during it, so `failed` can exceed `sent`.
   if (tally.failed > 0) {
-    find_fact(all, "failedShare").value =
+    find_metric(all, "failedShare").value =
         static_cast<double>(tally.failed) / static_cast<double>(tally.failed + tally.answered());
   }
   if (tally.answered() == 0) {
     for (const char* id : {"meanLatencyMs", "p99LatencyMs", "staleReads"})
-      find_fact(all, id).value.reset();
+      find_metric(all, id).value.reset();
   }
   return all;
 }
 
-std::vector<Fact> ReadReplicaLoad::table() const {
-  return pick(displayed_facts(),
+std::vector<Metric> ReadReplicaLoad::table() const {
+  return pick(displayed_metrics(),
               {"throughput", "readThroughput", "meanLatencyMs", "p99LatencyMs", "staleReads"});
 }
 
-std::string ReadReplicaLoad::describe_facts(std::initializer_list<const char*> ids) const {
-  return facts_as_sentences(pick(displayed_facts(), ids));
+std::string ReadReplicaLoad::describe_metrics(std::initializer_list<const char*> ids) const {
+  return metrics_as_sentences(pick(displayed_metrics(), ids));
 }
 
 std::string ReadReplicaLoad::describe_trouble() const {
-  return describe_facts({"failedShare", "refusedShare", "wastedShare", "attemptsPerRequest"});
+  return describe_metrics({"failedShare", "refusedShare", "wastedShare", "attemptsPerRequest"});
 }
 
 void ReadReplicaLoad::state(Json& json) const {
@@ -140,7 +141,7 @@ void ReadReplicaLoad::state(Json& json) const {
       });
     }
   });
-  write_facts(json, facts());
+  write_metrics(json, metrics());
   json.member("underLoad", test_.under_load());
   json.member("measuredSeconds", distributed::simulation::to_seconds(test_.measured()));
   json.key("guess");
@@ -201,7 +202,7 @@ std::string ReadReplicaLoad::describe() const {
               {"writing", percent(at.writing)},
               {"line", test_.waiting(node).all()}}));
   }
-  append(text, {" ", facts_as_sentences(table()), " ", describe_facts({"ceiling"})});
+  append(text, {" ", metrics_as_sentences(table()), " ", describe_metrics({"ceiling"})});
   if (troubled_by(Trouble::storm)) add(flows ? texts::in_a_storm : texts::was_in_a_storm);
   if (troubled_by(Trouble::refusing)) add(flows ? texts::lines_full : texts::lines_were_full);
   return text;
@@ -221,7 +222,7 @@ std::string ReadReplicaLoad::describe_guess() const {
 }
 
 std::string ReadReplicaLoad::describe_experiments() const {
-  std::string text = phrase({describe_facts({"capacity", "ceiling", "speedup"}), " ",
+  std::string text = phrase({describe_metrics({"capacity", "ceiling", "speedup"}), " ",
                              describe_trouble(), nothing_measured() ? "" : " ", describe_limit()});
   if (guess_) append(text, {" ", describe_guess()});
   int routing = 0;

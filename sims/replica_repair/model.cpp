@@ -295,7 +295,7 @@ void ReplicaRepair::state(Json& json) const {
   } else {
     json.null();
   }
-  write_facts(json, facts());
+  write_metrics(json, metrics());
 }
 
 }  // namespace microsims

@@ -83,10 +83,10 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   bool is_known_to_differ(std::uint32_t index) const;
 
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   double time_scale() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;

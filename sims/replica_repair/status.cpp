@@ -69,7 +69,7 @@ std::string ReplicaRepair::status() const {
   return down ? status_while_down(*down) : status_while_up();
 }
 
-Hint ReplicaRepair::hint() const {
+StatusLine ReplicaRepair::status_line() const {
   if (moving()) {
     const auto packets = protocol_.in_flight();
     // With nothing in flight, a read is waiting for its timeout.

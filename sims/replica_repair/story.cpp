@@ -11,19 +11,18 @@ namespace {
 
 namespace texts = replica_repair_texts;
 using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
-using Album = const ReplicaRepair&;
 
 constexpr NodeId node_2 = 1;
 
 // How many stale photos the comparisons by hand have located.
-std::uint32_t located(Album album) {
+std::uint32_t located(const ReplicaRepair& album) {
   std::uint32_t found = 0;
   for (std::uint32_t leaf = album.rows; leaf <= album.tree_size; ++leaf)
     found += album.is_known_to_differ(leaf);
   return found;
 }
 
-Status handoff_goal(const Attempt& attempt, Album album) {
+Status handoff_goal(const Attempt& attempt, const ReplicaRepair& album) {
   if (attempt.count("handed-back") > 0) return won(texts::handoff_result);
   if (album.moving()) return {};
   if (!album.replicas().hints().empty()) return note(texts::handoff_kept);
@@ -32,25 +31,25 @@ Status handoff_goal(const Attempt& attempt, Album album) {
   return attempt.count("written") > 0 ? miss(texts::handoff_all_up) : Status{};
 }
 
-Status reading_goal(const Attempt& attempt, Album album) {
+Status reading_goal(const Attempt& attempt, const ReplicaRepair& album) {
   if (attempt.count("repaired") > 0) return won(texts::reading_result);
   return attempt.count("read") > 0 && !album.moving() ? miss(texts::reading_fresh) : Status{};
 }
 
-Status descend_goal(const Attempt& attempt, Album album) {
+Status descend_goal(const Attempt& attempt, const ReplicaRepair& album) {
   if (located(album) == 2) return won(texts::descend_result);
   if (located(album) == 1) return note(texts::descend_one);
   return attempt.count("check-*") > 0 ? note(texts::descend_differs) : Status{};
 }
 
-Status tombstone_goal(const Attempt& attempt, Album album) {
+Status tombstone_goal(const Attempt& attempt, const ReplicaRepair& album) {
   if (album.is_in_sync()) return won(texts::tombstone_result);
   const bool is_skipped = attempt.count("compare") > 0 && !album.replicas().up(node_2);
   return is_skipped && !album.moving() ? miss(texts::tombstone_down) : Status{};
 }
 
 // The budget is one comparison for each level, so the first one that doesn't descend loses.
-Status fewest_goal(const Attempt& attempt, Album album) {
+Status fewest_goal(const Attempt& attempt, const ReplicaRepair& album) {
   std::uint32_t deepest = album.tree_size;
   while (deepest > 1 && !album.is_known_to_differ(deepest)) --deepest;
   const int depth = 31 - std::countl_zero(deepest);
@@ -59,7 +58,7 @@ Status fewest_goal(const Attempt& attempt, Album album) {
   return lost(texts::fewest_spent, {{"count", album.rows >> depth}});
 }
 
-Status undelete_goal(const Attempt& attempt, Album album) {
+Status undelete_goal(const Attempt& attempt, const ReplicaRepair& album) {
   if (album.revived() > 0)
     return album.is_in_sync() ? won(texts::undelete_result) : note(texts::undelete_on_one);
   if (attempt.count("delete") == 0 || album.moving()) return {};

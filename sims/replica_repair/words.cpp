@@ -119,15 +119,15 @@ std::string ReplicaRepair::node_status(NodeId node) const {
   return has_revived(node) ? texts::has_deleted : texts::up_to_date;
 }
 
-std::vector<Fact> ReplicaRepair::facts() const {
+std::vector<Metric> ReplicaRepair::metrics() const {
   const std::uint32_t differing = protocol_.differing();
-  return {count_fact("differing", texts::fact_differing, differing, true),
-          count_fact("revived", texts::fact_revived, revived(), true),
-          count_fact("hintsKept", texts::fact_hints, double(protocol_.hints().size()))};
+  return {count_metric("differing", texts::fact_differing, differing, true),
+          count_metric("revived", texts::fact_revived, revived(), true),
+          count_metric("hintsKept", texts::fact_hints, double(protocol_.hints().size()))};
 }
 
 std::string ReplicaRepair::describe() const {
-  std::string text = hint().news + " ";
+  std::string text = status_line().news + " ";
   for (NodeId node = 0; node < nodes; ++node) {
     const bool revives = node < replica_count && has_revived(node);
     // The short status for a revived row makes no sense without the scene.
@@ -141,7 +141,7 @@ std::string ReplicaRepair::describe() const {
   if (const auto& last = protocol_.comparison(); last.hashes > 0 && !moving()) {
     text += fill(texts::last_comparison, {{"hashes", last.hashes}, {"rows", last.rows}}) + " ";
   }
-  return text + facts_as_sentences(facts());
+  return text + metrics_as_sentences(metrics());
 }
 
 }  // namespace microsims

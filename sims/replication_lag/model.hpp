@@ -40,7 +40,7 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   const distributed::replication::LagStudy& study() const;
   int read_after_ms() const { return read_after_ms_; }
   /// The study's means and their expected values. Only the loss is defined under overload.
-  std::vector<Fact> averages() const;
+  std::vector<Metric> averages() const;
 
   /// The node that the next read goes to, or nullopt for a random one.
   std::optional<NodeId> read_from() const;
@@ -102,10 +102,10 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   distributed::replication::Remedy remedy() const { return remedy_; }
 
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   /// "written-not-copied": a read now would miss the latest acknowledged write.
   /// "only-leader-has-it": a crash now would lose it.
   /// "some-have-it": the leader waited for a replica, so a crash now would not.

@@ -177,7 +177,7 @@ std::string ReplicationLag::status_after_read(const WriteRecord& own) const {
   return about_node(has_it ? texts::has_it_now : texts::is_gone);
 }
 
-Hint ReplicationLag::hint() const {
+StatusLine ReplicationLag::status_line() const {
   if (full()) return {.news = full_run, .control = "reset"};
   if (!protocol_.cluster().up(protocol_.leader())) return {.news = texts::all_down};
   if (protocol_.promotion_comes()) return {.news = texts::goes_alone};

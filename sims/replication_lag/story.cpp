@@ -11,30 +11,29 @@ namespace texts = replication_lag_texts;
 using distributed::replication::NodeRead, distributed::replication::WriteRecord;
 using distributed::simulation::never;
 using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
-using Site = const ReplicationLag&;
 
-bool is_saved(Site site) {
+bool is_saved(const ReplicationLag& site) {
   const WriteRecord* own = site.set().last_own();
   return own && own->acknowledged_at != never;
 }
 
-bool is_lost(Site site) {
+bool is_lost(const ReplicationLag& site) {
   return site.set().last_own() && site.set().last_own()->lost;
 }
 
 // The first answered read with this outcome, or null.
-const NodeRead* read_that(Site site, bool ReplicaSet::Outcome::*outcome) {
+const NodeRead* read_that(const ReplicationLag& site, bool ReplicaSet::Outcome::*outcome) {
   for (const NodeRead* read : site.set().answered_reads()) {
     if (site.set().outcome(*read).*outcome) return read;
   }
   return nullptr;
 }
 
-bool is_everywhere(Site site) {
+bool is_everywhere(const ReplicationLag& site) {
   return is_saved(site) && site.holders(*site.set().last_own()) == ReplicationLag::nodes;
 }
 
-Status vanish_goal(const Attempt&, Site site) {
+Status vanish_goal(const Attempt&, const ReplicationLag& site) {
   if (const NodeRead* read = read_that(site, &ReplicaSet::Outcome::stale))
     return won(texts::vanish_result, {{"node", site.name(read->node)}});
   if (is_everywhere(site) && !site.moving()) return lost(texts::vanish_everywhere);
@@ -43,7 +42,7 @@ Status vanish_goal(const Attempt&, Site site) {
   return is_saved(site) ? note(texts::vanish_saved) : Status{};
 }
 
-Status backward_goal(const Attempt& attempt, Site site) {
+Status backward_goal(const Attempt& attempt, const ReplicationLag& site) {
   if (const NodeRead* read = read_that(site, &ReplicaSet::Outcome::backwards))
     return won(texts::backward_result, {{"node", site.name(read->node)}});
   if (is_everywhere(site) && !site.moving()) return lost(texts::vanish_everywhere);
@@ -51,7 +50,7 @@ Status backward_goal(const Attempt& attempt, Site site) {
   return attempt.count("stale-read") > 0 ? miss(texts::backward_unseen) : Status{};
 }
 
-Status position_goal(const Attempt&, Site site) {
+Status position_goal(const Attempt&, const ReplicationLag& site) {
   if (const NodeRead* read = read_that(site, &ReplicaSet::Outcome::sees_last))
     return read->waited() > 0 ? won(texts::position_result) : lost(texts::position_caught_up);
   const auto& cluster = site.set().cluster();
@@ -59,13 +58,13 @@ Status position_goal(const Attempt&, Site site) {
   return site.holds_read(2) ? note(texts::position_waiting) : Status{};
 }
 
-Status failover_goal(const Attempt&, Site site) {
+Status failover_goal(const Attempt&, const ReplicationLag& site) {
   if (is_lost(site)) return won(texts::failover_result);
   const bool is_copied = site.set().last_own()->copies(site.set().now()) > 1;
   return is_copied ? lost(texts::failover_kept) : Status{};
 }
 
-Status all_goal(const Attempt&, Site site) {
+Status all_goal(const Attempt&, const ReplicationLag& site) {
   if (is_saved(site)) return lost(texts::all_saved);
   const WriteRecord* own = site.set().last_own();
   for (NodeId node = 1; own && node < ReplicationLag::nodes; ++node) {
@@ -75,13 +74,13 @@ Status all_goal(const Attempt&, Site site) {
                                                                      : Status{};
 }
 
-Status one_goal(const Attempt& attempt, Site site) {
+Status one_goal(const Attempt& attempt, const ReplicationLag& site) {
   if (attempt.count("promoted") == 0) return is_saved(site) ? note(texts::one_saved) : Status{};
   if (!is_saved(site)) return site.moving() ? Status{} : lost(texts::one_too_soon);
   return won(texts::one_result);
 }
 
-Status acknowledged_goal(const Attempt& attempt, Site site) {
+Status acknowledged_goal(const Attempt& attempt, const ReplicationLag& site) {
   if (is_lost(site)) {
     if (is_saved(site)) return won(texts::acknowledged_result);
     // The leader's acknowledgment may still be in flight.
@@ -92,7 +91,7 @@ Status acknowledged_goal(const Attempt& attempt, Site site) {
 }
 
 // Whether the node has returned the comment, and whether it has since returned a page without it.
-std::pair<bool, bool> showed_and_withdrew(Site site, NodeId node) {
+std::pair<bool, bool> showed_and_withdrew(const ReplicationLag& site, NodeId node) {
   bool showed = false;
   for (const NodeRead* read : site.set().answered_reads()) {
     if (read->node != node) continue;
@@ -105,7 +104,7 @@ std::pair<bool, bool> showed_and_withdrew(Site site, NodeId node) {
 
 constexpr tasks::Budget unsaved_budget{"leader-1,replica-*", 3};
 
-Status unsaved_goal(const Attempt& attempt, Site site) {
+Status unsaved_goal(const Attempt& attempt, const ReplicationLag& site) {
   const auto& cluster = site.set().cluster();
   const WriteRecord& own = *site.set().last_own();
   const int left = unsaved_budget.most - attempt.count(unsaved_budget.counts);

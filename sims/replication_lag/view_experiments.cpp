@@ -7,7 +7,7 @@
 #include "replication_lag/model.hpp"
 #include "replication_lag/text_lists.hpp"
 #include "stage/diagrams/charts.hpp"
-#include "stage/diagrams/facts.hpp"
+#include "stage/diagrams/metrics.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
 
@@ -113,7 +113,7 @@ void explain_remedies(const Canvas& canvas, const Box&, const ReplicationLag& mo
 }
 
 void explain_waits(const Canvas& canvas, const Box&, const ReplicationLag& model) {
-  canvas.answer() = {{model.losses()}, table_of({"", model.facts()})};
+  canvas.answer() = {{model.losses()}, table_of({"", model.metrics()})};
 }
 
 }  // namespace

@@ -64,7 +64,7 @@ struct SiteScene {
   }
   Point foot(NodeId node) const { return {seat(node).x, plan.plate.bottom() + 0.5f * board.em()}; }
   Route log_route(NodeId from, NodeId to) const {
-    return lane(foot(from), foot(to), plan.log_lane);
+    return via_height(foot(from), foot(to), plan.log_lane);
   }
 
   // From the phone to a node, past the chip that hangs above it.
@@ -75,7 +75,7 @@ struct SiteScene {
     const Point port = board.is_wide()
                            ? Point{phone.center().x, phone.y - 4}
                            : Point{std::min(bend.x, phone.right() - 24), phone.bottom() + 2};
-    Route route = lane(port, bend, plan.request_lane);
+    Route route = via_height(port, bend, plan.request_lane);
     route.add(seat(node) + way.unit() * (plan.radius + 3));
     return route;
   }

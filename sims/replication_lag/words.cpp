@@ -157,19 +157,19 @@ std::string ReplicationLag::losses() const {
                                   {"dropped", describe_with(texts::diverged, back)}});
 }
 
-std::vector<Fact> ReplicationLag::facts() const {
-  Fact waited{"writeLatency", texts::write_latency, {}, milliseconds_unit};
+std::vector<Metric> ReplicationLag::metrics() const {
+  Metric waited{"writeLatency", texts::write_latency, {}, milliseconds_unit};
   const WriteRecord* own = protocol_.last_own();
   if (own && own->latency() != never) waited.value = to_milliseconds(own->latency());
   waited.expected = protocol_.latency_by_law();
-  const Fact behind{"furthestMs",
-                    texts::furthest_behind,
-                    to_milliseconds(protocol_.furthest_behind()),
-                    {milliseconds_unit.name, 1, 0}};
+  const Metric behind{"furthestMs",
+                      texts::furthest_behind,
+                      to_milliseconds(protocol_.furthest_behind()),
+                      {milliseconds_unit.name, 1, 0}};
   const auto count = [](const char* id, Text label, double value) {
-    return Fact{id, label, value, plain_number, {}, value > 0 ? Tone::bad : Tone::plain};
+    return Metric{id, label, value, plain_number, {}, value > 0 ? Tone::bad : Tone::plain};
   };
-  Fact lost = count("lostWrites", texts::lost_writes, double(protocol_.lost_last()));
+  Metric lost = count("lostWrites", texts::lost_writes, double(protocol_.lost_last()));
   lost.expected = protocol_.lost_by_law();
   const int stale = protocol_.reads_that_are(&ReplicaSet::Outcome::stale);
   const int backwards = protocol_.reads_that_are(&ReplicaSet::Outcome::backwards);
@@ -213,7 +213,7 @@ void ReplicationLag::state(Json& json) const {
   });
   json.member("lost", protocol_.lost());
   json.member("diverged", protocol_.diverged());
-  write_facts(json, facts());
+  write_metrics(json, metrics());
 }
 
 News ReplicationLag::news() const {
@@ -314,17 +314,17 @@ std::string ReplicationLag::describe() const {
   if (const auto cut = protocol_.cut_off())
     append(text, {fill(texts::told_cut_off, {{"node", name(*cut)}}), " "});
   if (const std::string lost = losses(); !lost.empty()) append(text, {as_sentence(lost), " "});
-  std::vector<Fact> facts = this->facts();
+  std::vector<Metric> metrics = this->metrics();
   if (protocol_.failovers() == 0) {
-    std::erase_if(facts, [](const Fact& fact) { return fact.id == "lostWrites"; });
+    std::erase_if(metrics, [](const Metric& metric) { return metric.id == "lostWrites"; });
   }
-  return text + facts_as_sentences(facts);
+  return text + metrics_as_sentences(metrics);
 }
 
-std::vector<Fact> ReplicationLag::averages() const {
+std::vector<Metric> ReplicationLag::averages() const {
   const LagStudy& study = this->study();
   constexpr Unit ms{milliseconds_unit.name, 1000, 0}, writes{stage_texts::unit_writes, 1, 1};
-  const Fact lost{"meanLoss", texts::mean_loss, study.mean_loss, writes, study.mean_loss_law};
+  const Metric lost{"meanLoss", texts::mean_loss, study.mean_loss, writes, study.mean_loss_law};
   if (!study.steady) return {lost};
   const SessionTrial &plain = study.trials[0], &waits = study.trials[3];
   return {lost,
@@ -336,7 +336,7 @@ std::vector<Fact> ReplicationLag::averages() const {
 std::string ReplicationLag::describe_experiments() const {
   return fill(texts::replicas_are_busy,
               {{"share", percent_text(utilisation(protocol_.settings().load()))}}) +
-         " " + facts_as_sentences(averages());
+         " " + metrics_as_sentences(averages());
 }
 
 }  // namespace microsims

@@ -67,14 +67,14 @@ class ReplicationTopologyComparison
   std::string explanation(Topology topology) const;
   /// The last write's latency, replication time and share of stale reads, with their expected
   /// values.
-  std::vector<Fact> measured(Topology topology) const;
+  std::vector<Metric> measured(Topology topology) const;
 
   void state(Json& json) const override;
   /// The highlighted topology's measurements, and how many acknowledged writes it has lost.
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   double time_scale() const override;
 
   std::vector<Lane> lanes() const override;

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "replication_topology_comparison/clusters.hpp"
-#include "stage/model/fact.hpp"
+#include "stage/model/metric.hpp"
 
 namespace microsims {
 

@@ -8,7 +8,7 @@
 #include "replication_topology_comparison/story.hpp"
 #include "replication_topology_comparison/view.hpp"
 #include "stage/diagrams/charts.hpp"
-#include "stage/diagrams/facts.hpp"
+#include "stage/diagrams/metrics.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
 

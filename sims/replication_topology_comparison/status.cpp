@@ -39,7 +39,7 @@ Idea carry_on(const Clusters& clusters) {
 
 }  // namespace
 
-Hint ReplicationTopologyComparison::hint() const {
+StatusLine ReplicationTopologyComparison::status_line() const {
   if (full()) return {.news = full_run, .control = "reset"};
   if (record_.marks().empty() && !moving() && protocol_.single().live() == World::nodes &&
       !protocol_.is_cable_cut())

@@ -191,14 +191,14 @@ class Bank : Diagram {
     }
     if (shape_ != Shape::tree) {
       const Point aside{0.3f * radius_, 0};
-      return lane(start - aside, end + aside, under_row_).trimmed(radius_, 1.25f * radius_);
+      return via_height(start - aside, end + aside, under_row_).trimmed(radius_, 1.25f * radius_);
     }
     // The wires fan out under the leader, and the outer ones turn first.
     const float across = (end.x - seats_[0].x) / (seats_[4].x - seats_[0].x);
     const float drop = from == 0 ? 1.75f - 0.9f * std::abs(across) : 0.85f;
     const float y = seats_[0].y + 1.24f * radius_ + drop * em_;
     const Point fan{from == 0 ? 1.2f * across * em_ : 0, 0};
-    return lane(start + fan, end, y).trimmed(radius_, radius_ + 2);
+    return via_height(start + fan, end, y).trimmed(radius_, radius_ + 2);
   }
 
   Point held_copy_at(NodeId from, NodeId to) const override {

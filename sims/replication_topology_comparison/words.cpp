@@ -1,4 +1,4 @@
-// The model as data and text: its facts, its state, and its description for screen readers.
+// The model as data and text: its metrics, its state, and its description for screen readers.
 
 #include <algorithm>
 
@@ -55,18 +55,18 @@ std::string measurements_in_words(Topology topology, const Figures& figures) {
              : joined(fill(texts::told_no_answer_yet, {{"topology", title_of(topology)}}), text);
 }
 
-std::vector<Fact> scorecard_of(Topology topology) {
-  std::vector<Fact> facts;
+std::vector<Metric> scorecard_of(Topology topology) {
+  std::vector<Metric> metrics;
   for (const auto& score : texts::scores) {
-    facts.push_back(
+    metrics.push_back(
         {.id = score.id, .label = score.label, .words = score.ratings[static_cast<int>(topology)]});
   }
-  return facts;
+  return metrics;
 }
 
 }  // namespace
 
-std::vector<Fact> ReplicationTopologyComparison::measured(Topology topology) const {
+std::vector<Metric> ReplicationTopologyComparison::measured(Topology topology) const {
   const Figures known = protocol_.of(topology).figures().value_or(Figures{});
   const Figures analytic = protocol_.expected(topology);
   return {
@@ -79,12 +79,12 @@ std::optional<double> ReplicationTopologyComparison::latency_ms(Topology topolog
   return protocol_.of(topology).figures().value_or(Figures{}).latency_ms;
 }
 
-std::vector<Fact> ReplicationTopologyComparison::facts() const {
-  std::vector<Fact> facts = measured(topology_);
+std::vector<Metric> ReplicationTopologyComparison::metrics() const {
+  std::vector<Metric> metrics = measured(topology_);
   double lost = 0;
   for (const auto& write : protocol_.of(topology_).writes()) lost += write.lost && write.confirmed;
-  facts.push_back({"lostWrites", texts::confirmed_lost, lost, {stage_texts::unit_writes, 1, 0}});
-  return facts;
+  metrics.push_back({"lostWrites", texts::confirmed_lost, lost, {stage_texts::unit_writes, 1, 0}});
+  return metrics;
 }
 
 std::string ReplicationTopologyComparison::note(Topology topology) const {
@@ -139,7 +139,7 @@ void ReplicationTopologyComparison::state(Json& json) const {
   json.key("panels").object([&] {
     for (const Topology topology : all_topologies) {
       json.key(id_of(topology)).object([&] {
-        const std::vector<Fact> facts = measured(topology);
+        const std::vector<Metric> metrics = measured(topology);
         const Database& database = protocol_.of(topology);
         json.objects("nodes", World::all, [&](NodeId node) {
           json.member("id", node_id(node));
@@ -151,10 +151,10 @@ void ReplicationTopologyComparison::state(Json& json) const {
         });
         json.member("pulses", database.in_flight().size());
         json.member("writes", database.writes().size());
-        json.key("scorecard").object([&] { write_facts(json, scorecard_of(topology)); });
-        json.key("measured").object([&] { write_facts(json, facts); });
+        json.key("scorecard").object([&] { write_metrics(json, scorecard_of(topology)); });
+        json.key("measured").object([&] { write_metrics(json, metrics); });
         json.key("law").object([&] {
-          for (const Fact& fact : facts) json.member(fact.id, fact.expected);
+          for (const Metric& metric : metrics) json.member(metric.id, metric.expected);
         });
         json.member("note", note(topology));
       });
@@ -178,7 +178,7 @@ std::string ReplicationTopologyComparison::describe() const {
   }
   for (const Topology topology : all_topologies) {
     text = joined(text, who_leads(protocol_, topology, rules_.w));
-    text = joined(text, facts_as_sentences(scorecard_of(topology)));
+    text = joined(text, metrics_as_sentences(scorecard_of(topology)));
     if (topology != Topology::single_leader)
       text = joined(text, texts::footnotes[topology == Topology::leaderless].in_full);
     const Database& database = protocol_.of(topology);
@@ -201,7 +201,7 @@ std::string ReplicationTopologyComparison::describe() const {
 std::string ReplicationTopologyComparison::describe_experiments() const {
   std::string text;
   for (const Topology topology : all_topologies) {
-    const Fact latency = find_fact(measured(topology), "clientLatencyMs");
+    const Metric latency = find_metric(measured(topology), "clientLatencyMs");
     if (latency.expected) {
       text = joined(text, fill(texts::expected_latency, {{"topology", title_of(topology)},
                                                          {"time", expected_text(latency)}}));

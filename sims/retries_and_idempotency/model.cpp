@@ -164,19 +164,19 @@ void Retries::state(Json& json) const {
   json.member("item", id_of(item_options, item_));
   json.member("serverUp", protocol_.up(retries::payment_server));
   json.member("orders", orders_);
-  write_facts(json, facts());
+  write_metrics(json, metrics());
 }
 
-std::vector<Fact> Retries::facts() const {
+std::vector<Metric> Retries::metrics() const {
   const auto& all = protocol_.attempts();
   const auto attempts = std::count_if(all.begin(), all.end(), [](const Attempt& attempt) {
     return attempt.operation == Operation::charge;
   });
   const int charges = count(Operation::charge);
-  return {count_fact("attempts", texts::fact_attempts, static_cast<double>(attempts)),
-          count_fact("charges", texts::charges, charges, charges > 1),
-          count_fact("refunds", texts::fact_refunds, count(Operation::refund)),
-          count_fact("total", texts::fact_total, total(), is_total_wrong())};
+  return {count_metric("attempts", texts::fact_attempts, static_cast<double>(attempts)),
+          count_metric("charges", texts::charges, charges, charges > 1),
+          count_metric("refunds", texts::fact_refunds, count(Operation::refund)),
+          count_metric("total", texts::fact_total, total(), is_total_wrong())};
 }
 
 std::vector<Lane> Retries::lanes() const {

@@ -77,11 +77,11 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   int crash_rate() const { return crash_rate_; }
 
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
   std::string describe() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   double time_scale() const override;
 
  protected:

@@ -37,7 +37,7 @@ Text Retries::progress() const {
   return steps[static_cast<std::size_t>(attempt.operation)];
 }
 
-Hint Retries::hint() const {
+StatusLine Retries::status_line() const {
   if (moving()) return {.news = progress()};
   if (!progress().empty()) return {.news = progress(), .control = "deliver"};
   return {.news = status() ? finding() : fill(texts::ready, {{"price", dollars(price)}}),
@@ -48,7 +48,7 @@ std::string Retries::describe() const {
   std::string text =
       fill(texts::summary, {{"status", client_status()}, {"total", dollars(total())}});
   if (!protocol_.up(retries::payment_server)) append(text, {" ", texts::down});
-  if (!moving() && status()) append(text, {" ", hint().news});
+  if (!moving() && status()) append(text, {" ", status_line().news});
   return text;
 }
 

@@ -7,13 +7,12 @@ namespace microsims::retries_sim {
 namespace {
 
 using tasks::lost, tasks::note, tasks::won;
-using Shop = const Retries&;
 
-bool is_over(Shop shop) {
+bool is_over(const Retries& shop) {
   return shop.status() && shop.status() != Status::waiting;
 }
 
-tasks::Status retry_goal(const tasks::Attempt& attempt, Shop shop) {
+tasks::Status retry_goal(const tasks::Attempt& attempt, const Retries& shop) {
   if (shop.count(Operation::charge) > 1)
     return won(texts::retry_result, {{"total", Retries::dollars(shop.total())}});
   if (is_over(shop)) return lost(texts::retry_paid);
@@ -21,38 +20,38 @@ tasks::Status retry_goal(const tasks::Attempt& attempt, Shop shop) {
   return note(shop.total() == 0 ? texts::retry_nothing_yet : texts::retry_again);
 }
 
-tasks::Status give_up_goal(const tasks::Attempt&, Shop shop) {
+tasks::Status give_up_goal(const tasks::Attempt&, const Retries& shop) {
   if (!is_over(shop)) return {};
   if (shop.status() != Status::unknown) return lost(texts::give_up_paid);
   return shop.total() > 0 ? won(texts::give_up_result) : lost(texts::give_up_unpaid);
 }
 
-tasks::Status key_goal(const tasks::Attempt& attempt, Shop shop) {
+tasks::Status key_goal(const tasks::Attempt& attempt, const Retries& shop) {
   if (attempt.count("replayed") == 0) return {};
   return shop.status() == Status::paid ? won(texts::key_result) : note(texts::key_found);
 }
 
 // While a message waits, the clock stands still, so the server can't restart by itself.
-tasks::Status crash_note(Shop shop, Text otherwise) {
+tasks::Status crash_note(const Retries& shop, Text otherwise) {
   const bool stays_down =
       shop.waiting_message() != 0 && !shop.checkout().up(retries::payment_server);
   return note(stays_down ? texts::down_again : otherwise);
 }
 
-tasks::Status crash_goal(const tasks::Attempt& attempt, Shop shop) {
+tasks::Status crash_goal(const tasks::Attempt& attempt, const Retries& shop) {
   if (shop.count(Operation::charge) > 1) return won(texts::crash_result);
   if (attempt.count("key-stored") > 0) return lost(texts::crash_too_late);
   return attempt.count("interrupted") > 0 ? crash_note(shop, texts::crash_no_key) : tasks::Status{};
 }
 
-tasks::Status atomic_goal(const tasks::Attempt& attempt, Shop shop) {
+tasks::Status atomic_goal(const tasks::Attempt& attempt, const Retries& shop) {
   if (attempt.count("interrupted") == 0)
     return attempt.count("key-stored") > 0 ? lost(texts::atomic_too_late) : tasks::Status{};
   return shop.outcome() == Outcome::rolled_back ? won(texts::atomic_result)
                                                 : crash_note(shop, texts::atomic_rolled_back);
 }
 
-tasks::Status saga_goal(const tasks::Attempt&, Shop shop) {
+tasks::Status saga_goal(const tasks::Attempt&, const Retries& shop) {
   return shop.outcome() == Outcome::refunded ? won(texts::saga_result) : tasks::Status{};
 }
 
@@ -64,14 +63,14 @@ bool was_too_early(const tasks::Attempt& attempt, std::string_view fault, std::s
   return false;
 }
 
-tasks::Status profit_goal(const tasks::Attempt& attempt, Shop shop) {
+tasks::Status profit_goal(const tasks::Attempt& attempt, const Retries& shop) {
   if (shop.total() < 0) return won(texts::profit_result);
   if (is_over(shop)) return lost(texts::profit_none, {{"total", Retries::dollars(shop.total())}});
   return was_too_early(attempt, "discard", "refunding") ? lost(texts::profit_early)
                                                         : tasks::Status{};
 }
 
-tasks::Status overlap_goal(const tasks::Attempt& attempt, Shop shop) {
+tasks::Status overlap_goal(const tasks::Attempt& attempt, const Retries& shop) {
   if (shop.total() < 0) return won(texts::overlap_result);
   if (attempt.count("discard") > 0) return lost(texts::overlap_dropped);
   if (was_too_early(attempt, "hold", "sold-out")) return lost(texts::overlap_early);

@@ -155,7 +155,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   /// The last query's condition, and a description of its outcome. Both are empty without a query.
   std::string condition() const;
   std::string answer() const;
-  std::vector<Fact> lookups() const;
+  std::vector<Metric> lookups() const;
 
   // Results for the experiments, computed on first use.
 
@@ -170,10 +170,10 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
 
   Milliseconds busy_for() const override;
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   double time_scale() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;

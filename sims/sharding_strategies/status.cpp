@@ -63,7 +63,7 @@ std::string ShardingStrategies::moving_news() const {
   }
 }
 
-Hint ShardingStrategies::hint() const {
+StatusLine ShardingStrategies::status_line() const {
   if (query_under_way()) {
     const bool needs_lookup = asked_ && (asked_->failed() || asked_->route.lookup);
     return {.news = needs_lookup ? texts::query_steps : texts::query_goes};

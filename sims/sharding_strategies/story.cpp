@@ -13,15 +13,15 @@ namespace texts = sharding_strategies_texts;
 using distributed::Column, distributed::Strategy;
 using sharding_scene::Layout, sharding_scene::Part;
 using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
-using Table = const ShardingStrategies&;
 
-std::size_t largest_shard(Table table) {
+std::size_t largest_shard(const ShardingStrategies& table) {
   const std::vector<std::size_t> counts = table.table().counts();
   return *std::max_element(counts.begin(), counts.end());
 }
 
 // The result of adding one shard, once its rows have arrived.
-Status added_shard(const Attempt& attempt, Table table, Text progress, Text result) {
+Status added_shard(const Attempt& attempt, const ShardingStrategies& table, Text progress,
+                   Text result) {
   if (attempt.count("moved") > 0) {
     const int source = table.table().before()[table.table().moved_row(0)];
     return won(result, {{"moved", table.table().change().moved},
@@ -30,41 +30,41 @@ Status added_shard(const Attempt& attempt, Table table, Text progress, Text resu
   return attempt.count("add-shard,split-*") > 0 ? note(progress) : Status{};
 }
 
-Status hash_goal(const Attempt& attempt, Table table) {
+Status hash_goal(const Attempt& attempt, const ShardingStrategies& table) {
   return added_shard(attempt, table, texts::hash_moving, texts::hash_result);
 }
 
-Status ring_goal(const Attempt& attempt, Table table) {
+Status ring_goal(const Attempt& attempt, const ShardingStrategies& table) {
   return added_shard(attempt, table, texts::ring_moving, texts::ring_result);
 }
 
-Status range_goal(const Attempt& attempt, Table table) {
+Status range_goal(const Attempt& attempt, const ShardingStrategies& table) {
   return added_shard(attempt, table, texts::range_moving, texts::range_result);
 }
 
-Status scan_goal(const Attempt& attempt, Table table) {
+Status scan_goal(const Attempt& attempt, const ShardingStrategies& table) {
   if (attempt.count("query-answered") == 0 || !table.asked()) return {};
   return won(texts::scan_result, {{"asked", table.asked()->shards.size()}});
 }
 
-Status signup_goal(const Attempt& attempt, Table) {
+Status signup_goal(const Attempt& attempt, const ShardingStrategies&) {
   return attempt.count("inserted") > 0 ? won(texts::signup_result) : Status{};
 }
 
-Status lookup_goal(const Attempt& attempt, Table table) {
+Status lookup_goal(const Attempt& attempt, const ShardingStrategies& table) {
   if (attempt.count("query-failed") > 0) return won(texts::lookup_result);
   if (table.controls().find("directory-down")->flag()) return note(texts::lookup_down);
   return attempt.count("query-answered") > 0 ? miss(texts::lookup_answered) : Status{};
 }
 
-Status balance_goal(const Attempt& attempt, Table table) {
+Status balance_goal(const Attempt& attempt, const ShardingStrategies& table) {
   if (table.has_fair_share(1) && table.has_fair_share(2)) return won(texts::balance_result);
   if (attempt.count("move-*") < 3) return {};
   return lost(texts::balance_over, {{"rows", largest_shard(table)}});
 }
 
 // An attack plays the tests in order, and stops at the first one that the design fails.
-std::string attack_design(Table table) {
+std::string attack_design(const ShardingStrategies& table) {
   const distributed::Scheme& scheme = table.table().scheme();
   std::string script = "query=join run-query ...";
   if (scheme.column() != Column::user_id) return script;
@@ -75,7 +75,7 @@ std::string attack_design(Table table) {
                        : " +1800 add-shard ...");
 }
 
-Status design_goal(const Attempt& attempt, Table table) {
+Status design_goal(const Attempt& attempt, const ShardingStrategies& table) {
   const auto& asked = table.asked();
   if (attempt.count("query-failed") > 0) return lost(texts::design_directory);
   if (asked && !asked->query.joins_by_itself(table.table().placement()))
@@ -147,7 +147,7 @@ const tasks::Story& sharding_strategies_story() {
             .shows = show(Layout::design),
             .goal = goal<design_goal>,
             .solution = "hash-by=ring +600",
-            .attack = [](Table table) { return attack_design(table); },
+            .attack = [](const ShardingStrategies& table) { return attack_design(table); },
             .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},

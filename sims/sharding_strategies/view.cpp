@@ -104,7 +104,8 @@ struct ShardingScene {
   }
 
   Route route_to(int side, int shard) const {
-    return lane(plan.router.at, sides[side].top(shard), plan.bus).trimmed(plan.router.radius, 0);
+    return via_height(plan.router.at, sides[side].top(shard), plan.bus)
+        .trimmed(plan.router.radius, 0);
   }
 
   // The shards that the last query or insert went to.
@@ -268,7 +269,8 @@ struct ShardingScene {
     const int from = table.before()[*example], to = table.owners()[*example];
     const float rim = plan.router.radius * (has_ring ? 1.3f : 1.04f);
     const auto fork = [&](int shard, float side) {
-      return lane(hub + Point{side * wire_width(board), 0}, sides[0].followed_top(shard), plan.bus);
+      return via_height(hub + Point{side * wire_width(board), 0}, sides[0].followed_top(shard),
+                        plan.bus);
     };
     if (from != to) draw_wire(board, fork(from, -1).trimmed(rim, 0), Color::idle);
     draw_wire(board, fork(to, from != to).trimmed(rim, 0), from != to ? Color::write : Color::read);
@@ -322,8 +324,8 @@ struct ShardingScene {
         const Point top = stacks.top(shard);
         const bool is_above = top.x > range.x + em / 2 && top.x < range.right() - em / 2;
         draw_wire(board,
-                  lane({is_above ? top.x : range.center().x, range.bottom()}, top,
-                       plan.bus + (color == Color::write ? -0.2f : 0.4f) * em),
+                  via_height({is_above ? top.x : range.center().x, range.bottom()}, top,
+                             plan.bus + (color == Color::write ? -0.2f : 0.4f) * em),
                   color);
         draw_tile(board, range, {fitting({model.contents(shard, 0, true)}, range.width), color});
       }

@@ -6,7 +6,7 @@
 #include "partition/fan_out.hpp"
 #include "sharding_strategies/text_lists.hpp"
 #include "stage/diagrams/charts.hpp"
-#include "stage/diagrams/facts.hpp"
+#include "stage/diagrams/metrics.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims::sharding_experiments {

@@ -1,4 +1,4 @@
-// The facts, state and descriptions of Sharding Strategies.
+// The metrics, state and descriptions of Sharding Strategies.
 
 #include <algorithm>
 #include <numeric>
@@ -41,7 +41,7 @@ std::vector<int> all_shards(const ShardingStrategies& model) {
 
 }  // namespace
 
-std::vector<Fact> ShardingStrategies::facts() const {
+std::vector<Metric> ShardingStrategies::metrics() const {
   const std::vector<std::size_t> counts = table().counts();
   const ShardedTable::Change& change = table().change();
   const std::uint32_t rows = table().users().size();
@@ -57,7 +57,7 @@ std::vector<Fact> ShardingStrategies::facts() const {
       {"requestsPerRead", texts::fact_requests, requests_per_read(rows, on_way)}};
 }
 
-std::vector<Fact> ShardingStrategies::lookups() const {
+std::vector<Metric> ShardingStrategies::lookups() const {
   if (!router_.has_directory()) return {};
   const LookupCounts& counts = router_.directory().counts();
   if (!expected_hit_rate_) expected_hit_rate_ = router_.hit_law();
@@ -323,10 +323,10 @@ void ShardingStrategies::state(Json& json) const {
                  json.member("key", Users::text(scheme_.column(), key));
                  json.member("shard", shard_id(shard));
                });
-  write_facts(json, facts());
+  write_metrics(json, metrics());
   json.member("landed", landed());
   if (router_.has_directory()) {
-    json.key("directory").object([&] { write_facts(json, lookups()); });
+    json.key("directory").object([&] { write_metrics(json, lookups()); });
   }
   json.key("beside").object([&] {
     json.member("strategy", id_of(texts::strategies, beside_));
@@ -383,7 +383,7 @@ std::string ShardingStrategies::describe_experiments() const {
   const double slow = slow_probability(slow_share(), 100);
   return phrase({text, " ", fill(texts::explored_keys, {{"list", list_of(keys)}}), " ",
                  fill(texts::explored_slow, {{"share", percent_text(slow)}}), " ",
-                 facts_as_sentences(lookups())});
+                 metrics_as_sentences(lookups())});
 }
 
 std::vector<Lane> ShardingStrategies::lanes() const {

@@ -207,10 +207,10 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   bool can_change_sides(NodeId node) const;
 
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
   /// One line that says what is happening.
   std::string status() const;
   /// Why a node is in its present state, if that needs saying. `as_specified` keeps to the
@@ -315,10 +315,10 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   Episode episode_;
 };
 
-/// An outcome as the facts leaders, electedAfter, a, b and lost.
-std::vector<Fact> facts_of(const Outcome& outcome);
-/// One of those facts as a phrase: "2 leaders", "failover after 10.0 s", "1 write lost".
-std::string cell_text(const Fact& fact);
+/// An outcome as the metrics leaders, electedAfter, a, b and lost.
+std::vector<Metric> metrics_of(const Outcome& outcome);
+/// One of those metrics as a phrase: "2 leaders", "failover after 10.0 s", "1 write lost".
+std::string cell_text(const Metric& metric);
 /// "10.0 s". It always has one decimal, so that a running timer keeps its width.
 std::string tenths_text(double seconds);
 

@@ -23,16 +23,16 @@ double SplitBrainScenario::time_scale() const {
   return cluster().quiet() && !cluster().fencing() ? 6 : 2;
 }
 
-Hint SplitBrainScenario::hint() const {
-  Hint hint{.news = status(), .idea = next_idea()};
+StatusLine SplitBrainScenario::status_line() const {
+  StatusLine line{.news = status(), .idea = next_idea()};
   // Playback would otherwise hold up the writes for each sentence about the election.
-  if (cluster().split() && !setup_.writes_by_hand() && !replies_arrived()) hint.id = "failover";
+  if (cluster().split() && !setup_.writes_by_hand() && !replies_arrived()) line.id = "failover";
   for (const char* id :
        {"resolve-lww", "start-timeout", "partition", "write-a", "write-b", "heal"}) {
-    if (!hint.control.empty() || moving()) break;
-    if (controls().find(id)->is_enabled()) hint.control = id;
+    if (!line.control.empty() || moving()) break;
+    if (controls().find(id)->is_enabled()) line.control = id;
   }
-  return hint;
+  return line;
 }
 
 // A conflict leads to its two cures, and then to the trouble with fencing.

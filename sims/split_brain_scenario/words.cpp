@@ -22,7 +22,7 @@ constexpr Tone good_if(bool good) {
   return good ? Tone::good : Tone::bad;
 }
 
-Fact fact_of(std::size_t write, Fate fate) {
+Metric metric_of(std::size_t write, Fate fate) {
   const bool open = fate == Fate::unsent || fate == Fate::under_way;
   return {.id = write == 0 ? "a" : "b",
           .label = texts::writes[write].label,
@@ -32,7 +32,7 @@ Fact fact_of(std::size_t write, Fate fate) {
 
 }  // namespace
 
-std::vector<Fact> facts_of(const Outcome& outcome) {
+std::vector<Metric> metrics_of(const Outcome& outcome) {
   constexpr Unit leaders{texts::unit_leaders, 1, 0}, losses{texts::unit_writes_lost, 1, 0};
   const auto after =
       outcome.elected_after == not_yet ? std::nullopt : std::optional{outcome.elected_after};
@@ -43,8 +43,8 @@ std::vector<Fact> facts_of(const Outcome& outcome) {
            {},
            good_if(outcome.leaders == 1)},
           {"electedAfter", texts::new_leader_after, after, seconds_unit},
-          fact_of(0, outcome.a),
-          fact_of(1, outcome.b),
+          metric_of(0, outcome.a),
+          metric_of(1, outcome.b),
           {"lost", texts::confirmed_lost, outcome.lost, losses, {}, good_if(!outcome.lost)}};
 }
 
@@ -52,15 +52,15 @@ std::string listed(const std::string& before, const std::string& next) {
   return before.empty() ? next : fill(stage_texts::list, {{"before", before}, {"next", next}});
 }
 
-std::string cell_text(const Fact& fact) {
-  if (!fact.words.empty()) {
-    return fill(texts::cell_write_fate, {{"write", fact.label}, {"fate", fact.words}});
+std::string cell_text(const Metric& metric) {
+  if (!metric.words.empty()) {
+    return fill(texts::cell_write_fate, {{"write", metric.label}, {"fate", metric.words}});
   }
-  if (fact.id == "electedAfter") {
-    return fact.value ? fill(texts::cell_new_after, {{"seconds", tenths_text(*fact.value)}})
-                      : texts::cell_nobody_new;
+  if (metric.id == "electedAfter") {
+    return metric.value ? fill(texts::cell_new_after, {{"seconds", tenths_text(*metric.value)}})
+                        : texts::cell_nobody_new;
   }
-  return fact.value == 0.0 ? texts::cell_nothing_lost : value_text(fact);
+  return metric.value == 0.0 ? texts::cell_nothing_lost : value_text(metric);
 }
 
 std::string tenths_text(double seconds) {
@@ -77,15 +77,15 @@ std::string SplitBrainScenario::description_of(const LogClusterEntry& entry, Len
   return fill(full ? texts::write_of : texts::write_brief, {{"write", what}, {"balance", balance}});
 }
 
-std::vector<Fact> SplitBrainScenario::facts() const {
-  std::vector<Fact> facts = facts_of(outcome());
-  facts.insert(facts.begin(), {"timer", texts::without_heartbeat, timer(), seconds_unit});
+std::vector<Metric> SplitBrainScenario::metrics() const {
+  std::vector<Metric> metrics = metrics_of(outcome());
+  metrics.insert(metrics.begin(), {"timer", texts::without_heartbeat, timer(), seconds_unit});
   for (const NodeId node : all_nodes(cluster())) {
-    facts.push_back({.id = balance_ids[node],
-                     .label = fill(texts::balance_of, {{"node", node_name(node)}}),
-                     .words = money(cluster().value(node))});
+    metrics.push_back({.id = balance_ids[node],
+                       .label = fill(texts::balance_of, {{"node", node_name(node)}}),
+                       .words = money(cluster().value(node))});
   }
-  return facts;
+  return metrics;
 }
 
 void SplitBrainScenario::state(Json& json) const {
@@ -130,10 +130,10 @@ void SplitBrainScenario::state(Json& json) const {
       json.object([&] {
         json.member("rule", texts::promotions[rule].id);
         // Scripts read these values, so they aren't translated.
-        std::vector<Fact> facts = facts_of(*outcomes_[rule]);
-        find_fact(facts, "a").words = fate_ids[static_cast<int>(outcomes_[rule]->a)];
-        find_fact(facts, "b").words = fate_ids[static_cast<int>(outcomes_[rule]->b)];
-        write_facts(json, facts);
+        std::vector<Metric> metrics = metrics_of(*outcomes_[rule]);
+        find_metric(metrics, "a").words = fate_ids[static_cast<int>(outcomes_[rule]->a)];
+        find_metric(metrics, "b").words = fate_ids[static_cast<int>(outcomes_[rule]->b)];
+        write_metrics(json, metrics);
       });
     }
   });
@@ -228,8 +228,8 @@ std::string SplitBrainScenario::describe_experiments() const {
   std::string text = texts::table_note;
   for (std::size_t rule = 0; rule < comparison().size(); ++rule) {
     std::string outcome;
-    for (const Fact& fact : facts_of(comparison()[rule]))
-      outcome = listed(outcome, cell_text(fact));
+    for (const Metric& metric : metrics_of(comparison()[rule]))
+      outcome = listed(outcome, cell_text(metric));
     append(text, {" ", fill(texts::policy_outcome,
                             {{"policy", texts::promotions[rule].label}, {"outcome", outcome}})});
   }

@@ -170,12 +170,12 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     return appearances[static_cast<int>(node(id).phase)];
   }
 
-  std::vector<Fact> facts() const override {
-    return {count_fact("done", texts::transfers_done, mark_count("done")),
-            count_fact("half", texts::transfers_half_done, mark_count("half"), true),
-            count_fact("blocked", texts::shards_blocked,
-                       static_cast<double>(shards_in(Phase::blocked).size()), true),
-            count_fact("aborted", texts::transfers_aborted, mark_count("aborted"))};
+  std::vector<Metric> metrics() const override {
+    return {count_metric("done", texts::transfers_done, mark_count("done")),
+            count_metric("half", texts::transfers_half_done, mark_count("half"), true),
+            count_metric("blocked", texts::shards_blocked,
+                         static_cast<double>(shards_in(Phase::blocked).size()), true),
+            count_metric("aborted", texts::transfers_aborted, mark_count("aborted"))};
   }
 
   std::string describe() const override;
@@ -186,7 +186,7 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     return aborts_alone_ ? "half-told-again" : "half-told";
   }
 
-  Hint hint() const override;
+  StatusLine status_line() const override;
   double time_scale() const override;
 
  protected:

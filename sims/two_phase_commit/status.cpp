@@ -66,32 +66,32 @@ Text TwoPhaseCommit::progress() const {
   return self.has_blocked ? texts::repeats_commit : texts::tells_commit;
 }
 
-Hint TwoPhaseCommit::hint() const {
+StatusLine TwoPhaseCommit::status_line() const {
   if (!moment().empty()) return {.news = texts::decided, .control = node_control_id(coordinator)};
   if (moving()) return {.news = progress()};
-  Hint hint{.news = finding(), .control = "begin"};
+  StatusLine status{.news = finding(), .control = "begin"};
   Text obstacle{};
   for (NodeId id = size(); id-- > 0;) {
     if (up(id)) continue;
-    hint.control = node_control_id(id);
+    status.control = node_control_id(id);
     if (node(coordinator).awaited.contains(id)) obstacle = texts::awaits_restart;
   }
   if (!up(coordinator)) obstacle = texts::is_down_now;
-  if (!hint.news.empty() && !obstacle.empty() && shards_in(Phase::blocked).empty())
-    append(hint.news, {" ", obstacle});
-  if (!hint.news.empty()) return hint;
+  if (!status.news.empty() && !obstacle.empty() && shards_in(Phase::blocked).empty())
+    append(status.news, {" ", obstacle});
+  if (!status.news.empty()) return status;
   if (node(coordinator).phase != Phase::idle) {
-    hint.news = node(coordinator).phase == Phase::asking ? progress() : texts::not_all_know;
-    return hint;
+    status.news = node(coordinator).phase == Phase::asking ? progress() : texts::not_all_know;
+    return status;
   }
   std::vector<NodeId> paid;
   for (NodeId shard = 2; shard < size(); ++shard) paid.push_back(shard);
-  hint.news = fill(paid.size() == 1 ? texts::wants_to_pay : texts::wants_to_pay_each,
-                   {{"payer", owner(1)},
-                    {"amount", dollars(payment)},
-                    {"owners", owners_of(paid)},
-                    {"count", size() - 1}});
-  return hint;
+  status.news = fill(paid.size() == 1 ? texts::wants_to_pay : texts::wants_to_pay_each,
+                     {{"payer", owner(1)},
+                      {"amount", dollars(payment)},
+                      {"owners", owners_of(paid)},
+                      {"count", size() - 1}});
+  return status;
 }
 
 }  // namespace microsims::two_phase_commit_sim

@@ -8,62 +8,61 @@ namespace two_phase_commit_sim {
 namespace {
 
 using tasks::lost, tasks::miss, tasks::note, tasks::won;
-using Bank = const TwoPhaseCommit&;
 using Progress = CommitNode::Phase;
 
 constexpr std::string_view all_voted = "deliver-1 deliver-2 deliver-3 ...";
 constexpr int total_to_forge = 1050;
 
-bool any_in(Bank bank, Progress phase) {
+bool any_in(const TwoPhaseCommit& bank, Progress phase) {
   return !bank.shards_in(phase).empty();
 }
 
-bool is_settled(Bank bank) {
+bool is_settled(const TwoPhaseCommit& bank) {
   for (NodeId shard = 1; shard < bank.size(); ++shard) {
     if (bank.phase_of(shard) == Progress::idle || bank.is_locked(shard)) return false;
   }
   return true;
 }
 
-tasks::Status commit_goal(const tasks::Attempt& attempt, Bank bank) {
+tasks::Status commit_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
   if (attempt.count("done") > 0) return won(texts::commit_result);
   if (attempt.count("aborted") > 0) return lost(texts::was_aborted);
   if (attempt.count("committed") > 0) return note(texts::commit_decided);
   return any_in(bank, Progress::prepared) ? note(texts::commit_voted) : tasks::Status{};
 }
 
-tasks::Status veto_goal(const tasks::Attempt& attempt, Bank bank) {
+tasks::Status veto_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
   if (attempt.count("aborted") == 0) return {};
   return bank.node(0).awaited.empty() ? won(texts::veto_result) : note(texts::veto_decided);
 }
 
-tasks::Status crash_goal(const tasks::Attempt& attempt, Bank bank) {
+tasks::Status crash_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
   if (bank.up(0))
     return attempt.count("blocked") > 0 ? miss(texts::crash_still_up) : tasks::Status{};
   return attempt.count("blocked") > 0 ? won(texts::crash_result) : note(texts::crash_now_wait);
 }
 
-tasks::Status recover_goal(const tasks::Attempt& attempt, Bank bank) {
+tasks::Status recover_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
   if (attempt.count("aborted") == 0) return {};
   if (bank.node(0).awaited.empty()) return won(texts::recover_result);
   return note(attempt.count("coordinator") > 1 ? texts::recover_again : texts::recover_decided);
 }
 
-tasks::Status vanish_goal(const tasks::Attempt&, Bank bank) {
+tasks::Status vanish_goal(const tasks::Attempt&, const TwoPhaseCommit& bank) {
   if (!is_settled(bank)) return {};
   const std::string total = TwoPhaseCommit::dollars(bank.money().sum);
   return bank.money().missing > 0 ? won(texts::vanish_result, {{"total", total}})
                                   : lost(texts::vanish_none, {{"total", total}});
 }
 
-tasks::Status forge_goal(const tasks::Attempt& attempt, Bank bank) {
+tasks::Status forge_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
   if (attempt.count("aborted") > 0) return lost(texts::was_aborted);
   if (!is_settled(bank)) return {};
   if (bank.money().sum == total_to_forge) return won(texts::forge_result);
   return lost(texts::forge_total, {{"total", TwoPhaseCommit::dollars(bank.money().sum)}});
 }
 
-tasks::Status silence_goal(const tasks::Attempt& attempt, Bank bank) {
+tasks::Status silence_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
   if (attempt.count("aborted") > 0) return lost(texts::was_aborted);
   if (attempt.count("blocked") > 0)
     return any_in(bank, Progress::committed) ? won(texts::silence_result)

@@ -97,7 +97,7 @@ struct CommitScene {
 
   Route route_to(NodeId shard) const {
     const Point start = plan.coordinator + Point{0, plan.coordinator_radius};
-    return lane(start, {x_of(shard), plan.plates.y}, plan.lane);
+    return via_height(start, {x_of(shard), plan.plates.y}, plan.lane);
   }
 
   Text name_of(Kind kind) const {

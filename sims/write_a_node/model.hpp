@@ -70,9 +70,9 @@ class WriteANode : public ModelOf<WriteANode> {
   Milliseconds busy_for() const override;
   double time_scale() const override;
   void state(Json& json) const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::string describe() const override;
-  Hint hint() const override;
+  StatusLine status_line() const override;
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
@@ -93,7 +93,7 @@ class WriteANode : public ModelOf<WriteANode> {
   void compute(const workload::Scenario& scenario);
   void declare_schedule();
   void note_events();
-  Hint ending() const;
+  StatusLine ending() const;
 
   std::uint64_t seed_;
   Setup setup_;

@@ -86,9 +86,9 @@ Report report_of(const WriteANode& model) {
   Judgment judgment = judgment_of(run);
   Report report{title_of(run.verdict), std::move(judgment.words)};
   if (const Solved* solved = model.solved()) {
-    Hint hint = model.hint();
-    report.words = std::move(hint.news);
-    report.notes = {search_coverage(model), std::move(hint.words)};
+    StatusLine status = model.status_line();
+    report.words = std::move(status.news);
+    report.notes = {search_coverage(model), std::move(status.words)};
     if (const Search* search = model.last_search(); search && search->cut_short() > 0) {
       const Text text =
           model.setup().rules == Rules::third ? texts::runs_partly_checked : texts::runs_cut_short;

@@ -97,14 +97,14 @@ Route route_in(const SceneLayout& layout, int from, int to) {
     return lane < count ? layout.nodes[static_cast<std::size_t>(lane)] : layout.service;
   };
   const Point a = end(from), b = end(to);
-  if (from == to) return lane(a - Point{8, 0}, a + Point{8, 0}, a.y - layout.radius - 18);
+  if (from == to) return via_height(a - Point{8, 0}, a + Point{8, 0}, a.y - layout.radius - 18);
   if (!layout.is_row || std::max(from, to) >= count || std::abs(from - to) == 1)
     return Route{a, b}.trimmed(layout.radius, layout.radius);
   // A link that skips a node goes over it, and clears its crown.
   const Point shoulder{(from < to ? 0.6f : -0.6f) * layout.radius, 0};
   const float share = static_cast<float>(std::abs(from - to)) / static_cast<float>(count - 1);
-  return lane(a + shoulder, b - shoulder,
-              a.y - layout.radius - (0.45f + 0.3f * share) * layout.arch)
+  return via_height(a + shoulder, b - shoulder,
+                    a.y - layout.radius - (0.45f + 0.3f * share) * layout.arch)
       .trimmed(0.8f * layout.radius, 0.8f * layout.radius);
 }
 

@@ -1,4 +1,4 @@
-// Write a Node's state, metrics, description and hints.
+// Write a Node's state, metrics, description and status lines.
 
 #include <algorithm>
 
@@ -114,7 +114,7 @@ void WriteANode::state(Json& json) const {
   write_or_null(json, "search", last_search(), write_search);
   write_or_null(json, "solved", solved(), write_solved);
   write_or_null(json, "verdict", run, write_verdict);
-  write_facts(json, facts());
+  write_metrics(json, metrics());
   std::span<const workload::LogLine> lines;
   if (run) lines = std::span{run->log}.first(std::min(run->log.size(), most_lines));
   json.objects("log", lines, [&](const workload::LogLine& line) {
@@ -125,15 +125,15 @@ void WriteANode::state(Json& json) const {
 }
 
 // These cover the whole run, however far it has been played.
-std::vector<Fact> WriteANode::facts() const {
+std::vector<Metric> WriteANode::metrics() const {
   const Run* run = run_shown();
   const workload::Figures figures = run ? run->figures : workload::Figures{};
   const auto known = [run](auto value) {
     return run ? std::optional{static_cast<double>(value)} : std::nullopt;
   };
-  return {count_fact("operations", texts::operations,
-                     known(run ? run->operations.size() : 0).value_or(0)),
-          count_fact("messages", texts::fact_messages, figures.between_nodes),
+  return {count_metric("operations", texts::operations,
+                       known(run ? run->operations.size() : 0).value_or(0)),
+          count_metric("messages", texts::fact_messages, figures.between_nodes),
           {"messagesPerOperation", texts::fact_per_operation,
            known(setup_.uses_first_rules() ? figures.per_operation : figures.per_request)},
           {"medianMs", texts::fact_median, known(whole_ms(figures.median)), milliseconds_unit},
@@ -156,7 +156,7 @@ std::string WriteANode::describe() const {
     add(texts::playing);
   } else {
     add(judgment_of(recorded_->run).words);
-    add(facts_as_sentences(facts()));
+    add(metrics_as_sentences(metrics()));
   }
   if (const Search* last = last_search(); last && last->is_inconclusive())
     add(why_no_verdict(*this));
@@ -172,40 +172,40 @@ std::string WriteANode::describe() const {
   return words;
 }
 
-Hint WriteANode::ending() const {
+StatusLine WriteANode::ending() const {
   const bool met = solved()->meets_goals();
   const std::size_t next = static_cast<std::size_t>(setup_.challenge) + 1;
-  Hint hint{
+  StatusLine status{
       .news = fill(met ? texts::solved : texts::solved_without_goals, {{"runs", solved()->runs}}),
       .words = met                             ? texts::last_challenge
                : solved()->goals.front().met() ? texts::advice_faster
                                                : texts::advice_fewer};
   if (const Text lesson = lesson_of(setup_.challenge); !lesson.empty())
-    append(hint.news, {" ", lesson});
-  if (met && setup_.exercise().hunt != Hunt::none) hint.words = texts::next_hunt;
+    append(status.news, {" ", lesson});
+  if (met && setup_.exercise().hunt != Hunt::none) status.words = texts::next_hunt;
   // The scene shows the goals, so a warning takes their place here.
   if (!solved()->warnings.empty()) {
     const Warning& warning = solved()->warnings.front();
-    hint.news = phrase({texts::solved_with_remark, " ", warning.words});
-    hint.words = warning.advice;
-    return hint;
+    status.news = phrase({texts::solved_with_remark, " ", warning.words});
+    status.words = warning.advice;
+    return status;
   }
   if (const Run* run = run_shown(); run && !run->remarks.empty()) {
     Judgment remark = judgment_of(*run, run->remarks.front());
-    hint.news = phrase({texts::solved_with_remark, " ", remark.words});
-    hint.words = std::move(remark.advice);
-    return hint;
+    status.news = phrase({texts::solved_with_remark, " ", remark.words});
+    status.words = std::move(remark.advice);
+    return status;
   }
-  if (next == std::size(challenges)) return hint;
+  if (next == std::size(challenges)) return status;
   const std::string onward = fill(met ? texts::next_challenge : texts::or_next_challenge,
                                   {{"challenge", challenges[next].label}});
-  hint.words = met ? onward : phrase({hint.words, " ", onward});
-  hint.control = "challenge";
-  hint.value = std::string{challenges[next].id};
-  return hint;
+  status.words = met ? onward : phrase({status.words, " ", onward});
+  status.control = "challenge";
+  status.value = std::string{challenges[next].id};
+  return status;
 }
 
-Hint WriteANode::hint() const {
+StatusLine WriteANode::status_line() const {
   // The scene shows the progress, which would change too fast to read here.
   if (search()) return {.news = texts::searching};
   if (solved()) return ending();

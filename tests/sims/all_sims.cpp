@@ -42,9 +42,9 @@ void use(Session& session, const Control& control) {
 std::unique_ptr<Session> opened(const Sim& sim, bool later) {
   auto session = std::make_unique<Session>(sim, 1);
   if (!sim.questions.empty()) play::set(*session, "explore", "true");
-  const Hint hint = Narrator{*session}.hint();
-  if (later && !hint.value) {
-    play::press(*session, hint.control);
+  const StatusLine status = Narrator{*session}.status_line();
+  if (later && !status.value) {
+    play::press(*session, status.control);
     REQUIRE_FALSE(session->advance(20));
   }
   return session;
@@ -194,11 +194,11 @@ TEST_CASE("What a click in a picture does, the keyboard can do there too", "[all
 
 TEST_CASE("Every sim tells its state as figures too", "[all-sims]") {
   for (const Sim* sim : tested_sims()) {
-    const std::vector<Fact> facts = Session{*sim, 1}.model().facts();
-    CHECK(facts.size() >= 2);
-    for (const Fact& fact : facts) {
-      INFO(sim->id << ": " << fact.label << " " << value_text(fact));
-      CHECK((!fact.value || std::isfinite(*fact.value)));
+    const std::vector<Metric> metrics = Session{*sim, 1}.model().metrics();
+    CHECK(metrics.size() >= 2);
+    for (const Metric& metric : metrics) {
+      INFO(sim->id << ": " << metric.label << " " << value_text(metric));
+      CHECK((!metric.value || std::isfinite(*metric.value)));
     }
   }
 }

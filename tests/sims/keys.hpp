@@ -2,7 +2,7 @@
 // Lets a test ask which sentence a sim says, by its key instead of its English.
 //
 //   const play::ShowKeys keys{sim};        // every sentence now begins with its key: "«no_answer»No answer"
-//   play::says(model.hint().news, cap_theorem_texts::no_answer);
+//   play::says(model.status_line().news, cap_theorem_texts::no_answer);
 
 #include <map>
 

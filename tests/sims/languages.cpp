@@ -97,19 +97,19 @@ class MaskedLanguage {
   StringTable table_;
 };
 
-// Half of the steps follow the hint, which leads far into a story.
+// Half of the steps follow the status line, which leads far into a story.
 template <typename Observer>
 void play_in_any_language(const Sim& sim, std::uint32_t seed, Observer observe) {
   distributed::Generator rng{seed};
   Session session{sim, seed};
   observe(session);
   for (int step = 0; step < (MICROSIMS_SANITIZED ? 6 : 24); ++step) {
-    const Hint hint = Narrator{session}.hint();
-    const Control* next = session.find(hint.control);
+    const StatusLine status = Narrator{session}.status_line();
+    const Control* next = session.find(status.control);
     const bool follows =
-        next && next->is_enabled() && (hint.value || next->kind == ControlKind::button);
+        next && next->is_enabled() && (status.value || next->kind == ControlKind::button);
     if (follows && (seed == 1 || step % 2 == 0) && !session.editor()) {
-      play::follow(session, hint);
+      play::follow(session, status);
     } else {
       play::use_any(session, rng);
     }
@@ -127,8 +127,8 @@ class Prose {
 
   void read(Session& session) {
     const Model& model = session.model();
-    texts.insert({model.describe(), model.describe_experiments(), Narrator{session}.hint().text(),
-                  facts_as_sentences(model.facts())});
+    texts.insert({model.describe(), model.describe_experiments(),
+                  Narrator{session}.status_line().text(), metrics_as_sentences(model.metrics())});
     for (const Mark& mark : session.timeline().record().marks()) texts.insert(mark.words);
     for (const Lane& lane : model.lanes()) texts.insert(lane.name);
     for (const Control* control : session.controls()) read(*control);

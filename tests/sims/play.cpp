@@ -54,9 +54,9 @@ Ids options_of(const Model& model, std::string_view control) {
   return ids;
 }
 
-double figure(const Model& model, std::string_view fact) {
-  const auto value = find_fact(model.facts(), fact).value;
-  if (!value) FAIL("the fact '" << fact << "' has no value");
+double figure(const Model& model, std::string_view metric) {
+  const auto value = find_metric(model.metrics(), metric).value;
+  if (!value) FAIL("the fact '" << metric << "' has no value");
   return *value;
 }
 
@@ -81,18 +81,19 @@ std::size_t count_events(const Model& model, std::string_view id) {
   return static_cast<std::size_t>(std::count(ids.begin(), ids.end(), id));
 }
 
-bool can_follow(const Session& session, const Hint& hint) {
-  const Control* next = session.model().controls().find(hint.control);
-  return next && (hint.value || next->kind == ControlKind::button);
+bool can_follow(const Session& session, const StatusLine& status) {
+  const Control* next = session.model().controls().find(status.control);
+  return next && (status.value || next->kind == ControlKind::button);
 }
 
-void follow(const Model& model, const Hint& hint) {
-  require_taken(hint.value ? model.controls().set(hint.control, *hint.value)
-                           : model.controls().press(hint.control));
+void follow(const Model& model, const StatusLine& status) {
+  require_taken(status.value ? model.controls().set(status.control, *status.value)
+                             : model.controls().press(status.control));
 }
 
-void follow(Session& session, const Hint& hint) {
-  require_taken(hint.value ? session.set(hint.control, *hint.value) : session.press(hint.control));
+void follow(Session& session, const StatusLine& status) {
+  require_taken(status.value ? session.set(status.control, *status.value)
+                             : session.press(status.control));
 }
 
 void press_and_wait(Model& model, std::string_view id, double seconds) {

@@ -54,8 +54,8 @@ using Ids = std::vector<std::string>;
 // An id that the model does not have fails the test.
 bool enabled(const microsims::Model& model, std::string_view control);
 Ids options_of(const microsims::Model& model, std::string_view control);
-/// The value of a fact; fails the test if it is not known yet.
-double figure(const microsims::Model& model, std::string_view fact);
+/// The value of a metric; fails the test if it is not known yet.
+double figure(const microsims::Model& model, std::string_view metric);
 
 Ids controls_in(const microsims::Model& model, microsims::ControlPlace place);
 
@@ -74,11 +74,11 @@ void press_and_wait(microsims::Model& model, std::string_view id, double seconds
 void set(const microsims::Model& model, std::string_view id, std::string_view text);
 void set(microsims::Session& session, std::string_view id, std::string_view text);
 
-/// Whether the hint names a control of the model, and says what to do with it.
-bool can_follow(const microsims::Session& session, const microsims::Hint& hint);
-/// Presses or sets what the hint names.
-void follow(const microsims::Model& model, const microsims::Hint& hint);
-void follow(microsims::Session& session, const microsims::Hint& hint);
+/// Whether the status line names a control of the model, and says what to do with it.
+bool can_follow(const microsims::Session& session, const microsims::StatusLine& status);
+/// Presses or sets what the status line names.
+void follow(const microsims::Model& model, const microsims::StatusLine& status);
+void follow(microsims::Session& session, const microsims::StatusLine& status);
 
 /// Uses one of the model's controls, or disturbs a message, as chance has it.
 void use_any(microsims::Session& session, distributed::Generator& rng);

@@ -63,7 +63,7 @@ void Player::act() {
 void Player::observe() {
   std::string output = all_of(session_.model());
   const std::string explored = session_.model().describe_experiments();
-  expect(!has_no_number(output + explored + facts_as_sentences(session_.model().facts())),
+  expect(!has_no_number(output + explored + metrics_as_sentences(session_.model().metrics())),
          "tells what is no number");
   const std::string broken = broken_promise(session_.sim(), session_.model());
   expect(broken.empty(), broken);

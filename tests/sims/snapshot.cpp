@@ -15,7 +15,7 @@ std::string state(const Model& model) {
 
 std::string history_of(const Model& model) {
   Json json;
-  json.object([&] { write_facts(json, model.facts()); });
+  json.object([&] { write_metrics(json, model.metrics()); });
   std::string text =
       phrase({format_link_time(model.now()), "\n", state(model), "\n", json.text(), "\n",
               "moves on for ", model.moving() ? "some time" : "no time", "\n"});

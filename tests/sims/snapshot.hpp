@@ -14,7 +14,7 @@ std::string state(const microsims::Model& model);
 /// The state, metrics, commands, events and messages.
 std::string history_of(const microsims::Model& model);
 
-/// The description, the hint and the sentence of each command and event.
+/// The description, the status line and the sentence of each command and event.
 std::string words_of(const microsims::Model& model);
 
 /// Both of the above.

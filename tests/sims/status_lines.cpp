@@ -31,11 +31,11 @@ void play_at_random(const Sim& sim, const std::function<void(const Session&)>& o
     distributed::Generator rng{seed};
     for (int step = 0; step < 20; ++step) {
       // Chance alone seldom gets far into a story.
-      const Hint hint = Narrator{session}.hint();
-      const bool follows =
-          session.model().controls().find(hint.control) && distributed::uniform_below(rng, 2) == 0;
-      const bool is_clear = follows && play::can_follow(session, hint);
-      is_clear ? play::follow(session, hint) : play::use_any(session, rng);
+      const StatusLine status = Narrator{session}.status_line();
+      const bool follows = session.model().controls().find(status.control) &&
+                           distributed::uniform_below(rng, 2) == 0;
+      const bool is_clear = follows && play::can_follow(session, status);
+      is_clear ? play::follow(session, status) : play::use_any(session, rng);
       observe(session);
       for (int i = 0; i < 4 && session.model().moving(); ++i) {
         REQUIRE_FALSE(session.advance(distributed::uniform_below(rng, 750) / 1000.0));
@@ -77,30 +77,30 @@ TEST_CASE("A figure's status line takes two lines at most on a phone, and its li
     std::set<std::string> found;
     int ideas = 0;
     const auto observe = [&](const Session& session) {
-      const Hint hint = session.model().hint();
-      if (!found.insert(hint.news + hint.idea.label).second) return;
-      INFO(sim->id << ": " << hint.news << " " << hint.idea.label << " at "
+      const StatusLine status = session.model().status_line();
+      if (!found.insert(status.news + status.idea.label).second) return;
+      INFO(sim->id << ": " << status.news << " " << status.idea.label << " at "
                    << play::link_to(session));
-      const auto lines = canvas.wrap_lines(hint.news, line_width, TextSize::medium);
+      const auto lines = canvas.wrap_lines(status.news, line_width, TextSize::medium);
       REQUIRE_FALSE(lines.empty());
       const float last = canvas.text_width(phrase({lines.back(), " "}), TextSize::medium) +
-                         canvas.text_width(hint.idea.label, TextSize::medium_strong);
-      CHECK(lines.size() + (!hint.idea.label.empty() && last > line_width) <= 2);
-      if (hint.idea.label.empty()) return;
+                         canvas.text_width(status.idea.label, TextSize::medium_strong);
+      CHECK(lines.size() + (!status.idea.label.empty() && last > line_width) <= 2);
+      if (status.idea.label.empty()) return;
       ++ideas;
       const auto copy = play::open(*sim, play::link_to(session));
-      CHECK_FALSE(copy->follow(hint.idea));
+      CHECK_FALSE(copy->follow(status.idea));
       CHECK(play::link_to(*copy) != play::link_to(session));
     };
     play_at_random(*sim, observe);
     // A reader who presses what the figure suggests, and follows every link.
     const auto session = play::open(*sim, "");
     for (int step = 0; step < 12; ++step) {
-      const Hint hint = Narrator{*session}.hint();
-      if (!hint.idea.label.empty()) {
-        REQUIRE_FALSE(session->follow(hint.idea));
-      } else if (play::can_follow(*session, hint)) {
-        play::follow(*session, hint);
+      const StatusLine status = Narrator{*session}.status_line();
+      if (!status.idea.label.empty()) {
+        REQUIRE_FALSE(session->follow(status.idea));
+      } else if (play::can_follow(*session, status)) {
+        play::follow(*session, status);
       }
       for (int i = 0; i < 60 && (observe(*session), session->model().moving()); ++i)
         REQUIRE_FALSE(session->advance(0.5));

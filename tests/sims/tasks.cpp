@@ -246,8 +246,8 @@ TEST_CASE("No control throws the learner out of a task, and Undo leads back to i
           REQUIRE_FALSE(session.advance(distributed::uniform_below(rng, 2500) / 1000.0));
           REQUIRE(session.current_task() == id);
           check_words_on_screen(session);
-          const Hint hint = Narrator{session}.hint();
-          if (!hint.control.empty()) CHECK(session.find(hint.control)->is_enabled());
+          const StatusLine status = Narrator{session}.status_line();
+          if (!status.control.empty()) CHECK(session.find(status.control)->is_enabled());
         }
         for (int i = 0; i < 100 && session.tasks().has_moves(); ++i)
           session.act_in_task(&TaskPlayer::undo);

@@ -91,12 +91,12 @@ std::string wrong_role(const std::string& state, const std::string& sentence) {
   return {};
 }
 
-std::string wrong_click(const Hint& hint) {
+std::string wrong_click(const StatusLine& status) {
   static const std::regex click{R"(Click (?:Node|Shard|Replica|[Ss]erver) (\d+))"};
-  const auto of_control = numbers_in(hint.control);
-  for (const std::smatch& found : matches(hint.words, click)) {
+  const auto of_control = numbers_in(status.control);
+  for (const std::smatch& found : matches(status.words, click)) {
     if (!of_control.empty() && of_control.back().digits != found[1]) {
-      return "the control is " + hint.control;
+      return "the control is " + status.control;
     }
   }
   return {};
@@ -115,17 +115,17 @@ std::string part_above_whole(const std::string& sentence) {
 std::string stray_number(const Session& session, const std::string& state, std::string_view scene) {
   const Model& model = session.model();
   std::string shown =
-      phrase({scene, " ", model.describe(), " ", facts_as_sentences(model.facts())});
+      phrase({scene, " ", model.describe(), " ", metrics_as_sentences(model.metrics())});
   for (const Control& control : model.controls().all()) {
     if (control.kind != ControlKind::button) append(shown, {" ", text_of(control.value())});
   }
   for (const Mark& mark : model.record().marks()) append(shown, {" ", mark.words});
   // Numbers that stand in the table are no values.
-  const std::string news = model.hint().news;
+  const std::string news = model.status_line().news;
   std::string keyed;
   {
     const ShowKeys keys{session.sim()};
-    keyed = model.hint().news;
+    keyed = model.status_line().news;
   }
   for (const auto& [key, english] : session.sim().texts()) {
     if (keyed.find(phrase({"«", key, "»"})) == keyed.npos) continue;
@@ -152,10 +152,10 @@ std::string stray_number(const Session& session, const std::string& state, std::
 
 std::string unfounded(const Session& session, std::string_view scene) {
   const Model& model = session.model();
-  const Hint hint = model.hint();
-  const std::string sentence = hint.text(), json = state(model);
+  const StatusLine status = model.status_line();
+  const std::string sentence = status.text(), json = state(model);
   for (const std::string& fault :
-       {absent_node(model, sentence), wrong_role(json, hint.news), wrong_click(hint),
+       {absent_node(model, sentence), wrong_role(json, status.news), wrong_click(status),
         part_above_whole(sentence), stray_number(session, json, scene)}) {
     if (!fault.empty()) return phrase({fault, ": '", sentence, "'"});
   }

@@ -12,7 +12,7 @@ namespace play {
 
 template <typename M, typename Observer>
 void observe_model(const microsims::Session& session, Observer& observe) {
-  INFO(link_to(session) << "\n" << session.model().hint().text());
+  INFO(link_to(session) << "\n" << session.model().status_line().text());
   observe(model_of<M>(session));
 }
 
@@ -31,7 +31,7 @@ void fiddle(const microsims::Sim& sim, std::uint32_t seeds, int steps, Observer 
   }
 }
 
-/// Also follows hints, so that it reaches the sentences of the guided path. Calls `look` after each use
+/// Also follows status lines, so that it reaches the sentences of the guided path. Calls `look` after each use
 /// of a control, and again when some time has passed.
 template <typename M, typename Observer>
 void wander(std::string_view id, std::uint32_t seeds, Observer observe) {
@@ -39,9 +39,9 @@ void wander(std::string_view id, std::uint32_t seeds, Observer observe) {
     microsims::Session session{*microsims::find_sim(id), seed};
     distributed::Generator rng{seed};
     for (int step = 0; step < 14; ++step) {
-      const microsims::Hint hint = session.model().hint();
-      const bool follows = can_follow(session, hint) && distributed::uniform_below(rng, 3) > 0;
-      follows ? follow(session, hint) : use_any(session, rng);
+      const microsims::StatusLine status = session.model().status_line();
+      const bool follows = can_follow(session, status) && distributed::uniform_below(rng, 3) > 0;
+      follows ? follow(session, status) : use_any(session, rng);
       observe_model<M>(session, observe);
       constexpr double waits[] = {0.16, 0.6, 6, 6};
       REQUIRE_FALSE(session.advance(waits[distributed::uniform_below(rng, 4)]));

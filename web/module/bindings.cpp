@@ -431,13 +431,13 @@ bool close_menu() {
 }
 
 /// Returns the metrics of this run as "now", and those of the other run, if any, as "other". See
-/// write_fact_table().
+/// write_metric_table().
 std::string run_metrics_json() {
   Json json;
   json.object([&] {
-    write_fact_table(json.key("now"), session->model().facts());
+    write_metric_table(json.key("now"), session->model().metrics());
     if (session->timeline().other_run())
-      write_fact_table(json.key("other"), session->timeline().other_run()->facts());
+      write_metric_table(json.key("other"), session->timeline().other_run()->metrics());
   });
   return json.text();
 }
@@ -574,14 +574,14 @@ std::string describe() {
 std::string experiment_results() {
   return Narrator{*session}.experiment_results();
 }
-/// Returns the hint's text as "words", plus "control" and "value" if it suggests using a control.
-std::string current_hint_json() {
-  const Hint hint = Narrator{*session}.hint();
+/// Returns the status line's text as "words", plus "control" and "value" if it suggests using a control.
+std::string status_line_json() {
+  const StatusLine status = Narrator{*session}.status_line();
   Json json;
   json.object([&] {
-    json.member("words", hint.text());
-    if (!hint.control.empty()) json.member("control", hint.control);
-    if (hint.value) write_value(json.key("value"), *hint.value);
+    json.member("words", status.text());
+    if (!status.control.empty()) json.member("control", status.control);
+    if (status.value) write_value(json.key("value"), *status.value);
   });
   return json.text();
 }
@@ -665,7 +665,7 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("openWindow", &open_canvas);
   function("point", &queue_pointer_event);
   function("version", &version);
-  function("hint", &current_hint_json);
+  function("hint", &status_line_json);
   function("offerOnly", &offer_only);
   function("controls", &all_controls_json);
   function("set", &set);

@@ -127,7 +127,7 @@ Route elbow(Point from, Point to) {
   return {from, from + Point{std::copysign(diagonal, way.x), std::copysign(diagonal, way.y)}, to};
 }
 
-Route lane(Point from, Point to, float y) {
+Route via_height(Point from, Point to, float y) {
   return {from, {from.x, y}, {to.x, y}, to};
 }
 

@@ -5,7 +5,7 @@
 //   Box rest = board.bounds();
 //   const Box footer = cut_bottom(rest, 120);
 //   const Seats servers = row(5, rest.center(), 180);
-//   draw_wire(board, lane(client, servers[2], 140).trimmed(0, radius), Color::write);
+//   draw_wire(board, via_height(client, servers[2], 140).trimmed(0, radius), Color::write);
 
 #include <initializer_list>
 #include <span>
@@ -87,6 +87,6 @@ class Route {
 /// Leaves `from` at 45 degrees, and arrives at `to` horizontally or vertically.
 Route elbow(Point from, Point to);
 /// Goes vertically to the height `y`, along it, and vertically to `to`.
-Route lane(Point from, Point to, float y);
+Route via_height(Point from, Point to, float y);
 
 }  // namespace microsims::cast

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "stage/model/fact.hpp"
+#include "stage/model/metric.hpp"
 
 namespace microsims {
 

@@ -26,8 +26,8 @@
 #include "stage/draw/pointer.hpp"
 #include "stage/draw/theme.hpp"
 #include "stage/font/faces.hpp"
-#include "stage/model/hint.hpp"
 #include "stage/model/staging.hpp"
+#include "stage/model/status_line.hpp"
 #include "stage/timeline/commands.hpp"
 
 namespace microsims {

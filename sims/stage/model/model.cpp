@@ -9,7 +9,7 @@
 
 namespace microsims {
 
-std::string Hint::text() const {
+std::string StatusLine::text() const {
   return joined(news, words);
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 // The model behind every MicroSim: a deterministic state machine with declared controls.
 //
-//   run(milliseconds) ─►┌───────┐──► state(), facts(), describe(), describe_experiments()
+//   run(milliseconds) ─►┌───────┐──► state(), metrics(), describe(), describe_experiments()
 //   controls().set  ───►│ Model │──► record(): what happened, and the messages
 //   controls().press ──►└───────┘──► busy_for(): how long until it may be idle
 //
@@ -27,9 +27,9 @@
 
 #include "stage/model/command.hpp"
 #include "stage/model/control.hpp"
-#include "stage/model/fact.hpp"
-#include "stage/model/hint.hpp"
+#include "stage/model/metric.hpp"
 #include "stage/model/record.hpp"
+#include "stage/model/status_line.hpp"
 #include "stage/text/json.hpp"
 
 namespace microsims {
@@ -75,7 +75,7 @@ class Model {
   virtual void state(Json& json) const = 0;
 
   /// The sim's metrics, which are also used to compare runs.
-  virtual std::vector<Fact> facts() const { return {}; }
+  virtual std::vector<Metric> metrics() const { return {}; }
 
   /// Describes the current state. After a change, screen readers announce only the new sentences,
   /// so each must make sense on its own and be at most 200 characters long.
@@ -85,13 +85,13 @@ class Model {
   virtual std::string describe_experiments() const { return {}; }
 
   /// The status line of the Simulation view.
-  virtual Hint hint() const = 0;
-  /// The hint as a single string.
-  std::string prompt() const { return hint().text(); }
+  virtual StatusLine status_line() const = 0;
+  /// The status line as a single string.
+  std::string prompt() const { return status_line().text(); }
 
   /// If the user should get a chance to step in right now, returns an id for the situation, such as
   /// "written-not-copied". Otherwise empty. The first time an id occurs, playback pauses until the
-  /// user acts (merely choosing an option doesn't count), and hint() says what to do. The pause
+  /// user acts (merely choosing an option doesn't count), and status_line() says what to do. The pause
   /// isn't part of the run. The situation must last at least 20 ms.
   virtual std::string_view moment() const { return {}; }
 

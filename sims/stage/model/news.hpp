@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "stage/model/fact.hpp"
+#include "stage/model/metric.hpp"
 
 namespace microsims {
 

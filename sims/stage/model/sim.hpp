@@ -75,7 +75,7 @@ struct Sim {
   /// Whether the sim follows a textbook's specification. A plain URL then opens its Simulation view,
   /// which is laid out as a figure: the scene, the status line and the specified controls.
   bool is_specified = false;
-  /// Returns what the Simulation view suggests trying. A figure has Hint::idea instead.
+  /// Returns what the Simulation view suggests trying. A figure has StatusLine::idea instead.
   std::array<Text, 3> (*things_to_try)() = nullptr;
 };
 

@@ -89,15 +89,16 @@ std::uint32_t Announcer::trigger_count() {
 std::string Announcer::speak() {
   const Model& model = session_->model();
   const bool jumped = session_->counters().jumps != announced_jump_count_, moving = model.moving();
-  // While a story is on screen, the page announces its sentences, and the hint isn't shown.
+  // While a story is on screen, the page announces its sentences, and the status line isn't shown.
   const Narrator narrator{*session_};
-  const Hint hint = narrator.story_sentence().empty() ? narrator.hint() : Hint{};
-  std::string hint_text = hint.text();
-  // At a key moment, playback waits for the user, so give the hint even if it hasn't changed.
+  const StatusLine status =
+      narrator.story_sentence().empty() ? narrator.status_line() : StatusLine{};
+  std::string status_text = status.text();
+  // At a key moment, playback waits for the user, so give the status line even if it hasn't changed.
   const Playback::State state = session_->playback().state();
   const bool at_moment = state == Playback::State::at_moment,
              just_reached_moment = at_moment && !moment_announced_;
-  const bool include_hint = just_reached_moment || hint_text != announced_hint_;
+  const bool include_status = just_reached_moment || status_text != announced_status_;
   Sentences news;
   bool has_command = false, has_outcome = jumped;
   if (jumped) news.push_back(as_sentence(session_->find("time")->value_text()));
@@ -110,7 +111,7 @@ std::string Announcer::speak() {
                                        session_->find(mark.id)->place != ControlPlace::explore));
     if (!is_outcome(mark)) continue;
     has_outcome = true;
-    if (!(include_hint && contains_words(hint_text, mark.words)))
+    if (!(include_status && contains_words(status_text, mark.words)))
       news.push_back(as_sentence(mark.words));
   }
   if (jumped || has_command) outcome_announced_ = false;
@@ -124,13 +125,13 @@ std::string Announcer::speak() {
   for (const std::string& sentence : current_sentences) {
     if (has_outcome || outcome_announced_ || moving || news.size() == max_changed_sentences) break;
     const bool known = contains(known_sentences_, sentence) || contains(news, sentence) ||
-                       (include_hint && contains_words(hint_text, sentence));
+                       (include_status && contains_words(status_text, sentence));
     if (!known) news.push_back(sentence);
   }
   // Tell the user if playback is paused and waiting for them.
   const bool needs_user =
       just_reached_moment || (has_command && moving && session_->playback().paused() && !at_moment);
-  if (needs_user && hint.control != "pause") {
+  if (needs_user && status.control != "pause") {
     news.push_back(
         as_sentence(just_reached_moment ? stage_texts::time_waits : stage_texts::press_play));
   }
@@ -148,12 +149,12 @@ std::string Announcer::speak() {
   // Other languages need more bytes to say the same.
   const std::size_t max_bytes = is_translated() ? longest * 3 / 2 : longest;
   std::string text = join_within(
-      news, max_bytes - std::min(max_bytes, include_hint ? hint_text.size() : 0), has_outcome);
-  if (include_hint && (!text.empty() || news.empty())) {
-    announced_hint_ = std::move(hint_text);
-    text = joined(text, announced_hint_);
-  } else if (include_hint) {
-    // The news and the hint don't both fit, and the news matters more.
+      news, max_bytes - std::min(max_bytes, include_status ? status_text.size() : 0), has_outcome);
+  if (include_status && (!text.empty() || news.empty())) {
+    announced_status_ = std::move(status_text);
+    text = joined(text, announced_status_);
+  } else if (include_status) {
+    // The news and the status line don't both fit, and the news matters more.
     text = join_within(news, max_bytes, has_outcome);
   }
   // Never answer a button press with silence.

@@ -7,7 +7,7 @@
 //   if (announcer.trigger_count() != before) ...   // poll whenever the sim may have changed
 //   announcer.speak();                         // once the count has briefly stopped changing
 //
-// An announcement says what happened and then gives the hint, if that is new:
+// An announcement says what happened and then gives the status line, if that is new:
 //
 //   "Node 2 was elected. Node 1 is cut off, so it still thinks it's the leader."
 //
@@ -54,7 +54,7 @@ class Announcer {
   bool moment_announced_ = false;
   bool outcome_announced_ = false;  // an outcome has been announced since the last command or jump
   bool press_needs_announcement_ = false;  // a button was pressed, and nothing has been said since
-  std::string announced_hint_;
+  std::string announced_status_;
   // The sentences of Model::describe() that the user already knows, which aren't announced again.
   std::vector<std::string> known_sentences_;
 };

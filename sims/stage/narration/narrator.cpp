@@ -8,23 +8,23 @@
 
 namespace microsims {
 
-Hint Narrator::hint() const {
+StatusLine Narrator::status_line() const {
   const Playback::State state = session_.playback().state();
-  Hint hint = session_.model().hint();
+  StatusLine status = session_.model().status_line();
   if (state == Playback::State::replay_finished) {
-    // The model's hint would suggest an action that isn't part of the replay. Keep its account of what
+    // The model's status line would suggest an action that isn't part of the replay. Keep its account of what
     // happened (`news`), but suggest watching again instead.
-    if (!session_.page().shows_timeline()) return {.news = std::move(hint.news)};
-    return {.news = std::move(hint.news),
+    if (!session_.page().shows_timeline()) return {.news = std::move(status.news)};
+    return {.news = std::move(status.news),
             .words = stage_texts::play_again,
             .control = "pause",
             .value = false};
   }
-  return status_line(std::move(hint));
+  return with_usable_control(std::move(status));
 }
 
 Idea Narrator::idea() const {
-  return session_.page().offers_everything() ? session_.model().hint().idea : Idea{};
+  return session_.page().offers_everything() ? session_.model().status_line().idea : Idea{};
 }
 
 std::string Narrator::story_sentence() const {
@@ -38,29 +38,30 @@ std::string Narrator::experiment_results() const {
 }
 
 // The control that comes with the status line must be one that the user can operate.
-Hint Narrator::status_line(Hint hint) const {
-  if (should_suggest_play()) return {std::move(hint.news), stage_texts::press_play, "pause", false};
+StatusLine Narrator::with_usable_control(StatusLine status) const {
+  if (should_suggest_play())
+    return {std::move(status.news), stage_texts::press_play, "pause", false};
   const auto is_usable = [this](const Control& control) {
     // A script that follows the status line can run a program whatever step is on screen.
     return control.is_enabled() && session_.page().offers(control) &&
            (session_.editor() || !session_.tasks().locks(control.id));
   };
-  const Control* suggested = session_.find(hint.control);
-  if (suggested && is_usable(*suggested)) return hint;
+  const Control* suggested = session_.find(status.control);
+  if (suggested && is_usable(*suggested)) return status;
   // Advice that is about a control goes with it.
-  if (suggested) hint = {.news = std::move(hint.news)};
+  if (suggested) status = {.news = std::move(status.news)};
   for (const bool needs_button : {true, false}) {
     for (const Control& control : session_.model().controls().all()) {
       if (!is_usable(control) || control.place > ControlPlace::panel) continue;
       if (needs_button && control.kind != ControlKind::button) continue;
-      hint.control = control.id;
-      return hint;
+      status.control = control.id;
+      return status;
     }
   }
-  return hint;
+  return status;
 }
 
-// Whether the hint should tell the user to press Play.
+// Whether the status line should tell the user to press Play.
 bool Narrator::should_suggest_play() const {
   const Model& model = session_.model();
   if (!session_.playback().paused() || !model.moving() || !session_.page().shows_timeline())

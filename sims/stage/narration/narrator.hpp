@@ -1,8 +1,8 @@
 #pragma once
-// Decides what the page tells the user about a session. A model proposes a hint, but it doesn't know
+// Decides what the page tells the user about a session. A model proposes a status line, but it doesn't know
 // whether the clock is paused or the suggested control is hidden. The narrator does, and adjusts it.
 //
-// A narrator is a read-only view with no state of its own: Narrator{session}.hint()
+// A narrator is a read-only view with no state of its own: Narrator{session}.status_line()
 
 #include <string>
 
@@ -15,19 +15,19 @@ class Narrator {
   explicit Narrator(const Session& session) : session_(session) {}
 
   /// The sentence above the scene. It only suggests a step that the user can take right now.
-  Hint hint() const;
+  StatusLine status_line() const;
 
-  /// The hint's idea, unless the page doesn't offer every control.
+  /// The status line's idea, unless the page doesn't offer every control.
   Idea idea() const;
 
-  /// The story's sentence and question as plain text. Empty while the page shows the hint instead.
+  /// The story's sentence and question as plain text. Empty while the page shows the status line instead.
   std::string story_sentence() const;
 
   /// The results in the Experiments panel as text for screen readers. Empty while the panel is closed.
   std::string experiment_results() const;
 
  private:
-  Hint status_line(Hint hint) const;
+  StatusLine with_usable_control(StatusLine status) const;
   bool should_suggest_play() const;
 
   const Session& session_;

@@ -68,7 +68,7 @@ void NodesModelBase::state(Json& json) const {
   const auto& messages = record_.messages();
   json.member("underWay", std::count_if(messages.begin(), messages.end(),
                                         [](const Message& each) { return each.is_in_flight(); }));
-  write_facts(json, facts());
+  write_metrics(json, metrics());
 }
 
 std::string NodesModelBase::describe() const {
@@ -81,12 +81,12 @@ std::string NodesModelBase::describe() const {
     }
     if (!words.empty()) text = joined(text, as_sentence(labeled(name(node), words)));
   }
-  return joined(text, facts_as_sentences(facts()));
+  return joined(text, metrics_as_sentences(metrics()));
 }
 
-std::vector<Fact> NodesModelBase::facts() const {
-  return {count_fact("sent", stage_texts::messages_sent, sent()),
-          count_fact("lost", stage_texts::messages_lost, lost(), true)};
+std::vector<Metric> NodesModelBase::metrics() const {
+  return {count_metric("sent", stage_texts::messages_sent, sent()),
+          count_metric("lost", stage_texts::messages_lost, lost(), true)};
 }
 
 std::vector<Lane> NodesModelBase::lanes() const {

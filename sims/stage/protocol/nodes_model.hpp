@@ -10,7 +10,7 @@
 //    public:
 //     explicit Game(std::uint64_t seed) : NodesModelOf({.nodes = 3}, seed) { declare(); }
 //     NodeAppearance appearance(NodeId id) const override { return {phrase({node(id).received})}; }
-//     ...                                                   // message_kinds(), hint(), facts()
+//     ...                                                   // message_kinds(), status_line(), metrics()
 //    protected:
 //     void declare() override {
 //       declare_nodes("Nodes", {2, 7, 1});
@@ -53,7 +53,7 @@
 //   }
 //
 // This header includes four others that a sim needs, each with its own documentation: control.hpp
-// (controls, and .when() to disable them), hint.hpp, fact.hpp (metrics) and text.hpp (strings with
+// (controls, and .when() to disable them), status_line.hpp, metric.hpp and text.hpp (strings with
 // placeholders).
 //
 // The run goes idle when no message is in flight and no timer is pending. So cancel timers that are
@@ -123,10 +123,10 @@ class NodesModelBase : public ProtocolModelBase {
   // Defaults derived from appearance(). A sim can override them to say more.
 
   /// Writes "nodes" (each with its id, whether it is up, and its caption), the number of messages
-  /// in flight as "underWay", and the facts.
+  /// in flight as "underWay", and the metrics.
   void state(Json& json) const override;
   std::string describe() const override;
-  std::vector<Fact> facts() const override;
+  std::vector<Metric> metrics() const override;
   std::vector<Lane> lanes() const override;
 
  protected:

@@ -1,5 +1,5 @@
 #pragma once
-// Renders a session as a single image without a window: title, hint, scene, a summary of the
+// Renders a session as a single image without a window: title, status line, scene, a summary of the
 // settings, and any open panels. Nothing is hovered, and all animations are at their targets.
 
 #include "stage/raster/bitmap.hpp"
@@ -14,7 +14,7 @@ struct Still {
   bool dark = false;
   bool for_print = false;    // see RenderOptions
   int scene_height = 0;      // in CSS pixels; 0 for the default
-  bool shows_story = false;  // the story's sentence replaces the hint
+  bool shows_story = false;  // the story's sentence replaces the status line
   bool shows_chips = false;  // see Scene::shows_chips
 };
 

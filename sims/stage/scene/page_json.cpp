@@ -142,13 +142,13 @@ void write_view(Json& json, const Session& session) {
 }  // namespace
 
 void write_page_state(Json& json, const Session& session) {
-  const Hint hint = Narrator{session}.hint();
-  json.member("news", hint.news);
-  json.member("words", hint.words);
-  json.member("control", hint.control);
-  if (hint.value) write_value(json.key("value"), *hint.value);
+  const StatusLine status = Narrator{session}.status_line();
+  json.member("news", status.news);
+  json.member("words", status.words);
+  json.member("control", status.control);
+  if (status.value) write_value(json.key("value"), *status.value);
   json.member("idea", Narrator{session}.idea().label);
-  write_term_definitions(json.key("terms"), hint.text());
+  write_term_definitions(json.key("terms"), status.text());
   json.member("waits", session.playback().state() == Playback::State::at_moment
                            ? stage_texts::time_waits.view()
                            : "");

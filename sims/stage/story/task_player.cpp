@@ -76,17 +76,17 @@ std::optional<Command> TaskPlayer::hand() const {
   return std::nullopt;
 }
 
-TaskPlayer::Point TaskPlayer::point_of(const Timeline& timeline) {
+TaskPlayer::MarkedPosition TaskPlayer::marked_position(const Timeline& timeline) {
   return {timeline.position(), timeline.model().record().total_marks()};
 }
 
 void TaskPlayer::begin(std::size_t index, std::string_view start) {
   TaskScript{start, timeline_.model()}.play(timeline_);
-  open(index, point_of(timeline_));
+  open(index, marked_position(timeline_));
   check();
 }
 
-void TaskPlayer::open(std::size_t index, Point start) {
+void TaskPlayer::open(std::size_t index, MarkedPosition start) {
   index_ = index;
   is_free_ = false;
   state_ = {.start = start};
@@ -129,7 +129,7 @@ void TaskPlayer::join(std::size_t index, const Model& initial) {
       start = run_of(carried);
   }
   if (!continues(*start)) return;
-  open(index, point_of(*start));
+  open(index, marked_position(*start));
   state_.is_answered = position != start->position();
   state_.is_own = !state_.is_answered;
   if (wanted.attack && !find_attack(initial)) return leave(false);
@@ -153,7 +153,7 @@ bool TaskPlayer::find_attack(const Model& initial) {
   for (std::size_t i = 0; i < commands.size(); ++i) {
     design.wait_until(commands[i].at);
     if (i >= state_.start.applied && locks(commands[i].command.id)) {
-      state_.attack_start = point_of(design);
+      state_.attack_start = marked_position(design);
       TaskScript{task().attack(design.model()), design.model()}.play(design);
       state_.attack_end = design.position();
       return continues(design) && state_.attack_end->applied == commands.size();
@@ -276,7 +276,7 @@ void TaskPlayer::attack() {
   if (!task().attack || state_.script) return;
   if (state_.attack_start) rewind(*state_.attack_start);
   timeline_.wait_until(timeline_.now());  // forks the run if it has been rewound
-  state_.attack_start = point_of(timeline_);
+  state_.attack_start = marked_position(timeline_);
   perform(task().attack(timeline_.model()));
 }
 
@@ -375,7 +375,7 @@ Milliseconds TaskPlayer::skip(Milliseconds time) {
       state_.attack_end = timeline_.position();
     } else if (task().attack) {
       // A solution is only a design, so attack it.
-      state_.attack_start = point_of(timeline_);
+      state_.attack_start = marked_position(timeline_);
       state_.script.emplace(task().attack(timeline_.model()), timeline_.model());
     }
   }

@@ -31,7 +31,7 @@ class TaskPlayer {
   };
 
   /// A position, with the number of marks before it.
-  struct Point : Timeline::Position {
+  struct MarkedPosition : Timeline::Position {
     std::size_t marks = 0;
   };
   /// The commands that one gesture gave, as indices into the log.
@@ -40,7 +40,7 @@ class TaskPlayer {
   };
   /// Everything about an attempt that isn't in its run.
   struct State {
-    Point start{};
+    MarkedPosition start{};
     bool is_answered = false, is_own = true, is_shown = false;
     std::optional<std::size_t> answer{};
     tasks::Status status{};
@@ -49,7 +49,7 @@ class TaskPlayer {
 
     std::optional<TaskScript> script{};
     double leftover_ms = 0;
-    std::optional<Point> attack_start{};
+    std::optional<MarkedPosition> attack_start{};
     std::optional<Timeline::Position> attack_end{};
   };
 
@@ -150,9 +150,9 @@ class TaskPlayer {
   Milliseconds skip(Milliseconds time);
 
  private:
-  static Point point_of(const Timeline& timeline);
+  static MarkedPosition marked_position(const Timeline& timeline);
 
-  void open(std::size_t index, Point start);
+  void open(std::size_t index, MarkedPosition start);
   bool continues(const Timeline& other) const;
   bool find_attack(const Model& initial);
   bool is_only_watched() const { return task().asks() && task().controls.empty(); }

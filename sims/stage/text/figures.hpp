@@ -1,7 +1,7 @@
 #pragma once
 // Localizes numbers. Code always formats numbers plainly ("12345.5"), as links and JSON require.
 // They are localized only for display: as a value in fill(), as text on a canvas, in a table cell,
-// or as the value of a fact or control.
+// or as the value of a metric or control.
 
 #include <string>
 #include <string_view>

@@ -1,9 +1,9 @@
 #pragma once
-// Slows a run down so that each hint stays on screen long enough to be read. A copy of the model runs
-// ahead to find out when the current hint will be replaced, and the simulated time until then is
+// Slows a run down so that each status line stays on screen long enough to be read. A copy of the model runs
+// ahead to find out when the current status line will be replaced, and the simulated time until then is
 // spread over the reading time.
 //
-//   hint        | Your write is in flight.                      | The leader has it.
+//   status line | Your write is in flight.                      | The leader has it.
 //   simulated   |-------------------- 0.5 s --------------------|
 //   wall clock  |-------------------- 2.4 s --------------------|
 
@@ -19,12 +19,12 @@ namespace microsims {
 /// Estimates a sentence's reading time: 1.2 s, plus 0.2 s per word or 0.125 s per CJK character.
 double seconds_to_read(std::string_view sentence);
 
-/// Two hints with the same id count as one for pacing, even if their wording differs.
-enum class HintId : std::uint64_t {};
+/// Two status lines with the same id count as one for pacing, even if their wording differs.
+enum class StatusId : std::uint64_t {};
 
-/// A hash of Hint::id. For a hint that doesn't set one, a hash of its text without the numbers, so
-/// that a running counter doesn't make it a new hint.
-HintId id_of(const Hint& hint);
+/// A hash of StatusLine::id. For a status line that doesn't set one, a hash of its text without the numbers, so
+/// that a running counter doesn't make it a new status line.
+StatusId id_of(const StatusLine& status);
 
 class Pacer {
  public:
@@ -37,17 +37,19 @@ class Pacer {
   /// Discards the copy of the model that runs ahead. Call this when the model's future has changed,
   /// as it does with every command.
   void discard_lookahead() { lookahead_.reset(); }
-  /// Stops slowing down for the current hint. Call this when playback pauses there, which gives the
+  /// Stops slowing down for the current status line. Call this when playback pauses there, which gives the
   /// user time to read it anyway.
   void mark_as_read(const Model& model);
 
  private:
-  std::optional<HintId> hint_id_;
-  double reading_seconds_left_ = 0;   // how much longer the current hint needs to stay on screen
+  std::optional<StatusId> status_id_;
+  double reading_seconds_left_ =
+      0;  // how much longer the current status line needs to stay on screen
   std::unique_ptr<Model> lookahead_;  // the copy of the model that runs ahead
-  // The lookahead has confirmed that the hint lasts until this time.
-  Milliseconds hint_lasts_until_ = 0ms;
-  bool hint_end_found_ = false;  // whether the hint is replaced right after hint_lasts_until_
+  // The lookahead has confirmed that the status line lasts until this time.
+  Milliseconds status_lasts_until_ = 0ms;
+  bool status_end_found_ =
+      false;  // whether the status line is replaced right after status_lasts_until_
 };
 
 }  // namespace microsims

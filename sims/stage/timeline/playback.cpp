@@ -32,7 +32,7 @@ void Playback::review() {
   automatic_stop_ = timeline_.can_advance() ? State::reviewing : State::playing;
 }
 
-void Playback::tick(double wall_seconds, bool shows_hints) {
+void Playback::tick(double wall_seconds, bool shows_status_line) {
   // The longest step, in simulated milliseconds. Moments last at least this
   // long, so no step can skip one.
   constexpr double max_step_ms = 20;
@@ -45,7 +45,7 @@ void Playback::tick(double wall_seconds, bool shows_hints) {
       const Milliseconds limit = std::min(*replay_end_, read_captions(wall_step));
       advance(std::clamp(limit - timeline_.now(), 0ms,
                          take_whole_milliseconds(wall_step * simulated_ms_per_second)));
-    } else if (!shows_hints) {
+    } else if (!shows_status_line) {
       advance(take_whole_milliseconds(wall_step * simulated_ms_per_second));
     } else {
       const auto future_commands = timeline_.commands().subspan(timeline_.position().applied);
@@ -54,7 +54,7 @@ void Playback::tick(double wall_seconds, bool shows_hints) {
       advance(take_whole_milliseconds(pacer_.allow(
           timeline_.model(), wall_step, wall_step * simulated_ms_per_second, next_command_at)));
     }
-    if (shows_hints && !replay_end_ && timeline_.at_end()) stop_at_new_moment();
+    if (shows_status_line && !replay_end_ && timeline_.at_end()) stop_at_new_moment();
     if (paused()) leftover_ms_ = 0;
   }
 }
@@ -78,7 +78,7 @@ void Playback::add_caption(Milliseconds at, std::string_view sentence) {
 }
 
 void Playback::execute(Command command, ControlKind kind) {
-  // If the model is idle, the hint that the pacer was slowing down for is gone, so reset the pacer.
+  // If the model is idle, the status line that the pacer was slowing down for is gone, so reset the pacer.
   if (!timeline_.model().moving()) pacer_ = {};
   timeline_.append(std::move(command));
   pacer_.discard_lookahead();

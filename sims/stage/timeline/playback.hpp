@@ -53,9 +53,9 @@ class Playback {
   void set_speed(double speed) { speed_ = speed; }
 
   /// Lets wall-clock time pass. The run advances by that time multiplied by speed() and
-  /// Model::time_scale(), but slows down where the user needs time to read a hint. Pass
-  /// false for `shows_hints` while a task has taken their place.
-  void tick(double wall_seconds, bool shows_hints = true);
+  /// Model::time_scale(), but slows down where the user needs time to read a status line. Pass
+  /// false for `shows_status_line` while a task has taken their place.
+  void tick(double wall_seconds, bool shows_status_line = true);
   /// Advances the run at once, without pacing and even when paused.
   void skip(double milliseconds);
 

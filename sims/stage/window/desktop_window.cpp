@@ -89,7 +89,7 @@ void draw_page_widgets(Session& session, const Stage& stage, TextureScreen& text
     ImGui::PopID();
   };
   ImGui::BeginChild("sentence", {0, 2 * ImGui::GetTextLineHeightWithSpacing()});
-  ImGui::TextWrapped("%s", Narrator{session}.hint().text().c_str());
+  ImGui::TextWrapped("%s", Narrator{session}.status_line().text().c_str());
   ImGui::EndChild();
   draw_pane_widgets(scene_pane);
   for (const ControlPlace place : {ControlPlace::panel, ControlPlace::timeline}) {

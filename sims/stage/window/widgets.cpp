@@ -60,7 +60,7 @@ std::optional<Command> draw_control_widget(const Control& control) {
 }  // namespace
 
 void draw_control_widgets(Session& session, const Callback<bool(const Control&)>& should_show) {
-  const std::string suggested_id = Narrator{session}.hint().control;
+  const std::string suggested_id = Narrator{session}.status_line().control;
   std::optional<Command> command;
   bool first = true;
   for (const Control* control : session.controls()) {

@@ -42,8 +42,8 @@ std::string page_of(const Session& session) {
 std::string states_in(const Session& session) {
   const Model& model = session.model();
   std::string text = phrase({play::history_of(model), "speed ", number_text(model.time_scale(), 3),
-                             " hint ", model.hint().control, " tones "});
-  for (const Fact& fact : model.facts()) append(text, {static_cast<int>(fact.tone)});
+                             " hint ", model.status_line().control, " tones "});
+  for (const Metric& metric : model.metrics()) append(text, {static_cast<int>(metric.tone)});
   return text + "\n" + page_of(session);
 }
 

@@ -140,7 +140,7 @@ TEST_CASE("After healing, the later write wins or both are merged", "[cap]") {
           (keep ? fill(sentence::merged, {{"client", "A"}, {"value", dollars(350)}})
                 : fill(sentence::later, {{"newer", dollars(450)}, {"older", dollars(400)}})));
     CHECK_FALSE(cap.measured());
-    CHECK(cap.hint().control == "write-a");
+    CHECK(cap.status_line().control == "write-a");
   }
 }
 
@@ -226,7 +226,7 @@ TEST_CASE("The status line names an error and a stale read", "[cap]") {
   CapTheorem cap{1};
   const auto status_after = [&](const char* control) {
     play::press_and_wait(cap, control, play::long_enough);
-    return cap.hint().news;
+    return cap.status_line().news;
   };
   play::press(cap, "cut");
   play::press_and_wait(cap, "write-a", play::long_enough);
@@ -241,12 +241,13 @@ TEST_CASE("The status line describes only the request that ended last", "[cap]")
   CapTheorem cap{1};
   press_and_wait(cap, "write-b", 2);
   press_and_wait(cap, "write-a", long_enough);
-  CHECK(cap.hint().news == fill(sentence::written, {{"client", "B"}, {"amount", dollars(50)}}));
+  CHECK(cap.status_line().news ==
+        fill(sentence::written, {{"client", "B"}, {"amount", dollars(50)}}));
 
   play::set(cap, "choice", "ap");
   prove(cap);
   for (const char* id : {"heal", "read-b"}) press_and_wait(cap, id, long_enough);
-  CHECK(cap.hint().news ==
+  CHECK(cap.status_line().news ==
         fill(sentence::fresh_answer,
              {{"client", "B"}, {"value", dollars(cap.newest_balance())}, {"time", ms_text(10)}}));
 }

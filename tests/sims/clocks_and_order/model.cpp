@@ -96,7 +96,7 @@ TEST_CASE("Clocks and Ordering: the hint tells overlapping commits from simultan
     ClocksAndOrder sim = two_writes(40, gap);
     set(sim, "stamp", "truetime");
     sim.advance(60);
-    CHECK(play::says(sim.hint().news, clocks_and_order_texts::within_wait) == (gap > 0));
+    CHECK(play::says(sim.status_line().news, clocks_and_order_texts::within_wait) == (gap > 0));
   }
 }
 

@@ -110,7 +110,7 @@ TEST_CASE("The status line names the commit wait that let an earlier write win",
           "[clocks-and-order]") {
   const auto session = play::open(*find_sim("clocks-and-order"),
                                   "?stamp=truetime&do=write@0,node=2@0.4,write@0.4,write@0.8&at=9");
-  CHECK_THAT(session->model().hint().news, HasSentence(clock_texts::within_wait));
+  CHECK_THAT(session->model().status_line().news, HasSentence(clock_texts::within_wait));
 }
 
 TEST_CASE("TrueTime timestamps that differ by microseconds look different", "[clocks-and-order]") {
@@ -142,9 +142,10 @@ TEST_CASE("The status line explains a new skew and unreplicated siblings", "[clo
   Session session{*find_sim("clocks-and-order"), 1};
   session.play_freely();
   play::moves(session, "save-1 ... skew=100");
-  CHECK_THAT(session.model().hint().news, HasSentence(clock_texts::skew_changed));
+  CHECK_THAT(session.model().status_line().news, HasSentence(clock_texts::skew_changed));
   play::moves(session, "save-2 ...");
-  CHECK_THAT(session.model().hint().news, HasSentence(clock_texts::copies_differ));
+  CHECK_THAT(session.model().status_line().news, HasSentence(clock_texts::copies_differ));
   play::moves(session, "stamp=vector");
-  CHECK_THAT(session.model().hint().news, HasSentence(clock_texts::some_kept, {{"count", 2}}));
+  CHECK_THAT(session.model().status_line().news,
+             HasSentence(clock_texts::some_kept, {{"count", 2}}));
 }

@@ -94,15 +94,15 @@ TEST_CASE("Session allows a reply before its post, and Causal prevents it",
 }
 
 TEST_CASE("The facts report latency and availability during a partition", "[consistency-levels]") {
-  const auto facts = [](const char* query) {
-    return play::model_of<ConsistencyLevels>(*play::open(sim, query)).facts();
+  const auto metrics = [](const char* query) {
+    return play::model_of<ConsistencyLevels>(*play::open(sim, query)).metrics();
   };
-  const auto eventual = facts("?seed=1&do=write@0&at=9"),
-             strong = facts("?level=strong&seed=1&do=write@0&at=9");
-  CHECK(find_fact(eventual, "latency").value == 10);
-  CHECK(find_fact(eventual, "answersAlone").value == 1);
-  CHECK(find_fact(strong, "latency").value == 10 + 4 * 40);  // two rounds to the nearest node
-  CHECK(find_fact(strong, "answersAlone").value == 0);
+  const auto eventual = metrics("?seed=1&do=write@0&at=9"),
+             strong = metrics("?level=strong&seed=1&do=write@0&at=9");
+  CHECK(find_metric(eventual, "latency").value == 10);
+  CHECK(find_metric(eventual, "answersAlone").value == 1);
+  CHECK(find_metric(strong, "latency").value == 10 + 4 * 40);  // two rounds to the nearest node
+  CHECK(find_metric(strong, "answersAlone").value == 0);
 }
 
 TEST_CASE("Only Strong is slower, and only Strong blocks when partitioned",
@@ -127,7 +127,7 @@ TEST_CASE("A partitioned node serves eventual reads, and strong ones after it he
   const ConsistencyLevels& levels = play::model_of<ConsistencyLevels>(*session);
   CHECK_FALSE(levels.moving());
   CHECK_FALSE(levels.controls().find("read")->is_enabled());
-  CHECK(levels.hint().news == sentence::unreachable.view());
+  CHECK(levels.status_line().news == sentence::unreachable.view());
   play::set(*session, "cut", "false");
   session->advance(long_enough);
   CHECK(levels.store().calls()[0].answered());

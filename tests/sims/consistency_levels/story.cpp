@@ -116,7 +116,7 @@ TEST_CASE("A read after a change of level says that nothing has been written",
   Session session{*find_sim("consistency-levels"), 1};
   session.play_freely();
   play::moves(session, "write ... level=causal read ...");
-  CHECK(session.model().hint().news == texts::nothing_written.view());
+  CHECK(session.model().status_line().news == texts::nothing_written.view());
 }
 
 TEST_CASE("The scoreboard names a guarantee once the story has", "[consistency-levels]") {

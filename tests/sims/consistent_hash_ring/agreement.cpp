@@ -1,4 +1,4 @@
-// The hints agree with the ring, whatever the user does.
+// The status lines agree with the ring, whatever the user does.
 
 #include "../has_sentence.hpp"
 #include "../keys.hpp"
@@ -14,19 +14,19 @@ TEST_CASE("Hints about virtual nodes match the arcs and the keys", "[consistent-
   const play::ShowKeys keys{*find_sim("consistent-hash-ring")};
   int evened = 0, shared = 0;
   play::wander<ConsistentHashRing>("consistent-hash-ring", 30, [&](const ConsistentHashRing& sim) {
-    const Hint hint = sim.hint();
+    const StatusLine status = sim.status_line();
     double largest = 0;
     for (const auto& node : sim.nodes()) largest = std::max(largest, sim.share_of_ring(node.id));
     for (const Text even : {key::one_arc, key::many_arcs, key::by_chance, key::as_uneven}) {
-      if (!play::says(hint.news, even)) continue;
+      if (!play::says(status.news, even)) continue;
       ++evened;
-      CHECK(hint.news.find(percent_text(largest, 0)) != hint.news.npos);
+      CHECK(status.news.find(percent_text(largest, 0)) != status.news.npos);
     }
-    if (!play::says(hint.news, key::shared_out)) return;
+    if (!play::says(status.news, key::shared_out)) return;
     ++shared;
     int moved = 0;
     for (const auto& each : sim.keys()) moved += each.from != each.owner;
-    CHECK_THAT(hint.news, play::HasSentence(key::shared_out, {{"count", moved}}));
+    CHECK_THAT(status.news, play::HasSentence(key::shared_out, {{"count", moved}}));
   });
   CHECK(std::min(evened, shared) > 0);
 }

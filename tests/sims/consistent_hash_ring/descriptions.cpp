@@ -72,7 +72,7 @@ TEST_CASE("With a load limit the hint does not say that all keys move to the new
   set(sim, "bound", "1.25");
   press_and_wait(sim, "add-node", long_enough);
   const play::ShowKeys keys{*find_sim("consistent-hash-ring")};
-  CHECK(says(sim.hint().news, sentence::moved_in_limits));
+  CHECK(says(sim.status_line().news, sentence::moved_in_limits));
 }
 
 TEST_CASE("The hint doesn't give the result until the keys have landed", "[consistent-hash-ring]") {
@@ -93,13 +93,15 @@ TEST_CASE("The hint doesn't give the result until the keys have landed", "[consi
 TEST_CASE("The status line says where a removed node's keys went", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   for (const char* id : {"add-node", "remove-node-4"}) press_and_wait(sim, id, long_enough);
-  CHECK(sim.hint().news == fill(sentence::all_left, {{"count", 2}, {"node", "D"}, {"heir", "A"}}));
+  CHECK(sim.status_line().news ==
+        fill(sentence::all_left, {{"count", 2}, {"node", "D"}, {"heir", "A"}}));
   set(sim, "vnodes", "50");
-  CHECK(sim.hint().news ==
+  CHECK(sim.status_line().news ==
         fill(sentence::many_arcs,
              {{"count", 50}, {"before", percent_text(0.32, 0)}, {"most", percent_text(0.25, 0)}}));
   press_and_wait(sim, "remove-node-3", long_enough);
-  CHECK_THAT(sim.hint().news, HasSentence(sentence::shared_out, {{"heirs", 4}, {"count", 5}}));
+  CHECK_THAT(sim.status_line().news,
+             HasSentence(sentence::shared_out, {{"heirs", 4}, {"count", 5}}));
 }
 
 TEST_CASE("With virtual nodes, the status line says how many nodes gave up arcs",
@@ -109,7 +111,7 @@ TEST_CASE("With virtual nodes, the status line says how many nodes gave up arcs"
   press_and_wait(sim, "add-node", long_enough);
   int givers = 0;
   for (const auto& node : sim.nodes()) givers += sim.background_gain(node.id) < 0;
-  CHECK_THAT(sim.hint().news, HasSentence(sentence::many_joined, {{"givers", givers}}));
+  CHECK_THAT(sim.status_line().news, HasSentence(sentence::many_joined, {{"givers", givers}}));
 }
 
 TEST_CASE("The ideas lead from hash % N to virtual nodes, and back to the start",
@@ -121,10 +123,10 @@ TEST_CASE("The ideas lead from hash % N to virtual nodes, and back to the start"
                                    {sentence::idea_remove, sentence::shared_out},
                                    {sentence::idea_restart, sentence::opening}}) {
     REQUIRE_FALSE(session->advance(long_enough));
-    REQUIRE(session->model().hint().idea.label == idea.view());
-    REQUIRE_FALSE(session->follow(session->model().hint().idea));
+    REQUIRE(session->model().status_line().idea.label == idea.view());
+    REQUIRE_FALSE(session->follow(session->model().status_line().idea));
     REQUIRE_FALSE(session->advance(long_enough));
-    CHECK_THAT(session->model().hint().news, HasSentence(news));
+    CHECK_THAT(session->model().status_line().news, HasSentence(news));
   }
 }
 
@@ -154,7 +156,7 @@ TEST_CASE("A node whose keys were already leaving it is not said to have had non
   for (const char* id : {"add-node", "add-node", "remove-node-5"}) press(sim, id);
   REQUIRE(sim.change().moved == 0);
   sim.advance(long_enough);
-  CHECK(sim.hint().news == fill(sentence::left_before, {{"node", "E"}}));
+  CHECK(sim.status_line().news == fill(sentence::left_before, {{"node", "E"}}));
 }
 
 TEST_CASE("Every hint is short enough and true of the ring", "[consistent-hash-ring]") {
@@ -164,11 +166,11 @@ TEST_CASE("Every hint is short enough and true of the ring", "[consistent-hash-r
     distributed::Generator rng{seed};
     for (int i = 0; i < 20; ++i) {
       const auto& sim = play::model_of<ConsistentHashRing>(session);
-      const Hint hint = sim.hint();
-      INFO(hint.text());
-      CHECK(hint.text().size() <= 140);
+      const StatusLine status = sim.status_line();
+      INFO(status.text());
+      CHECK(status.text().size() <= 140);
       const play::ShowKeys keys{*find_sim("consistent-hash-ring")};
-      const std::string news = sim.hint().news;
+      const std::string news = sim.status_line().news;
       std::set<distributed::NodeId> from, to;
       for (const Key& key : sim.keys()) {
         if (!key.migrates()) continue;
@@ -189,7 +191,7 @@ TEST_CASE("Every hint is short enough and true of the ring", "[consistent-hash-r
       }
       if (says(news, sentence::shared_out)) CHECK(to.size() <= sim.compared_change().heirs());
       joins += says(news, sentence::few_joined) || says(news, sentence::many_joined);
-      CHECK(enabled(sim, hint.control));
+      CHECK(enabled(sim, status.control));
       play::use_any(session, rng);
       REQUIRE_FALSE(session.advance(0.7 * (i % 4)));
     }
@@ -205,7 +207,7 @@ TEST_CASE("The hint admits it when virtual nodes happen to make things worse",
   }
   set(sim, "vnodes", "50");
   REQUIRE(sim.spread_with(50).max_over_mean() > sim.spread_with(1).max_over_mean());
-  CHECK_THAT(sim.hint().news, HasSentence(sentence::by_chance));
+  CHECK_THAT(sim.status_line().news, HasSentence(sentence::by_chance));
 }
 
 TEST_CASE("The load limit's label says that replicas don't count", "[consistent-hash-ring]") {

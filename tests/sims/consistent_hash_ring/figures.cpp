@@ -163,6 +163,6 @@ TEST_CASE("An expected number of keys is rounded to a whole number", "[consisten
   ConsistentHashRing sim{1};
   press(sim, "add-node");  // 10 keys, a sixth of the ring
   const Text unit = consistent_hash_ring_texts::unit_keys;
-  CHECK_THAT(facts_as_sentences(sim.facts()),
+  CHECK_THAT(metrics_as_sentences(sim.metrics()),
              ContainsSubstring(" 2\u00a0" + fill(unit, {{"count", 2}}) + "."));
 }

@@ -49,20 +49,20 @@ TEST_CASE("Distributed Locks: a late write overwrites newer data unless fencing 
       set(sim, "worker-a", "true");
       sim.advance(1);
       CHECK(sim.overwritten() == (check ? 0 : 1));
-      CHECK(find_fact(sim.facts(), "refused").value == (check ? 1 : 0));
+      CHECK(find_metric(sim.metrics(), "refused").value == (check ? 1 : 0));
       // The description names the write that is stored, not the one that was rejected.
       const auto& stored = sim.service().writes()[check ? 0 : 1];
       CHECK(sim.stored() == &stored);
       CHECK(sim.describe().find(fill(texts::last_write, {{"worker", sim.name(stored.worker)},
                                                          {"token", stored.token}})) !=
             std::string::npos);
-      CHECK(play::says(sim.hint().news, texts::old_over_new) == !check);
+      CHECK(play::says(sim.status_line().news, texts::old_over_new) == !check);
       CHECK(sim.is_lost(0) == !check);
       CHECK(sim.is_lost(1) == check);
       sim.advance(20);
       CHECK_FALSE(sim.moving());
       CHECK(sim.has_retried() == check);
-      CHECK(play::says(sim.hint().news, texts::retried) == check);
+      CHECK(play::says(sim.status_line().news, texts::retried) == check);
     }
   }
 }
@@ -73,10 +73,10 @@ TEST_CASE("Distributed Locks: the hint says when a lease has expired", "[coordin
   press_and_wait(sim, "take-lock", 1);
   press(sim, "pause-worker");
   set(sim, "worker", "b");
-  CHECK(play::says(sim.hint().news, texts::sleeps_believing));
+  CHECK(play::says(sim.status_line().news, texts::sleeps_believing));
   sim.advance(20);
   REQUIRE_FALSE(sim.service().holder());
-  CHECK(play::says(sim.hint().news, texts::lock_expired));
+  CHECK(play::says(sim.status_line().news, texts::lock_expired));
 }
 
 TEST_CASE("Distributed Locks: the service needs a majority of its servers",
@@ -118,7 +118,7 @@ TEST_CASE("Distributed Locks: skipping to the late write works with any settings
       REQUIRE(sim.grants().size() == 2);
       CHECK(sim.grants().front().has_expired);
       press_and_wait(sim, "resume-worker", 1);
-      CHECK(find_fact(sim.facts(), "refused").value == 1);
+      CHECK(find_metric(sim.metrics(), "refused").value == 1);
       CHECK(sim.overwritten() == 0);
     }
   }

@@ -66,7 +66,7 @@ TEST_CASE("Distributed Locks: the status line says when a pause came before the 
           "[coordination-service]") {
   Session session{*find_sim("coordination-service"), 1};
   play::moves(session, "take-lock +400 pause-worker ...");
-  CHECK(session.model().hint().news ==
+  CHECK(session.model().status_line().news ==
         fill(texts::sleeps_waiting, {{"worker", CoordinationService::name(0)}}));
 }
 
@@ -93,7 +93,7 @@ TEST_CASE("Distributed Locks: the hint explains a missing leader while the clock
   const NodeId leader = sim.service().servers().leader().value_or(0);
   play::set(sim, phrase({"server-", leader + 1}), "false");
   sim.advance(5);
-  CHECK(sim.hint().news == texts::leader_down.view());
+  CHECK(sim.status_line().news == texts::leader_down.view());
   play::press_and_wait(sim, "take-lock", 5);
   CHECK(sim.service().servers().leader());
 }

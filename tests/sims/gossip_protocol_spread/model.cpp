@@ -291,7 +291,7 @@ TEST_CASE("Pull stops in the round in which it converges", "[gossip-protocol-spr
     const auto& history = sim.spread().history();
     CHECK(history.back() == 11);
     CHECK(history[history.size() - 2] < 11);
-    CHECK_FALSE(sim.hint().control.empty());
+    CHECK_FALSE(sim.status_line().control.empty());
   }
 }
 

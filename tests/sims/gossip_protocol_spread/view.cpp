@@ -150,10 +150,10 @@ TEST_CASE("The status line leads to 1,000 nodes and back, and then to fanout and
           "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "");
   const auto follow = [&](const std::string& label, Text outcome) {
-    const Idea idea = model_in(*session).hint().idea;
+    const Idea idea = model_in(*session).status_line().idea;
     REQUIRE(idea.label == label);
     REQUIRE_FALSE(session->follow(idea));
-    CHECK(model_in(*session).hint().idea.label.empty());
+    CHECK(model_in(*session).status_line().idea.label.empty());
     play::moves(*session, "...");
     CHECK_THAT(model_in(*session).status(), HasSentence(outcome));
   };

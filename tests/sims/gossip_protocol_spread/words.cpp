@@ -25,12 +25,12 @@ TEST_CASE("The counter's words are in the description", "[gossip-protocol-spread
 TEST_CASE("The status line gives nothing away before it can be seen", "[gossip-protocol-spread]") {
   Gossip sim{1};
   CHECK(sim.status() == fill(texts::nobody_knows, {{"down", 4}}));
-  CHECK(sim.hint().control == "start");
+  CHECK(sim.status_line().control == "start");
   start_by_hand(sim);
   CHECK_THAT(sim.status(), HasSentence(texts::no_answer, {{"down", 4}}));
   sim.advance(2);
   CHECK_THAT(sim.status(), HasSentence(texts::found_out) && HasSentence(texts::tell));
-  CHECK(sim.hint().control == "next-round");
+  CHECK(sim.status_line().control == "next-round");
   press_and_wait(sim, "next-round", 2);
   CHECK(sim.status() == fill(texts::round_summary, {{"round", 1}, {"senders", 1}, {"count", 2}}));
   while (!sim.spread().complete()) press(sim, "next-round");
@@ -80,7 +80,7 @@ TEST_CASE("The expected number of informed nodes has one decimal", "[gossip-prot
   Gossip sim{1};
   start_by_hand(sim);
   for (int round = 0; round < 3; ++round) press(sim, "next-round");
-  CHECK_THAT(facts_as_sentences(sim.facts()),
+  CHECK_THAT(metrics_as_sentences(sim.metrics()),
              HasSentence(stage_texts::fact_with_law, {{"law", "10.1\u00a0nodes"}}));
 }
 
@@ -92,8 +92,8 @@ TEST_CASE("Outside the story, a screen reader hears the outcome once", "[gossip-
   std::string heard;
   for (const std::string& words : listener.heard) append(heard, {words, "\n"});
   INFO(heard);
-  REQUIRE_THAT(Narrator{*session}.hint().news, HasSentence(texts::went_on, {{"live", 11}}));
-  const std::string result = sentences_in(Narrator{*session}.hint().news).front();
+  REQUIRE_THAT(Narrator{*session}.status_line().news, HasSentence(texts::went_on, {{"live", 11}}));
+  const std::string result = sentences_in(Narrator{*session}.status_line().news).front();
   REQUIRE(heard.find(result) != heard.npos);
   CHECK(heard.find(result) == heard.rfind(result));
   CHECK_THAT(heard, !HasSentence(texts::newest_tell));

@@ -55,13 +55,13 @@ TEST_CASE("Grow a Database: a bigger server lasts one doubling, and an index las
   press(sim, "grow");
   press(sim, "grow");
   CHECK(sim.queue().length == 1);
-  CHECK(sim.hint().control == "show-hint");
+  CHECK(sim.status_line().control == "show-hint");
   apply(sim, "cores");
   CHECK(sim.queue().refused == 0);
   press(sim, "grow");
   CHECK(sim.queue().refused > 0.5);
   press(sim, "show-hint");
-  CHECK(sim.hint().control == "toggle-index");
+  CHECK(sim.status_line().control == "toggle-index");
   const double cost = sim.present().gauges.cost_per_hour;
   apply(sim, "index");
   CHECK(sim.queue().length < 0.1);
@@ -128,13 +128,13 @@ TEST_CASE("Grow a Database: a card does the same as Apply and Undo", "[grow-a-da
 
 TEST_CASE("Grow a Database: the advice solves a challenge", "[grow-a-database]") {
   GrowADatabase sim = challenge("forum");
-  for (int step = 0; !kept(sim) && step < 12; ++step) press(sim, sim.hint().control.c_str());
+  for (int step = 0; !kept(sim) && step < 12; ++step) press(sim, sim.status_line().control.c_str());
   CHECK(kept(sim));
 }
 
 TEST_CASE("Grow a Database: every metric that is read aloud has a label", "[grow-a-database]") {
   const GrowADatabase sim{1};
-  for (const Fact& fact : sim.comparison(sim.present())) CHECK_FALSE(fact.label.empty());
+  for (const Metric& metric : sim.comparison(sim.present())) CHECK_FALSE(metric.label.empty());
 }
 
 TEST_CASE("Grow a Database: each challenge has a solution, and a tempting wrong answer",
@@ -216,7 +216,8 @@ TEST_CASE("Grow a Database: the hints lead out of every incident", "[grow-a-data
       press(sim, "grow");
       REQUIRE_FALSE(sim.controls().set("event", std::string{event.id}));
       press(sim, "happen");
-      for (int step = 0; !kept(sim) && step < 20; ++step) press(sim, sim.hint().control.c_str());
+      for (int step = 0; !kept(sim) && step < 20; ++step)
+        press(sim, sim.status_line().control.c_str());
       CHECK(kept(sim));
       CHECK(sim.load().busy() <= 1);
     }
@@ -233,7 +234,7 @@ TEST_CASE("Grow a Database: the hint moves a report off a busy server, to a repl
   press(sim, "happen");
   REQUIRE_FALSE(kept(sim));
   press(sim, "show-hint");
-  CHECK(sim.hint().control == "add-replica");
+  CHECK(sim.status_line().control == "add-replica");
 }
 
 TEST_CASE("Grow a Database: the hints lead out of a random incident", "[grow-a-database]") {
@@ -246,9 +247,9 @@ TEST_CASE("Grow a Database: the hints lead out of a random incident", "[grow-a-d
   REQUIRE(sim.event());
   CHECK_FALSE(kept(sim));
   for (int step = 0; !kept(sim) && step < 20; ++step) {
-    const Hint hint = sim.hint();
-    REQUIRE_FALSE(hint.control.empty());
-    press(sim, hint.control.c_str());
+    const StatusLine status = sim.status_line();
+    REQUIRE_FALSE(status.control.empty());
+    press(sim, status.control.c_str());
   }
   CHECK(kept(sim));
   CHECK(sim.event());  // the incident is still ongoing
@@ -282,5 +283,5 @@ TEST_CASE("Grow a Database: the news reports a repair, and the risk of a cheaper
   }
   sim.advance(6);
   CHECK(play::says(sim.news().words, texts::cheaper_but_machine));
-  CHECK(sim.hint().control == "next-challenge");
+  CHECK(sim.status_line().control == "next-challenge");
 }

@@ -101,14 +101,14 @@ TEST_CASE("The hint announces a new cluster until something happens in it", "[le
          {"split-vote", "stale-candidate", "flapping-node", "two-sides", "three-sides"}) {
       INFO(algorithm << " " << id);
       auto model = model_with<LeaderElection>("algorithm", algorithm);
-      CHECK_THAT(model.hint().news, !(whole || cut || leaderless));
+      CHECK_THAT(model.status_line().news, !(whole || cut || leaderless));
       if (!model.controls().find(id)->is_enabled()) continue;
       press(model, id);
-      CHECK_THAT(model.hint().news, whole || cut || leaderless);
+      CHECK_THAT(model.status_line().news, whole || cut || leaderless);
       model.advance(long_enough);
-      CHECK_THAT(model.hint().news, !(whole || cut || leaderless));
+      CHECK_THAT(model.status_line().news, !(whole || cut || leaderless));
       set(model, "nodes", "3");
-      CHECK_THAT(model.hint().news, whole || cut || leaderless);
+      CHECK_THAT(model.status_line().news, whole || cut || leaderless);
     }
   }
 }
@@ -131,11 +131,12 @@ TEST_CASE("An election that nobody can win says why", "[leader-election]") {
   LeaderElection model{1};
   for (const char* node : {"node-1", "node-2", "node-3"}) set(model, node, "false");
   model.advance(long_enough);
-  CHECK_THAT(model.hint().news, HasSentence(texts::stuck, {{"needed", 3}, {"nodes", 5}}));
+  CHECK_THAT(model.status_line().news, HasSentence(texts::stuck, {{"needed", 3}, {"nodes", 5}}));
 }
 
 TEST_CASE("One cut link deposes healthy leaders, unless pre-vote is on", "[leader-election]") {
-  const Hint without = play::open(sim, "?nodes=3&seed=1&do=cut-link=true@0&at=16")->model().hint();
+  const StatusLine without =
+      play::open(sim, "?nodes=3&seed=1&do=cut-link=true@0&at=16")->model().status_line();
   CHECK_THAT(without.news, HasSentence(texts::leaders_fell, {{"count", 2}}));
   const auto with =
       play::open(sim, "?nodes=3&pre-vote=true&seed=1&do=cut-link=true@0,go-on@4.5&at=8");
@@ -236,12 +237,12 @@ TEST_CASE("With Bully, the highest ID takes over as soon as it restarts", "[lead
 TEST_CASE("Five nodes with Bully: ten ELECTION, six OK, three COORDINATOR", "[leader-election]") {
   auto model = model_with<LeaderElection>("algorithm", "bully");
   press_and_wait(model, "split-vote", long_enough);
-  const auto facts = model.facts();
+  const auto metrics = model.metrics();
   CHECK(figure(model, "electionMessages") == 10);
   CHECK(figure(model, "okMessages") == 6);
   CHECK(figure(model, "coordinatorMessages") == 3);
   CHECK(figure(model, "messagesOfElection") == 19);
-  for (const Fact& each : facts) {
+  for (const Metric& each : metrics) {
     if (each.expected) CHECK(each.expected == each.value);
   }
   CHECK_FALSE(model.controls().find("write")->is_enabled());

@@ -99,7 +99,8 @@ TEST_CASE("A leader that was cut off isn't called healthy, and all its lost writ
     model.advance(wait);
     play::press_and_wait(model, "heal", 100);
     CHECK(model.unseated() == 0);
-    if (wait == 100) CHECK(model.hint().news == fill(texts::writes_are_gone, {{"count", 2}}));
+    if (wait == 100)
+      CHECK(model.status_line().news == fill(texts::writes_are_gone, {{"count", 2}}));
   }
 }
 

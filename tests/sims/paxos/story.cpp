@@ -138,6 +138,6 @@ TEST_CASE("Paxos: the status line names the winner of a duel while the loser is 
   REQUIRE_FALSE(session.advance(20));
   play::set(session, "proposer-b", "true");
   play::press(session, "propose-b");
-  CHECK(session.model().hint().news ==
+  CHECK(session.model().status_line().news ==
         fill(paxos_texts::news_already_chosen, {{"value", paxos_texts::ann}}));
 }

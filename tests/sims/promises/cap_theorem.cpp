@@ -8,7 +8,7 @@ using namespace microsims;
 namespace play {
 namespace {
 
-// Majority responses never contradict each other, and every hint matches what happened.
+// Majority responses never contradict each other, and every status line matches what happened.
 std::string broken(const CapTheorem& sim) {
   namespace key = cap_theorem_texts;
   using distributed::replication::Needs, distributed::replication::Otherwise;
@@ -19,7 +19,7 @@ std::string broken(const CapTheorem& sim) {
   const bool cp = rules.writes == Needs::majority && rules.reads == Needs::majority &&
                   rules.otherwise != Otherwise::site;
   if (cp && !alone && !sim.consistent()) return "answers of majorities contradict each other";
-  const std::string news = sim.hint().news;
+  const std::string news = sim.status_line().news;
   bool written[2] = {}, refused = false, has_fresh_read = false;
   for (std::size_t i = sites.first_measured(); i < sites.requests().size(); ++i) {
     const auto& request = sites.requests()[i];

@@ -10,12 +10,12 @@ using namespace microsims;
 namespace play {
 namespace {
 
-// Only vector clocks keep siblings, they never lose a write, and the hint matches what nodes store.
+// Only vector clocks keep siblings, they never lose a write, and the status line matches what nodes store.
 std::string broken(const ClocksAndOrder& sim) {
   namespace key = clocks_and_order_texts;
   const bool vector = sim.stamp() == Stamp::vector;
   if (vector && !sim.gone().empty()) return "vector clocks have lost a write";
-  const std::string head = sim.hint().news;
+  const std::string head = sim.status_line().news;
   const bool gone = says(head, key::clock_was_ahead) || says(head, key::lost_though_known) ||
                     says(head, key::clock_set_back) || says(head, key::counted_less);
   const auto is_negative = [](char sign, char digit) {

@@ -8,7 +8,7 @@ namespace play {
 namespace {
 
 // The checkers confirm each level's guarantees, and each model implies the weaker ones. The verdict
-// doesn't depend on the selected client, and it reports the same latency as the facts.
+// doesn't depend on the selected client, and it reports the same latency as the metrics.
 std::string broken(const ConsistencyLevels& sim) {
   const Judged& live = sim.live();
   for (const auto& [stronger, weaker] : {std::pair{"linearizable", "sequential"},
@@ -28,7 +28,7 @@ std::string broken(const ConsistencyLevels& sim) {
     const bool promised = one_register && sim.promises(level);
     if (promised && !live.is(level)) return "a level does not keep its promise";
   }
-  const std::string violation = sim.hint().news;
+  const std::string violation = sim.status_line().news;
   for (const auto& call : sim.store().calls()) {
     if (sim.level().id == std::string_view{"strong"} && sim.missed_by(call)) {
       return "a strong read is stale";
@@ -50,7 +50,7 @@ std::string broken(const ConsistencyLevels& sim) {
   const bool read_last = !calls.empty() && calls.back().answered() &&
                          calls.back().kind == distributed::history::Operation::read;
   if (read_last && says(news.words, consistency_levels_texts::read_it) &&
-      news.words.find(value_text(find_fact(sim.facts(), "latency"))) == news.words.npos) {
+      news.words.find(value_text(find_metric(sim.metrics(), "latency"))) == news.words.npos) {
     return "one read took two times";
   }
   return {};

@@ -22,16 +22,16 @@ std::string broken(const CoordinationService& sim) {
     refused += !write.accepted;
   }
   if (overwritten != sim.overwritten() ||
-      double(refused) != find_fact(sim.facts(), "refused").value)
+      double(refused) != find_metric(sim.metrics(), "refused").value)
     return "writes are miscounted";
-  const std::string hint = sim.hint().news;
-  if (says(hint, key::old_over_new) && sim.lost_updates() == 0) return "no update is lost";
+  const std::string status = sim.status_line().news;
+  if (says(status, key::old_over_new) && sim.lost_updates() == 0) return "no update is lost";
   // The invoice is the sum of the items that aren't marked as lost.
   int total = sim.first_total;
   for (std::size_t i = 0; i < service.writes().size(); ++i)
     total += sim.is_lost(i) ? 0 : sim.prices[service.writes()[i].worker];
   if (sim.invoice() != sim.dollars(total)) return "the invoice doesn't add up";
-  if (says(hint, key::told_to_the_end) && refused == 0) return "no token was rejected";
+  if (says(status, key::told_to_the_end) && refused == 0) return "no token was rejected";
   const std::string description = sim.describe();
   const auto mentions = [&](Text text) {
     return description.find(text.view()) != description.npos;

@@ -25,7 +25,7 @@ std::string broken(const GossipProtocolSpread& sim) {
   if (spread.status(sim.down()) != Status::down) return "the crashed node heard the news";
   if (sim.options().exchange == GossipProtocolSpread::Exchange::pull && spread.complete()) {
     if (sim.running()) return "pull continues after convergence";
-    if (says(sim.hint().news, gossip_protocol_spread_texts::newest_tell))
+    if (says(sim.status_line().news, gossip_protocol_spread_texts::newest_tell))
       return "the status line describes push during pull";
   }
   if (says(sim.status(), gossip_protocol_spread_texts::went_on) &&

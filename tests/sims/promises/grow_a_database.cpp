@@ -24,7 +24,7 @@ std::string broken(const GrowADatabase& sim) {
     if (missed ? news.tone == Tone::good : says(news.head, head))
       return phrase({"misjudged: ", head});
   }
-  const std::string said = sim.hint().news;
+  const std::string said = sim.status_line().news;
   const auto queue = sim.queue();
   for (const Text served : {key::all_served, key::the_end}) {
     if (says(said, served) && (queue.slow || queue.refused > 0))

@@ -9,12 +9,12 @@ using namespace microsims;
 namespace play {
 namespace {
 
-// A hint about an election names every candidate with requests in flight, and explains any rejection
+// A status line about an election names every candidate with requests in flight, and explains any rejection
 // that a lone candidate has received.
 std::string other_candidate(const LeaderElection& sim) {
   namespace key = leader_election_texts;
   using Kind = ElectionMessage::Kind;
-  const std::string news = sim.hint().news;
+  const std::string news = sim.status_line().news;
   if (sim.working_leader()) return {};
   const bool names_candidates = says(news, key::collects) || says(news, key::several_ask) ||
                                 says(news, key::knows_less) || says(news, key::only_asks) ||
@@ -80,14 +80,15 @@ std::string untrue(const LeaderElection& sim) {
   if (says(news.words, key::reaches_too_few) && electable && leaders.size() != 1) {
     return "the leader has a majority";
   }
-  const std::string hint = sim.hint().news;
-  if ((says(hint, key::stuck) || says(hint, key::too_few_voters)) && sim.is_raft() && electable) {
+  const std::string status = sim.status_line().news;
+  if ((says(status, key::stuck) || says(status, key::too_few_voters)) && sim.is_raft() &&
+      electable) {
     return "somebody can win";
   }
-  if ((says(hint, key::rings_fill) || says(hint, key::new_without_leader)) && !leaders.empty())
+  if ((says(status, key::rings_fill) || says(status, key::new_without_leader)) && !leaders.empty())
     return "somebody leads";
-  if (says(hint, key::bully_has_several) && leaders.size() < 2) return "Bully has one leader";
-  if (says(hint, key::won) && nodes.elections().back().winner != nodes.leader()) {
+  if (says(status, key::bully_has_several) && leaders.size() < 2) return "Bully has one leader";
+  if (says(status, key::won) && nodes.elections().back().winner != nodes.leader()) {
     return "another one has won";
   }
   for (NodeId node = 0; node < nodes.size(); ++node) {
@@ -97,8 +98,8 @@ std::string untrue(const LeaderElection& sim) {
   }
   if (const std::string violation = other_candidate(sim); !violation.empty()) return violation;
   if (sim.promises().empty() == sim.is_raft()) return "promises are judged that nobody gave";
-  for (const Fact& fact : sim.is_raft() ? std::vector<Fact>{} : sim.price()) {
-    if (fact.expected && (!nodes.rests() || !nodes.is_whole())) return "too early to predict";
+  for (const Metric& metric : sim.is_raft() ? std::vector<Metric>{} : sim.price()) {
+    if (metric.expected && (!nodes.rests() || !nodes.is_whole())) return "too early to predict";
   }
   return {};
 }

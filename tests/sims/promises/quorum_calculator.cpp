@@ -28,12 +28,13 @@ std::string broken(const QuorumCalculator& sim) {
   if (write && static_cast<int>(write->answered.size()) > write->needed)
     return "too many are orange";
   if (store.late() > 0 && with_latest == n) return "a write is in flight to a replica that has it";
-  const Hint hint = sim.hint();
+  const StatusLine status = sim.status_line();
   namespace key = quorum_calculator_texts;
-  if (says(hint.news, key::stale) && !(read && read->stale())) return "the read is not stale";
-  if (says(hint.news, key::written_all) && !store.missed().empty()) return "a node lacks the price";
-  if (says(hint.news, key::written_some) && store.late() == 0) return "no write is delayed";
-  if (says(hint.news, key::opening) && store.latest() > 1) return "the price has changed";
+  if (says(status.news, key::stale) && !(read && read->stale())) return "the read is not stale";
+  if (says(status.news, key::written_all) && !store.missed().empty())
+    return "a node lacks the price";
+  if (says(status.news, key::written_some) && store.late() == 0) return "no write is delayed";
+  if (says(status.news, key::opening) && store.latest() > 1) return "the price has changed";
   return {};
 }
 

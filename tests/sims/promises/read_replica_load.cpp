@@ -28,14 +28,15 @@ std::string broken(const ReadReplicaLoad& sim) {
   if (tally.stale > tally.reads || wasted + tally.refused > tally.attempts + tally.timeouts) {
     return "requests are miscounted";
   }
-  const auto facts = sim.facts();
-  for (const Fact& fact : pick(facts, {"throughput", "readThroughput"})) {
-    if (tally.answered() > 20'000 && fact.expected &&
-        std::abs(*fact.value - *fact.expected) > 0.2 * *fact.expected + 20) {
-      return phrase({fact.label, ": ", *fact.value, ", predicted ", *fact.expected});
+  const auto metrics = sim.metrics();
+  for (const Metric& metric : pick(metrics, {"throughput", "readThroughput"})) {
+    if (tally.answered() > 20'000 && metric.expected &&
+        std::abs(*metric.value - *metric.expected) > 0.2 * *metric.expected + 20) {
+      return phrase({metric.label, ": ", *metric.value, ", predicted ", *metric.expected});
     }
   }
-  const Fact &capacity = find_fact(facts, "capacity"), &reads = find_fact(facts, "readThroughput");
+  const Metric &capacity = find_metric(metrics, "capacity"),
+               &reads = find_metric(metrics, "readThroughput");
   const bool sure = says(capacity.label, read_replica_load_texts::capacity);
   // Writes that are still waiting in a replica's log have left their time to reads.
   double backlog = 0;
@@ -46,7 +47,7 @@ std::string broken(const ReadReplicaLoad& sim) {
       *reads.value > 1.05 * *capacity.value + 50 + backlog / seconds) {
     return phrase({capacity.label, ": ", *capacity.value, ", but ", *reads.value, " were"});
   }
-  const bool is_called_fine = says(sim.hint().news, read_replica_load_texts::keeps_up);
+  const bool is_called_fine = says(sim.status_line().news, read_replica_load_texts::keeps_up);
   return is_called_fine && sim.troubled_by(ReadReplicaLoad::Trouble::refusing)
              ? "requests are failing"
              : "";

@@ -19,7 +19,7 @@ std::string broken(const ReplicaRepair& sim) {
       differ |= replicas.copy(node, row).version != replicas.copy(0, row).version;
     }
   }
-  const std::string news = sim.hint().news;
+  const std::string news = sim.status_line().news;
   for (const Text healed : {key::all_agree, key::has_spread, key::hint_helped, key::read_helped,
                             key::comparison_helped}) {
     if (differ && says(news, healed)) return "replicas that differ are called in sync";

@@ -12,7 +12,7 @@ namespace play {
 namespace {
 
 // A node never applies more than it has received, and no read is newer than the latest write. The
-// hints and the description are true, and each pause leads to the outcome that it promises.
+// status lines and the description are true, and each pause leads to the outcome that it promises.
 std::string broken(const ReplicationLag& sim) {
   namespace key = replication_lag_texts;
   const auto& set = sim.set();
@@ -37,7 +37,7 @@ std::string broken(const ReplicationLag& sim) {
     }
   }
   using Shown = ReplicationLag::Shown;
-  const std::string violation = sim.hint().news;
+  const std::string violation = sim.status_line().news;
   const Shown phone = sim.page().status;
   const auto replica_shows_it = [&] {
     return cluster.visible_at(cluster.reads().back().node, own->number) <= set.now();
@@ -61,7 +61,7 @@ std::string broken(const ReplicationLag& sim) {
   if ((both || says(losses, key::confirmed_but_lost)) && set.lost().empty())
     return "nothing was lost";
   if ((both || says(losses, key::diverged)) && set.diverged().empty()) return "nothing diverged";
-  const Fact waited = find_fact(sim.facts(), "writeLatency");
+  const Metric waited = find_metric(sim.metrics(), "writeLatency");
   if (waited.value && waited.expected && std::abs(*waited.value - *waited.expected) > 1e-6) {
     return phrase({"a write waited ", *waited.value, " ms, predicted ", *waited.expected});
   }

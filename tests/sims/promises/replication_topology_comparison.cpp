@@ -25,7 +25,7 @@ std::string broken(const ReplicationTopologyComparison& sim) {
     }
   }
   namespace key = replication_topology_comparison_texts;
-  const std::string news = sim.hint().news;
+  const std::string news = sim.status_line().news;
   const auto holders = [&](Topology topology) {
     const auto& cluster = sim.clusters().of(topology);
     int count = 0;

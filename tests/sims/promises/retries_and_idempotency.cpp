@@ -5,7 +5,7 @@
 namespace microsims::retries_sim {
 namespace {
 
-// Each design keeps its guarantee, and the hint reports what the database holds.
+// Each design keeps its guarantee, and the status line reports what the database holds.
 std::string broken(const Retries& sim) {
   const int charges = sim.count(Operation::charge), refunds = sim.count(Operation::refund);
   const bool is_safe =
@@ -20,7 +20,7 @@ std::string broken(const Retries& sim) {
   const bool waits_for_learner = sim.waiting_message() != 0 || sim.is_write_paused();
   if (sim.status() == Status::waiting && !sim.moving() && !waits_for_learner)
     return "the client waits forever";
-  const std::string news = sim.hint().news;
+  const std::string news = sim.status_line().news;
   const auto says = [&](Text sentence) { return play::says(news, sentence); };
   if ((says(texts::found_paid) || says(texts::found_replayed) || says(texts::found_rolled_back)) &&
       sim.total() != Retries::price) {

@@ -38,7 +38,7 @@ std::string broken(const ShardingStrategies& sim) {
     }
   }
   namespace key = sharding_strategies_texts;
-  const std::string news = sim.hint().news;
+  const std::string news = sim.status_line().news;
   if (says(news, key::runs_hot) && sim.verdict(0).hot + sim.verdict(1).hot == 0)
     return "no shard is hot";
   const bool alike = sim.table(0).scheme().strategy == sim.table(1).scheme().strategy;

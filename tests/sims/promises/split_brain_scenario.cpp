@@ -8,12 +8,12 @@ using namespace microsims;
 namespace play {
 namespace {
 
-// Checks the hints about balances, leaders and lost writes against the nodes.
+// Checks the status lines about balances, leaders and lost writes against the nodes.
 std::string untrue(const SplitBrainScenario& sim) {
   namespace key = split_brain_scenario_texts;
   const auto& cluster = sim.cluster();
   const auto leaders = cluster.leaders();
-  const std::string news = sim.hint().news;
+  const std::string news = sim.status_line().news;
   int confirmed = 0, gone = 0;
   for (const auto& write : sim.writes()) {
     confirmed += write.fate == Fate::confirmed;

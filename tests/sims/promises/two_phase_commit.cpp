@@ -17,7 +17,7 @@ std::string broken(const two_phase_commit_sim::TwoPhaseCommit& sim) {
   if (any(Phase::committed) && (sim.node(0).phase != Phase::committed || any(Phase::aborted))) {
     return "a shard committed without agreement";
   }
-  const std::string news = sim.hint().news;
+  const std::string news = sim.status_line().news;
   const bool half = any(Phase::committed) && any(Phase::alone);
   if (sim.mark_count("half") == 0 && sim.money().missing != 0) return "the money does not add up";
   const bool unchanged = says(news, key::one_is_enough) || says(news, key::yes_was_missing);

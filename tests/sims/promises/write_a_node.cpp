@@ -15,8 +15,8 @@ std::string broken(const write_a_node_sim::WriteANode& sim) {
   if (!run) return sim.solved() ? "it is solved without a run" : "";
   if (sim.unread()) return "a program from a link has run by itself";
   // What a search has solved stays solved when its run is rewound.
-  const bool praised = sim.solved() || says(sim.hint().news, key::passed) ||
-                       says(sim.hint().news, key::passed_with_remark);
+  const bool praised = sim.solved() || says(sim.status_line().news, key::passed) ||
+                       says(sim.status_line().news, key::passed_with_remark);
   const bool deserved = (sim.solved() || sim.judged()) && run->verdict.passed();
   if (praised != deserved) return "the run is misjudged";
   if (!sim.moving() && !sim.judged()) return "the run ends without its verdict";

@@ -411,10 +411,10 @@ TEST_CASE("Tolerances turn red when they are exceeded", "[quorum-calculator]") {
   QuorumCalculator sim{1};
   set(sim, 5, 3, 2);
   for (const char* node : {"node-1-down", "node-2-down"}) play::set(sim, node, "true");
-  CHECK(find_fact(sim.facts(), "writeTolerance").tone == Tone::plain);
+  CHECK(find_metric(sim.metrics(), "writeTolerance").tone == Tone::plain);
   play::set(sim, "node-3-down", "true");
-  CHECK(find_fact(sim.facts(), "writeTolerance").tone == Tone::bad);
-  CHECK(find_fact(sim.facts(), "readTolerance").tone == Tone::plain);
+  CHECK(find_metric(sim.metrics(), "writeTolerance").tone == Tone::bad);
+  CHECK(find_metric(sim.metrics(), "readTolerance").tone == Tone::plain);
 }
 
 TEST_CASE("Latencies have at most two decimal places", "[quorum-calculator]") {

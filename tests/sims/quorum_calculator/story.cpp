@@ -209,10 +209,10 @@ TEST_CASE("The figure's links lead from a fresh read to a stale one, and on to a
           "[quorum-calculator]") {
   const auto session = play::open(quorum_sim(), "");
   play::press(*session, "simulate-write");
-  for (int links = 0; !session->advance(30) && !session->model().hint().idea.label.empty();
+  for (int links = 0; !session->advance(30) && !session->model().status_line().idea.label.empty();
        ++links) {
     REQUIRE(links < 8);
-    REQUIRE_FALSE(session->follow(session->model().hint().idea));
+    REQUIRE_FALSE(session->follow(session->model().status_line().idea));
   }
   CHECK(play::events(session->model()) ==
         play::Ids{"write-acknowledged", "fresh-read", "stale-read", "copies-arrived",

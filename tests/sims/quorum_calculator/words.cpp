@@ -1,4 +1,4 @@
-// The Quorum Calculator's hints, state and timeline marks, especially under faults.
+// The Quorum Calculator's status lines, state and timeline marks, especially under faults.
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
@@ -114,7 +114,9 @@ TEST_CASE("Each message has its kind and its lanes", "[quorum-calculator]") {
 
 TEST_CASE("A hint says that every replica has a price only if that is true",
           "[quorum-calculator][hints]") {
-  const auto news = [](const char* query) { return play::open(sim, query)->model().hint().news; };
+  const auto news = [](const char* query) {
+    return play::open(sim, query)->model().status_line().news;
+  };
   CHECK(news("?n=3&w=2&r=2&seed=1&do=simulate-write@0,drop=m4@1,simulate-read@2&at=4") ==
         fill(texts::failed_but_read, {{"price", dollars(5)}}));
   CHECK(news("?n=3&w=1&r=1&do=simulate-write@0,let-them-arrive@3,simulate-read@6&at=9") ==
@@ -129,10 +131,10 @@ TEST_CASE("A stale read that needs a new write first says so", "[quorum-calculat
   play::set(model, "r", "1");
   play::set(model, "w", "2");
   play::press(model, "simulate-stale-read");
-  CHECK(model.hint().news == fill(texts::new_write_first, {{"price", dollars(5)}}));
+  CHECK(model.status_line().news == fill(texts::new_write_first, {{"price", dollars(5)}}));
   model.advance(10);
   play::press(model, "simulate-write");
-  CHECK(model.hint().news == fill(texts::write_goes, {{"price", dollars(6)}, {"w", 2}}));
+  CHECK(model.status_line().news == fill(texts::write_goes, {{"price", dollars(6)}, {"w", 2}}));
 }
 
 TEST_CASE("Nodes keep their lanes after N is lowered", "[quorum-calculator]") {
@@ -149,7 +151,7 @@ TEST_CASE("A read is fresh by luck only if it could have missed the write", "[qu
   const auto needs_luck = [](const char* query) {
     const auto session = play::open(sim, query);
     const auto& model = play::model_of<QuorumCalculator>(*session);
-    CHECK(HasSentence(texts::fresh_by_luck).match(model.hint().news) == model.needs_luck());
+    CHECK(HasSentence(texts::fresh_by_luck).match(model.status_line().news) == model.needs_luck());
     return model.needs_luck();
   };
   CHECK(needs_luck("?w=3&r=2&seed=1&do=simulate-write@0,simulate-read@3&at=6"));
@@ -168,7 +170,7 @@ TEST_CASE("Changing N resets the cluster, and the hint says so", "[quorum-calcul
       sim, "?do=simulate-write@0,node-1-down=true@0.1,node-5-down=true@3,preset-dynamo@4&at=4");
   const auto& model = play::model_of<QuorumCalculator>(*session);
   CHECK(model.down() == 0);
-  CHECK(model.hint().news == fill(texts::new_store, {{"price", dollars(4)}, {"n", 3}}));
+  CHECK(model.status_line().news == fill(texts::new_store, {{"price", dollars(4)}, {"n", 3}}));
   CHECK(model.record().last_hidden_message() == model.record().messages().back().number);
   const auto begun = play::open(sim, "?node-1-down=true&n=4");
   CHECK(play::model_of<QuorumCalculator>(*begun).down() == 1);
@@ -183,6 +185,6 @@ TEST_CASE("A stale read under an earlier W says so", "[quorum-calculator][hints]
   for (int i = 0; i < 20 && (model.sales().empty() || !model.sales().back().is_stale); ++i) {
     play::press_and_wait(model, "simulate-read", 5);
   }
-  CHECK_THAT(model.hint().news,
+  CHECK_THAT(model.status_line().news,
              HasSentence(texts::stale_earlier_w, {{"old", dollars(4)}, {"w", 1}}));
 }

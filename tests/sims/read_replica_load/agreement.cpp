@@ -1,4 +1,4 @@
-// Checks the hints against the model during random play.
+// Checks the status lines against the model during random play.
 
 #include "../keys.hpp"
 #include "../wander.hpp"
@@ -14,7 +14,7 @@ TEST_CASE("The hint blames writes only when they saturate a node, and throttling
   play::wander<ReadReplicaLoad>("read-replica-load", 6, [&](const ReadReplicaLoad& sim) {
     const auto& options = sim.options();
     if (sim.throttles_writes()) CHECK(options.replicas > 0);
-    if (!play::says(sim.hint().news, read_replica_load_texts::writes_fill)) return;
+    if (!play::says(sim.status_line().news, read_replica_load_texts::writes_fill)) return;
     ++filled;
     CHECK(options.traffic.mean_rate * (1 - options.read_share) >= ReadReplicaLoad::service_rate);
   });

@@ -19,8 +19,8 @@ using Catch::Matchers::WithinRel;
 
 namespace {
 
-Fact fact(const ReadReplicaLoad& sim, std::string_view id) {
-  return find_fact(sim.facts(), id);
+Metric metric(const ReadReplicaLoad& sim, std::string_view id) {
+  return find_metric(sim.metrics(), id);
 }
 
 void measure(ReadReplicaLoad& sim, double seconds = 100) {
@@ -53,7 +53,7 @@ TEST_CASE("The model is idle until the load starts, and again after a measured m
           "[read-replica-load]") {
   ReadReplicaLoad sim{1};
   CHECK_FALSE(sim.moving());
-  CHECK_FALSE(fact(sim, "throughput").value);
+  CHECK_FALSE(metric(sim, "throughput").value);
   CHECK_THAT(sim.describe(), HasSentence(texts::no_load));
   press(sim, "measure");
   CHECK(sim.moving());
@@ -69,7 +69,7 @@ TEST_CASE("The model is idle until the load starts, and again after a measured m
   // Changing the load discards the measurement.
   set(sim, "rate", "4000");
   CHECK_FALSE(sim.moving());
-  CHECK_FALSE(fact(sim, "meanLatencyMs").value);
+  CHECK_FALSE(metric(sim, "meanLatencyMs").value);
 }
 
 TEST_CASE("Every node applies every write, and reads go only to the chosen nodes",
@@ -96,11 +96,11 @@ TEST_CASE("With random routing, the measurements match queueing theory", "[read-
     set(sim, "replicas", replicas);
     measure(sim);
     for (const char* id : {"throughput", "meanLatencyMs", "p99LatencyMs"}) {
-      const Fact each = fact(sim, id);
+      const Metric each = metric(sim, id);
       INFO(rate << " " << id);
       CHECK_THAT(*each.value, WithinRel(each.expected.value(), 0.06));
     }
-    const Fact stale = fact(sim, "staleReads");
+    const Metric stale = metric(sim, "staleReads");
     CHECK_THAT(*stale.value, WithinAbs(stale.expected.value(), 0.0002));
     CHECK(*stale.value > 0);
   }
@@ -109,17 +109,17 @@ TEST_CASE("With random routing, the measurements match queueing theory", "[read-
 TEST_CASE("Read throughput is capped at n (mu - w)", "[read-replica-load]") {
   auto sim = model_with<ReadReplicaLoad>("rate", "16000", 4);
   CHECK_THAT(figure(sim, "capacity"), WithinAbs(3 * (4000 - 1600), 1e-6));
-  CHECK_THAT(fact(sim, "capacity").label,
+  CHECK_THAT(metric(sim, "capacity").label,
              HasSentence(texts::capacity, {{"node", 4000}, {"writes", 1600}}));
-  CHECK(fact(sim, "capacity").tone == Tone::bad);
+  CHECK(metric(sim, "capacity").tone == Tone::bad);
   measure(sim);
   CHECK_THAT(figure(sim, "readThroughput"), WithinRel(7200.0, 0.015));
-  CHECK_THAT(*fact(sim, "readThroughput").expected, WithinAbs(7200, 1e-6));
+  CHECK_THAT(*metric(sim, "readThroughput").expected, WithinAbs(7200, 1e-6));
   CHECK_THAT(figure(sim, "throughput"), WithinRel(7200.0 + 1600, 0.01));
-  CHECK_THAT(*fact(sim, "throughput").expected, WithinAbs(7200 + 1600, 1e-6));
-  CHECK(fact(sim, "throughput").tone == Tone::bad);
+  CHECK_THAT(*metric(sim, "throughput").expected, WithinAbs(7200 + 1600, 1e-6));
+  CHECK(metric(sim, "throughput").tone == Tone::bad);
   CHECK(has_mark(sim, "refused"));
-  CHECK(sim.hint().news == texts::refused_at_end.view());
+  CHECK(sim.status_line().news == texts::refused_at_end.view());
   // Read capacity falls as writes grow, until nothing is left.
   set(sim, "rate", "12000");
   double last = 1e9;
@@ -162,7 +162,7 @@ TEST_CASE("Three replicas give a speedup of 2.5 at 90% reads and 2.94 at 99%",
 
 TEST_CASE("Expected values appear only where their formulas apply", "[read-replica-load]") {
   ReadReplicaLoad sim{1};
-  const auto capacity = [&sim] { return fact(sim, "capacity").label; };
+  const auto capacity = [&sim] { return metric(sim, "capacity").label; };
   CHECK(capacity() == fill(texts::capacity, {{"readers", 3}, {"node", 4000}, {"writes", 800}}));
   set(sim, "read-share", "0");
   CHECK(capacity() == texts::capacity_if.view());
@@ -174,12 +174,12 @@ TEST_CASE("Expected values appear only where their formulas apply", "[read-repli
   measure(sim);
   CHECK(capacity() == texts::capacity_if.view());
   CHECK(figure(sim, "readThroughput") > figure(sim, "capacity"));
-  CHECK_FALSE(fact(sim, "readThroughput").expected);
+  CHECK_FALSE(metric(sim, "readThroughput").expected);
   // Replicas have only those writes that the leader takes.
   CHECK(sim.predicted_busy(0) == 1);
   CHECK_FALSE(sim.predicted_busy(1));
   press(sim, "burst");
-  CHECK_FALSE(fact(sim, "throughput").expected);
+  CHECK_FALSE(metric(sim, "throughput").expected);
   CHECK_FALSE(sim.predicted_busy(0));
 }
 
@@ -188,11 +188,11 @@ TEST_CASE("Nothing is predicted while a backlog drains", "[read-replica-load]") 
   measure(sim, 10);
   set(sim, "rate", "9500");
   sim.advance(0.5);
-  CHECK(sim.hint().news == texts::old_line_drains.view());
+  CHECK(sim.status_line().news == texts::old_line_drains.view());
   CHECK_FALSE(sim.predicted_busy(1));
-  CHECK_FALSE(fact(sim, "meanLatencyMs").expected);
+  CHECK_FALSE(metric(sim, "meanLatencyMs").expected);
   sim.advance(9.5);
-  const Fact mean = fact(sim, "meanLatencyMs");
+  const Metric mean = metric(sim, "meanLatencyMs");
   CHECK(*mean.value < 3 * mean.expected.value());
   CHECK(sim.predicted_busy(1));
 }
@@ -217,7 +217,7 @@ TEST_CASE("Routing by queue length lowers latency", "[read-replica-load]") {
   set(sim, "rate", "9000");
   const double random = (measure(sim), figure(sim, "meanLatencyMs"));
   set(sim, "routing", "two-choices");
-  CHECK_FALSE(fact(sim, "meanLatencyMs").expected);
+  CHECK_FALSE(metric(sim, "meanLatencyMs").expected);
   CHECK((measure(sim), figure(sim, "meanLatencyMs")) < 0.7 * random);
 }
 
@@ -227,7 +227,7 @@ TEST_CASE("A shared queue matches the Erlang model, and bursts match the Kuczura
   set(sim, "routing", "one-queue");
   set(sim, "rate", "9500");
   measure(sim);
-  CHECK_THAT(figure(sim, "meanLatencyMs"), WithinRel(*fact(sim, "meanLatencyMs").expected, 0.05));
+  CHECK_THAT(figure(sim, "meanLatencyMs"), WithinRel(*metric(sim, "meanLatencyMs").expected, 0.05));
   set(sim, "routing", "random");
   set(sim, "rate", "6000");
   const double at_random = (measure(sim), figure(sim, "meanLatencyMs"));
@@ -235,14 +235,14 @@ TEST_CASE("A shared queue matches the Erlang model, and bursts match the Kuczura
   measure(sim);
   CHECK_THAT(figure(sim, "throughput"), WithinRel(6000.0, 0.06));
   CHECK(figure(sim, "meanLatencyMs") > 3 * at_random);
-  CHECK_THAT(figure(sim, "meanLatencyMs"), WithinRel(*fact(sim, "meanLatencyMs").expected, 0.15));
+  CHECK_THAT(figure(sim, "meanLatencyMs"), WithinRel(*metric(sim, "meanLatencyMs").expected, 0.15));
 }
 
 TEST_CASE("A slow replica hurts routing that ignores queue length", "[read-replica-load]") {
   auto sim = model_with<ReadReplicaLoad>("rate", "5000", 8);
   set(sim, "slow-replica", "true");
-  CHECK_FALSE(fact(sim, "meanLatencyMs").expected);
-  CHECK(fact(sim, "capacity").label == texts::capacity_slow.view());
+  CHECK_FALSE(metric(sim, "meanLatencyMs").expected);
+  CHECK(metric(sim, "capacity").label == texts::capacity_slow.view());
   measure(sim);
   CHECK(sim.test().waiting(1).requests > ReadReplicaLoad::queue_limit / 2);
   CHECK(has_mark(sim, "refused"));
@@ -268,8 +268,8 @@ TEST_CASE("With retries, a spike starts a storm that sustains itself", "[read-re
   CHECK(figure(sim, "attemptsPerRequest") > 2);
   CHECK_THAT(sim.describe(), HasSentence(texts::was_in_a_storm));
   measure(sim);
-  CHECK_THAT(sim.hint().news, HasSentence(texts::storm_at_end));
-  CHECK_FALSE(fact(sim, "throughput").expected);
+  CHECK_THAT(sim.status_line().news, HasSentence(texts::storm_at_end));
+  CHECK_FALSE(metric(sim, "throughput").expected);
   // The storm ends only at a much lower load.
   set(sim, "rate", "2000");
   measure(sim);
@@ -283,7 +283,7 @@ TEST_CASE("With retries, a spike starts a storm that sustains itself", "[read-re
 TEST_CASE("When replication competes with reads, more load means more stale reads",
           "[read-replica-load]") {
   auto sim = model_with<ReadReplicaLoad>("applying", "as-one-client", 10);
-  CHECK_FALSE(fact(sim, "staleReads").expected);
+  CHECK_FALSE(metric(sim, "staleReads").expected);
   double last = 0;
   for (const char* rate : {"4000", "8000", "9500", "12000"}) {
     set(sim, "rate", rate);
@@ -332,9 +332,9 @@ TEST_CASE("The first replica adds nothing unless the leader also serves reads",
 TEST_CASE("With no replicas, the hint says that the leader serves everything",
           "[read-replica-load][hints]") {
   auto sim = model_with<ReadReplicaLoad>("replicas", "0");
-  CHECK_THAT(sim.hint().news, HasSentence(texts::alone));
+  CHECK_THAT(sim.status_line().news, HasSentence(texts::alone));
   measure(sim, 10);
-  CHECK_THAT(sim.hint().news, HasSentence(texts::alone));
+  CHECK_THAT(sim.status_line().news, HasSentence(texts::alone));
   // A measurement taken during an overload isn't marked as a success.
   REQUIRE(has_mark(sim, "looked"));
   for (const Mark& mark : sim.record().marks()) CHECK(mark.kind != MarkKind::settled);

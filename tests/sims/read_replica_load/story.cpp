@@ -80,8 +80,8 @@ TEST_CASE("With too many writes, replicas still serve reads beyond the error-fre
   const auto second = model.recent().second.value_or(ReadReplicaLoad::Recent::Second{});
   CHECK(second.throughput > model.peak_rate(6));
   CHECK(second.errors > 0.3);
-  CHECK(model.hint().news.starts_with(fill(texts::writes_fill, {{"writes", 9300}})));
-  CHECK(model.hint().news.ends_with(texts::throttled.view()));
+  CHECK(model.status_line().news.starts_with(fill(texts::writes_fill, {{"writes", 9300}})));
+  CHECK(model.status_line().news.ends_with(texts::throttled.view()));
   CHECK(play::scene_shows(session, texts::stamp_throttled));
 }
 
@@ -91,8 +91,8 @@ TEST_CASE("The scene's errors and throughput are those of the last second", "[re
   play::press_and_wait(model, "measure", 0.5);
   CHECK_FALSE(model.recent().second);
   model.advance(5.5);
-  const auto facts = model.displayed_facts();
-  CHECK(model.recent().second->errors > *find_fact(facts, "failedShare").value + 0.005);
+  const auto metrics = model.displayed_metrics();
+  CHECK(model.recent().second->errors > *find_metric(metrics, "failedShare").value + 0.005);
   CHECK_THAT(model.recent().second->throughput,
              WithinRel(double{model.test().seconds().back().answers}, 0.01));
 }
@@ -125,10 +125,10 @@ TEST_CASE("A retry storm fails at most every request, and has no latency to show
   play::set(model, "retries", "true");
   play::press_and_wait(model, "burst", play::long_enough);
   REQUIRE(model.test().tally().answered() == 0);
-  const auto facts = model.displayed_facts();
-  CHECK(find_fact(facts, "failedShare").value == 1.0);
-  CHECK_FALSE(find_fact(facts, "meanLatencyMs").value);
-  CHECK_FALSE(find_fact(facts, "p99LatencyMs").value);
+  const auto metrics = model.displayed_metrics();
+  CHECK(find_metric(metrics, "failedShare").value == 1.0);
+  CHECK_FALSE(find_metric(metrics, "meanLatencyMs").value);
+  CHECK_FALSE(find_metric(metrics, "p99LatencyMs").value);
 }
 
 TEST_CASE("An overload isn't reported once the settings have ended it", "[read-replica-load]") {
@@ -143,7 +143,7 @@ TEST_CASE("An overload isn't reported once the settings have ended it", "[read-r
   model.advance(0.25);
   REQUIRE(model.test().tally().refused == 0);
   CHECK_FALSE(model.troubled_by(ReadReplicaLoad::Trouble::refusing));
-  CHECK(model.hint().id != std::string_view{"overloaded"});
+  CHECK(model.status_line().id != std::string_view{"overloaded"});
 }
 
 TEST_CASE("The retry chart keeps the healthy seconds before a spike", "[read-replica-load]") {

@@ -136,7 +136,7 @@ TEST_CASE("Replica Repair: the user is told when a stored hint expires", "[repli
   press(sim, "write");
   press(sim, "days-later");
   CHECK(sim.hints_of(3) == 0);
-  CHECK(sim.hint().news ==
+  CHECK(sim.status_line().news ==
         fill(replica_repair_texts::hints_expired, {{"node", node_name(1)}, {"count", 1}}));
 }
 
@@ -147,10 +147,10 @@ TEST_CASE("Replica Repair: a write that came too late for a hint has none to exp
   for (const char* id : {"days-later", "write"}) press(sim, id);
   const std::string late =
       fill(replica_repair_texts::missed_late, {{"node", node_name(2)}, {"count", 1}});
-  CHECK(sim.hint().news == late);
+  CHECK(sim.status_line().news == late);
   CHECK(sim.has_new_messages());
   press(sim, "days-later");
-  CHECK(sim.hint().news == late);
+  CHECK(sim.status_line().news == late);
   CHECK_FALSE(sim.has_new_messages());
 }
 

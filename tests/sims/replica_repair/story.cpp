@@ -136,7 +136,7 @@ TEST_CASE("Replica Repair: the status line names every hint, and what a read got
   Session session{*find_sim("replica-repair"), 1};
   const auto status_after = [&](std::string_view script) {
     play::moves(session, script);
-    return session.model().hint().news;
+    return session.model().status_line().news;
   };
   const auto holds = [](int keeper, int owner) {
     return fill(key::keeps_for, {{"keeper", node_name(keeper)}, {"owner", node_name(owner)}});

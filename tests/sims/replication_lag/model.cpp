@@ -102,7 +102,7 @@ TEST_CASE("Write latency in each mode matches the expected value", "[replication
     auto lag = model_with<ReplicationLag>("mode", mode);
     press_and_wait(lag, "write", long_enough);
     CHECK(figure(lag, "writeLatency") == ms);
-    CHECK(find_fact(lag.facts(), "writeLatency").expected == ms);
+    CHECK(find_metric(lag.metrics(), "writeLatency").expected == ms);
     CHECK_THAT(state(lag), ContainsSubstring(phrase({"\"mode\":\"", mode, "\""})));
   }
 }
@@ -290,13 +290,13 @@ TEST_CASE("Playback pauses when a read would be stale, and when a crash would lo
   CHECK(session.playback().state() == Playback::State::at_moment);
   CHECK(session.timeline().now() == 500ms);
   CHECK(session.model().moment() == "written-not-copied");
-  CHECK(session.model().hint().control == "read");
+  CHECK(session.model().status_line().control == "read");
   press_and_watch(session, "read");
   CHECK(news_in(session).head == texts::stale_read.view());
   press_and_watch(session, "write");
   CHECK(session.playback().state() == Playback::State::at_moment);
   CHECK(session.model().moment() == "only-leader-has-it");
-  CHECK(session.model().hint().control == "crash-leader");
+  CHECK(session.model().status_line().control == "crash-leader");
   press(session, "crash-leader");
   CHECK(news_in(session).head == texts::write_is_lost.view());
 }
@@ -382,7 +382,7 @@ TEST_CASE("A blocked write leaves the model idle", "[replication-lag]") {
   play::set(lag, "replica-3", "false");
   press_and_wait(lag, "write", long_enough);
   CHECK_FALSE(lag.moving());
-  CHECK_FALSE(find_fact(lag.facts(), "writeLatency").value);
+  CHECK_FALSE(find_metric(lag.metrics(), "writeLatency").value);
   CHECK_THAT(lag.prompt(), HasSentence(texts::no_write_without, {{"node", replica(3)}}));
 }
 
@@ -427,10 +427,10 @@ TEST_CASE("The leader is said to wait for replicas only while it does",
   ReplicationLag lag{1};
   press_and_wait(lag, "write", 0.3);
   CHECK(lag.set().last_own()->acknowledged_at == distributed::simulation::never);
-  CHECK(lag.hint().news == texts::write_goes.view());
+  CHECK(lag.status_line().news == texts::write_goes.view());
   auto waits = model_with<ReplicationLag>("mode", "synchronous");
   press_and_wait(waits, "write", 0.3);
-  CHECK(waits.hint().news == fill(texts::write_waits, {{"count", 3}}));
+  CHECK(waits.status_line().news == fill(texts::write_waits, {{"count", 3}}));
 }
 
 TEST_CASE("An old leader that still has a lost write is not up to date",
@@ -438,7 +438,7 @@ TEST_CASE("An old leader that still has a lost write is not up to date",
   ReplicationLag lag{1};
   press_and_wait(lag, "write", 0.6);
   press(lag, "crash-leader");
-  CHECK_THAT(lag.hint().news, HasSentence(texts::lost_though_saved));
+  CHECK_THAT(lag.status_line().news, HasSentence(texts::lost_though_saved));
   lag.advance(long_enough);
   play::set(lag, "leader-1", "true");
   CHECK(lag.lag_words(0) == fill(texts::has_lost, {{"count", 1}}));
@@ -454,9 +454,9 @@ TEST_CASE("The hints mention the ACK timeout before and after it expires",
   play::set(lag, "replica-1", "false");
   play::set(lag, "replica-3", "false");
   press_and_wait(lag, "write", 0.3);
-  CHECK(lag.hint().news == fill(texts::write_waits_for_a_while, {{"count", 3}}));
+  CHECK(lag.status_line().news == fill(texts::write_waits_for_a_while, {{"count", 3}}));
   lag.advance(long_enough);
-  CHECK(lag.hint().news == texts::saved_after_timeout.view());
+  CHECK(lag.status_line().news == texts::saved_after_timeout.view());
 }
 
 TEST_CASE("The failover experiment is asynchronous in every mode", "[replication-lag]") {

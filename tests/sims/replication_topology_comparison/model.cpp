@@ -443,14 +443,14 @@ TEST_CASE("The reasons for the latency ratings hold", "[replication-topology-com
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     Comparison sim{seed};
     press_and_wait(sim, "write-all", long_enough);
-    CHECK(*find_fact(sim.measured(single_leader), "clientLatencyMs").value ==
+    CHECK(*find_metric(sim.measured(single_leader), "clientLatencyMs").value ==
           10);  // low, to a leader nearby
     // Medium, to both leaders: the client does not wait for the other one.
-    CHECK(*find_fact(sim.measured(multi_leader), "clientLatencyMs").value == 10);
+    CHECK(*find_metric(sim.measured(multi_leader), "clientLatencyMs").value == 10);
     const auto& write = sim.clusters().multi().writes().back();
     const Time both = std::max(write.had_at[0], write.had_at[2]);
     CHECK(both - write.sent_at > distributed::simulation::milliseconds(10));
-    CHECK(*find_fact(sim.measured(leaderless), "clientLatencyMs").value >
+    CHECK(*find_metric(sim.measured(leaderless), "clientLatencyMs").value >
           10);  // medium, to several nodes
   }
 }
@@ -500,7 +500,7 @@ TEST_CASE("The charted latency is the mean of the measured ones",
     constexpr int writes = 60;
     for (int i = 0; i < writes; ++i) {
       press_and_wait(sim, "simulate-write", long_enough);
-      total += find_fact(sim.measured(topology), "clientLatencyMs").value.value_or(0);
+      total += find_metric(sim.measured(topology), "clientLatencyMs").value.value_or(0);
     }
     const double charted = mean_write_latency(sim.world(), sim.rules(), topology);
     CHECK_THAT(total / writes, WithinAbs(charted, topology == leaderless ? charted / 8 : 1e-9));
@@ -521,9 +521,9 @@ TEST_CASE("The status line is about the highlighted topology",
           "[replication-topology-comparison]") {
   Comparison sim{1};
   press_and_wait(sim, "concurrent-all", long_enough);
-  CHECK_THAT(sim.hint().news, HasSentence(texts::added_in_turn));
+  CHECK_THAT(sim.status_line().news, HasSentence(texts::added_in_turn));
   choose(sim, multi_leader);
-  CHECK(sim.hint().news == texts::conflict_lost.view());
+  CHECK(sim.status_line().news == texts::conflict_lost.view());
 }
 
 TEST_CASE("A receipt and the verdict follow a deposit that a failover loses",
@@ -567,7 +567,7 @@ TEST_CASE("One crash has three outcomes", "[replication-topology-comparison]") {
     press_and_wait(sim, "write-all", 0.18);
     set(sim, "node-1", "false");
     sim.advance(long_enough);
-    CHECK_THAT(sim.hint().news, HasSentence(texts::three_fates));
+    CHECK_THAT(sim.status_line().news, HasSentence(texts::three_fates));
     set(sim, "node-1", "true");
     sim.advance(long_enough);
     CHECK(live_copies(sim.clusters(), multi_leader) == 5);

@@ -30,10 +30,10 @@ TEST_CASE("A slow replica serves stale reads without delaying the client",
           "[replication-topology-comparison]") {
   const auto session =
       play::open(played_comparison, "?seed=7&do=simulate-write@0,delay=m10@0.1,delay=m10@0.1&at=2");
-  const auto facts = session->model().facts();
-  CHECK(find_fact(facts, "clientLatencyMs").value == 10.);
-  CHECK_FALSE(find_fact(facts, "everywhereMs").value);
-  CHECK(find_fact(facts, "staleShare").value == 0.2);
+  const auto metrics = session->model().metrics();
+  CHECK(find_metric(metrics, "clientLatencyMs").value == 10.);
+  CHECK_FALSE(find_metric(metrics, "everywhereMs").value);
+  CHECK(find_metric(metrics, "staleShare").value == 0.2);
 }
 
 TEST_CASE("The last write wins, and two acknowledgments are not a quorum",
@@ -46,5 +46,5 @@ TEST_CASE("The last write wins, and two acknowledgments are not a quorum",
       played_comparison, "?topology=leaderless&seed=7&do=node-2=false@0,simulate-write@0.5&at=6");
   CHECK(note(*hangs, Topology::leaderless) == fill(texts::no_quorum, {{"w", 3}}));
   CHECK_FALSE(hangs->model().moving());
-  CHECK(find_fact(hangs->model().facts(), "everywhereMs").value.has_value());
+  CHECK(find_metric(hangs->model().metrics(), "everywhereMs").value.has_value());
 }

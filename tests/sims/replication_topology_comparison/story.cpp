@@ -275,11 +275,11 @@ TEST_CASE("The status line follows writes and crashes in each topology",
   Session session{topology_sim(), 1};
   const auto status_after = [&](std::string_view moves, Text sentence, NamedValues values = {}) {
     play::moves(session, moves);
-    INFO(moves << ": " << session.model().hint().news);
-    CHECK_THAT(session.model().hint().news, play::HasSentence(sentence, values));
+    INFO(moves << ": " << session.model().status_line().news);
+    CHECK_THAT(session.model().status_line().news, play::HasSentence(sentence, values));
   };
   session.play_freely();
-  CHECK(session.model().hint().news == texts::opening.view());
+  CHECK(session.model().status_line().news == texts::opening.view());
   status_after("simulate-write", texts::flow_single);
   status_after("...", texts::waited_for_none, {{"time", ms_text(10)}});
   status_after("topology=multi-leader simulate-write ...", texts::waited_locally);
@@ -305,7 +305,7 @@ TEST_CASE("A comparison gives Multi-Leader the wait that its rating counts",
     const Time link = banks_in(session.model()).world().link(0, 2);
     const double both = World::beside_ms + distributed::simulation::to_milliseconds(link);
     CHECK_THAT(
-        session.model().hint().news,
+        session.model().status_line().news,
         play::HasSentence(texts::compared, {{"single", ms_text(10)}, {"both", ms_text(both)}}));
   }
 }
@@ -316,10 +316,10 @@ TEST_CASE("The ideas lead from a comparison to a conflict, its cure and a crash"
   session.play_freely();
   play::moves(session, "simulate-write ...");
   const auto follow = [&](Text idea, Text result) {
-    REQUIRE(session.model().hint().idea.label == idea.view());
-    REQUIRE_FALSE(session.follow(session.model().hint().idea));
+    REQUIRE(session.model().status_line().idea.label == idea.view());
+    REQUIRE_FALSE(session.follow(session.model().status_line().idea));
     REQUIRE_FALSE(session.advance(60));
-    CHECK_THAT(session.model().hint().news, play::HasSentence(result));
+    CHECK_THAT(session.model().status_line().news, play::HasSentence(result));
   };
   follow(texts::write_all, texts::compared);
   follow(texts::idea_concurrent, texts::only_single_kept);
@@ -336,7 +336,7 @@ TEST_CASE("Two quick comparisons say why Multi-Leader lost a deposit",
   Session session{topology_sim(), 1};
   session.play_freely();
   play::moves(session, "write-all +250 write-all ...");
-  CHECK(session.model().hint().news ==
+  CHECK(session.model().status_line().news ==
         fill(texts::leaders_overlapped,
              {{"first", dollars_text(100)}, {"second", dollars_text(200)}}));
 }
@@ -346,10 +346,10 @@ TEST_CASE("A write to a leader that has just crashed can be sent again, to its s
   Session session{topology_sim(), 1};
   session.play_freely();
   play::moves(session, "node-1=false simulate-write ...");
-  CHECK(session.model().hint().news == fill(texts::leader_crashed, {{"node", 2}}));
-  REQUIRE_FALSE(session.follow(session.model().hint().idea));
+  CHECK(session.model().status_line().news == fill(texts::leader_crashed, {{"node", 2}}));
+  REQUIRE_FALSE(session.follow(session.model().status_line().idea));
   REQUIRE_FALSE(session.advance(60));
-  CHECK_THAT(session.model().hint().news, !play::HasSentence(texts::leader_crashed));
+  CHECK_THAT(session.model().status_line().news, !play::HasSentence(texts::leader_crashed));
 }
 
 TEST_CASE(
@@ -365,14 +365,14 @@ TEST_CASE(
       const SiblingStore& store = banks_in(session.model()).clusters().leaderless();
       const bool is_missed =
           !store.writes().back().confirmed && store.acknowledgments(1) < store.live();
-      const Idea idea = session.model().hint().idea;
+      const Idea idea = session.model().status_line().idea;
       REQUIRE((idea.label == texts::idea_write_to_all.view()) == is_missed);
       if (!is_missed) continue;
       ++offers;
       REQUIRE_FALSE(session.follow(idea));
       REQUIRE_FALSE(session.advance(60));
       CHECK(banks_in(session.model()).clusters().leaderless().live() == (has_quorum ? 3U : 2U));
-      CHECK_THAT(session.model().hint().news,
+      CHECK_THAT(session.model().status_line().news,
                  play::HasSentence(has_quorum ? texts::waited_for_w : texts::too_few_acks));
     }
     CHECK(offers > 0);

@@ -103,7 +103,7 @@ TEST_CASE("Retries: on the narrow board, a retry shows its key", "[retries-and-i
   Session session{*find_sim("retries-and-idempotency"), 1};
   play::moves(session, "dedupe=key pay +1300 server=false +2600");
   const Retries& model = play::model_of<Retries>(session);
-  CHECK(model.hint().news == texts::unanswered.view());
+  CHECK(model.status_line().news == texts::unanswered.view());
   REQUIRE_FALSE(session.advance(play::long_enough));
   CHECK(play::scene_shows(
       session,

@@ -1,4 +1,4 @@
-// Checks that the hints agree with the scene.
+// Checks that the status lines agree with the scene.
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -15,7 +15,7 @@ TEST_CASE("A hot spot in the scene is explained, and is a shard with extra rows"
     const auto hot = sim.hot_spot(side);
     if (!hot) return;
     ++explained;
-    CHECK(sim.hint().news == hot->news);
+    CHECK(sim.status_line().news == hot->news);
     if (sim.table().change().kind == ShardingStrategies::Kind::inserted) return;
     CHECK(sim.held(side)[hot->shard] * sim.shards() > sim.table().users().size());
   });
@@ -32,7 +32,7 @@ TEST_CASE("Four equal ranges show no hot spot until users are inserted", "[shard
   CHECK_FALSE(sim.hot_spot(1));
 }
 
-// The announcer leaves out an event that the hint repeats.
+// The announcer leaves out an event that the status line repeats.
 TEST_CASE("The hint after a move starts with the text of its event", "[sharding-strategies]") {
   for (const char* strategy : {"hash", "range", "directory", "geographic"}) {
     ShardingStrategies sim{1};
@@ -40,6 +40,6 @@ TEST_CASE("The hint after a move starts with the text of its event", "[sharding-
     play::press(sim, "add-shard");
     sim.advance(play::long_enough);
     REQUIRE(sim.record().marks().back().id == "moved");
-    CHECK(sim.hint().news.starts_with(sim.record().marks().back().words));
+    CHECK(sim.status_line().news.starts_with(sim.record().marks().back().words));
   }
 }

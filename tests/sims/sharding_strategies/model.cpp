@@ -161,16 +161,16 @@ TEST_CASE("A split moves half of one shard, and redrawing all ranges moves half 
   CHECK(counts_of(sim) == Counts{8, 15, 15, 15, 7});
   CHECK(figure(sim, "moved") == 7);
   CHECK(figure(sim, "leastMoves") == 12);
-  CHECK(find_fact(sim.facts(), "moved").expected == 7.5);
+  CHECK(find_metric(sim.metrics(), "moved").expected == 7.5);
   press(sim, "remove-shard");
   CHECK(counts_of(sim) == Counts{15, 15, 15, 15});
   CHECK(figure(sim, "moved") == 7);
-  CHECK(find_fact(sim.facts(), "moved").expected == 7);
+  CHECK(find_metric(sim.metrics(), "moved").expected == 7);
   set(sim, "range-growth", "recut");
   press(sim, "add-shard");
   CHECK(counts_of(sim) == Counts(5, 12));
   CHECK(figure(sim, "moved") == 30);
-  CHECK(find_fact(sim.facts(), "moved").expected == 30);
+  CHECK(find_metric(sim.metrics(), "moved").expected == 30);
 }
 
 TEST_CASE("A directory moves the minimum number of rows", "[sharding-strategies]") {
@@ -473,9 +473,9 @@ TEST_CASE("With the directory down, no rows are inserted or moved", "[sharding-s
     CHECK_FALSE(sim.asked());
     press_and_wait(sim, change, long_enough);
     CHECK(sim.held() == before);
-    CHECK_THAT(sim.hint().news, HasSentence(texts::directory_blocks));
+    CHECK_THAT(sim.status_line().news, HasSentence(texts::directory_blocks));
     set(sim, "directory-down", "false");
-    CHECK_THAT(sim.hint().news, !HasSentence(texts::directory_blocks));
+    CHECK_THAT(sim.status_line().news, !HasSentence(texts::directory_blocks));
     press_and_wait(sim, change, long_enough);
     CHECK(sim.held() != before);
   }
@@ -501,7 +501,7 @@ TEST_CASE("Adding a shard changes both strategies", "[sharding-strategies]") {
   press(sim, "add-shard");
   CHECK(sim.table(0).change().moved > 40);
   CHECK(sim.table(1).change().moved == 7);
-  CHECK(sim.hint().news == fill(texts::joined, {{"shard", 4}}));
+  CHECK(sim.status_line().news == fill(texts::joined, {{"shard", 4}}));
   sim.advance(long_enough);
   const HasSentence moved{texts::rows_moved,
                           {{"By", texts::first_words_by_hash},
@@ -509,14 +509,14 @@ TEST_CASE("Adding a shard changes both strategies", "[sharding-strategies]") {
                            {"rows", 60},
                            {"beside", texts::by_range},
                            {"others", 7}}};
-  CHECK_THAT(sim.hint().news, moved);
+  CHECK_THAT(sim.status_line().news, moved);
   CHECK_THAT(sim.record().marks().back().words, moved);
   set(sim, "query", "range");
   press_and_wait(sim, "run-query", long_enough);
   CHECK(sim.asked()->shards.size() == 5);
   CHECK(sim.asked()->beside.size() <= 2);
   CHECK_THAT(
-      sim.hint().news,
+      sim.status_line().news,
       HasSentence(texts::asked_by, {{"asked", 5}, {"shards", 5}, {"beside", texts::by_range}}));
 }
 

@@ -8,7 +8,7 @@ namespace {
 
 std::vector<std::string> cells(const Outcome& outcome) {
   std::vector<std::string> cells;
-  for (const Fact& fact : facts_of(outcome)) cells.push_back(cell_text(fact));
+  for (const Metric& metric : metrics_of(outcome)) cells.push_back(cell_text(metric));
   return cells;
 }
 
@@ -18,7 +18,7 @@ std::string seconds_and_tenth(int seconds, int tenth) {
 
 std::string json_of(const Outcome& outcome) {
   Json json;
-  json.object([&] { write_facts(json, facts_of(outcome)); });
+  json.object([&] { write_metrics(json, metrics_of(outcome)); });
   return json.text();
 }
 
@@ -55,12 +55,12 @@ TEST_CASE("An outcome is written as JSON", "[split-brain-scenario]") {
 }
 
 TEST_CASE("Each part of an outcome is marked as good or bad", "[split-brain-scenario]") {
-  const auto good = facts_of({1, 10, Fate::confirmed, Fate::refused, 0});
+  const auto good = metrics_of({1, 10, Fate::confirmed, Fate::refused, 0});
   CHECK(good[0].tone == Tone::good);
   CHECK(good[2].tone == Tone::good);
   CHECK(good[3].tone == Tone::bad);
   CHECK(good[4].tone == Tone::good);
-  const auto bad = facts_of({2, 10, Fate::under_way, Fate::unanswered, 1});
+  const auto bad = metrics_of({2, 10, Fate::under_way, Fate::unanswered, 1});
   CHECK(bad[0].tone == Tone::bad);
   CHECK(bad[2].tone == Tone::plain);
   CHECK(bad[3].tone == Tone::bad);

@@ -51,7 +51,7 @@ TEST_CASE("All nodes are connected until Partition Network cuts Node 1 off from 
 
 TEST_CASE("The timer counts the seconds without a heartbeat up", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  CHECK_FALSE(find_fact(sim.facts(), "electedAfter").value);  // there was no cut yet
+  CHECK_FALSE(find_metric(sim.metrics(), "electedAfter").value);  // there was no cut yet
   sim.advance(5);
   press(sim, "partition");
   for (int tenths = 0; tenths < 100; ++tenths) {
@@ -406,7 +406,7 @@ TEST_CASE("The events are in order, and the metrics give the outcome", "[split-b
   CHECK(sim.record().marks()[1].lane == lane_of_node(1));
 
   Json json;
-  json.object([&] { write_facts(json, sim.facts()); });
+  json.object([&] { write_metrics(json, sim.metrics()); });
   CHECK(json.text() ==
         phrase({R"({"timer":10,"leaders":2,"electedAfter":10,"a":")", texts::fate_confirmed,
                 R"(","b":")", texts::fate_confirmed, R"(","lost":1,"balance1":")", money(750),

@@ -7,14 +7,14 @@ TEST_CASE("The status line follows an episode, and names a useful control",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   const auto follow = [&](const char* control, Text news) {
-    CHECK_THAT(sim.hint().news, HasSentence(news));
-    REQUIRE(sim.hint().control == control);
+    CHECK_THAT(sim.status_line().news, HasSentence(news));
+    REQUIRE(sim.status_line().control == control);
     press_and_wait(sim, control, 20);
   };
   follow("partition", texts::one_account);
   follow("heal", texts::both_confirmed);
   follow("resolve-lww", texts::cannot_both_stay);
-  CHECK(sim.hint().news == fill(texts::one_is_gone, {{"client", texts::ann}}));
+  CHECK(sim.status_line().news == fill(texts::one_is_gone, {{"client", texts::ann}}));
 }
 
 TEST_CASE("Manual Resolution asks before it stores a balance that nobody chose",
@@ -56,12 +56,12 @@ TEST_CASE("The status line describes the sync and then the resolution", "[split-
   SplitBrainScenario sim{1};
   press_and_wait(sim, "partition", 20);
   press(sim, "heal");
-  CHECK_THAT(sim.hint().news, HasSentence(texts::leaders_sync));
+  CHECK_THAT(sim.status_line().news, HasSentence(texts::leaders_sync));
   sim.advance(5);
   press(sim, "resolve-lww");
   REQUIRE(sim.moving());
   CHECK(sim.cluster().log(0) == sim.cluster().log(1));
-  CHECK_THAT(sim.hint().news, HasSentence(texts::leaders_agreed));
+  CHECK_THAT(sim.status_line().news, HasSentence(texts::leaders_agreed));
 }
 
 TEST_CASE("A log entry has a full and a brief form", "[split-brain-scenario]") {
@@ -85,7 +85,7 @@ TEST_CASE("The status line names every fenced node", "[split-brain-scenario]") {
   play::set(sim, "beside-3", "true");
   play::set(sim, "promotion", "fencing");
   press_and_wait(sim, "partition", 30);
-  CHECK(sim.hint().news ==
+  CHECK(sim.status_line().news ==
         fill(texts::was_off,
              {{"nodes", "Nodes 1, 3 and 5"}, {"count", 3}, {"write", texts::write_a}}));
 }
@@ -98,11 +98,11 @@ TEST_CASE("After a conflict, the status line leads to a majority and then to fen
       return play::model_of<SplitBrainScenario>(*session);
     };
     const auto follow = [&](Text label) {
-      REQUIRE(sim().hint().idea.label == label.view());
-      REQUIRE_FALSE(session->follow(sim().hint().idea));
+      REQUIRE(sim().status_line().idea.label == label.view());
+      REQUIRE_FALSE(session->follow(sim().status_line().idea));
       REQUIRE_FALSE(session->advance(30));
     };
-    CHECK(sim().hint().idea.label.empty());
+    CHECK(sim().status_line().idea.label.empty());
     press(*session, answer);
     REQUIRE_FALSE(session->advance(30));
     follow(texts::idea_majority);
@@ -112,7 +112,7 @@ TEST_CASE("After a conflict, the status line leads to a majority and then to fen
     follow(texts::idea_lone_node);
     CHECK(sim().nodes_in(LogCluster::Role::down) == std::vector<NodeId>{0, 1});
     follow(texts::idea_again);
-    CHECK_THAT(sim().hint().news, HasSentence(texts::one_account));
+    CHECK_THAT(sim().status_line().news, HasSentence(texts::one_account));
   }
 }
 

@@ -111,7 +111,7 @@ TEST_CASE("Two-phase commit: the status line says when a crashed shard holds up 
           "[two-phase-commit]") {
   Session session{*find_sim("two-phase-commit"), 1};
   play::moves(session, "node-2=false begin ...");
-  CHECK(session.model().hint().news.ends_with(commit_texts::awaits_restart.view()));
+  CHECK(session.model().status_line().news.ends_with(commit_texts::awaits_restart.view()));
   play::moves(session, "node-2=true ...");
-  CHECK(session.model().hint().news == commit_texts::yes_was_missing.view());
+  CHECK(session.model().status_line().news == commit_texts::yes_was_missing.view());
 }

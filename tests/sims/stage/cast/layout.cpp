@@ -30,7 +30,7 @@ TEST_CASE("Rows, columns and rings are centered", "[cast]") {
 }
 
 TEST_CASE("A route is measured along its legs", "[cast]") {
-  const Route route = lane({0, 0}, {60, 40}, 10);
+  const Route route = via_height({0, 0}, {60, 40}, 10);
   CHECK(route.length() == 100);
   CHECK(is_at(route.at(0.4f), 30, 10));
   CHECK(is_at(route.reversed().at(0.1f), 60, 30));

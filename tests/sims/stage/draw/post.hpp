@@ -22,7 +22,7 @@ class Post : public ModelOf<Post> {
   Milliseconds busy_for() const override { return std::max<Milliseconds>(0ms, end_ - now()); }
   void state(Json& json) const override { json.member("sent", sent_); }
   std::string describe() const override { return "Letters."; }
-  Hint hint() const override {
+  StatusLine status_line() const override {
     return {.news = sent_ > 0 ? "The leader has mail." : "",
             .words = "Send a letter.",
             .control = "send"};

@@ -26,7 +26,7 @@ class Lamp : public ModelOf<Lamp> {
   std::string describe_experiments() const override {
     return phrase({"It costs ", watts_, " cents."});
   }
-  Hint hint() const override {
+  StatusLine status_line() const override {
     if (moment().empty()) {
       return {.words = !on_ ? "Press Switch On." : moving() ? "It warms up." : "It is warm."};
     }
@@ -157,7 +157,9 @@ TEST_CASE("An event that the hint describes isn't announced twice", "[announcer]
     Milliseconds busy_for() const override { return left_; }
     void state(Json&) const override {}
     std::string describe() const override { return "Keys."; }
-    Hint hint() const override { return {.news = moved_ ? "2 of 10 keys moved." : "Wait."}; }
+    StatusLine status_line() const override {
+      return {.news = moved_ ? "2 of 10 keys moved." : "Wait."};
+    }
 
    protected:
     void declare() override {
@@ -195,7 +197,7 @@ TEST_CASE("When much has changed, the first three changes are told", "[announcer
     std::string describe() const override {
       return phrase({"One: ", n_, ". Two: ", n_, ". Three: ", n_, ". Four: ", n_, "."});
     }
-    Hint hint() const override { return {.words = "Move it."}; }
+    StatusLine status_line() const override { return {.words = "Move it."}; }
 
    protected:
     void declare() override { controls_.slider("n", "N", n_, {1, 9, 1}); }

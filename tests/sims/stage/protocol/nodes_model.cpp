@@ -37,7 +37,7 @@ class Tennis : public NodesModelOf<Tennis, Player, TennisMessage> {
   NodeAppearance appearance(NodeId id) const override {
     return {fill("{n} {n|ball|balls}", {{"n", node(id).balls}})};
   }
-  Hint hint() const override { return {}; }
+  StatusLine status_line() const override { return {}; }
 
  protected:
   void declare() override { declare_nodes("Players", {2, 4, 1}); }
@@ -102,7 +102,7 @@ TEST_CASE("A node that is stopped hears nothing and forgets its timers", "[nodes
       R"({"id":"node-2","up":false,"words":"0 balls"},{"id":"node-3","up":true,"words":"1 ball"}],)"
       R"("underWay":0,"sent":3,"lost":1})");
   REQUIRE_FALSE(game.controls().set("node-2", true));
-  CHECK(game.hint().control.empty());
+  CHECK(game.status_line().control.empty());
   game.advance(10);
   CHECK(game.node(0).balls == 2);  // it has said that it is back
 }

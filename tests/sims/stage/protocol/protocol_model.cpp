@@ -42,7 +42,7 @@ class Game : public ProtocolModelOf<Game, PingPong> {
 
   void state(Json&) const override {}
   std::string describe() const override { return {}; }
-  Hint hint() const override { return {}; }
+  StatusLine status_line() const override { return {}; }
 
  protected:
   void declare() override {}

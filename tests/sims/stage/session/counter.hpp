@@ -14,7 +14,7 @@ class Counter : public ModelOf<Counter> {
     json.member("sum", sum_);
   }
   std::string describe() const override { return phrase({time_.count(), " ms, sum ", sum_}); }
-  Hint hint() const override { return {}; }
+  StatusLine status_line() const override { return {}; }
 
  protected:
   void declare() override {

@@ -17,7 +17,7 @@ class Safe : public ModelOf<Safe> {
     json.member("locks", locks);
   }
   std::string describe() const override { return {}; }
-  Hint hint() const override { return {.news = "The safe."}; }
+  StatusLine status_line() const override { return {.news = "The safe."}; }
 
  protected:
   void declare() override {

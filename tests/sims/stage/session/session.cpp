@@ -23,7 +23,7 @@ class Countdown : public ModelOf<Countdown> {
     json.member("seed", seed_);
   }
   std::string describe() const override { return phrase({seconds_of(left_), " seconds left"}); }
-  Hint hint() const override { return {.words = "Wait."}; }
+  StatusLine status_line() const override { return {.words = "Wait."}; }
 
  protected:
   void declare() override {

@@ -368,7 +368,7 @@ TEST_CASE("A story plays from its beginning, stands still at its end, and Play t
   CHECK(session.timeline().now() == 120'000ms);
   session.playback().replay();
   session.tick(15);
-  CHECK(Narrator{session}.hint().control == "pause");
+  CHECK(Narrator{session}.status_line().control == "pause");
   press(session, "double");
   CHECK(session.running());
   session.tick(1);

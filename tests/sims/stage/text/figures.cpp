@@ -54,13 +54,13 @@ TEST_CASE("Units come from the table, and JSON has plain numbers", "[figures]") 
   CHECK(ms_text(12) == "12毫秒");
   CHECK(seconds_text(1.5) == "1,5秒");
   CHECK(fill(Text{"{share}!"}, {{"share", percent_text(0.167)}}) == "%16,7!");
-  const Fact share{"share", "", 0.125, percent_unit};
+  const Metric share{"share", "", 0.125, percent_unit};
   CHECK(value_text(share) == "%12,5");
   CHECK(value_text({"", "", 0.25, milliseconds_unit}) == "0,25毫秒");
   CHECK(value_text({"", "", 3, nodes_unit}) == "3个节点");
   CHECK(value_text({"", "", 2.5}) == "2,5");
   Json json;
-  json.object([&] { write_facts(json, {share}); });
+  json.object([&] { write_metrics(json, {share}); });
   CHECK(json.text() == R"({"share":0.125})");
 }
 

@@ -15,7 +15,7 @@ TEST_CASE("Sentences are ended and joined as the language does it", "[sentences]
                                   {"stage.full_stop", "{words}。"},
                                   {"stage.labelled", "{label}：{value}"}};
   CHECK(joined(as_sentence(labeled("节点", "3")), as_sentence("好吗？")) == "节点：3。好吗？");
-  CHECK(Hint{.news = "一。", .words = "二。"}.text() == "一。二。");
+  CHECK(StatusLine{.news = "一。", .words = "二。"}.text() == "一。二。");
 }
 
 TEST_CASE("A text falls into its sentences, with or without blanks", "[sentences]") {

@@ -62,7 +62,7 @@ TEST_CASE("A table turns placeholders round and brings its own plural rule", "[w
 
 TEST_CASE("A missing value or fact is an error that names it", "[wording]") {
   CHECK_THROWS_WITH(fill(Text{"{a} {b}"}, {{"a", 1}}), "fill: {b} needs a value in: {a} {b}");
-  CHECK_THROWS_WITH(find_fact({count_fact("sent", "", 1)}, "lost"),
+  CHECK_THROWS_WITH(find_metric({count_metric("sent", "", 1)}, "lost"),
                     "there is no fact 'lost'; there are: sent");
 }
 

@@ -25,7 +25,7 @@ class Parcel : public ModelOf<Parcel> {
   Milliseconds busy_for() const override { return left_; }
   void state(Json& json) const override { json.member("left", left_.count()); }
   std::string describe() const override { return "A parcel."; }
-  Hint hint() const override {
+  StatusLine status_line() const override {
     if (left_ > 10s) return {.news = "It is packed."};
     if (left_ > 0s) return {.news = phrase({left_.count(), " ms left."})};
     return {.words = "Press Send.", .control = "send"};
@@ -53,7 +53,7 @@ const Sim parcel = play::sim_of_model<Parcel>("parcel");
 std::map<std::string, double> seconds_by_sentence(Session& session, double frame) {
   std::map<std::string, double> seconds;
   while (session.running()) {
-    seconds[play::without_numbers(Narrator{session}.hint().text())] += frame;
+    seconds[play::without_numbers(Narrator{session}.status_line().text())] += frame;
     session.tick(frame);
   }
   return seconds;
@@ -79,12 +79,12 @@ TEST_CASE("A short phase is slowed until its sentence is read, and a count is on
 }
 
 TEST_CASE("A hint is identified by its id, or else by its text without numbers", "[pacer]") {
-  CHECK(id_of(Hint{.news = "1 row moves.", .id = "moving"}) ==
-        id_of(Hint{.news = "2 rows move.", .id = "moving"}));
-  CHECK(id_of(Hint{.news = "Waiting.", .id = "first"}) !=
-        id_of(Hint{.news = "Waiting.", .id = "second"}));
-  CHECK(id_of(Hint{.news = "9.5 ms left."}) == id_of(Hint{.news = "1,200 ms left."}));
-  CHECK(id_of(Hint{.news = "1 row moves."}) != id_of(Hint{.news = "2 rows move."}));
+  CHECK(id_of(StatusLine{.news = "1 row moves.", .id = "moving"}) ==
+        id_of(StatusLine{.news = "2 rows move.", .id = "moving"}));
+  CHECK(id_of(StatusLine{.news = "Waiting.", .id = "first"}) !=
+        id_of(StatusLine{.news = "Waiting.", .id = "second"}));
+  CHECK(id_of(StatusLine{.news = "9.5 ms left."}) == id_of(StatusLine{.news = "1,200 ms left."}));
+  CHECK(id_of(StatusLine{.news = "1 row moves."}) != id_of(StatusLine{.news = "2 rows move."}));
 }
 
 TEST_CASE("Time scale and speed shorten the wall clock's time, and not the run", "[pacer]") {

@@ -13,7 +13,7 @@ class ClockWithMoment : public ModelOf<ClockWithMoment> {
   Milliseconds busy_for() const override { return 1s; }
   void state(Json&) const override {}
   std::string describe() const override { return {}; }
-  Hint hint() const override { return {}; }
+  StatusLine status_line() const override { return {}; }
   std::string_view moment() const override { return now() >= 1s && now() < 1100ms ? "one" : ""; }
 
  protected:

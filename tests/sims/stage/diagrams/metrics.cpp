@@ -1,4 +1,4 @@
-#include "stage/diagrams/facts.hpp"
+#include "stage/diagrams/metrics.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -11,7 +11,7 @@ TEST_CASE("Good and bad facts have colors of their own", "[facts]") {
 }
 
 TEST_CASE("As an answer a table of facts has a column of laws only where there is one", "[facts]") {
-  Fact stale{"c", "Stale reads", 0.1, percent_unit, 0.12};
+  Metric stale{"c", "Stale reads", 0.1, percent_unit, 0.12};
   stale.tone = Tone::bad;
   const Table table = table_of({"Reads", {stale}});
   REQUIRE(table.size() == 2);

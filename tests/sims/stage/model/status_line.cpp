@@ -1,4 +1,4 @@
-#include "stage/model/hint.hpp"
+#include "stage/model/status_line.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -19,7 +19,7 @@ class Letter : public ModelOf<Letter> {
   std::string describe() const override {
     return phrase({"The letter needs ", left_.count(), " ms."});
   }
-  Hint hint() const override {
+  StatusLine status_line() const override {
     if (!stamp_) return {.words = "Switch Stamp on.", .control = "stamp", .value = true};
     if (left_ > 0ms) return {.news = "The letter is under way."};
     return {.words = "Press Send.", .control = "send"};
@@ -99,10 +99,10 @@ TEST_CASE("While time is paused the next step is to let it pass", "[hints]") {
   Session session{letter, 1};
   REQUIRE_FALSE(session.set("stamp", true));
   REQUIRE_FALSE(session.press("send"));
-  CHECK(Narrator{session}.hint().control != "pause");
+  CHECK(Narrator{session}.status_line().control != "pause");
   REQUIRE_FALSE(session.set("pause", true));
-  CHECK(Narrator{session}.hint().control == "pause");
-  CHECK(Narrator{session}.hint().news == "The letter is under way.");
+  CHECK(Narrator{session}.status_line().control == "pause");
+  CHECK(Narrator{session}.status_line().news == "The letter is under way.");
 }
 
 TEST_CASE("An author can have fewer controls offered, and hints name no others", "[hints]") {
@@ -110,9 +110,9 @@ TEST_CASE("An author can have fewer controls offered, and hints name no others",
   REQUIRE_FALSE(session.offer_only("send,reset"));
   CHECK(session.page().offers(*session.find("send")));
   CHECK_FALSE(session.page().offers(*session.find("explore")));
-  CHECK(Narrator{session}.hint().control != "stamp");
+  CHECK(Narrator{session}.status_line().control != "stamp");
   REQUIRE_FALSE(session.set("stamp", true));  // a program reaches all
-  CHECK(Narrator{session}.hint().control == "send");
+  CHECK(Narrator{session}.status_line().control == "send");
   REQUIRE_FALSE(session.offer_only("first"));
   CHECK_FALSE(session.page().offers(*session.find("reset")));
   const auto error = session.offer_only("send,post");

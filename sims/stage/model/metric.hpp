@@ -1,14 +1,14 @@
 #pragma once
-// A Fact is a metric that a sim measures or derives. Each is declared once, and feeds the state
+// A metric is a value that a sim measures or derives. Each is declared once, and feeds the state
 // JSON, tables, cards in the scene and screen reader text.
 //
-//   std::vector<Fact> Model::facts() const {
+//   std::vector<Metric> Model::metrics() const {
 //     return {{"writeTolerance", "Write fault tolerance", tolerance, nodes_unit},
 //             {"staleReadProbability", "Stale reads", 0.1, percent_unit, 0.1}};
 //   }
-//   write_facts(json, facts);        // "writeTolerance":2,"staleReadProbability":0.1
-//   value_text(find_fact(facts, "writeTolerance"));     // "2 nodes"
-//   facts_as_sentences(facts);       // "Write fault tolerance: 2 nodes. Stale reads: 10%, predicted
+//   write_metrics(json, metrics);        // "writeTolerance":2,"staleReadProbability":0.1
+//   value_text(find_metric(metrics, "writeTolerance"));     // "2 nodes"
+//   metrics_as_sentences(metrics);       // "Write fault tolerance: 2 nodes. Stale reads: 10%, predicted
 //                                    // 10%."
 
 #include <initializer_list>
@@ -30,7 +30,7 @@ struct Unit {
   Text name{};        // follows the number: "ms", "{count|node|nodes}"
   double factor = 1;  // scales the value for display, e.g. 100 for percent
   int decimals = 2;   // the maximum number of decimal places
-  Text yes{}, no{};   // the labels for a boolean fact, shown in place of 1 and 0
+  Text yes{}, no{};   // the labels for a boolean metric, shown in place of 1 and 0
 };
 constexpr Unit plain_number{};
 constexpr Unit percent_unit{"%", 100, 2};
@@ -41,7 +41,7 @@ constexpr Unit nodes_unit{stage_texts::unit_nodes, 1, 0};
 constexpr Unit messages_unit{stage_texts::unit_messages, 1, 0};
 constexpr Unit rounds_unit{stage_texts::unit_rounds, 1, 1};
 
-struct Fact {
+struct Metric {
   std::string_view id;            // its key in the state: "writeTolerance"
   std::string label;              // "Write fault tolerance"
   std::optional<double> value{};  // nullopt if not known yet
@@ -51,31 +51,32 @@ struct Fact {
   std::string words{};  // shown instead of the number: "YES", "Node 2"
 };
 
-/// The fact with this id, which must exist.
-const Fact& find_fact(const std::vector<Fact>& facts, std::string_view id);
-Fact& find_fact(std::vector<Fact>& facts, std::string_view id);
-inline Fact find_fact(std::vector<Fact>&& facts, std::string_view id) {
-  return find_fact(facts, id);
+/// The metric with this id, which must exist.
+const Metric& find_metric(const std::vector<Metric>& metrics, std::string_view id);
+Metric& find_metric(std::vector<Metric>& metrics, std::string_view id);
+inline Metric find_metric(std::vector<Metric>&& metrics, std::string_view id) {
+  return find_metric(metrics, id);
 }
-/// The facts with these ids, in this order.
-std::vector<Fact> pick(const std::vector<Fact>& facts, std::initializer_list<const char*> ids);
+/// The metrics with these ids, in this order.
+std::vector<Metric> pick(const std::vector<Metric>& metrics,
+                         std::initializer_list<const char*> ids);
 
 /// A unitless count. If `is_bad` is set, any count above 0 gets Tone::bad.
-Fact count_fact(std::string_view id, std::string label, double count, bool is_bad = false);
+Metric count_metric(std::string_view id, std::string label, double count, bool is_bad = false);
 
 /// Formats the value: "2 nodes", "10%", "YES", or "–" if unknown. Percentages never round to 0 or
 /// 100 unless they are exact.
-std::string value_text(const Fact& fact);
+std::string value_text(const Metric& metric);
 /// Formats the expected value. Empty if there is none.
-std::string expected_text(const Fact& fact);
+std::string expected_text(const Metric& metric);
 
-/// Writes one JSON member per fact: `words` if set, or else a number, a boolean, or null if unknown.
-void write_facts(Json& json, const std::vector<Fact>& facts);
+/// Writes one JSON member per metric: `words` if set, or else a number, a boolean, or null if unknown.
+void write_metrics(Json& json, const std::vector<Metric>& metrics);
 
-/// Writes an array with each fact's label, formatted values and tone, for the page's tables.
-void write_fact_table(Json& json, const std::vector<Fact>& facts);
+/// Writes an array with each metric's label, formatted values and tone, for the page's tables.
+void write_metric_table(Json& json, const std::vector<Metric>& metrics);
 
-/// Writes one sentence for each fact that has a value or `words`.
-std::string facts_as_sentences(const std::vector<Fact>& facts);
+/// Writes one sentence for each metric that has a value or `words`.
+std::string metrics_as_sentences(const std::vector<Metric>& metrics);
 
 }  // namespace microsims

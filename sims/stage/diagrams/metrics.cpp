@@ -1,4 +1,4 @@
-#include "stage/diagrams/facts.hpp"
+#include "stage/diagrams/metrics.hpp"
 
 #include <algorithm>
 
@@ -7,8 +7,9 @@
 namespace microsims {
 namespace {
 
-bool has_expected(const std::vector<Fact>& facts) {
-  return std::any_of(facts.begin(), facts.end(), [](const Fact& fact) { return !!fact.expected; });
+bool has_expected(const std::vector<Metric>& metrics) {
+  return std::any_of(metrics.begin(), metrics.end(),
+                     [](const Metric& metric) { return !!metric.expected; });
 }
 
 }  // namespace
@@ -17,8 +18,8 @@ ImU32 color_of(const Theme& theme, Tone tone) {
   return tone == Tone::good ? theme.green.text : tone == Tone::bad ? theme.red.text : theme.text;
 }
 
-Table table_of(const FactTable& table) {
-  const bool with_expected = has_expected(table.facts);
+Table table_of(const MetricTable& table) {
+  const bool with_expected = has_expected(table.metrics);
   Table rows;
   const auto add_row = [&](std::string_view name, std::string_view expected, Cell value) {
     rows.push_back({{std::string{name}}});
@@ -26,8 +27,8 @@ Table table_of(const FactTable& table) {
     rows.back().push_back(std::move(value));
   };
   add_row(table.title, table.expected_label, {std::string{table.value_name}});
-  for (const Fact& fact : table.facts)
-    add_row(fact.label, expected_text(fact), {value_text(fact), fact.tone});
+  for (const Metric& metric : table.metrics)
+    add_row(metric.label, expected_text(metric), {value_text(metric), metric.tone});
   return rows;
 }
 

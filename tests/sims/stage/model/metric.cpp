@@ -1,4 +1,4 @@
-#include "stage/model/fact.hpp"
+#include "stage/model/metric.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -6,13 +6,13 @@ using namespace microsims;
 
 namespace {
 
-std::string json_of(const std::vector<Fact>& facts) {
+std::string json_of(const std::vector<Metric>& metrics) {
   Json json;
-  json.object([&] { write_facts(json, facts); });
+  json.object([&] { write_metrics(json, metrics); });
   return json.text();
 }
 
-Fact share(double value) {
+Metric share(double value) {
   return {"share", "Share", value, percent_unit};
 }
 
@@ -28,9 +28,9 @@ TEST_CASE("A fact is written with its unit, in the singular after 1", "[fact]") 
 }
 
 TEST_CASE("What counts something bad is bad news unless it is 0", "[fact]") {
-  CHECK(count_fact("lost", "Lost", 2, true).tone == Tone::bad);
-  CHECK(count_fact("lost", "Lost", 0, true).tone == Tone::plain);
-  CHECK(count_fact("sent", "Sent", 2).tone == Tone::plain);
+  CHECK(count_metric("lost", "Lost", 2, true).tone == Tone::bad);
+  CHECK(count_metric("lost", "Lost", 0, true).tone == Tone::plain);
+  CHECK(count_metric("sent", "Sent", 2).tone == Tone::plain);
 }
 
 TEST_CASE("Almost always is not always, and hardly ever is not never", "[fact]") {
@@ -52,17 +52,17 @@ TEST_CASE("Facts become members of the state", "[fact]") {
 }
 
 TEST_CASE("Facts become sentences, with what theory says", "[fact]") {
-  CHECK(facts_as_sentences({{"t", "Tolerance", 2, nodes_unit},
-                            {"s", "Stale", 0.11, percent_unit, 0.1},
-                            {"unknown", "Unknown"},
-                            {"c", "Guaranteed", 0, yes_or_no}}) ==
+  CHECK(metrics_as_sentences({{"t", "Tolerance", 2, nodes_unit},
+                              {"s", "Stale", 0.11, percent_unit, 0.1},
+                              {"unknown", "Unknown"},
+                              {"c", "Guaranteed", 0, yes_or_no}}) ==
         "Tolerance: 2\u00a0nodes. Stale: 11%, expected 10%. Guaranteed: NO.");
 }
 
 TEST_CASE("Facts become a table", "[fact]") {
   Json json;
-  write_fact_table(json, {{"t", "Tolerance", 2, nodes_unit, {}, Tone::good},
-                          {"s", "Stale", 0.11, percent_unit, 0.1, Tone::bad}});
+  write_metric_table(json, {{"t", "Tolerance", 2, nodes_unit, {}, Tone::good},
+                            {"s", "Stale", 0.11, percent_unit, 0.1, Tone::bad}});
   CHECK(json.text() ==
         "[{\"id\":\"t\",\"label\":\"Tolerance\",\"text\":\"2\u00a0nodes\",\"tone\":\"good\"},"
         "{\"id\":\"s\",\"label\":\"Stale\",\"text\":\"11%\",\"law\":\"10%\",\"tone\":"
