@@ -32,6 +32,10 @@ Anchor inside(const Box& box, Side side, float gap, Flush flush) {
   return anchor;
 }
 
+Anchor Placement::operator()(const Box& box) const {
+  return is_inside ? inside(box, side, gap, flush) : beside(box, side, gap, flush);
+}
+
 Box Mirror::operator()(const Box& box) const {
   return Box::around((*this)(Point{box.center()}), box.width, box.height);
 }
@@ -43,6 +47,13 @@ Side Mirror::operator()(Side side) const {
 
 Flush Mirror::operator()(Flush flush) const {
   return is_flipped_ ? static_cast<Flush>(-static_cast<int>(flush)) : flush;
+}
+
+Placement Mirror::operator()(Placement placement) const {
+  placement.side = (*this)(placement.side);
+  // On the left or right, `flush` lines up tops or bottoms, which a mirror leaves alone.
+  if (outward(placement.side).x == 0) placement.flush = (*this)(placement.flush);
+  return placement;
 }
 
 }  // namespace microsims::cast

@@ -60,6 +60,16 @@ inline Anchor right_of(const Box& box, float gap = usual_gap, Flush flush = Flus
   return beside(box, Side::right, gap, flush);
 }
 
+/// An anchor without its box, for a plan to store: `draw_stamp(board, plan.verdict(receipt), words)`.
+struct Placement {
+  Side side = Side::below;
+  float gap = usual_gap;
+  Flush flush = Flush::center;
+  bool is_inside = false;
+
+  Anchor operator()(const Box& box) const;
+};
+
 /// Swaps left and right within a box if it `is_flipped`, so that one plan serves both halves of a scene.
 ///
 ///   const Mirror side{board.bounds(), is_ben};
@@ -74,6 +84,7 @@ class Mirror {
   Box operator()(const Box& box) const;
   Side operator()(Side side) const;
   Flush operator()(Flush flush) const;
+  Placement operator()(Placement placement) const;
 
  private:
   float axis_;

@@ -63,6 +63,10 @@ Box Board::box_at(const Anchor& anchor, Point size) const {
   return kept_inside(anchor.box_for(size, em()));
 }
 
+Point Board::center_at(const Anchor& anchor, Point size) const {
+  return (anchor.is_point() ? anchor.box_for({}, 0) : box_at(anchor, size)).center();
+}
+
 Box Board::kept_inside(Box box) const {
   constexpr float margin = 2;
   box.x = std::max(bounds_.x + margin, std::min(box.x, bounds_.right() - margin - box.width));
@@ -162,14 +166,26 @@ Pen::Scope Board::as_noun(Color color) {
   return fade(is_named ? 0 : 0.78f);
 }
 
-Pen::Scope Board::piece(const Box& box, Color color) {
+Pen::Scope Board::piece(const Box& box, Color color, Canvas::Sign sign) {
   const auto next = [&] {
     const Scope noun = as_noun(color);
     state_.piece = to_canvas(box);
     return state_;
   }();
-  canvas_.occupied_areas().push_back({next.piece, "", next.piece});
+  canvas_.occupied_areas().push_back({next.piece, "", next.piece, 0, sign});
   return {*this, next};
+}
+
+bool Board::is_past(Microseconds began) const {
+  const std::vector<Mark>& marks = model_.record().marks();
+  for (auto mark = marks.rbegin(); mark != marks.rend() && mark->at > began; ++mark) {
+    if (mark->command) return true;
+  }
+  return false;
+}
+
+touch::Action Board::action_for(const Command& command) const {
+  return {command, model_.controls().find(command.id)->label};
 }
 
 void Board::explain_inert(const Box& box, std::string_view why) const {

@@ -34,6 +34,10 @@ constexpr float motion_time = 0.35f;
 /// Colors by their meaning: gray, gold, orange, blue, green, red, teal, purple and slate.
 enum class Color { idle, lead, write, read, good, bad, peer, conflict, down };
 
+constexpr Color tone_color(Tone tone, Color plain = Color::idle) {
+  return tone == Tone::good ? Color::good : tone == Tone::bad ? Color::bad : plain;
+}
+
 /// The type scale: 20, 24, 30 and 40 units on the wide board, and 14, 17, 21 and 28 on the narrow one.
 enum class Size { label, subhead, heading, figure };
 
@@ -69,6 +73,10 @@ class Board : public Pen {
   Box kept_inside(Box box) const;
   /// Where a thing of this size goes, if it is kept on the board.
   Box box_at(const Anchor& anchor, Point size) const;
+  /// The center of box_at(), except that a plain point stays where it is, even at the board's edge.
+  Point center_at(const Anchor& anchor, Point size) const;
+  /// Whether the box is clear of the text and pieces drawn so far.
+  bool is_free(const Box& box) const { return canvas_.is_free(to_canvas(box)); }
 
   /// The layout and parts that the task or the sim has chosen. See model/staging.hpp.
   bool shows(Enumeration auto part) const { return canvas_.staging.parts.has(part); }
@@ -77,6 +85,9 @@ class Board : public Pen {
   }
 
   const Model& model() const { return model_; }
+  /// Whether something that began at this run time, such as Message::sent, came before the latest
+  /// command. Commands with no run time between them count as one move.
+  bool is_past(Microseconds began) const;
   const Hue& hue(Color color) const { return theme().pieces[static_cast<std::size_t>(color)]; }
   /// The font size in units. The cast derives its own measurements from the smallest.
   float em(Size size = Size::label) const;
@@ -98,7 +109,7 @@ class Board : public Pen {
   Scope as_noun(Color color);
   /// Like as_noun(), and declares a solid piece. Tests check that the text which follows stays on it,
   /// and that it covers no other text.
-  Scope piece(const Box& box, Color color);
+  Scope piece(const Box& box, Color color, Canvas::Sign sign = Canvas::Sign::none);
 
   /// Eases from 0 to 1 when `is_on` turns true, and back. `key` identifies it across frames.
   float phase(std::string_view key, bool is_on) const {
@@ -111,6 +122,8 @@ class Board : public Pen {
   bool offers(const Command& command) const { return access(command) != touch::Access::hidden; }
   /// Whether the learner can give this command right now.
   bool allows(const Command& command) const { return access(command) == touch::Access::open; }
+  /// The command, named by the label of its control, which must exist.
+  touch::Action action_for(const Command& command) const;
   /// Makes a piece that offers no action say why when it is touched: `why`, or a general sentence.
   void explain_inert(const Box& box, std::string_view why = "") const;
   /// Points the hand at this box if it is meant to invite this command.

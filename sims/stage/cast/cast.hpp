@@ -13,7 +13,7 @@
 //   chip.hpp       actions and steppers
 //   paper.hpp      receipts, tickets, invoices, tiles and logs
 //   gauges.hpp     padlocks, timers and meters
-//   signs.hpp      the ground, notes, labels, stamps, clients and bubbles
+//   signs.hpp      the ground, text, notes, labels, tags, stamps, clients and bubbles
 //   pen.hpp        plain shapes, for a sim's one prop
 
 #include "stage/cast/envelope.hpp"

@@ -8,9 +8,9 @@
 namespace microsims::cast {
 namespace {
 
-Box envelope_at(const Board& board, Point at, std::string_view label) {
+Box envelope_at(const Board& board, const Anchor& at, std::string_view label) {
   const Point size = envelope_size(board, label);
-  return Box::around(at, size.x, size.y);
+  return Box::around(board.center_at(at, size), size.x, size.y);
 }
 
 Route flap_of(const Box& box, std::string_view label) {
@@ -75,7 +75,7 @@ Box draw_waiting_envelope(Board& board, const Envelope& envelope) {
   return home;
 }
 
-Box draw_flying_envelope(Board& board, Point at, std::string_view label, Color color) {
+Box draw_flying_envelope(Board& board, const Anchor& at, std::string_view label, Color color) {
   const Box box = board.kept_inside(envelope_at(board, at, label));
   const Pen::Scope noun = board.as_noun(color);
   // It passes over other pieces on its way, so it doesn't count as occupying any space.
@@ -86,7 +86,7 @@ Box draw_flying_envelope(Board& board, Point at, std::string_view label, Color c
   return box;
 }
 
-Box draw_dropped_envelope(Board& board, Point at, std::string_view label) {
+Box draw_dropped_envelope(Board& board, const Anchor& at, std::string_view label) {
   const Box box = envelope_at(board, at, label);
   const Theme& theme = board.theme();
   const Pen::Scope noun = board.as_noun(Color::bad);

@@ -11,7 +11,7 @@
 namespace microsims::cast {
 
 struct Envelope {
-  Point at;
+  Anchor at;
   std::string label{};  // without one, it is drawn small
   Color color = Color::write;
   Point destination{};
@@ -26,8 +26,8 @@ Point envelope_size(const Board& board, std::string_view label);
 /// Draws an envelope that waits on its wire, and returns its bounds.
 Box draw_waiting_envelope(Board& board, const Envelope& envelope);
 /// These two can't be touched.
-Box draw_flying_envelope(Board& board, Point at, std::string_view label, Color color);
-Box draw_dropped_envelope(Board& board, Point at, std::string_view label);
+Box draw_flying_envelope(Board& board, const Anchor& at, std::string_view label, Color color);
+Box draw_dropped_envelope(Board& board, const Anchor& at, std::string_view label);
 
 /// How a message travels.
 struct Flight {

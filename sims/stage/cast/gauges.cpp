@@ -4,10 +4,11 @@
 
 namespace microsims::cast {
 
-Box draw_padlock(Board& board, Point at, float width, Color color, bool is_open,
+Box draw_padlock(Board& board, const Anchor& where, float width, Color color, bool is_open,
                  std::string_view label) {
   const Hue &hue = board.hue(color), &steel = board.hue(Color::idle);
   width = std::max(width, board.measure(label).x + 0.6f * board.em());
+  const Point at = board.center_at(where, {width, 0.8f * width});
   const Box body = Box::around(at, width, 0.8f * width);
   const Pen::Scope piece = board.piece(body, color);
   {
@@ -27,30 +28,32 @@ Box draw_padlock(Board& board, Point at, float width, Color color, bool is_open,
   return body;
 }
 
-Box draw_timer(Board& board, Point at, float radius, float spent, Color color) {
+Box draw_timer(Board& board, const Anchor& where, float radius, float spent, Color color) {
   const Theme& theme = board.theme();
-  const Box box = Box::around(at, 2 * radius, 2 * radius);
+  const Point at = board.center_at(where, {2 * radius, 2 * radius});
+  const Box box = box_around(at, radius);
   const Pen::Scope piece = board.piece(box, color);
   const Pen::Scope placed = board.place(at, radius / 20);
   board.box({-5, -27, 10, 4.5f}, 2, {theme.text});
   board.disc({}, 20, {theme.region, theme.text, 2.5f});
-  Route sector = arc({}, 15, -full_turn / 4, full_turn * (std::clamp(spent, 0.f, 1.f) - 0.25f));
-  if (spent < 1) sector.add({});
-  board.polygon(sector, {board.hue(color).fill});
+  board.polygon(pie_slice({}, 15, spent), {board.hue(color).fill});
   board.line({{}, {0, -14}}, spent > 0.9f ? board.hue(color).ink : theme.text, 2.5f);
   return box;
 }
 
-void draw_meter(Board& board, Point at, float width, float share, Color color,
-                std::string_view label, std::string_view reading) {
+Box draw_meter(Board& board, const Anchor& where, float width, float share, Color color,
+               std::string_view label, std::string_view reading) {
   const float em = board.em();
-  Box bar = Box::around(at, width, 0.6f * em);
+  const Point at = board.center_at(where, {width, 0.6f * em});
+  const Box bar = Box::around(at, width, 0.6f * em);
   const Pen::Scope noun = board.as_noun(color);
   draw_note(board, {bar.x, at.y - 1.1f * em}, label, Align::left);
   board.text({bar.right(), at.y - 1.25f * em}, reading,
              {Size::heading, board.hue(color).text, Align::right});
   board.box(bar, em, {board.theme().rail});
-  board.box(cut_left(bar, width * std::clamp(share, 0.f, 1.f)), em, {board.hue(color).fill});
+  board.box({bar.x, bar.y, width * std::clamp(share, 0.f, 1.f), bar.height}, em,
+            {board.hue(color).fill});
+  return bar;
 }
 
 }  // namespace microsims::cast

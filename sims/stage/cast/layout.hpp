@@ -42,6 +42,11 @@ constexpr Point between(Point from, Point to, float share) {
 /// The point at this distance from `center`. Angles are in radians, clockwise from three o'clock.
 Point polar(Point center, float radius, float angle);
 
+/// The bounds of a circle or, without a radius, a point that things can be anchored to.
+inline Box box_around(Point center, float radius = 0) {
+  return Box::around(center, 2 * radius, 2 * radius);
+}
+
 inline Box moved(const Box& box, Point by) {
   return {box.x + by.x, box.y + by.y, box.width, box.height};
 }

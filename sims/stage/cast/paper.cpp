@@ -41,8 +41,10 @@ Box draw_paper(Board& board, const Paper& paper) {
   const float width = std::max(paper.width, content + 2 * margin);
   const float head = 1.9f * em, items = pitch * static_cast<float>(paper.items.size());
   const float foot = paper.footer + (paper.kind == Paper::Kind::receipt ? 0.55f : 0.2f) * em;
-  const Box box = board.kept_inside(
-      {paper.top.x - width / 2, paper.top.y, width, head + items + value.y + foot});
+  const float height = head + items + value.y + foot;
+  const Box box = paper.at
+                      ? board.box_at(*paper.at, {width, height})
+                      : board.kept_inside({paper.top.x - width / 2, paper.top.y, width, height});
   const float rule = box.y + head, left = box.x + margin, right = box.right() - margin;
 
   const Pen::Scope piece = board.piece(box, paper.color);
@@ -78,21 +80,37 @@ void draw_tile(Board& board, const Box& box, const Tile& tile) {
   } else {
     board.dashed_box(box, outline, 0.09f * board.em());
   }
-  board.text(box.center(), tile.words,
-             {.color = tile.is_solid ? hue.ink : outline, .is_bold = tile.is_solid});
+  const Type light{.color = tile.is_solid ? hue.ink : outline, .is_bold = false};
+  const bool has_detail = !tile.detail.empty() && board.fits(tile.detail, box.width, light);
+  const Point center = box.center(), half_line{0, has_detail ? 0.58f : 0};
+  const Box words =
+      board.text(center - half_line * board.em(), tile.words,
+                 {.size = tile.size, .color = light.color, .is_bold = tile.is_solid || has_detail});
+  if (has_detail) board.text(center + half_line * board.em(tile.size), tile.detail, light);
+  if (tile.is_struck) strike_through(board, words, light.color);
 }
 
 Box draw_log(Board& board, const Log& log) {
-  const float em = board.em(), left = log.top.x - log.width / 2, margin = 0.45f * em;
+  const float em = board.em(), margin = 0.45f * em;
   const Type heading{.align = Align::left, .width = log.width};
   const float title = board.measure(log.title, heading).y;
-  board.text({left, log.top.y + title / 2}, log.title, heading);
-  float y = log.top.y + title + 0.3f * em;
+  const auto text_width = [&](const Log::Entry& entry) {
+    return log.width - 2 * margin - (entry.icon == Icon::none ? 0 : em);
+  };
+  const auto height_of = [&](const Log::Entry& entry) {
+    return board.measure(entry.text, {.width = text_width(entry)}).y + 0.7f * em;
+  };
+  float height = title + 0.3f * em;
+  for (const Log::Entry& entry : log.entries) height += height_of(entry) + 0.4f * em;
+  const Point top =
+      log.at ? Point{board.box_at(*log.at, {log.width, height}).top_middle()} : log.top;
+  const float left = top.x - log.width / 2;
+  board.text({left, top.y + title / 2}, log.title, heading);
+  float y = top.y + title + 0.3f * em;
   for (const Log::Entry& entry : log.entries) {
     const Hue& hue = board.hue(entry.color);
-    const float icon = entry.icon == Icon::none ? 0 : em;
-    const Type type{.color = hue.ink, .align = Align::left, .width = log.width - 2 * margin - icon};
-    const Box tile{left, y, log.width, board.measure(entry.text, type).y + 0.7f * em};
+    const Type type{.color = hue.ink, .align = Align::left, .width = text_width(entry)};
+    const Box tile{left, y, log.width, height_of(entry)};
     const Pen::Scope piece = board.piece(tile, entry.color);
     board.box(moved(tile, {0, 0.15f * em}), 5, {hue.edge});
     board.box(tile, 5, {hue.fill});
@@ -100,7 +118,7 @@ Box draw_log(Board& board, const Log& log) {
     draw_icon(board, entry.icon, {tile.right() - 0.75f * em, tile.center().y}, 0.6f * em, hue.ink);
     y = tile.bottom() + 0.4f * em;
   }
-  return {left, log.top.y, log.width, y - log.top.y};
+  return {left, top.y, log.width, y - top.y};
 }
 
 }  // namespace microsims::cast

@@ -1,7 +1,8 @@
 #pragma once
 // What has been written down: the papers that people hold, and a server's log. Each grows downward
-// from `top`, the middle of its upper edge, and returns its bounds.
+// from `top`, the middle of its upper edge, unless it is anchored with `at`, and returns its bounds.
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,13 +19,14 @@ struct Paper {
   };
 
   Kind kind = Kind::receipt;
-  Point top;
+  Point top{};
   float width = 0;  // the least; it widens for its words
   std::string title{};
   std::vector<Item> items{};
   std::string value{};
-  Color color = Color::idle;  // of the value
-  float footer = 0;           // blank space under the value, for a stamp
+  Color color = Color::idle;   // of the value
+  float footer = 0;            // blank space under the value, for a stamp
+  std::optional<Anchor> at{};  // replaces `top`; a plain point is the center
 };
 Box draw_paper(Board& board, const Paper& paper);
 
@@ -33,6 +35,9 @@ struct Tile {
   std::string words;
   Color color = Color::idle;
   bool is_solid = true;  // a dashed outline stands for something that is missing, or not yet usable
+  std::string detail{};  // a second, lighter line, which is left out if it is too wide
+  Size size = Size::label;  // of `words`
+  bool is_struck = false;
 };
 void draw_tile(Board& board, const Box& box, const Tile& tile);
 
@@ -43,10 +48,11 @@ struct Log {
     Icon icon = Icon::none;
   };
 
-  Point top;
+  Point top{};
   float width = 0;  // longer entries wrap
   std::string title{};
   std::vector<Entry> entries{};
+  std::optional<Anchor> at{};  // replaces `top`; a plain point is the center
 };
 Box draw_log(Board& board, const Log& log);
 

@@ -35,6 +35,13 @@ Route arc(Point center, float radius, float from, float to) {
   return route;
 }
 
+Route pie_slice(Point center, float radius, float share) {
+  Route outline =
+      arc(center, radius, -full_turn / 4, full_turn * (std::clamp(share, 0.f, 1.f) - 0.25f));
+  if (share < 1) outline.add(center);
+  return outline;
+}
+
 Pen::Scope Pen::place(Point at, float scale, float angle, bool is_mirrored) {
   const Point across = polar({}, scale, angle), down = across.normal();
   const float mirror = is_mirrored ? -1 : 1;

@@ -85,5 +85,7 @@ class Pen {
 
 /// Part of a circle, clockwise between two angles. See polar().
 Route arc(Point center, float radius, float from, float to);
+/// The outline of a `share` (0 to 1) of a disc, clockwise from the top.
+Route pie_slice(Point center, float radius, float share);
 
 }  // namespace microsims::cast

@@ -17,6 +17,16 @@ Box box_for(const Board& board, const Anchor& at, Point content, Point padding) 
   return board.box_at(at, content + padding * board.em());
 }
 
+Box draw_flat_sign(Board& board, const Anchor& at, std::string_view words, Color color, float width,
+                   Canvas::Sign sign) {
+  const Type type{.color = board.hue(color).ink, .width = width};
+  const Box box = board.box_at(at, label_size(board, words, width));
+  const Pen::Scope piece = board.piece(box, color, sign);
+  board.box(box, 4, {board.hue(color).fill});
+  board.text(box.center(), words, type);
+  return box;
+}
+
 }  // namespace
 
 void draw_ground(Board& board, const Box& box, float radius) {
@@ -30,10 +40,24 @@ void draw_icon(Board& board, Icon icon, Point at, float radius, ImU32 color) {
              {0, color, icon == Icon::wait ? 1.7f : 2.3f});
 }
 
-void draw_badge(Board& board, Icon icon, Point at, float radius, Color color) {
+Box draw_badge(Board& board, Icon icon, const Anchor& where, float radius, Color color) {
+  const Point at = board.center_at(where, {2 * radius, 2 * radius});
   const Pen::Scope noun = board.as_noun(color);
   board.disc(at, radius, {board.hue(color).fill, board.theme().region, 2.5f});
   draw_icon(board, icon, at, radius, board.hue(color).ink);
+  return box_around(at, radius);
+}
+
+Box draw_text(Board& board, const Anchor& at, std::string_view words, Color color, Type type) {
+  if (color != Color::idle) type.color = board.hue(color).text;
+  const Pen::Scope noun = board.as_noun(color);
+  return board.text(at, words, type);
+}
+
+void strike_through(Board& board, const Box& words, ImU32 color) {
+  const Point overhang{3, -1};
+  board.line({Point{words.left_middle()} - overhang, Point{words.right_middle()} + overhang}, color,
+             2);
 }
 
 Box draw_note(Board& board, const Anchor& at, std::string_view words, Align align, float width) {
@@ -52,12 +76,15 @@ bool draw_if_free(Board& board, const Anchor& at, std::string_view words, const 
 }
 
 Box draw_label(Board& board, const Anchor& at, std::string_view words, Color color, float width) {
-  const Type type{.color = board.hue(color).ink, .width = width};
-  const Box box = box_for(board, at, board.measure(words, type), {0.9f, 0.34f});
-  const Pen::Scope piece = board.piece(box, color);
-  board.box(box, 4, {board.hue(color).fill});
-  board.text(box.center(), words, type);
-  return box;
+  return draw_flat_sign(board, at, words, color, width, Canvas::Sign::label);
+}
+
+Box draw_tag(Board& board, const Anchor& at, std::string_view words, Color color, float width) {
+  return draw_flat_sign(board, at, words, color, width, Canvas::Sign::none);
+}
+
+Point label_size(const Board& board, std::string_view words, float width) {
+  return board.measure(words, {.width = width}) + Point{0.9f, 0.34f} * board.em();
 }
 
 Box draw_stamp(Board& board, const Anchor& at, std::string_view words, Color color, Size size,
@@ -67,7 +94,7 @@ Box draw_stamp(Board& board, const Anchor& at, std::string_view words, Color col
   const float em = board.em(size), rim = 0.18f * em, tilt = 0.1f * em;
   const Box outer = box_for(board, at, board.measure(words, type) + Point{2.6f, 1.1f} * em, {});
   const Box box = outer.inset_by(rim + tilt);
-  const Pen::Scope piece = board.piece(outer, color);
+  const Pen::Scope piece = board.piece(outer, color, Canvas::Sign::stamp);
   const float lift = 1 - board.entrance(phrase({"stamp ", words}));
   {
     const Pen::Scope landing = board.place(box.center(), 1 + 0.5f * lift);
@@ -106,7 +133,7 @@ Box draw_bubble(Board& board, const Anchor& at, std::string_view words, Point sp
   const Point base{std::clamp(speaker.x, inner.x, inner.right()),
                    std::clamp(speaker.y, inner.y, inner.bottom())};
   const Point half = (speaker - base).unit().normal() * (0.55f * board.em());
-  const Pen::Scope piece = board.piece(box, Color::idle);
+  const Pen::Scope piece = board.piece(box, Color::idle, Canvas::Sign::bubble);
   const Pen::Scope fading = board.fade(1 - board.entrance(phrase({"bubble ", words})));
   board.polygon({base + half, speaker, base - half}, {board.theme().text});
   board.box(box, 0.6f * board.em(), {board.theme().text});

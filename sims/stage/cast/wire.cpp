@@ -6,6 +6,7 @@ namespace microsims::cast {
 namespace {
 
 constexpr float idle_width = 0.65f, corner_radius = 1.9f;  // in wire widths
+constexpr float past_fade = 0.6f;
 
 // Two stumps that have sprung apart by `open`, from 0 to 1, and a cross between them.
 [[gnu::noinline]] void draw_cut(Board& board, const Route& route, float share, float open) {
@@ -26,15 +27,22 @@ float wire_width(const Board& board) {
   return board.pick(9.f, 5.f);
 }
 
-void draw_wire(Board& board, const Route& route, Color color) {
+void draw_wire(Board& board, const Route& route, Color color, bool is_past) {
   const float width = wire_width(board), head = 2.4f * width;
   const ImU32 paint = color == Color::idle ? board.theme().rail : board.hue(color).fill;
   const Route shaft = route.trimmed(0, head);
   const Point tip = route.at(1), base = shaft.at(1);
   const Point half = (tip - base).unit().normal() * (1.15f * width);
   const Pen::Scope noun = board.as_noun(color);
+  const Pen::Scope faint = board.fade(is_past ? past_fade : 0);
   board.line(shaft.rounded(corner_radius * width), paint, width);
   board.polygon({between(tip, base, 0.1f), base + half, base - half}, {paint, paint});
+}
+
+void draw_wire_segment(Board& board, const Route& route, Color color) {
+  const float width = wire_width(board);
+  const Pen::Scope noun = board.as_noun(color);
+  board.line(route.rounded(corner_radius * width), board.hue(color).fill, width);
 }
 
 void draw_idle_wire(Board& board, const Route& route, bool is_dotted) {
@@ -43,6 +51,18 @@ void draw_idle_wire(Board& board, const Route& route, bool is_dotted) {
   const Pen::Scope noun = board.as_noun(Color::idle);
   is_dotted ? board.dashes(smooth, board.theme().rail, idle_width * width, 0, 1.3f * width)
             : board.line(smooth, board.theme().rail, idle_width * width);
+}
+
+void draw_wires(Board& board, std::span<const Wire> wires) {
+  for (const Wire& wire : wires) {
+    if (wire.color == Color::idle) draw_idle_wire(board, wire.route, wire.is_dotted);
+  }
+  for (const bool is_past : {true, false}) {
+    for (const Wire& wire : wires) {
+      if (wire.color != Color::idle && wire.is_past == is_past)
+        draw_wire(board, wire.route, wire.color, is_past);
+    }
+  }
 }
 
 void draw_link(Board& board, const Link& link) {

@@ -284,6 +284,8 @@ class Canvas {
   }
   ControlBounds take_control_bounds() { return std::exchange(control_bounds_, {}); }
 
+  /// The pieces that call for attention. Tests count them, because a picture may have only a few.
+  enum class Sign { none, stamp, bubble, label };
   /// The space occupied by the text and messages drawn so far. Optional labels yield to it, and tests
   /// check it for overlaps.
   struct OccupiedArea {
@@ -292,6 +294,7 @@ class Canvas {
     // Only a board fills in the rest. It also lists its pieces, which have no words.
     Box piece{};          // the bounds of the piece that this is, or that the text is on
     float text_size = 0;  // the font size
+    Sign sign = Sign::none;
   };
   std::vector<OccupiedArea>& occupied_areas() const { return occupied_areas_; }
   /// Whether the box overlaps none of the occupied areas.

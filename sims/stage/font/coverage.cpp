@@ -88,14 +88,14 @@ OutlinePoint point_on_bezier(const Curve& bezier, float t) {
   return point;
 }
 
-OutlinePoint font_units_to_pixels(const OutlinePoint& point, const Placement& placement) {
+OutlinePoint font_units_to_pixels(const OutlinePoint& point, const GlyphPlacement& placement) {
   return {point.x * placement.scale_x + placement.shift_x,
           -point.y * placement.scale_y - placement.shift_y};
 }
 
 }  // namespace
 
-Coverage glyph_bounds(const Outline& outline, const Placement& placement) {
+Coverage glyph_bounds(const Outline& outline, const GlyphPlacement& placement) {
   Coverage bitmap;
   if (outline.empty()) return bitmap;
   OutlinePoint min_corner{1e9f, 1e9f}, max_corner{-1e9f, -1e9f};
@@ -113,7 +113,7 @@ Coverage glyph_bounds(const Outline& outline, const Placement& placement) {
   return bitmap;
 }
 
-Coverage rasterize(const Outline& outline, const Placement& placement) {
+Coverage rasterize(const Outline& outline, const GlyphPlacement& placement) {
   Coverage bitmap = glyph_bounds(outline, placement);
   const auto left = static_cast<float>(bitmap.left), top = static_cast<float>(bitmap.top);
   CoverageAccumulator accumulator{bitmap.width, bitmap.height};

@@ -10,7 +10,7 @@ namespace microsims {
 
 /// The transform from font units to pixels: a scale in pixels per font unit, and an offset in
 /// pixels to the right and up.
-struct Placement {
+struct GlyphPlacement {
   float scale_x = 1, scale_y = 1;
   float shift_x = 0, shift_y = 0;
 };
@@ -24,11 +24,11 @@ struct Coverage {
 };
 
 /// Computes a glyph's bounding box, leaving `pixels` empty.
-Coverage glyph_bounds(const Outline& outline, const Placement& placement);
+Coverage glyph_bounds(const Outline& outline, const GlyphPlacement& placement);
 
 /// Computes how much of each pixel the outline covers. The result is exact for straight lines, and
 /// curves are flattened to within 0.01 pixels.
-Coverage rasterize(const Outline& outline, const Placement& placement);
+Coverage rasterize(const Outline& outline, const GlyphPlacement& placement);
 
 /// Smooths a glyph that was rasterized at twice the horizontal resolution, by averaging each pixel
 /// with the one to its left. The result is one pixel wider.

@@ -54,7 +54,7 @@ class GlyphCache {
  private:
   struct Face {
     std::size_t weight;  // a Weight, as an index
-    Placement placement;
+    GlyphPlacement placement;
     std::vector<std::uint8_t> is_rasterized;  // indexed by glyph
     Atlas::Place next{};                      // where add_glyph() puts this face's next glyph
     int shelf_height = 0;                     // the height of the atlas shelf that `next` is on

@@ -65,13 +65,13 @@ GlyphImage fallback_glyph(char16_t character, float em, bool bold, int oversampl
   return {crop_to_glyph(cell, width, height), advance};
 }
 
-GlyphImage image_of(const Glyph& glyph, std::size_t weight, const Placement& placement) {
+GlyphImage image_of(const Glyph& glyph, std::size_t weight, const GlyphPlacement& placement) {
   return {rasterize(glyph.outlines[weight], placement), glyph.advances[weight] * placement.scale_y};
 }
 
 // English text never gets here, so noinline lets the module splitter load this with a translation.
 [[gnu::noinline]] GlyphImage foreign_glyph(const Typeface& typeface, char16_t character,
-                                           std::size_t weight, const Placement& placement,
+                                           std::size_t weight, const GlyphPlacement& placement,
                                            int oversampling) {
   // latin_glyph() has nothing from U+2100 up, so skip it there to avoid loading its data.
   const auto latin = character < 0x2100 ? latin_glyph(typeface, character) : std::nullopt;

@@ -92,6 +92,79 @@ TEST_CASE("A mirror swaps left and right, and only if it is flipped", "[cast]") 
   CHECK((flipped(Flush::start) == Flush::end && plain(Flush::start) == Flush::start));
 }
 
+TEST_CASE("A mirrored placement gives the mirror image", "[cast]") {
+  constexpr cast::Placement corner{
+      .side = Side::left, .gap = 1, .flush = Flush::end, .is_inside = true};
+  const Box box{400, 200, 200, 100};
+  const auto placed = [&](cast::Placement placement) {
+    return placement(box).box_for({40, 10}, 20);
+  };
+  CHECK((placed(corner).x == 420 && placed(corner).bottom() == 300));
+  const Mirror mirror{box, true};
+  for (const auto placement : {corner, cast::Placement{.flush = Flush::start}}) {
+    CHECK(placed(mirror(placement)).x == Approx(mirror(placed(placement)).x));
+    CHECK(placed(mirror(placement)).y == Approx(placed(placement).y));
+  }
+}
+
+TEST_CASE("Papers, logs, gauges, badges and envelopes can be anchored", "[cast]") {
+  Easel{}.frame({1000, 560}, [](Board& board) {
+    const Anchor at = above({400, 300, 200, 100}, 1, Flush::start);
+    for (const Box& box :
+         {draw_paper(board, {.title = "Receipt", .at = at}),
+          draw_log(board, {.width = 120, .entries = {{"Lost in the partition"}, {"x"}}, .at = at}),
+          draw_padlock(board, at, 20, Color::good, false, "Token 33"),
+          draw_timer(board, at, 20, 1, Color::bad),
+          draw_meter(board, at, 100, 0.5f, Color::good, "", ""),
+          draw_badge(board, Icon::check, at, 10, Color::good),
+          draw_dropped_envelope(board, at, "Vote")}) {
+      CHECK((box.x == Approx(400) && box.bottom() == Approx(280)));
+    }
+    CHECK(draw_badge(board, Icon::check, {0, 0}, 10, Color::good).x == -10);
+  });
+}
+
+TEST_CASE("Stamps, bubbles and labels count once each, and tags don't count", "[cast]") {
+  const auto draw = [](Board& board) {
+    draw_stamp(board, {500, 100}, "Lost");
+    draw_bubble(board, {500, 200}, "Why?", {400, 200});
+    draw_label(board, {500, 300}, "Lost in the partition", Color::bad, 120);
+    draw_tag(board, {500, 400}, "$5", Color::idle);
+  };
+  std::vector<Canvas::Sign> signs;
+  for (const auto& area : Easel{}.frame({1000, 560}, draw)) {
+    if (area.sign != Canvas::Sign::none) signs.push_back(area.sign);
+  }
+  CHECK(signs == std::vector{Canvas::Sign::stamp, Canvas::Sign::bubble, Canvas::Sign::label});
+}
+
+TEST_CASE("The past is what began before the latest command", "[cast]") {
+  Easel easel;
+  easel.model->wait(100ms);
+  const Milliseconds now = easel.model->now();
+  easel.frame({1000, 560}, [&](Board& board) {
+    CHECK_FALSE(board.is_past(now - 1ms));
+    easel.model->record_command("move", {}, "A move");
+    CHECK((board.is_past(now - 1ms) && !board.is_past(now)));
+  });
+}
+
+TEST_CASE("A current wire covers a faint one, which covers an idle one", "[cast]") {
+  Easel{}.frame({1000, 560}, [](Board& board) {
+    const Route route{{100, 100}, {300, 100}};
+    const Wire wires[] = {
+        {route, Color::read}, {.route = route, .color = Color::read, .is_past = true}, {route}};
+    draw_wires(board, wires);
+    std::vector<ImU32> layers;
+    for (const ImDrawVert& vertex : board.canvas().draw_list().VtxBuffer) {
+      const ImU32 color = vertex.col | IM_COL32_A_MASK;
+      if (layers.empty() || layers.back() != color) layers.push_back(color);
+    }
+    REQUIRE(layers.size() == 3);
+    CHECK((layers[0] == board.theme().rail && layers[2] == board.hue(Color::read).fill));
+  });
+}
+
 TEST_CASE("A small server shows less", "[cast]") {
   const auto words_at = [](float radius) {
     std::string words;

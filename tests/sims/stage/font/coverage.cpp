@@ -116,7 +116,7 @@ TEST_CASE("A letter covers as much as its outline encloses", "[coverage]") {
   for (const Glyph& letter : read_typeface(inter).glyphs) {
     for (const Outline& outline : letter.outlines) {
       for (const float scale : {16 / 352.f, 72 / 352.f}) {
-        const Placement placement{scale, scale, 0.3f, 0.1f};
+        const GlyphPlacement placement{scale, scale, 0.3f, 0.1f};
         const Coverage picture = rasterize(outline, placement);
         INFO("letter " << int{letter.character} << " at a scale of " << scale);
         // Chords cut off at most a hundredth of a pixel all along; pixels are rounded either way.
