@@ -24,7 +24,8 @@ function begin(): void {
   // Without the main script, this may be a cached page from an earlier release.
   addEventListener('load', () => {
     if (window.microsim || retryLoad()) return;
-    Object.assign(still, { hidden: false, className: 'still instead' });
+    setHidden(still, false);
+    still.classList.add('instead');
     document.documentElement.classList.add('failed');
   });
   // MicroSim validators require the Lesson link to be "." in the HTML, but that page has the answers.

@@ -77,7 +77,8 @@ function asText(results: Result[]): string {
 
 /** Copies the results and reports to `status`. If the browser refuses, `text` shows them, selected. */
 export async function copyAsText(results: Result[], text: HTMLElement, status: HTMLElement): Promise<void> {
-  Object.assign(text, { hidden: false, textContent: asText(results) });
+  setHidden(text, false);
+  text.textContent = asText(results);
   setHidden(text, await copyFrom(text));
   status.textContent = say(text.hidden ? 'results_copied' : 'results_selected');
 }

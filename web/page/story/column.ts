@@ -156,7 +156,8 @@ export class Column {
     this.showWhy(narration.why);
     this.showActions(narration.actions);
     this.showHistory(narration.history ?? []);
-    Object.assign(this.dismiss, { hidden: !dismiss, ariaLabel: dismiss?.label ?? null });
+    setHidden(this.dismiss, !dismiss);
+    this.dismiss.ariaLabel = dismiss?.label ?? null;
     this.recap.show(recap);
     // While the page is loading, leave the layout that fitting needs to the next frame.
     if (before) this.needsFit = true;
