@@ -1,7 +1,6 @@
-// A sim without a browser, for quick work on it: in a window, or as a picture. Controls begin with
-// their values; what is to be pressed, set, waited for and gone back to follows in its order.
-// With a picture no window is opened: set=explore:1 opens Experiments in it, set=question:ID one of its
-// questions, set=diagram:1 Messages; paper=1 leaves out the words that invite a click.
+// Runs a sim without a browser, in a window or as a picture. See `usage` below. In a picture,
+// set=explore:1 opens Experiments, set=question:ID one of its questions, and set=diagram:1 Messages.
+// paper=1 leaves out the words that invite a click.
 
 #include <cstdio>
 #include <cstdlib>
@@ -18,14 +17,14 @@ namespace {
 
 using namespace microsims;
 
-struct Wishes {
-  std::string link;  // with what its controls begin with
+struct Options {
+  std::string link;  // includes the initial values
   std::vector<std::string> controls;
   std::vector<std::pair<std::string, std::string>> actions;
-  std::string note;  // on a setting that stands behind an action
+  std::string note;  // explains an initial value that was given after an action
   Still still;
   bool paused = false;
-  std::string picture, storyboard;
+  std::string picture, storyboard, captions;
 };
 
 int fail(const std::string& reason) {
@@ -33,35 +32,37 @@ int fail(const std::string& reason) {
   return EXIT_FAILURE;
 }
 
-void take(Wishes& wishes, const std::string& name, const std::string& value) {
+void add_option(Options& options, const std::string& name, const std::string& value) {
   const double number = std::strtod(value.c_str(), nullptr);
   if (name == "theme") {
-    wishes.still.dark = value == "dark";
+    options.still.dark = value == "dark";
   } else if (name == "width") {
-    wishes.still.width = static_cast<int>(number);
+    options.still.width = static_cast<int>(number);
   } else if (name == "height") {
-    wishes.still.scene_height = static_cast<int>(number);
+    options.still.scene_height = static_cast<int>(number);
   } else if (name == "ratio") {
-    wishes.still.pixel_ratio = static_cast<float>(number);
+    options.still.pixel_ratio = static_cast<float>(number);
   } else if (name == "paper") {
-    wishes.still.for_print = number != 0;
+    options.still.for_print = number != 0;
   } else if (name == "chips") {
-    wishes.still.shows_chips = number != 0;
+    options.still.shows_chips = number != 0;
   } else if (name == "picture") {
-    wishes.picture = value;
+    options.picture = value;
   } else if (name == "storyboard") {
-    wishes.storyboard = value;
+    options.storyboard = value;
+  } else if (name == "captions") {
+    options.captions = value;
   } else if (name == "paused") {
-    wishes.paused = number != 0;
+    options.paused = number != 0;
   } else if (name == "press" || name == "set" || name == "advance" || name == "seek") {
-    wishes.actions.emplace_back(name, value);
+    options.actions.emplace_back(name, value);
   } else {
-    wishes.link += "&" + name + "=" + value;
+    options.link += "&" + name + "=" + value;
     if (name == "seed" || name == "program") return;
-    wishes.controls.push_back(name);
-    if (!wishes.actions.empty()) {
-      wishes.note = "\n" + name + "=" + value + " holds from the beginning; set=" + name + ":" +
-                    value + " from where it stands on";
+    options.controls.push_back(name);
+    if (!options.actions.empty()) {
+      options.note = "\n" + name + "=" + value + " holds from the beginning; set=" + name + ":" +
+                     value + " from where it stands on";
     }
   }
 }
@@ -81,6 +82,8 @@ constexpr const char* usage =
     "          [width=PIXELS] [theme=dark] [paused=1]\n"
     "          [picture=FILE.png [ratio=2] [paper=1] [chips=1] [height=PIXELS-OF-THE-SCENE]]\n"
     "          [storyboard=FILE.png]   draws the whole story on one sheet, and prints its text\n"
+    "          [captions=TASK]         makes the storyboard show each caption of one step or "
+    "puzzle\n"
     "Opens a sim in a window, or draws it into a picture. LINK is the query string of a URL,\n"
     "such as '?n=5&do=simulate-write@0&at=2'. CONTROL=VALUE sets an initial value, and set=\n"
     "changes a value at that point in the run.\n";
@@ -98,38 +101,42 @@ int main(int count, char** arguments) {
     for (const Sim* other : all_sims()) known += "\n  " + std::string{other->id};
     return fail("There is no sim '" + std::string{arguments[1]} + "'. There are:" + known);
   }
-  Wishes wishes;
+  Options options;
   for (int i = 2; i < count; ++i) {
     const std::string argument{arguments[i]};
     const std::size_t equals = argument.find('=');
     if (argument.starts_with("?")) {
-      wishes.link = argument + wishes.link;
+      options.link = argument + options.link;
     } else if (equals == argument.npos) {
       return fail("'" + argument + "' has no '='");
     } else {
-      take(wishes, argument.substr(0, equals), argument.substr(equals + 1));
+      add_option(options, argument.substr(0, equals), argument.substr(equals + 1));
     }
   }
   std::vector<std::string> warnings;
-  const auto session = open_link(*sim, wishes.link, warnings);
-  for (const std::string& id : wishes.controls) {
+  const auto session = open_link(*sim, options.link, warnings);
+  for (const std::string& id : options.controls) {
     if (!session->find(id)) warnings.push_back("There is no control '" + id + "'");
   }
   if (!warnings.empty()) return fail(warnings.front());
-  for (const auto& [action, on] : wishes.actions) {
-    if (const auto error = act(*session, action, on)) return fail(error->words() + wishes.note);
+  for (const auto& [action, on] : options.actions) {
+    if (const auto error = act(*session, action, on)) return fail(error->words() + options.note);
   }
-  if (!wishes.storyboard.empty()) {
+  if (!options.storyboard.empty()) {
     if (!sim->tasks) return fail("This sim has no story.");
-    if (write_png(draw_storyboard(*session, wishes.still), wishes.storyboard)) return EXIT_SUCCESS;
-    return fail("'" + wishes.storyboard + "' cannot be written");
+    if (const auto error =
+            options.captions.empty() ? std::nullopt : session->open_task(options.captions))
+      return fail(error->words());
+    const auto draw = options.captions.empty() ? draw_storyboard : draw_captions;
+    if (write_png(draw(*session, options.still), options.storyboard)) return EXIT_SUCCESS;
+    return fail("'" + options.storyboard + "' cannot be written");
   }
-  if (!wishes.picture.empty()) {
-    if (write_png(render_still(*session, wishes.still), wishes.picture)) return EXIT_SUCCESS;
-    return fail("'" + wishes.picture + "' cannot be written");
+  if (!options.picture.empty()) {
+    if (write_png(render_still(*session, options.still), options.picture)) return EXIT_SUCCESS;
+    return fail("'" + options.picture + "' cannot be written");
   }
-  if (wishes.paused) session->playback().pause(Playback::State::paused_by_script);
+  if (options.paused) session->playback().pause(Playback::State::paused_by_script);
 
-  const std::string why_not = run_window(*session, wishes.still.width, wishes.still.dark);
+  const std::string why_not = run_window(*session, options.still.width, options.still.dark);
   return why_not.empty() ? EXIT_SUCCESS : fail("No window: " + why_not);
 }

@@ -1,5 +1,6 @@
 #pragma once
 // Draws a sim's whole story on one sheet, for reviewing it at a glance, and prints its transcript.
+// For a single task, it draws every caption instead.
 
 #include <algorithm>
 #include <cstdio>
@@ -7,8 +8,11 @@
 #include <utility>
 #include <vector>
 
+#include "caption_routes.hpp"
+#include "stage/narration/narrator.hpp"
 #include "stage/raster/still.hpp"
 #include "stage/story/task_words.hpp"
+#include "stage/text/wording.hpp"
 
 namespace microsims {
 
@@ -34,13 +38,17 @@ inline Bitmap contact_sheet(const std::vector<Bitmap>& frames) {
 
 /// Draws each task at its start and at its result, and prints what it says on the way.
 inline Bitmap draw_storyboard(Session& session, Still still) {
-  still.shows_story = true;
   const TaskPlayer& player = session.tasks();
   std::vector<Bitmap> frames;
+  const auto add_frame = [&] {
+    const std::string caption = Narrator{session}.story_sentence();
+    still.caption = caption;
+    frames.push_back(render_still(session, still));
+  };
   std::string printed;
   for (const std::string_view id : session.task_ids()) {
     (void)session.open_task(id);
-    frames.push_back(render_still(session, still));
+    add_frame();
     for (int press = 0; press < 5; ++press) {
       do {
         const TaskWords words = task_words(session.tasks());
@@ -54,9 +62,42 @@ inline Bitmap draw_storyboard(Session& session, Still still) {
       const bool was_asking = player.screen() == TaskPlayer::Screen::question;
       session.advance_story(0);
       // A prediction offers its moves only once it has been answered.
-      if (was_asking && player.screen() == TaskPlayer::Screen::task)
-        frames.push_back(render_still(session, still));
+      if (was_asking && player.screen() == TaskPlayer::Screen::task) add_frame();
     }
+    add_frame();
+  }
+  return contact_sheet(frames);
+}
+
+/// Draws each caption of the task on screen at the end of two routes, and prints those routes.
+inline Bitmap draw_captions(Session& session, Still still) {
+  const std::string id = session.current_task();
+  const TaskPlayer& player = session.tasks();
+  const StringTable strings{session.sim().texts()};
+  std::vector<Bitmap> frames;
+  for (const Moves& route : routes_to_captions(player)) {
+    (void)session.open_task(id);
+    if (player.task().asks()) session.advance_story();
+    std::string script;
+    for (const Command& move : route) {
+      (void)session.perform_gesture({&move, 1});
+      (void)session.advance(seconds_of(player.task().pace));
+      append(script, {" ", word_for(move)});
+    }
+    session.act_in_task(&TaskPlayer::attack);
+    while (session.is_performing()) session.tick(0.25);
+    // A route may pass through a loss that the learner is told of, and then the caption never appears.
+    if (player.has_played_on()) continue;
+    std::string_view key = "setup";
+    for (const auto& [name, sentence] : strings.english()) {
+      if (sentence == player.status().key.english()) key = name;
+    }
+    const std::string& said = player.status().sentence;
+    const std::string caption =
+        phrase({frames.size() + 1, ". ",
+                without_markup(said.empty() ? task_words(player).sentence : said)});
+    std::puts(phrase({caption, "\n   ", key, ", after:", script}).c_str());
+    still.caption = caption;
     frames.push_back(render_still(session, still));
   }
   return contact_sheet(frames);

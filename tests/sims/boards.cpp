@@ -179,6 +179,24 @@ TEST_CASE("Every step and puzzle fits both boards, from its start to its result"
   });
 }
 
+TEST_CASE("A result has at most one stamp, one bubble and two labels", "[all-sims][tasks]") {
+  for (const Sim* sim : tested_sims()) {
+    Session session{*sim, 1};
+    for (const std::string_view id : session.task_ids()) {
+      play::open_task(session, id);
+      play::do_it_for_me(session);
+      for (const ImVec2 size : {board_sizes[0], board_sizes[2]}) {
+        INFO(sim->id << ", " << id << ", width " << size.x);
+        std::multiset<Canvas::Sign> signs;
+        for (const auto& area : drawn_in_scene(session, size, true)) signs.insert(area.sign);
+        CHECK(signs.count(Canvas::Sign::stamp) <= 1);
+        CHECK(signs.count(Canvas::Sign::bubble) <= 1);
+        CHECK(signs.count(Canvas::Sign::label) <= 2);
+      }
+    }
+  }
+}
+
 TEST_CASE("Wrong moves fit both boards", "[all-sims][boards]") {
   check_each_board([](const Sim& sim, BoardCheck& check) {
     for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 1 : 4); ++seed) {

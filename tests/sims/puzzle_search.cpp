@@ -75,29 +75,6 @@ class PuzzleSearch {
   // All wins share a position, and so do all losses.
   static constexpr std::size_t won = 0, lost = 1, first = 2;
 
-  std::vector<Command> moves_in(const Model& model) const {
-    std::vector<Command> moves;
-    for (const Control& control : model.controls().all()) {
-      if (!task_.uses(control.id) || !control.is_enabled()) continue;
-      const auto add = [&](const Value& value) {
-        if (value != control.value()) moves.push_back({control.id, value});
-      };
-      if (control.kind == ControlKind::button) moves.push_back({control.id, std::nullopt});
-      if (control.kind == ControlKind::toggle) add(!control.flag());
-      for (const Option& option : control.choices()) add(option.id);
-      if (control.kind != ControlKind::slider) continue;
-      const auto [min, max, step] = control.range();
-      for (int i = 0; min + i * step <= max; ++i) add(min + i * step);
-    }
-    for (const Message& message : model.record().messages()) {
-      for (const Fault fault : {Fault::drop, Fault::delay, Fault::duplicate}) {
-        if (task_.uses(id_of(fault)) && !why_fault_not_allowed(model, message.number, fault))
-          moves.push_back({id_of(fault), phrase({"m", message.number})});
-      }
-    }
-    return moves;
-  }
-
   std::span<const Mark> marks_of(const Model& model) const {
     return model.record().marks_since(start_.record().total_marks());
   }
@@ -117,7 +94,7 @@ class PuzzleSearch {
     apply_command(*next.model, move);
     run_and_judge(next);
     if (next.status.key.english() == stage_texts::task_over_budget.english()) return std::nullopt;
-    append(next.moves, {move.id, move.value ? "=" + text_of(*move.value) : "", " ... "});
+    append(next.moves, {word_for(move), " ... "});
     return next;
   }
 
@@ -159,7 +136,7 @@ class PuzzleSearch {
     for (add({start_.copy()}); !queue_.empty(); queue_.pop_front()) {
       const Run run = replay(queue_.front().second);
       std::vector<std::size_t> next;
-      for (const Command& move : moves_in(*run.model)) {
+      for (const Command& move : moves_in(task_, *run.model)) {
         if (!may_try_a_move()) return;
         if (auto longer = after(run, move)) next.push_back(add(std::move(*longer)));
       }
@@ -247,7 +224,7 @@ class PuzzleSearch {
 
   // Returns false if there is no move to make.
   bool move_at_random(Run& run) {
-    for (std::vector<Command> moves = moves_in(*run.model); !moves.empty();) {
+    for (std::vector<Command> moves = moves_in(task_, *run.model); !moves.empty();) {
       const auto move = moves.begin() +
                         distributed::uniform_below(rng_, static_cast<std::uint32_t>(moves.size()));
       if (auto next = after(run, *move)) {
@@ -313,7 +290,7 @@ class PuzzleSearch {
       ++(report({attacked.model(), attempt, status, design.moves}) ? proof_.solutions
                                                                    : proof_.failures);
       if (design.depth == task_.depth) continue;
-      for (const Command& move : moves_in(*design.model)) {
+      for (const Command& move : moves_in(task_, *design.model)) {
         if (!may_try_a_move()) break;
         auto next = after(design, move);
         if (next && !next->status.is_final() && seen.insert(design_of(*next->model)).second)

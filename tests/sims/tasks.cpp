@@ -259,6 +259,54 @@ TEST_CASE("No control throws the learner out of a task, and Undo leads back to i
   }
 }
 
+TEST_CASE("The learner can play on from a win or a loss, and the verdict stands",
+          "[all-sims][tasks]") {
+  for (const Sim* sim : sims_played_in_scene()) {
+    int free_moves = 0;
+    for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 2 : 8); ++seed) {
+      Session session{*sim, 1};
+      const TaskPlayer& player = session.tasks();
+      distributed::Generator rng{seed};
+      const auto move_at_random = [&] {
+        const std::vector<Command> moves = moves_in(player.task(), session.model());
+        if (moves.empty()) return false;
+        const Command& move =
+            moves[distributed::uniform_below(rng, static_cast<unsigned>(moves.size()))];
+        CHECK(player.offers_in_scene(move.id));
+        const bool is_made = !session.perform_gesture({&move, 1});
+        REQUIRE_FALSE(session.advance(8));
+        return is_made;
+      };
+      const auto is_told = [&] { return player.status().is_final() && !player.hides_loss(); };
+      for (const std::string_view id : session.task_ids()) {
+        play::open_task(session, id);
+        if (player.task().attack) continue;  // a move there starts a new design
+        if (seed == 1) play::do_it_for_me(session);
+        for (int move = 0; move < 20 && !is_told(); ++move) move_at_random();
+        if (!is_told()) continue;
+        const auto verdict = player.status().kind;
+        const std::string progress = session.progress();
+        int moves = 0;
+        for (; moves < 3 && !moves_in(player.task(), session.model()).empty(); ++moves) {
+          INFO(sim->id << ", after " << play::link_to(session));
+          REQUIRE(move_at_random());
+          const TaskWords words = task_words(player);
+          const std::string& shown = words.note.empty() ? words.sentence : words.note;
+          CHECK((!shown.empty() && session.model().prompt().starts_with(shown)));
+          CHECK(player.status().kind == verdict);
+        }
+        INFO(sim->id << ", " << play::link_to(session));
+        CHECK(session.progress() == progress);
+        CHECK(play::open(*sim, play::link_to(session))->tasks().status().kind == verdict);
+        for (free_moves += moves; moves > 0; --moves) session.act_in_task(&TaskPlayer::undo);
+        CHECK_FALSE(player.has_played_on());
+        CHECK(player.status().kind == verdict);
+      }
+    }
+    CHECK(free_moves > 0);
+  }
+}
+
 TEST_CASE("The first step and two more are done in the picture", "[all-sims][tasks]") {
   for (const Sim* sim : sims_played_in_scene()) {
     Session session{*sim, 1};

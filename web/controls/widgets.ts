@@ -5,6 +5,7 @@ import { formatNumber } from '../common/fill.mjs';
 import { createElement } from './dom';
 import { controlMarkup } from './markup';
 import type { Control, Value } from '../microsim';
+import type { Engine } from '../module/engine';
 import { inputValue, placeKnob } from '../common/inputs';
 import { say } from './say';
 import { locale } from '../common/words';
@@ -13,6 +14,7 @@ import { locale } from '../common/words';
 export interface Actions {
   set(id: string, value: Value): void;
   press(id: string): void;
+  skipUntilEnabled: Engine['skipUntilEnabled'];
   /** Runs any other command of the user's, and updates the page. */
   run(command: () => void): void;
   /** Renders the page again. */
@@ -43,7 +45,7 @@ export class Widget {
       const { id, enabled, why, label } = this.control;
       const value = inputValue(target as HTMLElement);
       this.lastRenderKey = '';
-      if (!enabled) actions.explainUnavailable(why ?? say('unavailable', { control: label }), this.input);
+      if (!enabled && !actions.skipUntilEnabled(id)) actions.explainUnavailable(why ?? say('unavailable', { control: label }), this.input);
       else if (value === undefined) actions.press(id);
       else actions.set(id, value);
       this.showValue(); // reverts a value that the sim rejected

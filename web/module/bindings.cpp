@@ -295,6 +295,12 @@ std::string press(const std::string& id) {
   return command_result(session->press(id));
 }
 
+bool skip_until_enabled(const std::string& id) {
+  const bool is_enabled = session->skip_until_enabled(id);
+  wake_after_command();
+  return is_enabled;
+}
+
 std::string advance(const val& seconds) {
   if (!seconds.isNumber()) return type_error("advance takes a number of seconds");
   return command_result(session->advance(seconds.as<double>()));
@@ -670,6 +676,7 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("controls", &all_controls_json);
   function("set", &set);
   function("press", &press);
+  function("skipUntilEnabled", &skip_until_enabled);
   function("advance", &advance);
   function("now", &now_seconds);
   function("end", &run_end_seconds);

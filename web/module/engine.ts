@@ -57,6 +57,8 @@ export interface Engine {
   pointed(): string;
   set(id: string, value: unknown): string;
   press(id: string): string;
+  /** Cuts short the animation that a disabled control is waiting for, if any. Returns whether it can now be used. */
+  skipUntilEnabled(id: string): boolean;
   advance(seconds: unknown): string;
   /** The current position in the run and how far it has been played, in simulated seconds. */
   now(): number;
@@ -283,6 +285,8 @@ export interface StoryState {
   canAttack?: boolean;
   /** Whether the result on screen is of a puzzle that the learner has just solved by hand. */
   isSolved?: boolean;
+  /** Whether the learner has made moves since the verdict. */
+  hasPlayedOn?: boolean;
   steps: TaskState[];
   puzzles: TaskState[];
   recap: Record<'rule' | 'tradeOff' | 'finePrint' | 'realSystems' | 'question' | 'answer', string> & {

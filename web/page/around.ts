@@ -85,6 +85,7 @@ export class PageUi {
     this.actions = {
       set: (id, value) => confirmAndRun(id, () => sim.set(id, value)),
       press: (id) => confirmAndRun(id, () => sim.press(id)),
+      skipUntilEnabled: (id) => engine.skipUntilEnabled(id),
       run,
       refresh: () => this.show(),
       explainUnavailable: (why, beside) => {

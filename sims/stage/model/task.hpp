@@ -74,7 +74,7 @@ struct Status {
     none,
     note,  ///< progress
     miss,  ///< a wrong move, after which the goal can still be met
-    lost,  ///< the attempt can no longer succeed
+    lost,  ///< the attempt can no longer succeed; the reason must not give away a solution
     won
   };
   Kind kind = Kind::none;
@@ -118,6 +118,8 @@ struct Task {
   std::optional<std::string_view> former_settings{};
   std::uint32_t seed = 0;  // 0 for the page's
   std::string_view start{};
+  /// What `start` was in an earlier release, for the same reason as `former_settings`.
+  std::optional<std::string_view> former_start{};
   /// Returns a script that replaces `start`, to keep what the learner chose in the step before, or
   /// nothing. It must take at least as long as `start`, and have at least as many commands.
   ModelFunction<std::string> carry{};
@@ -125,7 +127,7 @@ struct Task {
   /// The controls that the task is about: "r,ask-*". The scene offers only these, and a puzzle locks
   /// all others. A prediction without any plays its solution once it is answered.
   std::string_view controls{};
-  /// The board's layout and parts, and the parts that it adds once the goal is met.
+  /// The board's layout and parts, and the parts that it adds while the result is on screen.
   Staging shows{};
   Parts shows_once_won{};
   /// For a step in which the pointing hand would suggest an answer. Puzzles and predictions have none.

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "stage/diagrams/metrics.hpp"
-#include "stage/narration/narrator.hpp"
 #include "stage/raster/rasterizer.hpp"
 #include "stage/scene/scene.hpp"
 #include "stage/text/sentences.hpp"
@@ -91,7 +90,7 @@ RenderOptions draw_still(DrawContext& context, const Session& session, const Sti
 
   canvas.muted_text({column.x, 16}, session.sim().title);
   // A figure says what is happening, but gives no instructions.
-  std::string sentence = still.shows_story ? Narrator{session}.story_sentence() : "";
+  std::string sentence{still.caption};
   if (sentence.empty()) sentence = session.model().status_line().news;
   const bool fits = canvas.wrap_lines(sentence, column.width, TextSize::strong).size() <=
                     (width < three_column_width ? 3U : 2U);

@@ -12,10 +12,10 @@ struct Still {
   int width = 700;        // in CSS pixels; the height fits the content
   float pixel_ratio = 1;  // image pixels per CSS pixel
   bool dark = false;
-  bool for_print = false;    // see RenderOptions
-  int scene_height = 0;      // in CSS pixels; 0 for the default
-  bool shows_story = false;  // the story's sentence replaces the status line
-  bool shows_chips = false;  // see Scene::shows_chips
+  bool for_print = false;      // see RenderOptions
+  int scene_height = 0;        // in CSS pixels; 0 for the default
+  std::string_view caption{};  // replaces the status line
+  bool shows_chips = false;    // see Scene::shows_chips
 };
 
 Bitmap render_still(const Session& session, const Still& still);

@@ -41,13 +41,10 @@ namespace {
   canvas.hand = player.hand();
   canvas.spent_controls = player.spent_controls();
   canvas.staging = player.task().shows;
-  if (screen == TaskPlayer::Screen::result)
+  if (screen == TaskPlayer::Screen::result && !player.has_played_on())
     canvas.staging.parts.bits |= player.task().shows_once_won.bits;
-  canvas.why_inert = screen == TaskPlayer::Screen::question  ? stage_texts::task_answer_first
-                     : screen == TaskPlayer::Screen::playing ? stage_texts::task_is_playing
-                     : screen == TaskPlayer::Screen::result  ? stage_texts::task_is_won
-                     : player.is_decided()                   ? stage_texts::task_is_over
-                                                             : stage_texts::task_no_move_here;
+  canvas.why_inert = screen == TaskPlayer::Screen::question ? stage_texts::task_answer_first
+                                                            : stage_texts::task_no_move_here;
 }
 
 }  // namespace

@@ -120,7 +120,14 @@ std::optional<Error> Session::set_text(std::string_view id, std::string_view tex
   return value ? set(id, *value) : control_set_for(id).validate_text(id, text);
 }
 
+bool Session::skip_until_enabled(std::string_view id) {
+  const auto wait = tasks_.locks(id) ? std::nullopt : time_until_enabled(model(), id);
+  if (wait > 0ms) (void)advance(seconds_of(*wait));
+  return wait && find(id)->is_enabled();
+}
+
 std::optional<Error> Session::perform_gesture(std::span<const Command> commands) {
+  if (!commands.empty()) skip_until_enabled(commands.front().id);
   std::optional<Error> first_error;
   std::optional<std::size_t> first_move;
   for (const Command& command : commands) {
@@ -265,7 +272,7 @@ void Session::retranslate() {
   for (const std::unique_ptr<SavedRun>& saved : saved_runs_) {
     if (!saved) continue;
     saved->timeline.rebuild(new_model(saved->settings));
-    saved->attempt.status = {};
+    saved->attempt.forget_wording(saved->timeline);
   }
   playback_.after_rebuild();
   tasks_.reword();

@@ -93,6 +93,9 @@ class Session {
   std::optional<Error> set(std::string_view id, const Value& value);
   /// Like set(), but parses the value from text as it appears in a URL.
   std::optional<Error> set_text(std::string_view id, std::string_view text);
+  /// Cuts short the animation that a control of the model is waiting for, so that a press isn't lost.
+  /// Returns whether the control can now be used.
+  bool skip_until_enabled(std::string_view id);
   /// Executes the commands of one finished gesture, which a task's Undo then takes back together. It skips
   /// any that are invalid or over the puzzle's budget, and returns the first error.
   std::optional<Error> perform_gesture(std::span<const Command> commands);

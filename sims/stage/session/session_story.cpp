@@ -92,6 +92,7 @@ void Session::join_task(std::size_t index) {
   if (index == 0 || is_edited || was_given(task.settings) ||
       (has_run && task.former_settings && was_given(*task.former_settings))) {
     tasks_.join(index, *initial_model);
+    if (!editor_) tasks_.find_first_verdict(*initial_model);
   } else {
     tasks_.leave(false);
     tasks_.set_index(index);

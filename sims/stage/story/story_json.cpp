@@ -141,7 +141,8 @@ void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& w
   json.member("question", words.task);
   json.member("goal", task_goal(player));
   json.member("note", words.note);
-  json.member("tone", tones[static_cast<int>(player.status().kind)]);
+  json.member("hasPlayedOn", player.has_played_on());
+  json.member("tone", player.hides_loss() ? "" : tones[static_cast<int>(player.status().kind)]);
   json.member("hasMoves", player.has_moves());
   json.member("canUndo", player.can_undo());
   json.key("hints").array([&] {
@@ -151,7 +152,7 @@ void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& w
   json.member("canAttack", task.attack && screen == TaskPlayer::Screen::task);
   if (screen == TaskPlayer::Screen::question) write_answers(json, texts.answers);
   if (player.answer()) json.member("predicted", texts.answers[*player.answer()].view());
-  if (task.budget.most > 0) {
+  if (task.budget.most > 0 && !player.has_played_on()) {
     const int used = tasks::Attempt{player.attempt().moves}.count(task.budget.counts);
     json.member("budget", fill(texts.budget, {{"used", used}, {"most", task.budget.most}}));
     json.member("budgetUsed", used);
@@ -161,10 +162,13 @@ void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& w
   json.member("isSolved", player.story()->is_scored(player.index()) && player.place().is_own);
   if (player.answer()) json.member("correct", *player.answer() + 1 == task.correct);
   json.member("explanation", words.explanation.view());
-  if (texts.why.empty()) return;
+  // A quick learner may have played on without reading the result, so it stays within reach.
+  const bool is_past = player.has_played_on();
+  if (texts.why.empty() && !is_past) return;
   json.key("why").object([&] {
-    json.member("question", texts.why_question.view());
-    json.member("answer", texts.why.view());
+    json.member("question",
+                (is_past ? stage_texts::task_earlier_result : texts.why_question).view());
+    json.member("answer", is_past ? player.status().sentence : texts.why.view());
   });
 }
 

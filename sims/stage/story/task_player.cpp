@@ -32,16 +32,34 @@ StoryRecord::Place TaskPlayer::place() const {
   return {task().texts.id, is_free_, state_.is_own && !state_.is_shown};
 }
 
+// A design that has been attacked is never decided, because changing it starts a new attempt.
 bool TaskPlayer::is_decided() const {
-  if (!is_in_task()) return false;
-  return screen() == Screen::result ||
-         (state_.status.kind == tasks::Status::Kind::lost && !task().attack);
+  return state_.status.is_final() && !task().attack && !hides_loss();
+}
+
+bool TaskPlayer::is_budget_spent() const {
+  const auto& [counts, most] = task().budget;
+  return most > 0 && tasks::Attempt{attempt().moves}.count(counts) >= most;
+}
+
+bool TaskPlayer::hides_loss() const {
+  if (state_.status.kind != tasks::Status::Kind::lost || !is_puzzle() || task().attack)
+    return false;
+  if (has_played_on() || !hints().empty() || is_budget_spent()) return false;
+  int moves = 0;
+  for (const Mark& mark : attempt().moves) {
+    if (mark.command && (locks(mark.id) || ++moves > task().depth)) return false;
+  }
+  for (const Control& control : model().controls().all()) {
+    if (task().uses(control.id) && control.is_enabled()) return true;
+  }
+  return model().moving();
 }
 
 bool TaskPlayer::offers_in_scene(std::string_view control) const {
   if (!is_in_task()) return true;
   if (screen() == Screen::question) return is_listed(control, task().answer_controls);
-  return !state_.script && !is_decided() && task().uses(control);
+  return task().uses(control);
 }
 
 bool TaskPlayer::locks(std::string_view control) const {
@@ -51,9 +69,7 @@ bool TaskPlayer::locks(std::string_view control) const {
 }
 
 std::string_view TaskPlayer::spent_controls() const {
-  if (!is_in_task()) return {};
-  const auto& [counts, most] = task().budget;
-  return most > 0 && tasks::Attempt{attempt().moves}.count(counts) >= most ? counts : "";
+  return is_in_task() && is_budget_spent() && !is_decided() ? task().budget.counts : "";
 }
 
 bool TaskPlayer::holds_clock() const {
@@ -114,6 +130,8 @@ void TaskPlayer::join(std::size_t index, const Model& initial) {
   leave(false);
   index_ = index;
   auto start = run_of(wanted.start);
+  if (wanted.former_start && timeline_.end().applied > 0 && !continues(*start))
+    start = run_of(*wanted.former_start);
   const Timeline::Position position = timeline_.position();
   if (is_before(position, start->position())) return;
   if (wanted.carry && !continues(*start)) {
@@ -133,6 +151,23 @@ void TaskPlayer::join(std::size_t index, const Model& initial) {
   state_.is_answered = position != start->position();
   state_.is_own = !state_.is_answered;
   if (wanted.attack && !find_attack(initial)) return leave(false);
+  check();
+}
+
+void TaskPlayer::find_first_verdict(const Model& initial) {
+  if (!is_in_task() || task().attack || is_only_watched() || !has_moves()) return;
+  Timeline run{initial.copy()};
+  TaskPlayer author{story_, run, playback_, record_};
+  author.index_ = index_;
+  author.state_ = {.start = state_.start, .is_answered = true, .is_own = false};
+  for (const auto& [at, command] : timeline_.commands().first(timeline_.position().applied)) {
+    run.wait_until(at);
+    if (run.position().applied > state_.start.applied) author.check();
+    author.intercept(command);
+    if (author.has_played_on() || validate_command(run.model(), command)) break;
+    run.append(command);
+  }
+  state_ = std::move(author.state_);
   check();
 }
 
@@ -198,6 +233,7 @@ bool TaskPlayer::intercept(const Command& command) {
     return true;
   }
   state_.script.reset();
+  if (is_decided() && !has_played_on()) state_.first_free_move = timeline_.position().applied;
   // A new design starts from the cluster as it was before the attack.
   if (state_.attack_start && task().uses(command.id)) rewind(*state_.attack_start);
   return false;
@@ -212,6 +248,7 @@ tasks::Attempt TaskPlayer::attempt() const {
 }
 
 void TaskPlayer::check() {
+  constexpr auto lost = tasks::Status::Kind::lost;
   if (!is_in_task()) return;
   const Timeline::Position position = timeline_.position();
   if (timeline_.truncated() || is_before(position, state_.start)) return leave(false);
@@ -221,9 +258,14 @@ void TaskPlayer::check() {
     state_.attack_end.reset();
   }
   if (screen() == Screen::question) return;
+  if (state_.first_free_move >= position.applied) state_.first_free_move.reset();
   if (!state_.status.is_final() || is_before(position, state_.checked_at)) {
     state_.status = story_->judge(index_, attempt(), timeline_.model());
     state_.checked_at = position;
+  } else if (state_.status.kind == lost && is_puzzle() && !task().attack && !has_played_on()) {
+    // The loss stands, but the learner may hear of it many moves later, so its reason must keep up.
+    state_.status = story_->judge(index_, attempt(), timeline_.model());
+    if (state_.status.kind != lost) state_.status = {lost};
   }
   if (screen() == Screen::result) record_win();
 }
@@ -238,7 +280,7 @@ void TaskPlayer::record_win() {
 }
 
 void TaskPlayer::reword() {
-  state_.status = {};
+  state_.forget_wording(timeline_);
   check();
 }
 
@@ -344,7 +386,7 @@ void TaskPlayer::rewind(Timeline::Position position) {
   state_.script.reset();
   state_.attack_start.reset();
   state_.attack_end.reset();
-  state_.status = {};
+  if (position.applied <= state_.start.applied) state_.status = {};
   if (position != timeline_.position()) timeline_.go_to(position);
   forget_later_gestures();
   timeline_.wait_until(timeline_.now());

@@ -5,6 +5,8 @@
 //
 //   |-- the task's start --|-- the learner's moves --|-- an attack --|
 //   beginning              start                     attack_start
+//
+// The scene never locks. The first win or loss stands until it is undone, and later moves are free play.
 
 #include <memory>
 #include <optional>
@@ -45,12 +47,18 @@ class TaskPlayer {
     std::optional<std::size_t> answer{};
     tasks::Status status{};
     Timeline::Position checked_at{};  // a final status stands until the run is rewound past this
+    std::optional<std::size_t> first_free_move{};  // its index in the log
     std::vector<Gesture> gestures{};
 
     std::optional<TaskScript> script{};
     double leftover_ms = 0;
     std::optional<MarkedPosition> attack_start{};
     std::optional<Timeline::Position> attack_end{};
+
+    /// Makes the next check word the status again. After further moves, that could change the verdict.
+    void forget_wording(const Timeline& run) {
+      if (checked_at.applied == run.position().applied || attack_start) status = {};
+    }
   };
 
   /// `story` may be null. All four must outlive the player.
@@ -71,8 +79,8 @@ class TaskPlayer {
   /// after the last.
   std::size_t index() const { return index_; }
   StoryRecord::Place place() const;
-  /// Whether the task on screen has its result or is lost, so that no move could change anything.
-  bool is_decided() const;
+  /// Whether the learner has made a move since being told of a win or a loss.
+  bool has_played_on() const { return state_.first_free_move.has_value(); }
   /// Whether the scene lets the learner operate this control.
   bool offers_in_scene(std::string_view control) const;
   /// Whether the page must keep the learner from using this control of the model.
@@ -95,6 +103,8 @@ class TaskPlayer {
   /// Puts a task on screen if the run is an attempt at it. `initial` is the model that the task starts
   /// from. The attempt earns no credit if it has any moves yet.
   void join(std::size_t index, const Model& initial);
+  /// Replays an attempt that was joined, so that its first verdict stands as it did for its author.
+  void find_first_verdict(const Model& initial);
   /// Puts an earlier attempt back on screen, once the timeline has its run again.
   void restore(std::size_t index, State state);
   /// Carries the attempt over to a new, empty run, such as the one that an edit of a program starts.
@@ -121,6 +131,9 @@ class TaskPlayer {
   const tasks::Task& task() const { return (*story_)[index_]; }
   bool is_puzzle() const { return story_->is_puzzle(index_); }
   const tasks::Status& status() const { return state_.status; }
+  /// Whether a puzzle can no longer be won, but the learner isn't told yet. They are told once they have
+  /// opened a hint, spent the budget, run out of moves or made more than any solution needs.
+  bool hides_loss() const;
   tasks::Attempt attempt() const;
   /// The index of the answer given in this attempt.
   std::optional<std::size_t> answer() const { return state_.answer; }
@@ -153,6 +166,8 @@ class TaskPlayer {
   static MarkedPosition marked_position(const Timeline& timeline);
 
   void open(std::size_t index, MarkedPosition start);
+  bool is_decided() const;
+  bool is_budget_spent() const;
   bool continues(const Timeline& other) const;
   bool find_attack(const Model& initial);
   bool is_only_watched() const { return task().asks() && task().controls.empty(); }

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "stage/model/task.hpp"
-
 namespace microsims {
 namespace {
 
@@ -19,6 +17,33 @@ std::optional<Command> command_in(std::string_view word, const Model& model) {
   if (fault_of(id)) return Command{id, std::string{word}};
   if (!model.controls().find(id)) return std::nullopt;
   return Command{id, word.empty() ? std::nullopt : model.controls().value_of(id, word)};
+}
+
+std::string word_for(const Command& command) {
+  return command.value ? phrase({command.id, "=", text_of(*command.value)}) : command.id;
+}
+
+std::vector<Command> moves_in(const tasks::Task& task, const Model& model) {
+  std::vector<Command> moves;
+  for (const Control& control : model.controls().all()) {
+    if (!task.uses(control.id) || !control.is_enabled()) continue;
+    const auto add = [&](const Value& value) {
+      if (value != control.value()) moves.push_back({control.id, value});
+    };
+    if (control.kind == ControlKind::button) moves.push_back({control.id, std::nullopt});
+    if (control.kind == ControlKind::toggle) add(!control.flag());
+    for (const Option& option : control.choices()) add(option.id);
+    if (control.kind != ControlKind::slider) continue;
+    const auto [min, max, step] = control.range();
+    for (int i = 0; min + i * step <= max; ++i) add(min + i * step);
+  }
+  for (const Message& message : model.record().messages()) {
+    for (const Fault fault : {Fault::drop, Fault::delay, Fault::duplicate}) {
+      if (task.uses(id_of(fault)) && !why_fault_not_allowed(model, message.number, fault))
+        moves.push_back({id_of(fault), phrase({"m", message.number})});
+    }
+  }
+  return moves;
 }
 
 TaskScript::TaskScript(std::string_view text, const Model& model)

@@ -13,6 +13,7 @@
 #include <string>
 #include <string_view>
 
+#include "stage/model/task.hpp"
 #include "stage/timeline/timeline.hpp"
 
 namespace microsims {
@@ -44,5 +45,9 @@ class TaskScript {
 
 /// The command that a word of a script stands for, or nullopt if it is a wait or names no control.
 std::optional<Command> command_in(std::string_view word, const Model& model);
+std::string word_for(const Command& command);
+
+/// Every command that a task lets the learner give right now, whatever is left of its budget.
+std::vector<Command> moves_in(const tasks::Task& task, const Model& model);
 
 }  // namespace microsims

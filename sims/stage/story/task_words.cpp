@@ -8,24 +8,39 @@ std::string with_placeholders_filled(const TaskPlayer& player, Text text) {
   return has_placeholder ? player.story()->fill(text, player.model()) : std::string{text.view()};
 }
 
+// Unlike the story's sentences, the model's status line is true on every route.
+std::string model_status(const TaskPlayer& player) {
+  const StatusLine status = player.model().status_line();
+  return status.news.empty() ? status.words : status.news;
+}
+
+std::string note_on_last_move(const TaskPlayer& player) {
+  const tasks::Status& status = player.status();
+  // A solution may meet the goal before it has finished playing.
+  if (status.kind == tasks::Status::Kind::won) return {};
+  const bool is_unexplained_loss = status.is_final() && status.sentence.empty();
+  if (player.has_played_on() || player.hides_loss() || is_unexplained_loss)
+    return model_status(player);
+  return status.sentence;
+}
+
 }  // namespace
 
 TaskWords task_words(const TaskPlayer& player) {
   if (!player.is_in_task()) return {};
   const tasks::Sentences texts = player.task().sentences();
   if (player.screen() == TaskPlayer::Screen::result) {
+    if (player.has_played_on()) return {.sentence = model_status(player)};
     return {.sentence = player.status().sentence,
             .explanation = player.answer() ? texts.explanations[*player.answer()] : Text{}};
   }
   const auto filled = [&](Text text) { return with_placeholders_filled(player, text); };
   if (player.screen() == TaskPlayer::Screen::question)
     return {filled(texts.setup), filled(texts.question)};
-  // A solution may meet the goal before it has finished playing.
-  const bool is_won = player.status().kind == tasks::Status::Kind::won;
   const std::vector<Text> hints = player.hints();
   return {.sentence = filled(texts.setup),
           .task = filled(texts.task),
-          .note = is_won ? std::string{} : player.status().sentence,
+          .note = note_on_last_move(player),
           .hint = hints.empty() ? Text{} : hints.back()};
 }
 

@@ -108,6 +108,20 @@ std::optional<Error> validate_command(const Model& model, const Command& command
                : model.controls().validate(command.id, command.value);
 }
 
+std::optional<Milliseconds> time_until_enabled(const Model& model, std::string_view control) {
+  const Control* found = model.controls().find(control);
+  if (!found) return std::nullopt;
+  if (found->is_enabled()) return 0ms;
+  constexpr double step_seconds = 0.1;
+  constexpr int most_steps = 80;
+  const auto ahead = model.copy();
+  for (int step = 0; step < most_steps && ahead->moving(); ++step) {
+    ahead->advance(step_seconds * ahead->time_scale());
+    if (ahead->controls().find(control)->is_enabled()) return ahead->now() - model.now();
+  }
+  return std::nullopt;
+}
+
 void apply_command(Model& model, const Command& command) {
   model.record_command(command.id, command.value, history_label(model, command));
   if (const auto fault = fault_of(command.id)) {

@@ -35,6 +35,10 @@ std::optional<Error> validate_fault(const Model& model, Fault fault,
 /// Checks a fault, or a command for one of the model's controls.
 std::optional<Error> validate_command(const Model& model, const Command& command);
 
+/// How long the model must run before this control is enabled, if that takes no more than a few seconds
+/// of playback.
+std::optional<Milliseconds> time_until_enabled(const Model& model, std::string_view control);
+
 /// Adds a command to the model's event log and carries it out. The command must be valid.
 void apply_command(Model& model, const Command& command);
 

@@ -80,7 +80,9 @@ Thing add_element(Canvas& canvas, Thing thing, const Action& action, Canvas::Tar
                                const Command& command, ImVec2 offset) {
   if (matches_any(command.id, canvas.spent_controls))
     return refuse(canvas, thing, stage_texts::task_budget_spent, offset);
-  if (access(canvas, model, command) != Access::open)
+  // A command that only has to wait for an animation goes through. See Session::skip_until_enabled().
+  if (access(canvas, model, command) != Access::open &&
+      time_until_enabled(model, command.id).value_or(0ms) == 0ms)
     return refuse(canvas, thing, why_refused(model, command), offset);
   command.value ? canvas.set(command.id, *command.value) : canvas.press(command.id);
   Pointer::Gestures& gestures = canvas.input().gestures;

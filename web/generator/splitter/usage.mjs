@@ -248,6 +248,7 @@ function playFirstMoves(engine, runFrame, open) {
     if (control.value === undefined) engine.press(control.id);
     else engine.set(control.id, sampleValues(control)[0]);
     watch();
+    engine.skipUntilEnabled(control.id);
   }
   engine.closeMenu();
 }

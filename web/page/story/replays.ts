@@ -6,11 +6,11 @@ import type { Engine, StoryState } from '../../module/engine';
 /** Returns the function to call whenever the story may have changed. `encode` prepares a query for use in a URL. */
 export function createReplaySaver(sim: string, engine: Engine, encode: (query: string) => string) {
   let lastEvent: string | undefined;
-  return ({ current, steps, puzzles, isSolved }: StoryState): void => {
+  return ({ current, steps, puzzles, isSolved, hasPlayedOn }: StoryState): void => {
     const task = [...steps, ...puzzles][current];
     // Only a change is saved, so that an open tab doesn't bring back progress that was cleared.
     const event = [current, isSolved, task?.shown].join();
-    if (!task || event === lastEvent) return;
+    if (!task || hasPlayedOn || event === lastEvent) return;
     lastEvent = event;
     if (isSolved) {
       const { query } = JSON.parse(engine.link('moment')) as { query?: string }; // a run can be too long for a link

@@ -1,0 +1,66 @@
+// What happens once a goal is met or out of reach, and to a press during an animation.
+
+#include <catch2/catch_test_macros.hpp>
+
+#include "stage/story/task_words.hpp"
+#include "task_walk.hpp"
+
+using namespace microsims;
+
+TEST_CASE("A puzzle keeps quiet about a loss until a hint or the end of the budget",
+          "[task-player]") {
+  Session session{*find_sim("cap-theorem"), 1};
+  const TaskPlayer& player = session.tasks();
+  play::open_task(session, "outage");
+  play::moves(session, "node-4=false");
+  REQUIRE(player.status().kind == tasks::Status::Kind::lost);
+  CHECK(player.hides_loss());
+  CHECK(task_words(player).note == session.model().status_line().news);
+
+  SECTION("A hint") {
+    session.act_in_task(&TaskPlayer::open_hint);
+  }
+  SECTION("The budget") {
+    play::moves(session, "node-5=false");
+  }
+  SECTION("Too many moves") {
+    play::moves(session, "read-a ... read-a ... read-a ... read-a ...");
+  }
+  CHECK_FALSE(player.hides_loss());
+  CHECK(task_words(player).note == player.status().sentence);
+  CHECK_FALSE(player.is_unaffordable("node-1"));
+}
+
+TEST_CASE("Meeting the goal in free play earns nothing, even after Undo", "[task-player]") {
+  Session session{*find_sim("cap-theorem"), 1};
+  play::open_task(session, "race");
+  play::moves(session, "read-a ... write-a ...");
+  REQUIRE(session.tasks().status().kind == tasks::Status::Kind::lost);
+  play::moves(session,
+              "opening=200 read-a ... read-b ... write-a ... write-b ... read-a ... write-a ... "
+              "read-a ...");
+  const TaskPlayer& player = session.tasks();
+  session.act_in_task(&TaskPlayer::undo);
+  REQUIRE(player.task().goal(player.attempt(), session.model()).kind == tasks::Status::Kind::won);
+  session.retranslate();
+  CHECK(player.status().kind == tasks::Status::Kind::lost);
+  CHECK_FALSE(session.record().has("race", StoryRecord::Flag::done));
+}
+
+TEST_CASE("A gesture cuts short the animation that it has to wait for", "[task-player]") {
+  Session session{*find_sim("replica-repair"), 1};
+  session.show_simulation();
+  play::moves(session, "read +100");
+  const Command compare{"compare", {}};
+  CHECK(session.press(compare.id));  // a script still gets its error
+  CHECK_FALSE(session.perform_gesture({&compare, 1}));
+  CHECK(session.timeline().commands().back().command == compare);
+}
+
+TEST_CASE("No time is skipped for a control that waiting would not enable", "[task-player]") {
+  Session session{*find_sim("cap-theorem"), 1};
+  session.show_simulation();
+  play::moves(session, "read-a +100");
+  CHECK_FALSE(session.skip_until_enabled("heal"));
+  CHECK(session.model().now() == 100ms);
+}
