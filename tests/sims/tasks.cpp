@@ -268,7 +268,10 @@ TEST_CASE("The learner can play on from a win or a loss, and the verdict stands"
       const TaskPlayer& player = session.tasks();
       distributed::Generator rng{seed};
       const auto move_at_random = [&] {
-        const std::vector<Command> moves = moves_in(player.task(), session.model());
+        std::vector<Command> moves = moves_in(player.task(), session.model());
+        std::erase_if(moves, [&](const Command& move) {
+          return is_listed(move.id, sim->tasks().unrelated_controls);
+        });
         if (moves.empty()) return false;
         const Command& move =
             moves[distributed::uniform_below(rng, static_cast<unsigned>(moves.size()))];
