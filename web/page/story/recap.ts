@@ -61,7 +61,12 @@ export class RecapView {
       topic.lastElementChild!.append(answer);
       parts.push(topic);
     }
-    parts.push(...(more.length ? [folded(say('recap_more'), ...more.map(renderTopic), ...linkLines)] : linkLines));
+    const further = folded(say('recap_more'), ...more.map(renderTopic), ...linkLines);
+    // These topics need the whole width, so they take the picture's place.
+    further.addEventListener('toggle', () =>
+      further.open && this.viewer ? setHidden(this.viewer.element, true) : this.fit(),
+    );
+    parts.push(...(more.length ? [further] : linkLines));
     const nextUp = element('div', { className: 'next-up' });
     if (problem) nextUp.append(element('p', {}, element('b', {}, say('recap_up_next')), ' ', ...rich(problem)));
     nextUp.append(element('div', { className: 'actions' }, ...actions.map(renderAction)));
