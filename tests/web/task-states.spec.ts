@@ -72,11 +72,12 @@ for (const [name, viewport] of Object.entries(SIZES)) {
       await expect(hints(page)).toHaveCount(2);
     });
 
-    test('a lost attempt keeps its reason and Try Again when a hint is opened', async ({ page }) => {
+    test('a lost puzzle gives its reason and Try Again once a hint is opened', async ({ page }) => {
       await openStory(page, '?task=unfenced', LOCKS);
       await play(page, 'lock-a', 'write-a');
-      await expect(column(page)).toHaveAttribute('data-state', 'lost');
+      await expect(column(page)).toHaveAttribute('data-state', 'open');
       await hintKey(page).click();
+      await expect(column(page)).toHaveAttribute('data-state', 'lost');
       await expect(hints(page)).toHaveText([plain(locks.unfenced_hint_1)]);
       await expect(page.locator('.reason')).toBeVisible();
       await expect(hints(page)).toBeInViewport({ ratio: 1 });

@@ -45,7 +45,8 @@ export class Widget {
       const { id, enabled, why, label } = this.control;
       const value = inputValue(target as HTMLElement);
       this.lastRenderKey = '';
-      if (!enabled && !actions.skipUntilEnabled(id)) actions.explainUnavailable(why ?? say('unavailable', { control: label }), this.input);
+      if (!enabled && !actions.skipUntilEnabled(id))
+        actions.explainUnavailable(why ?? say('unavailable', { control: label }), this.input);
       else if (value === undefined) actions.press(id);
       else actions.set(id, value);
       this.showValue(); // reverts a value that the sim rejected

@@ -142,7 +142,10 @@ export class StoryNarrator {
       sentence: story.sentence || statusOf(page),
       question: story.question || story.goal,
       note: story.note
-        ? { text: story.note, lead: tone ? say(tone === 'lost' && !story.canAttack ? 'story_lost' : 'story_not_yet') : '' }
+        ? {
+            text: story.note,
+            lead: tone ? say(tone === 'lost' && !story.canAttack ? 'story_lost' : 'story_not_yet') : '',
+          }
         : undefined,
       // The student page asks for this puzzle's reason in writing.
       why: task?.id === frameElement?.getAttribute('data-explained') ? undefined : story.why,

@@ -2,6 +2,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../session/safe.hpp"
 #include "stage/story/task_words.hpp"
 #include "task_walk.hpp"
 
@@ -21,7 +22,7 @@ TEST_CASE("A puzzle keeps quiet about a loss until a hint or the end of the budg
     session.act_in_task(&TaskPlayer::open_hint);
   }
   SECTION("The budget") {
-    play::moves(session, "node-5=false");
+    play::moves(session, "cut");
   }
   SECTION("Too many moves") {
     play::moves(session, "read-a ... read-a ... read-a ... read-a ...");
@@ -32,25 +33,29 @@ TEST_CASE("A puzzle keeps quiet about a loss until a hint or the end of the budg
 }
 
 TEST_CASE("Meeting the goal in free play earns nothing, even after Undo", "[task-player]") {
-  Session session{*find_sim("cap-theorem"), 1};
-  play::open_task(session, "race");
-  play::moves(session, "read-a ... write-a ...");
-  REQUIRE(session.tasks().status().kind == tasks::Status::Kind::lost);
-  play::moves(session,
-              "opening=200 read-a ... read-b ... write-a ... write-b ... read-a ... write-a ... "
-              "read-a ...");
+  Sim sim = safe_sim;
+  sim.tasks = []() -> const tasks::Story& {
+    static tasks::Story story = safe_story();
+    story.steps[0].goal = [](const tasks::Attempt& attempt, const Safe& safe) {
+      const tasks::Status status = open_the_safe(attempt, safe);
+      return status.kind == tasks::Status::Kind::miss ? tasks::lost(safe_stuck) : status;
+    };
+    return story;
+  };
+  Session session{sim, 1};
+  play::moves(session, "pull ... dial=7 pull ... pull ...");
   const TaskPlayer& player = session.tasks();
   session.act_in_task(&TaskPlayer::undo);
   REQUIRE(player.task().goal(player.attempt(), session.model()).kind == tasks::Status::Kind::won);
   session.retranslate();
   CHECK(player.status().kind == tasks::Status::Kind::lost);
-  CHECK_FALSE(session.record().has("race", StoryRecord::Flag::done));
+  CHECK_FALSE(session.record().has("open", StoryRecord::Flag::done));
 }
 
 TEST_CASE("A gesture cuts short the animation that it has to wait for", "[task-player]") {
   Session session{*find_sim("replica-repair"), 1};
   session.show_simulation();
-  play::moves(session, "read +100");
+  play::moves(session, "write +100");
   const Command compare{"compare", {}};
   CHECK(session.press(compare.id));  // a script still gets its error
   CHECK_FALSE(session.perform_gesture({&compare, 1}));
