@@ -19,7 +19,7 @@ namespace {
 constexpr int slow_motion = 25;  // a 30 ms message is on screen for 750 ms
 
 // Every replica starts with the first version of each row.
-ReplicatedRows filled(Generator rng) {
+ReplicatedRows initial_replicas(Generator rng) {
   ReplicatedRows replicas({.nodes = ReplicaRepair::nodes,
                            .copies = ReplicaRepair::replica_count,
                            .rows = ReplicaRepair::rows},
@@ -32,7 +32,7 @@ ReplicatedRows filled(Generator rng) {
 }  // namespace
 
 ReplicaRepair::ReplicaRepair(std::uint64_t seed)
-    : ProtocolModelOf({slow_motion}, filled(Generator{seed})),
+    : ProtocolModelOf({slow_motion}, initial_replicas(Generator{seed})),
       row_(static_cast<RowId>(seed % rows)) {
   declare();
 }
@@ -216,13 +216,18 @@ std::uint32_t ReplicaRepair::behind(NodeId node) const {
   return stale;
 }
 
+distributed::RowCopy ReplicaRepair::newest_copy(RowId row) const {
+  distributed::RowCopy newest;
+  for (NodeId node = 0; node < replica_count; ++node) {
+    if (protocol_.copy(node, row).version > newest.version) newest = protocol_.copy(node, row);
+  }
+  return newest;
+}
+
 // Whether another replica has a write that is newer than both this copy and any purged tombstone.
 bool ReplicaRepair::has_newer_copy(NodeId node, RowId row) const {
   const std::uint64_t known = std::max(protocol_.copy(node, row).version, protocol_.forgotten(row));
-  for (NodeId other = 0; other < replica_count; ++other) {
-    if (protocol_.copy(other, row).version > known) return true;
-  }
-  return false;
+  return newest_copy(row).version > known;
 }
 
 std::uint32_t ReplicaRepair::missed_writes(NodeId node) const {

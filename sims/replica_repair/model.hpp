@@ -35,6 +35,12 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
     RowId row;
     Mechanism mechanism;
   };
+  /// Why one of a replica's photos is the way it is.
+  struct Diagnosis {
+    RowId row;
+    Text words;
+    Tone tone{};
+  };
 
   explicit ReplicaRepair(std::uint64_t seed);
 
@@ -42,6 +48,17 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   static std::string node_control_id(NodeId node);
 
   RowState row_state(NodeId node, RowId row) const;
+  /// Whether the copy is stale or should have been deleted.
+  bool is_wrong(NodeId node, RowId row) const;
+  bool is_wrong_anywhere(RowId row) const;
+  bool is_repaired(NodeId node, RowId row) const;
+  bool is_healthy(NodeId node) const {
+    return protocol_.up(node) && missed_writes(node) == 0 && !has_revived(node);
+  }
+  /// The replica's latest repair, or else its first fault, starting from current_row().
+  std::optional<Diagnosis> diagnose(NodeId node) const;
+  /// The replica that last brought a deleted row back.
+  std::optional<NodeId> reviver() const { return reviver_; }
   /// The number of stale rows on a replica.
   std::uint32_t behind(NodeId node) const;
   /// Like behind(), but also counts revived rows that have since been deleted or edited again.
@@ -81,6 +98,8 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   bool has_compared(std::uint32_t index) const;
   /// Whether the comparisons so far show that it differs, if only because its sibling matches.
   bool is_known_to_differ(std::uint32_t index) const;
+  /// "3 of 31 hashes compared", or empty if there is no tree_diff().
+  std::string hashes_compared() const;
 
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
@@ -115,6 +134,7 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   void note_repairs(NodeId node, Mechanism mechanism);
   std::size_t replicas_up() const;
   std::optional<NodeId> first_replica_down() const;
+  distributed::RowCopy newest_copy(RowId row) const;
   bool has_newer_copy(NodeId node, RowId row) const;
   bool can_check(std::uint32_t index) const;
   std::string status() const;
@@ -129,7 +149,7 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   Mechanism mechanism_ = Mechanism::none;  // of the latest repair, until a write or a failure
   std::optional<RowId> read_row_;          // if the latest command was a read
   std::array<bool, replica_count> has_expired_hints_{};  // until the next write, crash or restart
-  std::optional<NodeId> reviver_;  // the replica that last brought a deleted row back
+  std::optional<NodeId> reviver_;
   std::uint32_t revived_ = 0;
   // The last message sent at each point.
   MessageNumber before_command_ = 0, before_delete_ = 0, after_delete_ = 0;

@@ -24,7 +24,7 @@ constexpr Named moments[] = {{"handed-back", texts::moment_handoff},
                              {"days-skipped", texts::moment_days}};
 
 std::array<Text, 3> things_to_try() {
-  return {replica_repair_texts::try_1, replica_repair_texts::try_2, replica_repair_texts::try_3};
+  return {texts::try_1, texts::try_2, texts::try_3};
 }
 
 }  // namespace
@@ -32,17 +32,17 @@ std::array<Text, 3> things_to_try() {
 extern const Sim replica_repair;
 const Sim replica_repair = sim_of<ReplicaRepair, ReplicaRepairView>(
     {.id = "replica-repair",
-     .title = replica_repair_texts::title,
-     .texts = replica_repair_texts::all_texts,
+     .title = texts::title,
+     .texts = texts::all_texts,
      .step = 0.5,
      .first = "write,delete,read,compare,days-later,reset",
-     .first_screen_override = "write,delete,read,compare,days-later",
+     .first_screen_override = "reset",
      .questions = questions,
      .tasks = replica_repair_story,
      .moments = moments,
      .has_board = true,
      .shows = show(repair_scene::Layout::trees, repair_scene::Part::client,
-                   repair_scene::Part::stand_ins, repair_scene::Part::count),
+                   repair_scene::Part::stand_ins),
      .things_to_try = things_to_try});
 
 }  // namespace microsims

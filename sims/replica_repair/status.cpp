@@ -1,4 +1,4 @@
-// The status line of the Simulation view.
+// The status line.
 
 #include "replica_repair/model.hpp"
 #include "replica_repair/texts.hpp"

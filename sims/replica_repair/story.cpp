@@ -78,8 +78,8 @@ const tasks::Story& replica_repair_story() {
   static const tasks::Story story{
       .steps =
           {{.texts = texts::tasks::handoff(),
-            .controls = "node-2-down,write",
-            .shows = show(Layout::shelves, Part::client, Part::actions, Part::stand_in),
+            .controls = "node-2-down,write,photo",
+            .shows = show(Layout::shelves, Part::client, Part::stand_in),
             .goal = goal<handoff_goal>,
             .solution = "node-2-down=true +900 write ... +1500 node-2-down=false ..."},
            {.texts = texts::tasks::reading(),
@@ -87,7 +87,7 @@ const tasks::Story& replica_repair_story() {
                 "node-2-down=true later photo=3 write ... photo=9 write ... photo=14 write ... "
                 "node-2-down=false photo=6",
             .controls = "photo,read",
-            .shows = show(Layout::shelves, Part::client, Part::actions),
+            .shows = show(Layout::shelves, Part::client),
             .correct = 2,
             .goal = goal<reading_goal>,
             .solution = "photo=9 +900 read ..."},
@@ -96,7 +96,6 @@ const tasks::Story& replica_repair_story() {
                 "node-2-down=true later photo=3 write ... photo=14 write ... node-2-down=false",
             .controls = "check-*",
             .shows = show(Layout::search, Part::count),
-            .shows_once_won = parts(Part::photos),
             .correct = 1,
             .goal = goal<descend_goal>,
             .solution =
@@ -105,7 +104,7 @@ const tasks::Story& replica_repair_story() {
            {.texts = texts::tasks::tombstone(),
             .start = "node-2-down=true later photo=6 delete ...",
             .controls = "node-2-down,compare",
-            .shows = show(Layout::trees, Part::actions, Part::count),
+            .shows = show(Layout::trees),
             .correct = 1,
             .goal = goal<tombstone_goal>,
             .solution = "node-2-down=false +900 compare ..."}},
@@ -113,7 +112,6 @@ const tasks::Story& replica_repair_story() {
                    .start = "node-2-down=true later photo=11 write ... node-2-down=false",
                    .controls = "check-*",
                    .shows = show(Layout::search),
-                   .shows_once_won = parts(Part::photos),
                    .goal = goal<fewest_goal>,
                    .solution = "check-2 +900 check-6 +900 check-12 +900 check-26",
                    .budget = {"check-*", 4},
@@ -121,7 +119,7 @@ const tasks::Story& replica_repair_story() {
                   {.texts = texts::tasks::undelete(),
                    .settings = "photo=6",
                    .controls = "node-2-down,delete,days-later,compare",
-                   .shows = show(Layout::shelves, Part::client, Part::actions, Part::stand_in),
+                   .shows = show(Layout::shelves, Part::client, Part::stand_in),
                    .goal = goal<undelete_goal>,
                    .solution = "node-2-down=true +900 delete ... +900 days-later +1500 "
                                "node-2-down=false +1500 compare ...",

@@ -33,6 +33,11 @@ std::optional<TreeDiff> TreeDiff::of(const ReplicatedRows& replicas) {
   return first;
 }
 
+std::uint64_t TreeDiff::short_hash(NodeId node, std::uint32_t index) const {
+  const std::uint64_t offset = node == a && differs(index) ? 1 + tree_a.hash(index) % 89 : 0;
+  return 10 + (tree_b.hash(index) % 90 + offset) % 90;
+}
+
 bool TreeDiff::has_compared(const ReplicatedRows& replicas, std::uint32_t index) const {
   const auto& looks = replicas.comparison().looks;
   return std::any_of(looks.begin(), looks.end(), [&](const auto& look) {

@@ -1,7 +1,5 @@
 #include "replica_repair/view_photo.hpp"
 
-#include "replica_repair/model.hpp"
-
 namespace microsims::repair_scene {
 namespace {
 
@@ -40,6 +38,19 @@ void draw_tombstone(Board& board, const Box& box) {
 
 }  // namespace
 
+Box ShelfPlan::photo(NodeId node, std::uint32_t row) const {
+  const Point corner = Point{shelf(node).bottom_right()} - photos_size - Point{1, 4};
+  const float column = photos_size.x / ReplicaRepair::rows;
+  return {corner.x + column * static_cast<float>(row), corner.y, 0.86f * column, photos_size.y};
+}
+
+Color frame_of(const ReplicaRepair& album, NodeId node, std::uint32_t row) {
+  if (album.is_wrong(node, row)) return Color::bad;
+  if (album.is_repaired(node, row)) return Color::good;
+  const bool has_copy = album.replicas().copy(node, row).version > 0;
+  return has_copy && album.is_wrong_anywhere(row) ? Color::write : Color::idle;
+}
+
 void draw_copy(Board& board, const Box& box, std::uint32_t row, const distributed::RowCopy& copy,
                Color color) {
   const Pen::Scope noun = board.as_noun(color);
@@ -53,8 +64,8 @@ void draw_copy(Board& board, const Box& box, std::uint32_t row, const distribute
     board.dashed_box(box, board.theme().text_soft, 0.08f * em);
   }
   if (color == Color::good || color == Color::bad) {
-    draw_badge(board, color == Color::good ? Icon::check : Icon::cross,
-               Point{box.bottom_right()} - Point{0.2f, 0.2f} * em, 0.48f * em, color);
+    draw_badge(board, verdict_icon(color), Point{box.bottom_right()} - Point{0.2f, 0.2f} * em,
+               0.48f * em, color);
   }
 }
 

@@ -1,20 +1,24 @@
 #pragma once
 // The sim's prop: a photo, which stands for one row of a table.
 
-#include "repair/replicated_rows.hpp"
+#include "replica_repair/model.hpp"
 #include "stage/cast/cast.hpp"
 
 namespace microsims::repair_scene {
 
-/// Copies of the same photo line up in a column, under its number and its leaf of the Merkle tree.
-struct Columns {
-  float first, pitch, width;
+/// A stack of shelves, one for each replica, so that copies of a photo line up in a column.
+struct ShelfPlan {
+  Box first;
+  float pitch;
+  cast::Point photos_size;  // of the whole row, which is in a shelf's bottom right corner
+  float node_radius;
 
-  float x(std::uint32_t row) const { return first + pitch * static_cast<float>(row); }
-  Box box(std::uint32_t row, float y, float height) const {
-    return Box::around({x(row), y}, width, height);
-  }
+  Box shelf(NodeId node) const { return cast::moved(first, {0, pitch * static_cast<float>(node)}); }
+  Box photo(NodeId node, std::uint32_t row) const;
 };
+
+/// Red for a wrong copy, green for one just repaired, and orange for a write that another replica missed.
+cast::Color frame_of(const ReplicaRepair& album, NodeId node, std::uint32_t row);
 
 /// Draws a replica's copy of a row: a photo, a tombstone, or an empty slot. Any color but idle gives
 /// it a frame, and a good or bad one also a badge.

@@ -1,8 +1,6 @@
 #pragma once
 // Where the shelves, the nodes and the wires between them go.
 
-#include <algorithm>
-
 #include "replica_repair/model.hpp"
 #include "replica_repair/view_tree.hpp"
 
@@ -10,129 +8,96 @@ namespace microsims::repair_scene {
 
 inline constexpr NodeId replica_count = ReplicaRepair::replica_count;
 
-struct ShelfPlan {
-  cast::Point client;
-  float bus;  // every message travels along this vertical wire
-  Columns columns;
-  float numbers;
-  Box shelf;  // the top one
-  float pitch;
-  // These are measured from a shelf's top left corner.
-  cast::Point node, status;
-  Align status_align;
-  float radius, photos, photo_height, remark;
-  float remark_left;  // from the board's edge
-  Box stand_ins;
-  cast::Point stand_in,
-      stand_in_status;  // from the corner of its share of `stand_ins`, and from itself
-  float stand_in_radius;
-  cast::Point clock{};
+struct AlbumPlan {
+  ShelfPlan shelves;
+  cast::Placement status;      // on a replica's shelf
+  cast::Point stand_ins_size;  // of the row that they share, under the replicas
+  cast::Point compare_chip, skip_days_chip;
+  // Only for Layout::trees.
+  cast::Placement hint_count{};  // on a stand-in's shelf
+  TreePlan tree{};
+  Box tree_caption{};
 };
-inline constexpr ShelfPlan wide_shelves{.client = {56, 34},
-                                        .bus = 22,
-                                        .columns = {300, 44.6f, 39},
-                                        .numbers = 82,
-                                        .shelf = {66, 100, 930, 116},
-                                        .pitch = 130,
-                                        .node = {46, 44},
-                                        .status = {14, 99},
-                                        .status_align = Align::left,
-                                        .radius = 32,
-                                        .photos = 76,
-                                        .photo_height = 56,
-                                        .remark = 25,
-                                        .remark_left = 280,
-                                        .stand_ins = {66, 490, 620, 60},
-                                        .stand_in = {46, 28},
-                                        .stand_in_status = {40, 2},
-                                        .stand_in_radius = 22,
-                                        .clock = {800, 522}};
-inline constexpr ShelfPlan narrow_shelves{.client = {36, 21},
-                                          .bus = 8,
-                                          .columns = {42, 22.2f, 19},
-                                          .numbers = 48,
-                                          .shelf = {28, 58, 360, 94},
-                                          .pitch = 102,
-                                          .node = {22, 18},
-                                          .status = {352, 18},
-                                          .status_align = Align::right,
-                                          .radius = 14,
-                                          .photos = 53,
-                                          .photo_height = 29,
-                                          .remark = 82,
-                                          .remark_left = 30,
-                                          .stand_ins = {28, 364, 220, 39},
-                                          .stand_in = {22, 18},
-                                          .stand_in_status = {22, 2},
-                                          .stand_in_radius = 13,
-                                          .clock = {268, 385}};
-inline constexpr ShelfPlan wide_trees{.client = {56, 34},
-                                      .bus = 22,
-                                      .columns = {300, 44.6f, 39},
-                                      .numbers = 212,
-                                      .shelf = {66, 226, 930, 81},
-                                      .pitch = 92,
-                                      .node = {40, 28},
-                                      .status = {14, 68},
-                                      .status_align = Align::left,
-                                      .radius = 22,
-                                      .photos = 56,
-                                      .photo_height = 40,
-                                      .remark = 17,
-                                      .remark_left = 280,
-                                      .stand_ins = {66, 502, 930, 49},
-                                      .stand_in = {40, 23},
-                                      .stand_in_status = {150, 2},
-                                      .stand_in_radius = 18};
-inline constexpr ShelfPlan narrow_trees{.client = {36, 21},
-                                        .bus = 8,
-                                        .columns = {42, 22.2f, 19},
-                                        .numbers = 142,
-                                        .shelf = {28, 151, 360, 63},
-                                        .pitch = 69,
-                                        .node = {18, 16},
-                                        .status = {352, 16},
-                                        .status_align = Align::right,
-                                        .radius = 12,
-                                        .photos = 48,
-                                        .photo_height = 24,
-                                        .remark = 16,
-                                        .remark_left = 150,
-                                        .stand_ins = {28, 358, 360, 47},
-                                        .stand_in = {18, 14},
-                                        .stand_in_status = {-12, 27},
-                                        .stand_in_radius = 11};
+inline constexpr cast::Placement bottom_left{
+    .side = cast::Side::below, .gap = 0, .flush = cast::Flush::start, .is_inside = true};
+inline constexpr cast::Placement top_right{
+    .side = cast::Side::above, .flush = cast::Flush::end, .is_inside = true};
+
+inline constexpr AlbumPlan wide_shelves{.shelves = {.first = {66, 100, 930, 116},
+                                                    .pitch = 130,
+                                                    .photos_size = {714, 56},
+                                                    .node_radius = 32},
+                                        .status = bottom_left,
+                                        .stand_ins_size = {620, 44},
+                                        .compare_chip = {890, 26},
+                                        .skip_days_chip = {930, 514}};
+inline constexpr AlbumPlan narrow_shelves{.shelves = {.first = {28, 58, 360, 94},
+                                                      .pitch = 102,
+                                                      .photos_size = {354, 29},
+                                                      .node_radius = 14},
+                                          .status = top_right,
+                                          .stand_ins_size = {250, 39},
+                                          .compare_chip = {320, 17},
+                                          .skip_days_chip = {345, 383}};
+inline constexpr AlbumPlan wide_trees{
+    .shelves = {.first = {66, 226, 930, 81},
+                .pitch = 92,
+                .photos_size = {714, 40},
+                .node_radius = 22},
+    .status = bottom_left,
+    .stand_ins_size = {930, 49},
+    .compare_chip = {635, 24},
+    .skip_days_chip = {930, 24},
+    .hint_count = {.side = cast::Side::right, .gap = 0, .is_inside = true},
+    .tree = {.gap = 44, .level_height = 29, .hash_size = {26, 24}},
+    .tree_caption = {66, 66, 280, 104}};
+inline constexpr AlbumPlan narrow_trees{
+    .shelves = {.first = {28, 153, 360, 63},
+                .pitch = 69,
+                .photos_size = {354, 24},
+                .node_radius = 13},
+    .status = top_right,
+    .stand_ins_size = {360, 47},
+    .compare_chip = {320, 53},
+    .skip_days_chip = {345, 17},
+    .hint_count = bottom_left,
+    .tree = {.gap = 26, .level_height = 13, .hash_size = {14, 13}},
+    .tree_caption = {18, 34, 192, 36}};
 
 struct Shelves {
-  ShelfPlan plan;
+  const AlbumPlan& plan;
   float em;
   NodeId stand_ins;
 
   Box shelf_of(NodeId node) const {
-    if (node < replica_count)
-      return cast::moved(plan.shelf, {0, plan.pitch * static_cast<float>(node)});
-    Box share = plan.stand_ins;
-    const float gap = 0.3f * em;
-    const float pitch = (share.width + gap) / static_cast<float>(std::max(stand_ins, NodeId{1}));
-    share.width = pitch - gap;
-    return cast::moved(share, {pitch * static_cast<float>(node - replica_count), 0});
+    if (node < replica_count) return plan.shelves.shelf(node);
+    const Box row = plan.shelves.shelf(replica_count);
+    const float gap = 0.3f * em,
+                pitch = (plan.stand_ins_size.x + gap) / static_cast<float>(stand_ins);
+    return {row.x + pitch * static_cast<float>(node - replica_count), row.y, pitch - gap,
+            plan.stand_ins_size.y};
+  }
+
+  float radius_of(NodeId node) const {
+    return node < replica_count ? plan.shelves.node_radius : 0.8f * em;
   }
 
   cast::Point token_of(NodeId node) const {
-    return cast::Point{shelf_of(node).top_left()} +
-           (node < replica_count ? plan.node : plan.stand_in);
+    const Box shelf = shelf_of(node);
+    return {shelf.x + 1.4f * plan.shelves.node_radius, shelf.y + 1.2f * radius_of(node)};
   }
 
-  // The way from a lane's piece to the bus. Lane 0 is the client, and the nodes follow.
-  cast::Route branch_of(int lane) const {
-    if (lane == 0) return {cast::Point{plan.bus, plan.client.y + em}};
-    const auto node = static_cast<NodeId>(lane - 1);
+  // From a message's sender or receiver to the vertical wire that all of them share. Endpoint 0 is
+  // the client, and the nodes follow.
+  cast::Route branch_of(int endpoint) const {
+    const float bus = shelf_of(0).x / 3;
+    if (endpoint == 0) return {cast::Point{bus, 2.2f * em}};
+    const auto node = static_cast<NodeId>(endpoint - 1);
     const cast::Point token = token_of(node);
-    if (node <= replica_count) return {{plan.shelf.x, token.y}, {plan.bus, token.y}};
+    if (node <= replica_count) return {{shelf_of(node).x, token.y}, {bus, token.y}};
     // The stand-ins share a row, so the wire passes above those that are in the way.
-    const float gap = (shelf_of(replica_count - 1).bottom() + plan.stand_ins.y) / 2;
-    const cast::Point bend{token.x - 1.5f * (token.y - gap), gap};
-    return cast::Route{token, bend, {plan.bus, gap}}.trimmed(plan.stand_in_radius, 0);
+    const float y = shelf_of(node).y - 0.25f * em;
+    return cast::Route{token, {token.x - 2 * em, y}, {bus, y}}.trimmed(radius_of(node), 0);
   }
 
   cast::Route route_of(int from, int to) const {

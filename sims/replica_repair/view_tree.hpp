@@ -1,7 +1,5 @@
 #pragma once
-// Two replicas' Merkle trees, drawn as one, with the outcome of each comparison.
-
-#include <array>
+// The replicas' Merkle trees, with the outcome of each comparison.
 
 #include "replica_repair/model.hpp"
 #include "replica_repair/view_photo.hpp"
@@ -9,17 +7,15 @@
 namespace microsims::repair_scene {
 
 struct TreePlan {
-  std::array<float, 5> levels;  // from the root down
-  int roomy_levels;             // how many have room for words
-  float mark;                   // the size of an = or a ≠
-  bool has_arrows;
-  cast::Point count;
-  Align count_align;
-  float count_width;
+  cast::Side side = cast::Side::above;  // of the shelf
+  float gap = 0;                        // from the shelf to the centers of the leaves
+  float level_height = 0;
+  cast::Point hash_size{};
 };
 
-void draw_merkle_tree(cast::Board& board, const ReplicaRepair& album, const TreePlan& plan,
-                      const Columns& columns);
+/// Draws what anti-entropy found, as one tree of = and ≠ above the first shelf.
+void draw_comparison(cast::Board& board, const ReplicaRepair& album, const ShelfPlan& shelves,
+                     const TreePlan& plan);
 
 /// Draws Layout::search.
 void draw_tree_search(cast::Board& board, const ReplicaRepair& album);

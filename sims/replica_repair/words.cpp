@@ -119,6 +119,12 @@ std::string ReplicaRepair::node_status(NodeId node) const {
   return has_revived(node) ? texts::has_deleted : texts::up_to_date;
 }
 
+std::string ReplicaRepair::hashes_compared() const {
+  int count = 0;
+  for (std::uint32_t index = 1; index <= tree_size; ++index) count += has_compared(index);
+  return tree_diff_ ? fill(texts::tree_count, {{"count", count}, {"all", tree_size}}) : "";
+}
+
 std::vector<Metric> ReplicaRepair::metrics() const {
   const std::uint32_t differing = protocol_.differing();
   return {count_metric("differing", texts::fact_differing, differing, true),
@@ -128,16 +134,16 @@ std::vector<Metric> ReplicaRepair::metrics() const {
 
 std::string ReplicaRepair::describe() const {
   std::string text = status_line().news + " ";
+  const auto add = [&](std::string_view subject, std::string_view words) {
+    append(text, {fill(texts::node_sentence, {{"node", subject}, {"words", words}}), " "});
+  };
   for (NodeId node = 0; node < nodes; ++node) {
-    const bool revives = node < replica_count && has_revived(node);
-    // The short status for a revived row makes no sense without the scene.
-    if (!revives || !protocol_.up(node) || missed_writes(node) > 0) {
-      append(
-          text,
-          {fill(texts::node_sentence, {{"node", name(node)}, {"words", node_status(node)}}), " "});
-    }
-    if (revives) append(text, {fill(texts::node_has_deleted, {{"node", name(node)}}), " "});
+    add(name(node), node_status(node));
+    // This leaves out the photo's number, which a search by hand is meant to find.
+    if (const auto diagnosis = node < replica_count ? diagnose(node) : std::nullopt)
+      add(name(node), diagnosis->words);
   }
+  if (tree_diff_) add(texts::tree, hashes_compared());
   if (const auto& last = protocol_.comparison(); last.hashes > 0 && !moving()) {
     text += fill(texts::last_comparison, {{"hashes", last.hashes}, {"rows", last.rows}}) + " ";
   }

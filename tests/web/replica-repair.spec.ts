@@ -1,7 +1,7 @@
 // Replica Repair, played through on its page.
 
 import { expect, test } from '@playwright/test';
-import { advance, described, pressBy, settle, simPage, tabTo } from './sim';
+import { advance, described, pressBy, settle, simPage, target } from './sim';
 import { fill } from '../sentence.mjs';
 import texts from '../../sims/replica_repair/texts.json';
 import stage from '../../sims/stage/texts.json';
@@ -16,8 +16,10 @@ const { open, state } = simPage<State>('replica-repair');
 
 test('a hint covers a short outage, and anti-entropy a long one', async ({ page }) => {
   await open(page, '?paused=1');
-  const press = async (name: string) => {
-    await page.getByRole('button', { name, exact: true }).click();
+  const press = async (id: string) => {
+    await settle(page);
+    await target(page, id).press('Enter');
+    await settle(page);
     await advance(page, 10);
   };
   const clickNode = async (up: boolean) => {
@@ -27,27 +29,27 @@ test('a hint covers a short outage, and anti-entropy a long one', async ({ page 
     await advance(page, 5);
   };
   await clickNode(false);
-  await press(texts.write);
+  await press('write');
   expect((await state(page)).nodes[3]!.hints).toBe(1);
   await clickNode(true);
   expect((await state(page)).differing).toBe(0);
 
   await clickNode(false);
-  await press(texts.days_later);
-  await press(texts.write);
+  await press('days-later');
+  await press('write');
   await clickNode(true);
   expect((await state(page)).nodes[1]!.behind).toBe(1);
-  await press(texts.compare);
+  await press('compare');
   expect(await state(page)).toMatchObject({ differing: 0, lastCompare: { rows: 1 } });
 });
 
 test('a deleted row comes back using only the keyboard', async ({ page }) => {
   await open(page, '?paused=1');
   const press = async (name: string) => {
+    await settle(page);
     const control = page.getByRole('button', { name, exact: true });
-    await tabTo(page, control);
     await expect(control).toBeEnabled();
-    await page.keyboard.press('Enter');
+    await control.press('Enter');
     await settle(page); // the scene handles a key in its next frame
     await advance(page, 5);
   };

@@ -35,6 +35,7 @@ TEST_CASE("Replica Repair: each task describes what the learner did", "[replica-
         texts::tombstone_result,
         {texts::callout_tombstone}},
        {"fewest", "check-1", texts::fewest_spent},
+       {"fewest", "check-1 check-2 check-6 check-12", texts::fewest_spent},
        {"fewest", "check-2 check-6 check-7", texts::fewest_spent},
        {"fewest", "check-2 check-6 check-12", {}},
        {"fewest",
@@ -148,6 +149,35 @@ TEST_CASE("Replica Repair: the status line names every hint, and what a read got
         key::read_stale.view());
   CHECK(status_after("node-1-down=true") == key::all_homes_down.view());
   CHECK(status_after("delete ...").starts_with(holds(3, 0)));
+}
+
+TEST_CASE("Replica Repair: the description has the scene's diagnosis and count",
+          "[replica-repair]") {
+  namespace key = replica_repair_texts;
+  Session session{*find_sim("replica-repair"), 1};
+  play::open_task(session, "tombstone");
+  const auto both_say = [&](std::string_view words) {
+    return play::scene_shows(session, words) &&
+           session.model().describe().find(words) != std::string::npos;
+  };
+  CHECK(both_say(key::callout_missed_delete));
+  CHECK_FALSE(play::model_of<ReplicaRepair>(session).diagnose(0));
+  play::moves(session, "node-2-down=false compare ...");
+  CHECK(both_say(key::callout_tombstone));
+  CHECK(both_say(fill(key::tree_count, {{"count", 9}, {"all", 31}})));
+}
+
+TEST_CASE(
+    "Replica Repair: each replica has a tree, whose short hashes differ where the full ones do",
+    "[replica-repair]") {
+  Session session{*find_sim("replica-repair"), 1};
+  play::open_task(session, "descend");
+  for (const int node : {1, 2})
+    CHECK(play::scene_shows(session, fill(replica_repair_texts::tree_of, {{"node", node}})));
+  const auto diff = TreeDiff::of(play::model_of<ReplicaRepair>(session).replicas());
+  REQUIRE(diff);
+  for (std::uint32_t index = 1; index <= ReplicaRepair::tree_size; ++index)
+    CHECK((diff->short_hash(0, index) != diff->short_hash(1, index)) == diff->differs(index));
 }
 
 TEST_CASE("Replica Repair: an arrow ends nearest to the node that got the message",

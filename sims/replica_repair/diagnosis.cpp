@@ -1,0 +1,54 @@
+// What is wrong with each replica, or what has just repaired it.
+
+#include "replica_repair/model.hpp"
+#include "replica_repair/texts.hpp"
+
+namespace microsims {
+
+namespace texts = replica_repair_texts;
+
+bool ReplicaRepair::is_wrong(NodeId node, RowId row) const {
+  const RowState state = row_state(node, row);
+  return state == RowState::stale || state == RowState::revived;
+}
+
+bool ReplicaRepair::is_wrong_anywhere(RowId row) const {
+  return is_wrong(0, row) || is_wrong(1, row) || is_wrong(2, row);
+}
+
+bool ReplicaRepair::is_repaired(NodeId node, RowId row) const {
+  for (const Repair& repair : repairs_) {
+    if (repair.node == node && repair.row == row) return true;
+  }
+  return false;
+}
+
+std::optional<ReplicaRepair::Diagnosis> ReplicaRepair::diagnose(NodeId node) const {
+  for (auto repair = repairs_.rbegin(); repair != repairs_.rend(); ++repair) {
+    const auto [repaired, row, mechanism] = *repair;
+    if (repaired != node) continue;
+    if (protocol_.is_back(row)) return Diagnosis{row, texts::callout_spread, Tone::bad};
+    return Diagnosis{row,
+                     mechanism == Mechanism::handoff       ? texts::callout_handoff
+                     : protocol_.copy(node, row).deleted   ? texts::callout_tombstone
+                     : mechanism == Mechanism::read_repair ? texts::callout_read_repair
+                                                           : texts::callout_copied,
+                     Tone::good};
+  }
+  for (RowId i = 0; i < rows; ++i) {
+    const RowId row = (current_row() + i) % rows;
+    if (has_newer_copy(node, row))
+      return Diagnosis{
+          row,
+          newest_copy(row).deleted ? texts::callout_missed_delete : texts::callout_missed_write,
+          Tone::bad};
+    if (is_wrong(node, row))
+      return Diagnosis{row, protocol_.up(node) ? texts::callout_back : texts::callout_missed_delete,
+                       Tone::bad};
+    if (protocol_.copy(node, row).version == 0 && is_wrong_anywhere(row))
+      return Diagnosis{row, texts::callout_purged};
+  }
+  return std::nullopt;
+}
+
+}  // namespace microsims
