@@ -1,5 +1,5 @@
 #pragma once
-// The challenges, and what a person can set for a run of one.
+// The challenges, and the settings for a run.
 
 #include <algorithm>
 #include <cstdint>
@@ -90,20 +90,20 @@ struct Setup {
             .seed = seed,
             // Maelstrom gives ten seconds. A few nodes need less, and nobody likes to wait.
             .recovery = distributed::simulation::seconds(nodes > 5 ? 10 : 5),
-            // A few nodes that send so much are in a flood: it is stopped sooner.
+            // A small cluster gets a lower limit, which stops a flood sooner.
             .limits = {.messages = std::max(20'000u, 2400 * nodes)}};
   }
 };
 
 constexpr std::uint32_t most_operations = 100;
 
-/// What a challenge asks for, beside right answers.
+/// What a challenge asks for, besides correct replies.
 struct Demands {
   Text task;
   bool lose, cut, restart;  // what a solution must survive, besides late messages and skewed clocks
   std::uint32_t nodes;      // of the run without faults in which the goals are measured
   double messages, median_ms,
-      slowest_ms;  // a program stays below these; messages for each operation
+      slowest_ms;  // upper bounds; `messages` is per operation
 };
 
 // Broadcast has the goals of fly.io/dist-sys/3d.
@@ -115,7 +115,8 @@ inline constexpr Demands demands[] = {{texts::task_echo, false, true, false, 3, 
                                       {texts::task_raft, true, true, true, 3, 20, 800, 1500}};
 
 /// Broadcast's second set of goals, from fly.io/dist-sys/3e: fewer messages, and more time.
-inline constexpr double thrifty_messages = 20, thrifty_median_ms = 1000, thrifty_slowest_ms = 2000;
+inline constexpr double low_traffic_messages = 20, low_traffic_median_ms = 1000,
+                        low_traffic_slowest_ms = 2000;
 
 constexpr const Demands& demands_of(Challenge challenge) {
   return demands[static_cast<std::size_t>(challenge)];

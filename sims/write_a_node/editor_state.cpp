@@ -1,4 +1,4 @@
-// The editor state of Write a Node: takes the program, holds a link back, and drives the search.
+// The editor state of Write a Node: receives the program, defers a link until Run, and drives the search.
 
 #include <utility>
 
@@ -34,7 +34,9 @@ Example example_to_run(const Session& session) {
 
 class NodeEditorState : public EditorState {
  public:
-  void attach_program(Model& model) const override { static_cast<WriteANode&>(model).use(desk_); }
+  void attach_program(Model& model) const override {
+    static_cast<WriteANode&>(model).use(workspace_);
+  }
 
   std::string program(const Model& model) const override {
     const Source source = node_sim(model).source();
@@ -52,13 +54,13 @@ class NodeEditorState : public EditorState {
     Source source = source_of(exercise, text);
     if (source == node_sim(session.model()).source()) return std::nullopt;
     stop();
-    held_.reset();
+    deferred_.reset();
     if (from_link) session.play_freely();  // a `task` in the link brings its step back
-    desk_->unread = from_link && source.kind == Source::Kind::own;
-    desk_->source = std::move(source);
+    workspace_->needs_review = from_link && source.kind == Source::Kind::own;
+    workspace_->source = std::move(source);
     is_adopted_ = false;
-    desk_->written_for = exercise;
-    desk_->finished.clear();
+    workspace_->written_for = exercise;
+    workspace_->finished.clear();
     start_over(session, session.initial().seed, "", true);
     return std::nullopt;
   }
@@ -71,8 +73,9 @@ class NodeEditorState : public EditorState {
   }
 
   bool defer_link(std::string_view commands, std::optional<std::string_view> at) override {
-    if (desk_->unread) held_ = Held{std::string{commands}, std::optional<std::string>{at}};
-    return desk_->unread;
+    if (workspace_->needs_review)
+      deferred_ = DeferredLink{std::string{commands}, std::optional<std::string>{at}};
+    return workspace_->needs_review;
   }
 
   bool owns(std::string_view control) const override { return control == "find"; }
@@ -82,7 +85,7 @@ class NodeEditorState : public EditorState {
     const Control* control = session.model().controls().find(command.id);
     if (control && command.value && control->value() == *command.value) return false;
     stop();
-    const std::optional<Held> held = std::exchange(held_, std::nullopt);
+    const std::optional<DeferredLink> held = std::exchange(deferred_, std::nullopt);
     if (command.id == "run" && run_example(session)) return true;
     // A step is about one exercise, and only the last one is about a search.
     if (is_listed(command.id, "challenge,hunt") ||
@@ -93,7 +96,7 @@ class NodeEditorState : public EditorState {
     if (command.id == "find") {
       start_over(session, session.initial().seed, "", false);
       if (own_settings_.empty()) own_settings_ = query_of(setup);
-      desk_->search.emplace(setup, session.initial().seed);
+      workspace_->search.emplace(setup, session.initial().seed);
       return true;
     }
     if (command.id == "run") return prepare_run(session, held);
@@ -108,36 +111,36 @@ class NodeEditorState : public EditorState {
     return false;
   }
 
-  bool working() const override { return desk_->search && !desk_->search->done(); }
+  bool working() const override { return workspace_->search && !workspace_->search->done(); }
 
   void work(Session& session) override {
-    if (!desk_->search) return;
+    if (!workspace_->search) return;
     const WriteANode& model = node_sim(session.model());
     if (model.example() != Example::none) return stop();  // the user has gone back to the story
-    desk_->search->step(*load_program(model.setup().exercise(), model.source()));
-    if (!desk_->search->done()) return;
+    workspace_->search->step(*load_program(model.setup().exercise(), model.source()));
+    if (!workspace_->search->done()) return;
     // Pressing Run discards a search, so it is put back afterward.
-    Search search = std::move(*desk_->search);
+    Search search = std::move(*workspace_->search);
     stop();
     start_over(session, search.outcome().seed, query_of(search.outcome().setup), false);
     (void)session.press("run");
-    desk_->solved = search.solved();  // before time passes, so that the story sees it
+    workspace_->solved = search.solved();  // before time passes, so that the story sees it
     (void)session.advance(seconds_of(session.model().busy_for()));
     if (const auto at = program_failure_time(session.model())) (void)session.seek(seconds_of(*at));
 
-    desk_->search = std::move(search);
+    workspace_->search = std::move(search);
   }
 
   void stop() override {
-    desk_->search.reset();
-    desk_->solved.reset();
+    workspace_->search.reset();
+    workspace_->solved.reset();
   }
 
   void reset() override {
     stop();
     if (std::exchange(is_adopted_, false)) {
-      desk_->source = {};
-      desk_->finished.clear();
+      workspace_->source = {};
+      workspace_->finished.clear();
     }
     own_settings_.clear();
   }
@@ -148,7 +151,7 @@ class NodeEditorState : public EditorState {
 
  private:
   /// The moment of a link whose program has not run yet.
-  struct Held {
+  struct DeferredLink {
     std::string commands;
     std::optional<std::string> at;
   };
@@ -174,11 +177,11 @@ class NodeEditorState : public EditorState {
   // use. And a link holds only the program of the exercise that its run starts with.
   void adopt_program(const WriteANode& model) {
     const Source source = model.source();
-    if (desk_->written_for == model.setup().exercise() && desk_->source == source) return;
-    desk_->source = source;
-    desk_->written_for = model.setup().exercise();
-    desk_->unread = false;
-    desk_->finished.clear();
+    if (workspace_->written_for == model.setup().exercise() && workspace_->source == source) return;
+    workspace_->source = source;
+    workspace_->written_for = model.setup().exercise();
+    workspace_->needs_review = false;
+    workspace_->finished.clear();
     is_adopted_ = true;
   }
 
@@ -200,9 +203,9 @@ class NodeEditorState : public EditorState {
   }
 
   // True if a link has run the program already.
-  bool prepare_run(Session& session, const std::optional<Held>& held) {
-    if (node_sim(session.model()).unread()) desk_->unread = false;
-    desk_->finished.clear();
+  bool prepare_run(Session& session, const std::optional<DeferredLink>& held) {
+    if (node_sim(session.model()).needs_review()) workspace_->needs_review = false;
+    workspace_->finished.clear();
     if (held) {
       (void)play_link(session, held->commands, held->at);
       if (node_sim(session.model()).run_shown()) return true;
@@ -215,10 +218,10 @@ class NodeEditorState : public EditorState {
     return false;
   }
 
-  std::shared_ptr<Desk> desk_ = std::make_shared<Desk>();
-  std::optional<Held> held_;
-  bool is_adopted_ = false;   // the desk's program came from the story, not from the editor
-  std::string own_settings_;  // as the person had them before a search changed them
+  std::shared_ptr<Workspace> workspace_ = std::make_shared<Workspace>();
+  std::optional<DeferredLink> deferred_;
+  bool is_adopted_ = false;   // the workspace's program came from the story, not from the editor
+  std::string own_settings_;  // as the user had them before a search changed them
 };
 
 }  // namespace

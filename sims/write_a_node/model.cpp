@@ -11,8 +11,13 @@ namespace {
 using distributed::simulation::milliseconds;
 
 constexpr Time delayed_by = milliseconds(500), copy_later_by = milliseconds(150);
-// Each one recomputes the run, and a link computes it for each.
+// Each injected fault recomputes the run, also when a link is opened.
 constexpr std::size_t most_faults = 20;
+
+bool affects(const workload::Fault& fault, NodeId node, Time at) {
+  return fault.from <= at && at < fault.until &&
+         std::count(fault.nodes.begin(), fault.nodes.end(), node) > 0;
+}
 
 }  // namespace
 
@@ -21,15 +26,16 @@ void WriteANode::declare() {
   const auto changed = [this] {
     setup_.schedule = no_schedule;
     example_ = Example::none;
-    put_run_away();
+    clear_run();
   };
   controls_.choice("challenge", texts::challenge, setup_.challenge, challenges).changed = changed;
   controls_.choice("hunt", texts::hunt, setup_.hunt, hunts)
       .when([this] { return setup_.challenge == Challenge::raft; }, texts::hunt_needs_raft)
       .changed = changed;
   controls_.button("run", texts::run, [this] { begin_run(); });
-  // The editor state takes this press: a search is no part of a run.
-  controls_.button("find", texts::find, [] {}).when([this] { return !unread(); }, texts::run_first);
+  // The editor state handles this button, because a search isn't part of a run.
+  controls_.button("find", texts::find, [] {})
+      .when([this] { return !needs_review(); }, texts::run_first);
   controls_.slider("nodes", texts::nodes, setup_.nodes, {1, workload::most_nodes, 1}).changed =
       changed;
   controls_.slider("operations", texts::operations, setup_.operations, {1, most_operations, 1})
@@ -48,7 +54,7 @@ void WriteANode::declare_examples() {
   Control& example = controls_.choice("example", texts::example, example_, examples);
   example.place = ControlPlace::parameter;
   example.changed = [this] {
-    put_run_away();
+    clear_run();
     if (example_ == Example::none) return;
     setup_ = {.challenge = run_of(example_).challenge,
               .rules = std::max(setup_.rules, Rules::second),
@@ -61,7 +67,7 @@ void WriteANode::declare_examples() {
 
 Source WriteANode::source() const {
   if (example_ != Example::none) return {run_of(example_).program};
-  return desk_ ? desk_->source_for(setup_.exercise()) : Source{};
+  return workspace_ ? workspace_->source_for(setup_.exercise()) : Source{};
 }
 
 // It comes after the other settings, because changing one of them clears it.
@@ -73,7 +79,7 @@ void WriteANode::declare_schedule() {
   control.place = ControlPlace::parameter;
   control.changed = [this] {
     example_ = Example::none;
-    put_run_away();
+    clear_run();
   };
   control.dynamic_options = [this] {
     std::vector<Option> options{{no_schedule, texts::schedule_none}};
@@ -85,15 +91,15 @@ void WriteANode::declare_schedule() {
   };
 }
 
-void WriteANode::put_run_away() {
+void WriteANode::clear_run() {
   record_.end_all(Delivery::lost, now());
-  earlier_ = record_.last_hidden_message();
+  earlier_messages_ = record_.last_hidden_message();
   recorded_.reset();
   played_ = 0;
 }
 
 void WriteANode::begin_run() {
-  put_run_away();
+  clear_run();
   if (record_.clock().empty()) record_.add_clock_segment({});  // the timeline counts milliseconds
   origin_ = now();
   workload::Scenario scenario = setup_.uses_first_rules()
@@ -112,7 +118,7 @@ void WriteANode::begin_run() {
 void WriteANode::compute(const workload::Scenario& scenario) {
   constexpr std::size_t most_events_kept = 300'000;
   std::vector<std::shared_ptr<const RecordedRun>> none;
-  auto& finished = desk_ ? desk_->finished : none;
+  auto& finished = workspace_ ? workspace_->finished : none;
   std::size_t events = 0;
   for (const auto& recorded : finished) {
     if (recorded->scenario == scenario) return void(recorded_ = recorded);
@@ -129,7 +135,7 @@ void WriteANode::compute(const workload::Scenario& scenario) {
 
 void WriteANode::note_events() {
   for (const std::size_t end = recorded_->first_after(played_); next_event_ < end; ++next_event_) {
-    recorded_->note(recorded_->events[next_event_], record_, origin_, earlier_, types_);
+    recorded_->note(recorded_->events[next_event_], record_, origin_, earlier_messages_, types_);
   }
 }
 
@@ -175,18 +181,26 @@ std::optional<Milliseconds> WriteANode::opens_at() const {
   return origin_ + Milliseconds{whole_ms(recorded_->explanation.cause_at)};
 }
 
-const workload::Fault* WriteANode::fault_now(workload::Fault::Kind kind,
-                                             std::optional<NodeId> node) const {
-  if (!recorded_) return nullptr;
+bool WriteANode::has_fault(workload::Fault::Kind kind, NodeId node) const {
+  if (!recorded_) return false;
   for (const workload::Fault& fault : recorded_->run.faults) {
-    if (fault.kind != kind || played_ < fault.from || played_ >= fault.until) continue;
-    if (!node || std::count(fault.nodes.begin(), fault.nodes.end(), *node) > 0) return &fault;
+    if (fault.kind == kind && affects(fault, node, played_)) return true;
   }
-  return nullptr;
+  return false;
+}
+
+bool WriteANode::is_link_cut(NodeId a, NodeId b) const {
+  if (!recorded_) return false;
+  for (const workload::Fault& fault : recorded_->run.faults) {
+    const int ends = affects(fault, a, played_) + affects(fault, b, played_);
+    if (fault.kind == workload::Fault::cut && ends == 1) return true;
+    if (fault.kind == workload::Fault::link && ends == 2) return true;
+  }
+  return false;
 }
 
 bool WriteANode::is_down(NodeId node) const {
-  return fault_now(workload::Fault::restart, node) || fault_now(workload::Fault::crash, node);
+  return has_fault(workload::Fault::restart, node) || has_fault(workload::Fault::crash, node);
 }
 
 std::vector<Lane> WriteANode::lanes() const {
@@ -236,14 +250,14 @@ std::optional<std::string> WriteANode::why_fault_not_allowed(const Message&, Fau
 void WriteANode::inject_fault(const Message& message, Fault fault) {
   using workload::Disturbance;
   const MessageNumber number = message.number;  // the record may move its messages
-  const MessageNumber id = number - earlier_;
+  const MessageNumber id = number - earlier_messages_;
   workload::Scenario scenario = recorded_->scenario;
   scenario.settings.disturbances.push_back(
       fault == Fault::drop    ? Disturbance{Disturbance::drop, id, played_}
       : fault == Fault::delay ? Disturbance{Disturbance::delay, id, played_, delayed_by}
                               : Disturbance{Disturbance::duplicate, id, played_, copy_later_by});
   compute(scenario);
-  // The past is the same, and is in the record. Only what the disturbance does at once is missing.
+  // The record already has the unchanged past, so add only the fault's immediate effects.
   next_event_ = recorded_->first_after(played_);
   const std::vector<workload::Message>& messages = recorded_->run.messages;
   if (fault == Fault::drop) {
@@ -253,9 +267,10 @@ void WriteANode::inject_fault(const Message& message, Fault fault) {
   }
   for (std::size_t i = 0; i < messages.size(); ++i) {
     const bool is_new = messages[i].copy_of && messages[i].copied_at == played_ &&
-                        !record_.find(earlier_ + static_cast<MessageNumber>(i + 1));
+                        !record_.find(earlier_messages_ + static_cast<MessageNumber>(i + 1));
     if (is_new)
-      recorded_->note({played_, RecordedRun::Event::sent, i}, record_, origin_, earlier_, types_);
+      recorded_->note({played_, RecordedRun::Event::sent, i}, record_, origin_, earlier_messages_,
+                      types_);
   }
 }
 

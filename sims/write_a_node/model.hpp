@@ -1,24 +1,36 @@
 #pragma once
-// Write a Node: a person's program runs on each node, clients ask, faults come, and a judge reads the
-// answers. Run computes the whole run at once; the model then plays it, one millisecond for each of its
-// own. The lanes are the core's places: the nodes, their clients, and the service.
+// Write a Node: the user's program runs on each node while clients send requests and faults are injected,
+// and a checker judges the replies. Run computes the whole run at once, and the model then plays it
+// back. The space-time diagram has lanes for the nodes, their clients and the service.
 
 #include <memory>
 #include <optional>
 
 #include "stage/model/model.hpp"
-#include "write_a_node/desk.hpp"
 #include "write_a_node/recorded_run.hpp"
 #include "write_a_node/story.hpp"
+#include "write_a_node/workspace.hpp"
 
 namespace microsims::write_a_node_sim {
+
+/// What the stamp on a node says.
+struct Finding {
+  NodeId node;
+  std::string title, cause;
+  Tone tone;
+};
+
+struct Headline {
+  std::string words{};
+  Tone tone = Tone::plain;
+};
 
 class WriteANode : public ModelOf<WriteANode> {
  public:
   explicit WriteANode(std::uint64_t seed) : seed_(seed) { declare(); }
 
-  /// Without a desk it runs the starting programs.
-  void use(std::shared_ptr<const Desk> desk) { desk_ = std::move(desk); }
+  /// Without a workspace, the model runs the starter programs.
+  void use(std::shared_ptr<const Workspace> workspace) { workspace_ = std::move(workspace); }
 
   const Setup& setup() const { return setup_; }
   std::uint64_t seed() const { return seed_; }
@@ -26,8 +38,9 @@ class WriteANode : public ModelOf<WriteANode> {
   Example example() const { return example_; }
   Source source() const;
   /// Whether the program came with a link, and has not run yet.
-  bool unread() const {
-    return uses_desk() && desk_->unread && desk_->written_for == setup_.exercise();
+  bool needs_review() const {
+    return uses_workspace() && workspace_->needs_review &&
+           workspace_->written_for == setup_.exercise();
   }
   /// Null unless one is in progress.
   const Search* search() const {
@@ -35,11 +48,11 @@ class WriteANode : public ModelOf<WriteANode> {
   }
   /// The search that is in progress or has just ended, or null.
   const Search* last_search() const {
-    return uses_desk() && desk_->search ? &*desk_->search : nullptr;
+    return uses_workspace() && workspace_->search ? &*workspace_->search : nullptr;
   }
   /// Null unless a search has just found no failing run.
   const Solved* solved() const {
-    return uses_desk() && recorded_ && desk_->solved ? &*desk_->solved : nullptr;
+    return uses_workspace() && recorded_ && workspace_->solved ? &*workspace_->solved : nullptr;
   }
 
   /// Null before Run, and after a setting has changed.
@@ -48,7 +61,7 @@ class WriteANode : public ModelOf<WriteANode> {
   const RecordedRun* recorded() const { return recorded_.get(); }
   /// The number in the record of one of that run's messages.
   MessageNumber number_of(workload::MessageId id) const {
-    return earlier_ + static_cast<MessageNumber>(id);
+    return earlier_messages_ + static_cast<MessageNumber>(id);
   }
   /// How far that run has been played.
   Time played() const { return played_; }
@@ -57,10 +70,17 @@ class WriteANode : public ModelOf<WriteANode> {
   std::optional<Milliseconds> fails_at() const;
   /// Where a failed run opens: at the cause if the run has a schedule, and otherwise at the failure.
   std::optional<Milliseconds> opens_at() const;
-  /// The fault of that kind that goes on now, at that node if one is given; null if there is none.
-  const workload::Fault* fault_now(workload::Fault::Kind kind,
-                                   std::optional<NodeId> node = std::nullopt) const;
+  /// Whether a fault of that kind affects the node right now.
+  bool has_fault(workload::Fault::Kind kind, NodeId node) const;
   bool is_down(NodeId node) const;
+  bool is_link_cut(NodeId a, NodeId b) const;
+
+  /// What the exercise asks of a program.
+  Text task() const;
+  /// Once the run is judged: its failure, or the duplicates that the retry example survived.
+  std::optional<Finding> finding() const;
+  /// The verdict, or else the faults in progress, or else the last one that ended. It needs a run.
+  Headline headline() const;
 
   /// The color of the messages of this type between nodes.
   MarkKind color_of(std::string_view type) const;
@@ -86,23 +106,23 @@ class WriteANode : public ModelOf<WriteANode> {
   void simulate(Milliseconds time) override;
 
  private:
-  bool uses_desk() const { return desk_ && example_ == Example::none; }
+  bool uses_workspace() const { return workspace_ && example_ == Example::none; }
   void declare_examples();
-  void put_run_away();
+  void clear_run();
   void begin_run();
   void compute(const workload::Scenario& scenario);
   void declare_schedule();
   void note_events();
-  StatusLine ending() const;
+  StatusLine solved_status() const;
 
   std::uint64_t seed_;
   Setup setup_;
   Example example_ = Example::none;
   std::vector<std::string> types_;  // of the messages between nodes, in all runs so far
-  std::shared_ptr<const Desk> desk_;
+  std::shared_ptr<const Workspace> workspace_;
   std::shared_ptr<const RecordedRun> recorded_;
-  Milliseconds origin_ = 0ms;  // when Run was pressed
-  MessageNumber earlier_ = 0;  // messages of the runs before
+  Milliseconds origin_ = 0ms;           // when Run was pressed
+  MessageNumber earlier_messages_ = 0;  // the number of messages in earlier runs
   Time played_ = 0;
   std::size_t next_event_ = 0;
 };

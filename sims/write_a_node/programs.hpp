@@ -1,6 +1,6 @@
 #pragma once
 // Where the programs come from. programs.cpp has C++ programs from the core, for the desktop and the
-// tests; the module of the pages links web/module/program_bindings.cpp in its place, which asks the
+// tests; the WebAssembly module links web/module/program_bindings.cpp in its place, which asks the
 // page's interpreter.
 
 #include <memory>
@@ -14,12 +14,12 @@ struct Source {
   enum class Kind { start, solution, own };
 
   Kind kind = Kind::start;
-  std::string text{};  // of an own program
+  std::string text{};  // only for Kind::own
 
   bool operator==(const Source&) const = default;
 };
 
-/// The text of the starting program or of the solution; empty where these are C++.
+/// The text of the starter program or of the solution; empty where these are C++.
 std::string example_text(const Exercise& exercise, Source::Kind kind);
 
 std::unique_ptr<workload::Program> load_program(const Exercise& exercise, const Source& source);

@@ -1,5 +1,5 @@
 #pragma once
-// A finished run, with all that happens in it in the order of time: a model plays it into its record.
+// A finished run, with its events in time order, for a model to play into its record.
 
 #include <cstdint>
 #include <string>
@@ -32,10 +32,10 @@ struct RecordedRun {
   /// The node's latest state at that instant, or null.
   const workload::NodeState* state_at(NodeId node, Time at) const;
 
-  /// The place in `events` of the first one after that instant.
+  /// The index in `events` of the first one after that instant.
   std::size_t first_after(Time at) const;
 
-  /// Notes an event. The run began at `origin` of the record, when that had `earlier` messages.
+  /// Adds an event to the record, in which the run began at `origin`, after `earlier` messages.
   void note(const Event& event, Record& record, Milliseconds origin, MessageNumber earlier,
             const std::vector<std::string>& types) const;
   /// Appends the types of its messages between nodes, unless they are there or the list is full.

@@ -135,7 +135,7 @@ void Search::measure(workload::Program& program) {
   };
   add_goals(asked.messages, asked.median_ms, asked.slowest_ms);
   if (challenge == Challenge::broadcast) {
-    add_goals(thrifty_messages, thrifty_median_ms, thrifty_slowest_ms);
+    add_goals(low_traffic_messages, low_traffic_median_ms, low_traffic_slowest_ms);
   }
   if (setup.rules == Rules::third) add_warnings(solved, run);
   solved_ = std::move(solved);
@@ -177,7 +177,7 @@ void Search::write(Json& json) const {
   json.member("runs", tried());
   json.member("tried", tried());
   json.member("of", done_ ? tried() : planned());
-  json.member("found", shortens());
+  json.member("found", is_shrinking());
   json.member("cutShort", cut_short_);
   json.values("faults", faults_tried(), [](KindOfFault kind) { return fault_ids[kind]; });
   json.member("missingHandlers", missing_handlers());

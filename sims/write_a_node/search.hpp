@@ -30,7 +30,7 @@ struct Warning {
   std::string words, advice;
 };
 
-/// What a search tells of a program that it could not break.
+/// The result of a search that found no bug.
 struct Solved {
   std::uint32_t runs = 0;
   std::vector<Goal> goals{};          // three for each set
@@ -52,7 +52,7 @@ class Search {
 
   Search(const Setup& setup, std::uint32_t seed);
 
-  /// Makes one run, unless it is done.
+  /// Tries one more run, unless the search is done.
   void step(workload::Program& program);
   bool done() const { return done_; }
 
@@ -64,7 +64,7 @@ class Search {
   /// The types of requests for which the program has no handler.
   std::vector<std::string> missing_handlers() const;
   /// Whether it has found a failing run, which it then shrinks.
-  bool shortens() const { return swarm_.failure() != nullptr; }
+  bool is_shrinking() const { return swarm_.failure() != nullptr; }
 
   /// When it is done: the run to show. It fails unless the program has solved the challenge, and
   /// has a remark if any run had one.

@@ -22,22 +22,25 @@ constexpr ExampleRun example_runs[] = {
 
 using tasks::Attempt, tasks::miss, tasks::note, tasks::Status, tasks::won;
 
-// What the judge has to say about a run of the learner's own.
-Status own_run(const WriteANode& model, Text passed, Text failed) {
+// The verdict on a run of the learner's own program.
+Status own_run(const WriteANode& model, const Status& passed, Text failed) {
   const Run* run = model.run_shown();
   if (!run || model.search() || model.example() != Example::none) return {};
   // A failed run is rewound to the cause once it has been played.
   if (!model.judged() && model.now() != model.opens_at()) return {};
-  return run->verdict.passed() ? note(passed) : miss(failed, {{"verdict", title_of(run->verdict)}});
+  return run->verdict.passed() ? passed : miss(failed, {{"verdict", title_of(run->verdict)}});
 }
 
 Status watch(const WriteANode& model, Example example, Text caption, Text result) {
-  if (model.example() != example) return own_run(model, texts::own_passed, texts::own_failed);
+  if (model.example() != example) return own_run(model, note(texts::own_passed), texts::own_failed);
   if (!model.run_shown()) return {};
   return model.judged() ? won(result) : note(caption);
 }
 
+// The result invites the learner to fix the program, and a fix that passes wins the step too.
 Status restart_goal(const Attempt& attempt, const WriteANode& model) {
+  if (model.example() == Example::none)
+    return own_run(model, won(texts::restart_fixed), texts::restart_not_fixed);
   return watch(model, Example::restart,
                attempt.count("crashed") > 0 ? texts::restart_crashing : texts::restart_playing,
                texts::restart_result);
@@ -71,7 +74,7 @@ Status challenge_goal(const Attempt&, const WriteANode& model) {
   if (model.setup().challenge != Challenge::g_counter) return {};
   if (model.solved()) return won(texts::challenge_result);
   if (model.example() != Example::g_counter)
-    return own_run(model, texts::challenge_passed, texts::challenge_failed);
+    return own_run(model, note(texts::challenge_passed), texts::challenge_failed);
   return watch(model, Example::g_counter, texts::challenge_showing, texts::challenge_result);
 }
 

@@ -43,7 +43,7 @@ const char* color_name(MarkKind kind) {
 }
 
 bool is_blamed(const Run& run, workload::MessageId id) {
-  const auto& named = finding_of(run).operations;
+  const auto& named = highlighted_verdict(run).operations;
   return std::any_of(named.begin(), named.end(), [&](std::size_t i) {
     return run.operations[i].request == id || run.operations[i].answer == id;
   });

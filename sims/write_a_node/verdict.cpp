@@ -274,12 +274,12 @@ std::string clipped(std::string_view value, std::size_t most) {
   return std::string{value};
 }
 
-const Verdict& finding_of(const Run& run) {
+const Verdict& highlighted_verdict(const Run& run) {
   return run.verdict.passed() && !run.remarks.empty() ? run.remarks.front() : run.verdict;
 }
 
 const Operation* culprit_of(const Run& run) {
-  const Verdict& finding = finding_of(run);
+  const Verdict& finding = highlighted_verdict(run);
   if (finding.operations.empty()) return nullptr;
   if (finding.kind == Verdict::wrong_sum) return &named(run, finding, 0);
   const auto ends_earlier = [&](std::size_t a, std::size_t b) {

@@ -25,7 +25,7 @@ Text title_of(const Verdict& verdict);
 std::string cause_of(const Run& run);
 
 /// What the scene highlights: the verdict, or the first remark of a run that passed.
-const Verdict& finding_of(const Run& run);
+const Verdict& highlighted_verdict(const Run& run);
 /// The operation whose result gave that finding away, or null.
 const Operation* culprit_of(const Run& run);
 

@@ -23,7 +23,7 @@ struct Row {
 // The latest operations, oldest first. Those that the verdict names stay, however old they are.
 std::vector<Row> rows_of(const WriteANode& model, std::optional<NodeId> node, std::size_t most) {
   const Run& run = *model.run_shown();
-  const Verdict& finding = finding_of(run);
+  const Verdict& finding = highlighted_verdict(run);
   const auto& named = finding.operations;
   const Operation* culprit = culprit_of(run);
   std::vector<Row> rows;
@@ -57,9 +57,9 @@ std::string tip_of(const Run& run, const Operation& operation, bool has_ended) {
   return tip;
 }
 
-std::string result_of(const Operation& operation, bool is_wide) {
+std::string result_of(const Operation& operation, bool explains_errors) {
   if (operation.code == workload::error_code::key_does_not_exist) return texts::result_no_key;
-  if (operation.code && is_wide && !meaning_of_error(*operation.code).empty())
+  if (operation.code && explains_errors && !meaning_of_error(*operation.code).empty())
     return meaning_of_error(*operation.code);
   if (operation.code) return fill(texts::result_error, {{"code", *operation.code}});
   if (operation.outcome != Operation::ok)
@@ -67,8 +67,8 @@ std::string result_of(const Operation& operation, bool is_wide) {
   return operation.result.empty() ? texts::result_ok : clipped(readable(operation.result), 60);
 }
 
-void draw_row(Canvas& canvas, const Box& box, const WriteANode& model, const Row& row,
-              bool names_node) {
+void draw_row(Canvas& canvas, const Plan& plan, const Box& box, const WriteANode& model,
+              const Row& row, bool names_node) {
   const Theme& theme = canvas.theme();
   const Run& run = *model.run_shown();
   const Operation& operation = *row.operation;
@@ -83,64 +83,41 @@ void draw_row(Canvas& canvas, const Box& box, const WriteANode& model, const Row
   if (has_keys) request = fill(texts::row_with_key, {{"request", request}, {"key", operation.key}});
   if (names_node) request = phrase({node_label(operation.node), " ", request});
   const std::string result = has_ended ? result_of(operation, box.width >= 140) : "…";
-  const bool is_large = box.height >= 28 && box.width >= 140;
-  const TextSize request_size = is_large ? TextSize::medium : TextSize::small,
-                 result_size = is_large ? TextSize::strong : TextSize::small_strong;
-  const float padding = box.width >= 140 ? 8 : 3, room = box.width - 2 * padding,
-              y = box.center().y;
-  if (box.width < 80) {
-    // There is room for only one of the two.
-    const bool has_value =
-        has_ended && (operation.outcome != Operation::ok || !operation.result.empty());
-    return canvas.text(box.center(), has_value ? result : request,
-                       {result_size, row.is_named ? hue.text : theme.text, Align::center, room});
-  }
-  const float request_width =
-      std::min(canvas.text_width(request, request_size),
-               room - 4 - std::min(canvas.text_width(result, result_size), 0.45f * room));
-  canvas.text(
-      {box.x + padding, y}, request,
-      {request_size, row.is_named ? hue.text : theme.text_soft, Align::left, request_width + 1});
-  canvas.text(
-      {box.right() - padding, y}, result,
-      {result_size, row.is_named ? hue.text : theme.text, Align::right, room - request_width - 4});
+  CardRow words{request, result, row.is_named ? hue.text : theme.text_soft,
+                row.is_named ? hue.text : theme.text};
+  // The narrowest cards have room for only one of the two.
+  const bool has_value =
+      has_ended && (operation.outcome != Operation::ok || !operation.result.empty());
+  if (box.width < 80) (has_value ? words.name : words.value) = "";
+  draw_card_row(canvas, plan, box.middle(box.width - plan.gap), words);
 }
 
 }  // namespace
 
-void draw_requests(cast::Board& board, const Box& box, const WriteANode& model,
+void draw_requests(cast::Board& board, const Plan& plan, const Box& box, const WriteANode& model,
                    std::optional<NodeId> node) {
   Canvas& canvas = board.canvas();
   const Theme& theme = canvas.theme();
-  // Raft's runs have many final reads, so they get smaller rows sooner.
-  const bool is_roomy =
-      box.height >= (model.setup().challenge == Challenge::raft ? 160.f : 110.f) &&
-      box.width >= 150;
-  const float pitch = is_roomy ? 32 : 22, heading = is_roomy ? 32 : 23, padding = is_roomy ? 8 : 4;
-  const auto most = static_cast<std::size_t>(std::max(1.f, (box.height - heading + 1) / pitch));
+  Box rest = box.middle(box.width - plan.gap);
+  const auto next_row = [&] { return cast::cut_top(rest, plan.request_row_height).inset_by(1.5f); };
+  const Box heading = next_row();
+  const auto most = static_cast<std::size_t>(std::max(1.f, rest.height / plan.request_row_height));
   const std::vector<Row> rows = model.run_shown() ? rows_of(model, node, most) : std::vector<Row>{};
   const bool is_wrong =
       std::any_of(rows.begin(), rows.end(), [](const Row& row) { return row.is_wrong; });
   board.box(box, 10, {theme.board, is_wrong ? theme.red.fill : 0});
-  canvas.text({box.center().x, box.y + heading / 2 + 1},
-              box.width < 130 ? texts::requests_short : texts::requests,
-              {TextSize::small_strong, theme.text_soft, Align::center, box.width - 8});
-  Box row{box.x + padding, box.y + heading, box.width - 2 * padding,
-          pitch - (is_roomy ? 4.f : 3.f)};
-  for (const Row& each : rows) {
-    draw_row(canvas, row, model, each, !node);
-    row.y += pitch;
-  }
-  if (model.run_shown() && rows.empty() && row.bottom() < box.bottom())
-    canvas.muted_text(row.center(), texts::no_requests, Align::center, row.width);
+  canvas.text(heading.center(),
+              board.fitting({texts::requests, texts::requests_short}, heading.width),
+              {TextSize::small_strong, theme.text_soft, Align::center, heading.width});
+  for (const Row& row : rows) draw_row(canvas, plan, next_row(), model, row, !node);
   if (model.run_shown()) return;
   // Before a run, list the requests that the clients will send.
   std::string_view types = request_types[static_cast<int>(workload_of(model.setup().challenge))];
-  for (; !types.empty() && row.bottom() < box.bottom(); row.y += pitch) {
+  for (std::size_t i = 0; i < most && !types.empty(); ++i) {
     const std::string_view type = take_until(types, ',');
-    draw_tile(board, row,
-              {std::string{type == "cas" && row.width >= 200 ? texts::request_cas.view() : type},
-               cast::Color::idle, false});
+    const std::string words =
+        board.fitting({type == "cas" ? texts::request_cas.view() : type, type}, rest.width);
+    draw_tile(board, next_row(), {.words = words, .is_solid = false});
   }
 }
 

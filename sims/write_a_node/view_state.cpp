@@ -59,14 +59,6 @@ std::size_t most_state_fields(const Run& run) {
   return most;
 }
 
-bool shows_log(const Run& run) {
-  if (run.states.empty()) return false;
-  const std::vector<StateField> fields = fields_of(run.states.back().json);
-  return std::any_of(fields.begin(), fields.end(), [](const StateField& field) {
-    return !log_entries_of(field.json, "").empty();
-  });
-}
-
 std::string state_lines(const WriteANode& model, NodeId node) {
   const bool is_down = model.is_down(node);
   std::string lines;
@@ -81,63 +73,58 @@ bool shows_leader_role(const WriteANode& model, NodeId node) {
   return value_of(fields_at(*model.recorded(), node, model.played()), "role") == "\"leader\"";
 }
 
-void draw_state(cast::Board& board, const Box& box, float pitch, const WriteANode& model,
+// The value gets the room that it needs, but a long one leaves part of the row to the name.
+void draw_card_row(const Canvas& canvas, const Plan& plan, const Box& box, const CardRow& row) {
+  const float room = box.width - 4;
+  const float value_width = std::min(canvas.text_width(row.value, plan.value_size), 0.55f * room);
+  const float name_width =
+      std::min(canvas.text_width(row.name, plan.name_size), room - value_width);
+  canvas.text(box.left_middle(), row.name,
+              {plan.name_size, row.name_color, Align::left, name_width + 1});
+  canvas.text(box.right_middle(), row.value,
+              {plan.value_size, row.value_color, Align::right, room - name_width});
+}
+
+bool draw_state(cast::Board& board, const Plan& plan, const Box& box, const WriteANode& model,
                 NodeId node) {
-  Canvas& canvas = board.canvas();
   constexpr Time highlighted_for = distributed::simulation::milliseconds(150);
+  constexpr float entry_width = 22;
+  Canvas& canvas = board.canvas();
   const Theme& theme = canvas.theme();
   const RecordedRun& run = *model.recorded();
-  const bool is_down = model.is_down(node);
   const std::vector<StateField> fields = fields_at(run, node, model.played()),
                                 before = fields_at(run, node, model.played() - highlighted_for);
   board.box(box, 10, {theme.board});
-  const bool is_large = pitch >= 24 && box.width >= 160;
-  const float padding = box.width >= 160 ? 12 : 6;
-  Box row{box.x + padding, box.y + 5, box.width - 2 * padding, pitch};
+  Box rest = box.inset_by(plan.gap / 2).middle(box.width - 2 * plan.gap);
+  bool has_log = false;
   for (const StateField& field : fields) {
-    if (row.bottom() > box.bottom()) break;
-    const bool is_lost = is_down && !field.is_durable;
+    if (rest.height < plan.state_row_height) break;
+    Box row = cast::cut_top(rest, plan.state_row_height);
+    const bool is_lost = model.is_down(node) && !field.is_durable;
+    const bool is_new = !before.empty() && value_of(before, field.name) != field.json;
     const std::string value =
-        is_lost ? texts::state_lost : clipped(readable(with_sorted_keys(field.json)), 60);
+        is_lost ? texts::state_lost : clipped(readable(with_sorted_keys(field.json)), 400);
     const std::vector<cast::Tile> log =
         log_entries_of(is_lost ? "" : field.json, value_of(fields, "commitIndex"));
-    if (canvas.is_hovered(row)) {
-      canvas.tooltip(phrase({field.name, ": ", is_lost ? value : clipped(readable(field.json), 400),
-                             log.empty() ? "" : "\n", log.empty() ? Text{} : texts::tip_log}));
-    }
-    const bool has_large_text = is_large && canvas.text_width(field.name, TextSize::medium) +
-                                                    canvas.text_width(value, TextSize::strong) +
-                                                    16 <=
-                                                row.width;
-    const TextSize name_size = has_large_text ? TextSize::medium : TextSize::small,
-                   value_size = has_large_text ? TextSize::strong : TextSize::small_strong;
-    // The value gets the room that it needs, but a long one leaves half of the row to the name.
-    const float wanted = log.empty() ? canvas.text_width(value, value_size) : 0.42f * row.width;
-    // The narrowest cards drop the "disk." prefix, and the name of a value that is a word.
+    has_log |= !log.empty();
+    if (canvas.is_hovered(row))
+      canvas.tooltip(phrase({field.name, ": ", value, log.empty() ? "" : "\n",
+                             log.empty() ? Text{} : texts::log_key}));
+    // The narrowest cards drop the "disk." prefix, and the name of the role.
     std::string_view name = field.name;
     if (box.width < 100)
-      name = wanted > 0.6f * row.width && field.json.starts_with('"')
-                 ? ""
-                 : name.substr(name.starts_with("disk.") ? 5 : 0);
-    const float name_width = std::min(canvas.text_width(name, name_size),
-                                      row.width - 5 - std::min(wanted, 0.6f * row.width));
-    const float y = row.center().y, value_width = row.width - name_width - 5;
-    canvas.text({row.x, y}, name, {name_size, theme.text_soft, Align::left, name_width + 1});
-    if (log.empty()) {
-      const bool is_new = !before.empty() && value_of(before, field.name) != field.json;
-      const ImU32 color = is_lost ? theme.red.text : is_new ? theme.orange.text : theme.text;
-      canvas.text({row.right(), y}, value, {value_size, color, Align::right, value_width});
-    } else {
-      const float slot_width = box.width >= 160 ? 24 : 21;
-      const std::size_t slots = std::clamp<std::size_t>(
-          static_cast<std::size_t>(value_width / slot_width), 1, log.size());
-      Box slot{row.right() - slot_width * static_cast<float>(slots), row.y + 1, slot_width - 2,
-               pitch - 4};
-      for (std::size_t i = log.size() - slots; i < log.size(); ++i, slot.x += slot_width)
-        draw_tile(board, slot, log[i]);
-    }
-    row.y += pitch;
+      name = name == "role" ? "" : name.substr(name.starts_with("disk.") ? 5 : 0);
+    const float name_width = std::min(canvas.text_width(name, plan.name_size) + 4, row.width / 2);
+    for (auto entry = log.rbegin(); entry != log.rend() && row.width - entry_width >= name_width;
+         ++entry)
+      draw_tile(board, cast::cut_right(row, entry_width).inset_by(1.5f), *entry);
+    draw_card_row(canvas, plan, row,
+                  {name, log.empty() ? clipped(value, 60) : "", theme.text_soft,
+                   is_lost  ? theme.red.text
+                   : is_new ? theme.orange.text
+                            : theme.text});
   }
+  return has_log;
 }
 
 }  // namespace microsims::write_a_node_sim

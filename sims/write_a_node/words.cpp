@@ -74,10 +74,6 @@ void write_or_null(Json& json, const char* name, const Part* part,
   part ? json.object([&] { write(json, *part); }) : json.null();
 }
 
-Text task_of(const Setup& setup) {
-  return setup.exercise().hunt == Hunt::none ? demands_of(setup.challenge).task : texts::task_hunt;
-}
-
 // Names the idea behind a challenge that has just been solved.
 Text lesson_of(Challenge challenge) {
   return challenge == Challenge::broadcast   ? texts::learned_broadcast
@@ -87,13 +83,13 @@ Text lesson_of(Challenge challenge) {
 }
 
 // A shrunk run opens before its failure, and the user reads it with the verdict in mind.
-bool has_verdict_to_tell(const WriteANode& model) {
+bool shows_verdict(const WriteANode& model) {
   return model.judged() ||
          (model.fails_at() && model.setup().has_schedule() && model.example() == Example::none);
 }
 
 std::string progress_of(const Search& search) {
-  if (search.shortens()) return texts::shortening;
+  if (search.is_shrinking()) return texts::shortening;
   return fill(texts::progress, {{"tried", search.tried()}, {"all", search.planned()}});
 }
 
@@ -107,7 +103,7 @@ void WriteANode::state(Json& json) const {
   json.key("example");
   example_ == Example::none ? json.null() : json.value(id_of(examples, example_));
   json.member("nodes", setup_.nodes);
-  json.member("program", unread() ? "link" : source_ids[static_cast<int>(source().kind)]);
+  json.member("program", needs_review() ? "link" : source_ids[static_cast<int>(source().kind)]);
   json.member("running", search() != nullptr);
   json.member("judged", judged());
   write_status(json, *this);
@@ -140,6 +136,45 @@ std::vector<Metric> WriteANode::metrics() const {
           {"slowestMs", texts::fact_slowest, known(whole_ms(figures.slowest)), milliseconds_unit}};
 }
 
+Text WriteANode::task() const {
+  return setup_.exercise().hunt == Hunt::none ? demands_of(setup_.challenge).task
+                                              : texts::task_hunt;
+}
+
+std::optional<Finding> WriteANode::finding() const {
+  if (!judged()) return std::nullopt;
+  const Run& run = recorded_->run;
+  if (!run.verdict.passed())
+    return Finding{run.verdict.node, title_of(run.verdict), cause_of(run), Tone::bad};
+  if (example_ != Example::retry) return std::nullopt;
+  const NodeId node = run.settings.nodes - 1;
+  int copies = 0;
+  for (const workload::Message& each : run.messages)
+    copies +=
+        each.to == node && run.is_node(each.from) && !each.lost() && each.arrives_at <= played_;
+  return Finding{node, fill(texts::callout_duplicates, {{"count", copies}}),
+                 texts::callout_stored_once, Tone::good};
+}
+
+Headline WriteANode::headline() const {
+  const Run& run = recorded_->run;
+  if (judged() && run.verdict.passed()) return {texts::mark_passed, Tone::good};
+  if (judged()) return {title_of(run.verdict), Tone::bad};
+  std::string active;
+  const workload::Fault* ended = nullptr;
+  for (const workload::Fault& fault : run.faults) {
+    if (fault.from > played_) continue;
+    if (played_ < fault.until) {
+      // The newest comes first, in case the line has room for only one.
+      active = phrase({fault_words(fault, true), active.empty() ? "" : " · ", active});
+    } else if (fault.kind != workload::Fault::skew && (!ended || fault.until >= ended->until)) {
+      ended = &fault;
+    }
+  }
+  return active.empty() && ended ? Headline{fault_words(*ended, false)}
+                                 : Headline{active, Tone::bad};
+}
+
 std::string WriteANode::describe() const {
   const Named& challenge = challenges[static_cast<int>(setup_.challenge)];
   std::string words = fill(
@@ -151,17 +186,19 @@ std::string WriteANode::describe() const {
   if (setup_.restart) add(texts::will_restart);
   if (search()) add(progress_of(*search()));
   if (!recorded_) {
-    add(task_of(setup_));
-  } else if (!has_verdict_to_tell(*this)) {
+    add(task());
+  } else if (!shows_verdict(*this)) {
     add(texts::playing);
   } else {
     add(judgment_of(recorded_->run).words);
+    if (const auto found = finding(); found && found->tone == Tone::good)
+      add(fill(texts::finding_sentence, {{"title", found->title}, {"cause", found->cause}}));
     add(metrics_as_sentences(metrics()));
   }
   if (const Search* last = last_search(); last && last->is_inconclusive())
     add(why_no_verdict(*this));
   if (!solved()) return words;
-  add(ending().news);
+  add(solved_status().news);
   add(search_coverage(*this));
   for (const Goal& goal : solved()->goals) {
     add(fill(goal.met() ? texts::goal_met : texts::goal_missed,
@@ -172,7 +209,7 @@ std::string WriteANode::describe() const {
   return words;
 }
 
-StatusLine WriteANode::ending() const {
+StatusLine WriteANode::solved_status() const {
   const bool met = solved()->meets_goals();
   const std::size_t next = static_cast<std::size_t>(setup_.challenge) + 1;
   StatusLine status{
@@ -208,12 +245,12 @@ StatusLine WriteANode::ending() const {
 StatusLine WriteANode::status_line() const {
   // The scene shows the progress, which would change too fast to read here.
   if (search()) return {.news = texts::searching};
-  if (solved()) return ending();
-  if (unread()) return {texts::came_with_link, texts::read_then_run, "run"};
+  if (solved()) return solved_status();
+  if (needs_review()) return {texts::came_with_link, texts::read_then_run, "run"};
   if (!recorded_ && setup_.exercise().hunt != Hunt::none)
-    return {.news = task_of(setup_), .control = "find"};
-  if (!recorded_) return {task_of(setup_), texts::press_run, "run"};
-  if (!has_verdict_to_tell(*this)) return {.news = texts::playing};
+    return {.news = task(), .control = "find"};
+  if (!recorded_) return {task(), texts::press_run, "run"};
+  if (!shows_verdict(*this)) return {.news = texts::playing};
   Judgment judgment = judgment_of(recorded_->run);
   if (std::string why = why_no_verdict(*this); !why.empty()) {
     judgment.words = std::move(why);
@@ -225,9 +262,9 @@ StatusLine WriteANode::status_line() const {
 }
 
 std::string WriteANode::payload_text(const Message& message) const {
-  if (!recorded_ || message.number <= earlier_) return {};
-  // The record of a session may be ahead of this model, and know messages of a later disturbance.
-  const std::size_t place = message.number - earlier_ - 1;
+  if (!recorded_ || message.number <= earlier_messages_) return {};
+  // The session's record may be ahead of this model, with messages that a later fault caused.
+  const std::size_t place = message.number - earlier_messages_ - 1;
   const auto& messages = recorded_->run.messages;
   const bool same = place < messages.size() &&
                     static_cast<int>(messages[place].from) == message.from &&

@@ -1,6 +1,6 @@
 #pragma once
-// What lies beside the run: the person's program, and the search. The editor state changes it, and all
-// models of its session read it.
+// What outlasts a run: the user's program and the search. The editor state changes it, and all of the
+// session's models read it.
 
 #include <memory>
 #include <optional>
@@ -13,16 +13,16 @@
 
 namespace microsims::write_a_node_sim {
 
-struct Desk {
+struct Workspace {
   Source source;
   Exercise written_for;
-  bool unread = false;           // it came with a link, and nobody has pressed Run yet
+  bool needs_review = false;     // it came with a link, and nobody has pressed Run yet
   std::optional<Search> search;  // stays after it is done, until the next command
   std::optional<Solved> solved;
   /// The latest runs of this program. Going back in time repeats commands, and must not compute them again.
   mutable std::vector<std::shared_ptr<const RecordedRun>> finished;
 
-  /// Other exercises have their starting programs.
+  /// Other exercises get their starter programs.
   Source source_for(const Exercise& exercise) const {
     return exercise == written_for ? source : Source{};
   }

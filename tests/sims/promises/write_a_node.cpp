@@ -13,7 +13,7 @@ std::string broken(const write_a_node_sim::WriteANode& sim) {
   namespace key = write_a_node_texts;
   const auto* run = sim.run_shown();
   if (!run) return sim.solved() ? "it is solved without a run" : "";
-  if (sim.unread()) return "a program from a link has run by itself";
+  if (sim.needs_review()) return "a program from a link has run by itself";
   // What a search has solved stays solved when its run is rewound.
   const bool praised = sim.solved() || says(sim.status_line().news, key::passed) ||
                        says(sim.status_line().news, key::passed_with_remark);

@@ -39,6 +39,10 @@ TEST_CASE("Each step of Write a Node shows the failure that it describes", "[wri
           return retried.is_node(message.from) && message.to == 2 && !message.lost();
         }) > 1);
   CHECK(play::scene_shows(session, texts::callout_stored_once));
+  const auto finding = play::model_of<WriteANode>(session).finding();
+  REQUIRE(finding);
+  CHECK(play::scene_shows(session, finding->title));
+  CHECK(session.model().describe().find(finding->title) != std::string::npos);
 
   const Operation* read = culprit_of(run_after(session, "stale-read"));
   REQUIRE(read);
@@ -95,15 +99,30 @@ TEST_CASE("An edit restarts the run in the same step, with that step's faults", 
   REQUIRE_FALSE(session.editor()->set_program(session, "solution", false));
   CHECK(session.current_task() == "restart");
   CHECK(session.timeline().end().at == 0ms);
-  CHECK(play::moves(session, "run ...") == texts::own_passed);
+  CHECK(play::moves(session, "run ...") == texts::restart_fixed);
+  CHECK(session.tasks().screen() == TaskPlayer::Screen::result);
   CHECK(play::count_events(session.model(), "crashed") == 1);
   CHECK(session.record().has("restart", StoryRecord::Flag::done));
+}
+
+TEST_CASE("A partition cuts only the links that cross it, and only while it lasts",
+          "[write-a-node]") {
+  Session session{*find_sim("write-a-node"), 1};
+  const auto model = [&]() -> const WriteANode& { return play::model_of<WriteANode>(session); };
+  play::open_task(session, "partition");
+  play::moves(session, "run +500");
+  CHECK((model().is_link_cut(0, 2) && !model().is_link_cut(0, 1)));
+  CHECK(model().headline().tone == Tone::bad);
+  play::moves(session, "+750");
+  CHECK_FALSE(model().is_link_cut(0, 2));
+  CHECK(model().headline().words == texts::mark_healed.view());
 }
 
 TEST_CASE("Restart brings back the program of a step", "[write-a-node]") {
   Session session{*find_sim("write-a-node"), 1};
   play::open_task(session, "partition");
   REQUIRE_FALSE(session.editor()->set_program(session, "solution", false));
+  CHECK(play::moves(session, "run ...") == texts::own_passed);
   session.act_in_task(&TaskPlayer::restart);
   CHECK(play::model_of<WriteANode>(session).source().kind == Source::Kind::start);
 }

@@ -139,9 +139,9 @@ TEST_CASE("A run that passes tells its first remark, and the screens mark it", "
   CHECK(judgment_of(run).words ==
         phrase({texts::passed_with_remark, " ",
                 fill(texts::invented, {{"node", 2}, {"value", 7}, {"time", ms_text(90)}})}));
-  CHECK(&finding_of(run) == &run.remarks[0]);
+  CHECK(&highlighted_verdict(run) == &run.remarks[0]);
   run.verdict.kind = Verdict::never_read;
-  CHECK(&finding_of(run) == &run.verdict);
+  CHECK(&highlighted_verdict(run) == &run.verdict);
 }
 
 TEST_CASE("A long value is cut between characters", "[write-a-node]") {

@@ -82,10 +82,12 @@ const errorLine = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** Highlights the lines that a piece added, until the next edit. */
-const pieceLines = StateField.define<DecorationSet>({
+/** Highlights the lines that a piece added, or the one that reveal() found, until the next edit. */
+const markedLines = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(marks, change) {
+    if (change.isUserEvent('reveal'))
+      return Decoration.set(Decoration.line({ class: 'new' }).range(change.newSelection.main.from));
     if (!change.isUserEvent('replace.piece')) return change.docChanged ? Decoration.none : marks;
     const old = new Set(change.startState.doc.iterLines());
     const lines = Array.from({ length: change.newDoc.lines }, (_, i) => change.newDoc.line(i + 1));
@@ -139,7 +141,7 @@ export class Editor {
         ...historyKeymap,
       ]),
       [history(), javascriptLanguage, syntaxHighlighting(highlighter), indentOnInput(), bracketMatching()],
-      [lineNumbers(), EditorView.lineWrapping, theme, errorLine, pieceLines, typeOverSelection, invisibleCharacters],
+      [lineNumbers(), EditorView.lineWrapping, theme, errorLine, markedLines, typeOverSelection, invisibleCharacters],
       [closeBrackets(), nodeCompletion, searchQuery],
       // The explicit tabindex shows accessibility checkers that the keyboard can scroll the editor.
       EditorView.contentAttributes.of({
@@ -204,11 +206,15 @@ export class Editor {
     if (position !== null) this.scrollTo(position);
   }
 
-  /** Scrolls the first line that contains this text to the top, if there is one. */
+  /** Highlights the first line that contains this text, if there is one, and scrolls it near the top. */
   reveal(text: string): void {
+    const { view } = this;
+    const position = this.text.indexOf(text);
+    if (position < 0) return;
+    view.dispatch({ selection: { anchor: view.state.doc.lineAt(position).from }, userEvent: 'reveal' });
     const scroll = () => {
-      const position = this.text.indexOf(text);
-      if (position >= 0) this.view.scrollDOM.scrollTop = this.view.lineBlockAt(position).top;
+      const { scrollDOM, state } = view;
+      scrollDOM.scrollTop = view.lineBlockAt(state.selection.main.from).top - scrollDOM.clientHeight / 4;
     };
     scroll();
     // The heights of wrapped lines are only estimates until they have been drawn.

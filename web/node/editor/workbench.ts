@@ -315,8 +315,8 @@ export class Workbench implements ProgramEditor {
     const linked = isProgramGiven || this.state().program === 'link' ? this.engine.program() : undefined;
     const text = resumed?.text ?? linked ?? latest ?? this.engine.program();
     this.editor.open([...this.drafts.open(text, resumed?.isTyped), text]);
-    // This step asks about the receiving side, which is in the second half of a long program.
-    if (this.storyExample === 'retry') this.editor.reveal('function learn');
+    // This step asks about the line that stores a number, which is in the second half of a long program.
+    if (this.storyExample === 'retry') this.editor.reveal('seen.add');
     this.markedErrorLine = 0;
     const differsFromLatest = latest !== undefined && latest !== text;
     const isFromLink = text === linked && !resumed?.isTyped;
