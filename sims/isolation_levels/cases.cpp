@@ -35,16 +35,16 @@ constexpr Case cases[] = {{.scenario = tx::lost_update,
                            .damage = texts::damage_room,
                            .explanation = texts::explain_room}};
 
-void count_endings(const tx::Schedule& schedule, Census& census) {
+void count_endings(const tx::Schedule& schedule, ScheduleCounts& counts) {
   if (schedule.is_over()) {
-    ++census.schedules;
-    if (!tx::check_serializability(schedule.database()).is_serializable()) ++census.anomalous;
+    ++counts.schedules;
+    if (!tx::check_serializability(schedule.database()).is_serializable()) ++counts.anomalous;
   }
   for (const int client : {0, 1}) {
     if (!schedule.can_step(client)) continue;
     tx::Schedule next = schedule;
     next.step(client);
-    count_endings(next, census);
+    count_endings(next, counts);
   }
 }
 
@@ -54,10 +54,10 @@ const Case& case_of(Anomaly anomaly) {
   return cases[static_cast<std::size_t>(anomaly)];
 }
 
-Census census_of(const tx::Scenario& scenario, tx::Level level) {
-  Census census;
-  count_endings(tx::Schedule{scenario, level}, census);
-  return census;
+ScheduleCounts count_schedules(const tx::Scenario& scenario, tx::Level level) {
+  ScheduleCounts counts;
+  count_endings(tx::Schedule{scenario, level}, counts);
+  return counts;
 }
 
 }  // namespace microsims::isolation_levels_sim

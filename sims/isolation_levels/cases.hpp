@@ -35,9 +35,9 @@ struct Case {
 const Case& case_of(Anomaly anomaly);
 
 /// How many of a scenario's possible schedules aren't serializable, with no retries.
-struct Census {
+struct ScheduleCounts {
   int anomalous = 0, schedules = 0;
 };
-Census census_of(const tx::Scenario& scenario, tx::Level level);
+ScheduleCounts count_schedules(const tx::Scenario& scenario, tx::Level level);
 
 }  // namespace microsims::isolation_levels_sim

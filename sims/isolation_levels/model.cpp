@@ -41,7 +41,13 @@ void IsolationLevels::declare() {
       .when([this] { return aborted_client().has_value(); }, texts::why_no_retry);
   controls_.button("start-over", texts::start_over, [this] { start_over(); })
       .when([this] { return !database().log().empty(); }, texts::why_not_started);
-  controls_.choice("level", texts::level, level_, levels).changed = [this] { start_over(); };
+  controls_.choice("level", texts::level, level_, levels).changed = [this] {
+    std::string order = database().log().empty() ? cleared_order_ : "";
+    for (const tx::Execution& each : database().log())
+      append(order, {order.empty() ? "" : " ", runner(each.transaction)});
+    start_over();
+    cleared_order_ = order;
+  };
   controls_.choice("scenario", texts::scenario, scenario_, anomalies).changed = [this] {
     is_atomic_ = false;
     start_over();
@@ -56,6 +62,7 @@ void IsolationLevels::start_over() {
   schedule_ = {is_atomic_ ? tx::atomic_update() : current_case().scenario(), level_};
   verdict_.reset();
   snapshots_ = {};
+  cleared_order_.clear();
 }
 
 void IsolationLevels::retry() {
@@ -180,6 +187,19 @@ bool IsolationLevels::missed_newer_version(int execution) const {
     }
   }
   return false;
+}
+
+VersionState IsolationLevels::state_of(const tx::Version& version) const {
+  const bool is_current = database().is_current(version);
+  if (version.creator != tx::nobody) {
+    const tx::Transaction& creator = database().transaction(version.creator);
+    if (!creator.has_ended()) return VersionState::uncommitted;
+    if (creator.status == tx::Status::aborted) return VersionState::rolled_back;
+    // Read skew damages only the report, not the rows.
+    if (shows_anomaly() && scenario_ != Anomaly::read_skew)
+      return is_current ? VersionState::breaks_rule : VersionState::lost;
+  }
+  return is_current ? VersionState::current : VersionState::old;
 }
 
 void IsolationLevels::state(Json& json) const {

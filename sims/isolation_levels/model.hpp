@@ -17,6 +17,15 @@ namespace microsims::isolation_levels_sim {
 
 inline constexpr const char* step_controls[] = {"step-1", "step-2"};
 
+enum class VersionState {
+  uncommitted,
+  current,
+  breaks_rule,  ///< current, but the result of an anomaly
+  old,
+  lost,  ///< overwritten by a transaction that never saw it
+  rolled_back
+};
+
 class IsolationLevels : public ModelOf<IsolationLevels> {
  public:
   explicit IsolationLevels(std::uint64_t seed);
@@ -42,6 +51,7 @@ class IsolationLevels : public ModelOf<IsolationLevels> {
   int outcome() const;
   /// Whether this statement of the log is a read that got an older version than had been written.
   bool missed_newer_version(int execution) const;
+  VersionState state_of(const tx::Version& version) const;
 
   // The wording that the scene, the status line and the screen reader share (words.cpp).
 
@@ -59,8 +69,10 @@ class IsolationLevels : public ModelOf<IsolationLevels> {
   std::string row_text(const tx::Row& row) const;
   std::string snapshot_text(int client) const;
   std::string outcome_text() const;
-  /// What a line of the client's script does, in two or three words.
-  std::string line_text(int client, std::size_t line) const;
+  /// What a statement does, in a few words. A write is conditional until its transaction `has_read`.
+  std::string statement_text(const tx::Statement& statement, bool has_read) const;
+  /// How the isolation level or the script handled this read in the log, if that is worth saying.
+  Text remark_on_read(int execution) const;
   /// Why the client's transaction aborted.
   std::string abort_reason(int client) const;
 
@@ -103,6 +115,7 @@ class IsolationLevels : public ModelOf<IsolationLevels> {
   tx::Schedule schedule_;
   std::optional<tx::Verdict> verdict_;
   std::array<std::vector<tx::Row>, 2> snapshots_;
+  std::string cleared_order_;    // "T1 T2 T1", if changing the level has cleared those steps
   std::vector<Flight> flights_;  // in order of arrival
 };
 

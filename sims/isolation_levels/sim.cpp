@@ -10,12 +10,12 @@ namespace isolation_levels_sim {
 namespace {
 
 void answer_levels(Canvas& canvas, const Box&, const IsolationLevels&) {
-  static const std::vector<Census> counts = [] {
-    std::vector<Census> all;
+  static const std::vector<ScheduleCounts> counts = [] {
+    std::vector<ScheduleCounts> all;
     for (std::size_t i = 0; i < std::size(anomalies); ++i) {
       for (std::size_t level = 0; level < std::size(levels); ++level)
-        all.push_back(
-            census_of(case_of(static_cast<Anomaly>(i)).scenario(), static_cast<tx::Level>(level)));
+        all.push_back(count_schedules(case_of(static_cast<Anomaly>(i)).scenario(),
+                                      static_cast<tx::Level>(level)));
     }
     return all;
   }();
@@ -52,7 +52,6 @@ class IsolationLevelsView : public ViewOf<IsolationLevels> {
   void draw(Canvas& canvas, const Box& area, const IsolationLevels& model) override {
     cast::Board board{canvas, area, model};
     draw_schedule(board, model);
-    draw_verdict(board, model);
   }
 };
 
@@ -72,13 +71,13 @@ const Sim isolation_levels =
         .texts = isolation_levels_texts::all_texts,
         .step = 0.4,
         .first = "step-1,step-2,retry,start-over,level,scenario,reset",
-        .first_screen_override = "step-1,step-2,retry,start-over,level,reset",
+        .first_screen_override = "start-over,level,reset",
         .questions = isolation_levels_sim::questions,
         .tasks = isolation_levels_sim::isolation_story,
         .moments = isolation_levels_sim::moments,
         .has_board = true,
-        .shows =
-            show(isolation_levels_sim::Layout::schedule, isolation_levels_sim::Part::snapshots),
+        .shows = show(isolation_levels_sim::Layout::schedule, isolation_levels_sim::Part::snapshots,
+                      isolation_levels_sim::Part::serial_order),
         .things_to_try = isolation_levels_sim::things_to_try,
     });
 

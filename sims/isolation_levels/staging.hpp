@@ -8,7 +8,8 @@ namespace microsims::isolation_levels_sim {
 enum class Layout { schedule };
 
 enum class Part {
-  snapshots  ///< what each transaction's snapshot holds, and the reads that came from it
+  snapshots,    ///< what each transaction's snapshot holds
+  serial_order  ///< the equivalent serial order, or the cycle that rules one out
 };
 
 }  // namespace microsims::isolation_levels_sim

@@ -29,10 +29,9 @@ tasks::Status outcome_of(const IsolationLevels& run, Text anomaly, Text no_anoma
 
 // At read committed, the only newer version that a read can miss is an uncommitted one.
 tasks::Status dirty_read_note(const IsolationLevels& run) {
-  for (int i = 0; i < static_cast<int>(run.database().log().size()); ++i) {
-    if (run.missed_newer_version(i)) return note(texts::dirty_read_prevented);
-  }
-  return {};
+  const int last = static_cast<int>(run.database().log().size()) - 1;
+  return last >= 0 && run.missed_newer_version(last) ? note(texts::dirty_read_prevented)
+                                                     : tasks::Status{};
 }
 
 tasks::Status lost_goal(const tasks::Attempt& attempt, const IsolationLevels& run) {
@@ -88,8 +87,9 @@ tasks::Status queue_goal(const tasks::Attempt&, const IsolationLevels& run) {
 
 const tasks::Story& isolation_story() {
   using tasks::goal;
-  constexpr std::string_view steps = "step-*";
+  constexpr std::string_view steps = "step-*", steps_and_retry = "step-*,retry";
   constexpr Staging with_snapshots = show(Layout::schedule, Part::snapshots);
+  constexpr Staging with_order = show(Layout::schedule, Part::snapshots, Part::serial_order);
   constexpr std::string_view taking_turns =
       "step-1 ... step-2 ... step-1 ... step-2 ... step-1 ... step-2 ...";
   static const tasks::Story story{
@@ -100,7 +100,7 @@ const tasks::Story& isolation_story() {
                 {.texts = texts::tasks::raise(),
                  .settings = "level=repeatable-read",
                  .start = "step-1 ... step-2 ... step-1 ... step-2 ...",
-                 .controls = steps,
+                 .controls = steps_and_retry,
                  .correct = 2,
                  .goal = goal<raise_goal>,
                  .solution = "step-1 ..."},
@@ -127,8 +127,8 @@ const tasks::Story& isolation_story() {
                  .solution = taking_turns},
                 {.texts = texts::tasks::strict(),
                  .settings = "level=serializable&scenario=write-skew",
-                 .controls = steps,
-                 .shows = with_snapshots,
+                 .controls = steps_and_retry,
+                 .shows = with_order,
                  .hides_hand = true,
                  .goal = goal<strict_goal>,
                  .solution = taking_turns}},
@@ -139,8 +139,8 @@ const tasks::Story& isolation_story() {
                    .depth = 6},
                   {.texts = texts::tasks::queue(),
                    .settings = "level=serializable&scenario=write-skew",
-                   .controls = "step-*,retry",
-                   .shows = with_snapshots,
+                   .controls = steps_and_retry,
+                   .shows = with_order,
                    .goal = goal<queue_goal>,
                    .solution = "step-1 ... step-1 ... step-2 ... step-2 ... step-2 ... step-1 ... "
                                "+900 retry +900 step-1 ... step-1 ...",

@@ -14,45 +14,34 @@ namespace {
 using namespace cast;
 using Phase = tx::LineState::Phase;
 
-/// Each script has at most three statements, and a retry takes the place of the aborted attempt.
-constexpr int slot_count = 6;
-
 struct SchedulePlan {
-  float middle, spread;  // the table, and how far each lane is from it
-  float lane_width, tile_width, table_width;
-  float first_slot, pitch, tile_height;
-  float title, level, table_title, table_top;
-  float track;  // between the wires that run down beside the table
-  float victim_height;
+  Box table;  // each transaction has a column of the same height beside it
+  float column_width, column_gap;
+  float header_height, header_line_height;
+  float wire_offset;  // from the table to the wires that run down beside it
+  float footer_width, stamp_width;
+  float clock_radius = 0;  // 0 for no time axis
+  Text committed_caption;
 };
-constexpr SchedulePlan wide_schedule{.middle = 524,
-                                     .spread = 312,
-                                     .lane_width = 320,
-                                     .tile_width = 304,
-                                     .table_width = 196,
-                                     .first_slot = 123,
-                                     .pitch = 64,
-                                     .tile_height = 55,
-                                     .title = 24,
-                                     .level = 51,
-                                     .table_title = 13,
-                                     .table_top = 28,
-                                     .track = 14,
-                                     .victim_height = 70};
-constexpr SchedulePlan narrow_schedule{.middle = 195,
-                                       .spread = 133,
-                                       .lane_width = 122,
-                                       .tile_width = 114,
-                                       .table_width = 116,
-                                       .first_slot = 90,
-                                       .pitch = 46.5f,
-                                       .tile_height = 40,
-                                       .title = 18,
-                                       .level = 51,
-                                       .table_title = 9,
-                                       .table_top = 20,
-                                       .track = 2,
-                                       .victim_height = 48};
+constexpr SchedulePlan wide_schedule{.table = {.x = 426, .y = 2, .width = 196, .height = 474},
+                                     .column_width = 320,
+                                     .column_gap = 54,
+                                     .header_height = 89,
+                                     .header_line_height = 29,
+                                     .wire_offset = 20,
+                                     .footer_width = 420,
+                                     .stamp_width = 240,
+                                     .clock_radius = 16,
+                                     .committed_caption = texts::version_committed};
+constexpr SchedulePlan narrow_schedule{.table = {.x = 137, .y = 2, .width = 116, .height = 346},
+                                       .column_width = 122,
+                                       .column_gap = 14,
+                                       .header_height = 65,
+                                       .header_line_height = 32,
+                                       .wire_offset = 2,
+                                       .footer_width = 384,
+                                       .stamp_width = 100,
+                                       .committed_caption = texts::version_committed_short};
 
 Color color_of(const tx::Statement& statement) {
   return statement.writes()             ? Color::write
@@ -60,6 +49,7 @@ Color color_of(const tx::Statement& statement) {
                                         : Color::read;
 }
 
+// A statement's slot is its index in the database's log, so history is never renumbered.
 struct ScheduleScene {
   Board& board;
   const IsolationLevels& run;
@@ -68,345 +58,264 @@ struct ScheduleScene {
   const tx::Schedule& schedule = run.schedule();
   const tx::Database& database = run.database();
   const std::vector<tx::Execution>& log = database.log();
-  float em = board.em();
-  // With only one row, each version is as tall as the time for which it was the newest.
+  const std::vector<tx::Version>& versions = database.versions();
   bool has_one_row = run.scenario() == Anomaly::lost_update;
-  int now = slot_of(static_cast<int>(log.size()));
+  int now = static_cast<int>(log.size());
+  // Two scripts run at most six statements, or eight with a retry.
+  int slot_count = schedule.attempt(0) + schedule.attempt(1) > 2 ? 8 : 6;
+  float em = board.em();
+  float pitch = (plan.table.height - plan.header_height) / static_cast<float>(slot_count);
 
-  const tx::Execution& logged(int index) const { return log[static_cast<std::size_t>(index)]; }
+  Mirror side_of(int client) const { return {plan.table, client == 1}; }
 
-  bool is_shown(int transaction) const {
-    return transaction == tx::nobody ||
-           schedule.transaction_of(schedule.client_of(transaction)) == transaction;
+  Box column_of(int client) const {
+    const Anchor at = left_of(plan.table, plan.column_gap / em);
+    return side_of(client)(at.box_for({plan.column_width, plan.table.height}, em));
   }
 
-  int slot_of(int execution) const {
-    int slot = 0;
-    for (int i = 0; i < execution; ++i) slot += is_shown(logged(i).transaction);
-    return slot;
+  Box slot_in(const Box& column, int slot) const {
+    const float top = plan.table.y + plan.header_height + pitch * static_cast<float>(slot);
+    return {column.x, top + 2, column.width, 0.88f * pitch};
+  }
+
+  Box tile_at(int client, int slot) const {
+    return slot_in(column_of(client).inset_by(0.28f * em), slot);
   }
 
   // A write that waited takes effect in the slot of the commit that released the lock.
-  int slot_of(const tx::Version& version) const {
-    return version.creator == tx::nobody ? -1 : slot_of(logged(version.created_in).answered_in);
+  Box version_box(std::size_t version) const {
+    if (const int write = versions[version].created_in; write >= 0)
+      return slot_in(plan.table, log[write].answered_in);
+    // The initial rows share the header with the table's title.
+    const float title = 1.3f * em, share = (plan.header_height - title) / (has_one_row ? 1 : 2);
+    return {plan.table.x, plan.table.y + title + share * static_cast<float>(version),
+            plan.table.width, share - 0.2f * em};
   }
 
-  // A version is drawn where it was written, but others can't see it before this slot.
-  int last_slot_of(int transaction) const {
-    int last = 0;
-    for (int i = 0; i < static_cast<int>(log.size()); ++i) {
-      if (logged(i).transaction == transaction) last = i;
-    }
-    return slot_of(last);
+  // With only one row, each version has a trail for as long as it was the newest.
+  Box version_with_trail(std::size_t version) const {
+    Box box = version_box(version);
+    const Box next =
+        version + 1 < versions.size() ? version_box(version + 1) : slot_in(plan.table, now);
+    if (has_one_row) box.height = next.y - 0.3f * em - box.y;
+    return box;
   }
 
-  static float side_of(int client) { return client == 0 ? -1.f : 1.f; }
-  static Side inner_side(int client) { return client == 0 ? Side::right : Side::left; }
-  float y_of(int slot) const { return plan.first_slot + plan.pitch * static_cast<float>(slot); }
-  float x_of(int client) const { return plan.middle + side_of(client) * plan.spread; }
-
-  Box tile_at(int client, int slot) const {
-    return Box::around({x_of(client), y_of(slot)}, plan.tile_width, plan.tile_height);
-  }
-
-  Box box_of(const tx::Version& version) const {
-    const int slot = slot_of(version);
-    const float left = plan.middle - plan.table_width / 2, half = plan.tile_height / 2;
-    float top = slot < 0 ? plan.table_top : y_of(slot) - half;
-    if (has_one_row) {
-      int end = now;
-      for (const tx::Version& other : database.versions()) {
-        if (is_shown(other.creator) && slot_of(other) > slot) end = std::min(end, slot_of(other));
-      }
-      return {left, top, plan.table_width, y_of(end - 1) + half - top};
-    }
-    if (slot >= 0) return {left, top, plan.table_width, plan.tile_height};
-    // The initial rows share the space above the first slot.
-    const float pitch = (y_of(0) - half - top) / 2;
-    top += pitch * static_cast<float>(&version - database.versions().data());
-    return {left, top, plan.table_width, pitch - 0.3f * em};
-  }
-
-  bool fits(std::string_view words, const Box& box, bool is_bold = true) const {
-    return board.measure(words, {.is_bold = is_bold}).x <= box.width - 0.4f * em;
-  }
-
-  // A tile with a second, lighter line, which is left out if either one would wrap. The words stay at
-  // the top of a tall tile. Returns the bounds of the first line.
-  Box draw_captioned_tile(const Box& box, const Tile& tile, std::string_view caption,
-                          Size size = Size::label) const {
+  // Wraps long words, and leaves out a detail that there is no room for.
+  void draw_fitted_tile(const Box& box, Tile tile) const {
+    const float width = box.width - 0.4f * em;
+    if (box.height < 2.2f * em) tile.detail.clear();
+    if (board.fits(tile.words, width)) return draw_tile(board, box, tile);
     draw_tile(board, box, {"", tile.color, tile.is_solid});
     const Pen::Scope piece = board.piece(box, tile.color);
     const Hue& hue = board.hue(tile.color);
-    const ImU32 color = tile.is_solid               ? hue.ink
-                        : tile.color == Color::idle ? board.theme().text_soft
-                                                    : hue.text;
-    const bool has_caption = !caption.empty() && fits(tile.words, box) && fits(caption, box, false);
-    const float large = board.em(size), height = plan.tile_height + 1.3f * (large - em);
-    const Point at{box.center().x, box.y + std::min(box.height, height) / 2};
-    if (has_caption)
-      board.text(at + Point{0, 0.58f * large}, caption, {.color = color, .is_bold = false});
-    return board.text(at - Point{0, has_caption ? 0.58f * em : 0}, tile.words,
-                      {size, color, Align::center, box.width - 0.4f * em});
+    board.text(
+        box.center(), tile.words,
+        {.color = tile.is_solid ? hue.ink : hue.text, .width = width, .is_bold = tile.is_solid});
   }
 
-  void draw_version(const tx::Version& version) const {
-    const bool is_initial = version.creator == tx::nobody,
-               is_current = database.is_current(version);
-    const tx::Status status =
-        is_initial ? tx::Status::committed : database.transaction(version.creator).status;
-    const bool is_pending = status == tx::Status::active || status == tx::Status::waiting;
-    const bool is_undone = status == tx::Status::aborted;
-    const bool is_wrong =
-        run.shows_anomaly() && !is_initial && run.scenario() != Anomaly::read_skew;
-    const bool is_lost = is_wrong && !is_current;
-    const Text caption = is_pending                 ? texts::version_pending
-                         : is_initial && is_current ? texts::committed
-                         : is_undone                ? texts::version_undone
-                         : is_lost                  ? texts::version_lost
-                         : is_wrong && has_one_row  ? texts::version_short
-                         : is_current
-                             ? board.pick(texts::version_committed, texts::version_committed_short)
-                             : texts::version_old;
-    const Box box = box_of(version);
-    const std::string row = run.row_text(version.row);
-    const Box value = draw_captioned_tile(
-        box,
-        {has_one_row || !fits(row, box) ? run.value_text(version.row.value) : row,
-         is_wrong                                    ? Color::bad
-         : is_pending || (is_current && !is_initial) ? Color::write
-                                                     : Color::idle,
-         is_current || (is_initial && has_one_row)},
-        is_initial && !has_one_row ? ""
-                                   : fill(caption, {{"time", last_slot_of(version.creator) + 1}}),
-        box.height > 1.7f * plan.pitch ? Size::heading : Size::label);
-    if (is_lost || is_undone) {
-      const float y = value.center().y;
-      board.line({{value.x - 4, y + 2}, {value.right() + 4, y - 2}}, board.hue(Color::bad).text,
-                 0.12f * em);
-    }
-    if (is_pending)
-      draw_padlock(board, {box.right() + 0.2f * em, box.y + 0.2f * em}, 0.8f * em, Color::write);
-    if (is_lost) draw_loss(version, box);
+  void draw_version(std::size_t index) const {
+    const tx::Version& version = versions[index];
+    const VersionState state = run.state_of(version);
+    const Text committed =
+        version.creator == tx::nobody ? texts::committed : plan.committed_caption;
+    // Indexed by VersionState.
+    const std::pair<Text, Color> styles[] = {
+        {texts::version_pending, Color::write},
+        {committed, Color::good},
+        {has_one_row ? texts::version_short : committed, Color::bad},
+        {texts::version_old, Color::idle},
+        {texts::version_lost, Color::idle},
+        {texts::version_undone, Color::idle}};
+    const auto [caption, color] = styles[static_cast<std::size_t>(state)];
+    int commit = now - 1;
+    while (commit > 0 && log[commit].transaction != version.creator) --commit;
+
+    const Box box = version_box(index);
+    const std::string value = run.value_text(version.row.value);
+    board.box(version_with_trail(index), 5,
+              {mixed(board.theme().region, board.hue(color).fill, 0.42f)});
+    draw_fitted_tile(
+        box, {.words = has_one_row ? value
+                                   : board.fitting({run.row_text(version.row), value},
+                                                   box.width - 0.4f * em),
+              .color = color,
+              .detail = fill(caption, {{"time", commit + 1}}),
+              .is_struck = state == VersionState::lost || state == VersionState::rolled_back});
+    if (state == VersionState::uncommitted)
+      draw_padlock(board, right_of(box, -0.1f, Flush::start), 0.8f * em, Color::down);
+    if (state == VersionState::lost) draw_lost_deposit(schedule.client_of(version.creator));
   }
 
-  // The stamp, the depositor, and the stale balance that the other transaction added to.
-  void draw_loss(const tx::Version& version, const Box& box) const {
-    draw_stamp(board, {plan.middle, box.bottom() - 1.1f * em}, run.current_case().damage);
-    const int loser = schedule.client_of(version.creator);
+  // The depositor, and the stale balance that the other transaction added to.
+  void draw_lost_deposit(int loser) const {
     const Box seat = tile_at(loser, slot_count - 1);
-    const Figure figure =
-        draw_person(board, {.feet = {seat.x + 0.4f * plan.victim_height, seat.bottom() + 0.3f * em},
-                            .height = plan.victim_height,
-                            .mood = Mood::wronged,
-                            .is_bust = true});
-    const std::string words =
-        fill(board.pick(texts::where_is, texts::where_is_short),
-             {{"amount", schedule.scenario().scripts[loser][1].statement.value}});
-    draw_bubble(board,
-                {figure.bounds.right() + board.measure(words).x / 2 + 1.2f * em, seat.center().y},
-                words, figure.mouth);
+    const Figure ann = draw_person(board, {.feet = {seat.x + 0.4f * pitch, seat.bottom()},
+                                           .height = pitch,
+                                           .mood = Mood::wronged,
+                                           .is_bust = true});
+    const NamedValues amount = {{"amount", schedule.scenario().scripts[loser][1].statement.value}};
+    draw_bubble(board, right_of(ann.bounds),
+                board.fitting({fill(texts::where_is, amount), fill(texts::where_is_short, amount)},
+                              seat.width - pitch - em),
+                ann.mouth);
 
     const std::vector<tx::LineState> lines = schedule.lines(1 - loser);
-    const Box read = tile_at(1 - loser, slot_of(lines[0].execution));
-    const Box write = tile_at(1 - loser, slot_of(lines[1].execution));
-    if (write.y - read.bottom() < plan.pitch) return;
-    const float x = read.x + 0.6f * em;
-    draw_wire(board, {{x, read.bottom() + 0.4f * em}, {x, write.y - 2}}, Color::read);
-    board.text({x + 0.7f * em, (read.bottom() + write.y) / 2}, texts::still_holds,
-               {Size::label, board.hue(Color::bad).text, Align::left, read.width - 1.3f * em});
+    if (lines[1].execution == lines[0].execution + 1) return;
+    Box gap = tile_at(1 - loser, lines[0].execution + 1);
+    gap.height = tile_at(1 - loser, lines[1].execution).y - gap.y - 2;
+    const Box arrow = cut_left(gap, 1.3f * em);
+    draw_wire(board, {arrow.top_middle(), arrow.bottom_middle()}, Color::read);
+    draw_text(board, right_of(arrow, 0), texts::still_holds, Color::bad,
+              {.align = Align::left, .width = gap.width});
   }
 
   // From a version to the inner edge of a statement's tile.
-  Route route_between(const tx::Version& version, int client, int slot, std::size_t line) const {
-    const Box box = box_of(version);
-    const float side = side_of(client), edge = plan.middle + side * (plan.table_width / 2 + 2);
-    const Point end{x_of(client) - side * plan.tile_width / 2, y_of(slot)};
-    if (end.y < box.bottom()) return {{edge, end.y}, end};
-    const float y = std::max(box.center().y, box.bottom() - 0.8f * em);
-    const float track = edge + side * plan.track * (line == 0 ? 2.f : 1.f);
-    return {{edge - side * 2, y}, {track, y}, {track, end.y}, end};
+  Route route_between(std::size_t version, int client, int slot) const {
+    const Mirror side = side_of(client);
+    const Box box = version_with_trail(version);
+    const Point end = tile_at(0, slot).right_middle();
+    const float y = std::min(end.y, std::max(box.center().y, box.bottom() - 0.8f * em));
+    const float x = box.x - plan.wire_offset;
+    return {side(Point{box.x, y}), side(Point{x, y}), side(Point{x, end.y}), side(end)};
   }
 
-  void draw_wires(int client, std::size_t line, int index) const {
-    const tx::Execution& execution = logged(index);
-    const int slot = slot_of(execution.reply ? execution.answered_in : index);
-    for (const tx::Version& version : database.versions()) {
-      const auto number = &version - database.versions().data();
-      if (!is_shown(version.creator)) continue;
-      if (version.created_in == index) {
-        draw_wire(board, route_between(version, client, slot, line).reversed(), Color::write);
-      } else if (!execution.reply && version.creator == execution.waited_for) {
-        draw_idle_wire(board, route_between(version, client, slot, line), true);
+  void draw_accesses(int slot) const {
+    const tx::Execution& execution = log[slot];
+    const int client = schedule.client_of(execution.transaction);
+    const bool is_past = execution.answered_in < now - 1;
+    for (std::size_t i = 0; i < versions.size(); ++i) {
+      const Route route = route_between(i, client, std::max(slot, execution.answered_in));
+      if (versions[i].created_in == slot) {
+        draw_wire(board, route.reversed(), Color::write, is_past);
+      } else if (!execution.reply && versions[i].creator == execution.waited_for) {
+        draw_idle_wire(board, route, true);
       } else if (!execution.statement.writes() &&
-                 std::count(execution.matched.begin(), execution.matched.end(), number)) {
-        draw_wire(board, route_between(version, client, slot, line), Color::read);
+                 std::count(execution.matched.begin(), execution.matched.end(),
+                            static_cast<int>(i))) {
+        draw_wire(board, route, Color::read, is_past);
       }
     }
   }
 
   // As much of a statement's SQL as fits on its tile.
-  std::string sql_of(const tx::LineState& line) const {
-    if (!board.is_wide() || line.statement.ends_transaction()) return {};
-    const auto set = std::find_if(line.clauses.begin(), line.clauses.end(),
-                                  [](const std::string& each) { return each.starts_with("SET"); });
-    if (set == line.clauses.end()) return line.clauses[0] + " …";
-    const std::string update = "UPDATE … " + *set;
-    return fits(update, tile_at(0, 0), false) ? update : *set;
+  std::string sql_of(const std::vector<std::string>& clauses) const {
+    if (clauses.size() == 1) return {};
+    const bool is_update = clauses[1].starts_with("SET");
+    return board.fitting(
+        {is_update ? "UPDATE … " + clauses[1] : clauses[0] + " …", is_update ? clauses[1] : "", ""},
+        plan.column_width - em, {.is_bold = false});
   }
 
-  // What the isolation level, or the script, made of a read.
-  void draw_read_remark(int client, int index) const {
-    const auto remark = [&](Text words, Color color) {
-      draw_label(board, {plan.middle, y_of(slot_of(index))}, words, color, plan.table_width - em);
-    };
-    const tx::Level level = schedule.level();
-    if (schedule.lines(client)[1].phase == Phase::skipped && !schedule.can_retry(client)) {
-      remark(texts::write_skipped, Color::down);
-    } else if (level == tx::Level::read_committed) {
-      if (run.missed_newer_version(index)) remark(texts::no_dirty_read, Color::good);
-    } else if (run.missed_newer_version(index) && board.shows(Part::snapshots) &&
-               level == tx::Level::repeatable_read) {
-      remark(texts::from_snapshot, Color::read);
-    } else if (level == tx::Level::serializable) {
-      remark(texts::read_tracked, Color::read);
-    }
-  }
-
-  void draw_issued(int client, std::size_t index, const tx::LineState& line) const {
-    const tx::Execution& execution = logged(line.execution);
-    const std::string words = run.line_text(client, index);
-    if (execution.answered_in != line.execution) {
-      draw_captioned_tile(tile_at(client, slot_of(line.execution)),
-                          {fill(execution.reply ? texts::waited_for_lock : texts::waiting_for_lock,
-                                {{"other", IsolationLevels::name(1 - client)}}),
-                           Color::write, false},
-                          execution.reply ? "" : words);
+  void draw_issued(int slot) const {
+    const tx::Execution& execution = log[slot];
+    const int client = schedule.client_of(execution.transaction);
+    const bool is_latest_attempt = schedule.transaction_of(client) == execution.transaction;
+    const std::string words = run.statement_text(execution.statement, true);
+    if (execution.answered_in != slot) {
+      draw_fitted_tile(tile_at(client, slot),
+                       {fill(execution.reply ? texts::waited_for_lock : texts::waiting_for_lock,
+                             {{"other", IsolationLevels::name(1 - client)}}),
+                        Color::idle, execution.reply.has_value()});
     }
     if (!execution.reply) return;
-    const Box box = tile_at(client, slot_of(execution.answered_in));
-    const Color color = color_of(line.statement);
+    const Box box = tile_at(client, execution.answered_in);
     if (execution.reply->error) {
-      draw_captioned_tile(
-          box, {texts::tile_aborted, Color::bad},
-          fill(board.pick(texts::failed, texts::failed_short), {{"statement", words}}));
-      hang_chips(board, box, {{{texts::retry, {{"retry", {}}}}}, inner_side(client)});
+      draw_fitted_tile(box, {.words = texts::tile_aborted,
+                             .color = Color::bad,
+                             .detail = fill(texts::failed_short, {{"statement", words}})});
+      if (is_latest_attempt)
+        hang_chips(board, box, {{{texts::retry, {{"retry", {}}}}}, side_of(client)(Side::right)});
       return;
     }
     board.explain_inert(box, board.offers({step_controls[client], {}}) ? texts::why_done : Text{});
-    if (color != Color::read) {
-      draw_captioned_tile(box, {words, color}, sql_of(line));
-      return;
+    Tile tile{.words = words,
+              .color = color_of(execution.statement),
+              .detail = sql_of(tx::sql_clauses(database.table(), execution.statement))};
+    if (tile.color == Color::read) {
+      const std::vector<tx::Row>& rows = execution.reply->rows;
+      const std::string value = execution.statement.kind == tx::Statement::Kind::count
+                                    ? phrase({rows.size()})
+                                    : run.value_text(rows.front().value);
+      const std::string result = fill(texts::sees, {{"value", value}});
+      // Where there is no room for SQL, the result gets the second line.
+      tile.words = board.fitting({tile.detail.empty() ? words : labeled(words, value), result},
+                                 box.width - 0.4f * em);
+      if (tile.words == words) tile.detail = result;
+      if (const Text remark = run.remark_on_read(slot); is_latest_attempt && !remark.empty())
+        draw_label(board, slot_in(plan.table, slot).center(), remark, Color::down,
+                   plan.table.width - em);
     }
-    const std::string value = line.statement.kind == tx::Statement::Kind::count
-                                  ? line.result
-                                  : run.value_text(execution.reply->rows.front().value);
-    const std::string result = fill(texts::sees, {{"value", value}});
-    if (board.is_wide()) {
-      draw_captioned_tile(box, {labeled(words, value), color}, sql_of(line));
-    } else {
-      draw_captioned_tile(box, {fits(words, box) ? words : result, color},
-                          fits(words, box) ? result : "");
-    }
-    draw_read_remark(client, line.execution);
+    draw_fitted_tile(box, tile);
   }
 
-  // A transaction aborts only once the other has committed, so the slots above its retry are free.
-  void draw_first_attempt(int client, int slots) const {
-    Box box = tile_at(client, 0);
-    box.height += plan.pitch * static_cast<float>(slots - 1);
-    draw_tile(board, box, {"", Color::bad, false});
-    const Pen::Scope piece = board.piece(box, Color::bad);
-    board.text(
-        box.center(),
-        fill(run.first_writer() == client ? texts::first_attempt_wrote : texts::first_attempt,
-             {{"other", IsolationLevels::name(1 - client)}}),
-        {.color = board.hue(Color::bad).text, .width = box.width - 0.8f * em});
-  }
-
-  // The rest of the script waits below the present, and its first statement has the chip.
-  void draw_statements(int client) const {
+  // The rest of the script waits below the present. Only what hasn't run yet is dashed.
+  void draw_upcoming(int client) const {
     const std::vector<tx::LineState> lines = schedule.lines(client);
     const Command step{step_controls[client], {}};
-    if (schedule.attempt(client) > 1)
-      draw_first_attempt(client, lines[0].execution < 0 ? now : slot_of(lines[0].execution));
     int slot = now;
-    for (std::size_t i = 0; i < lines.size(); ++i) {
-      if (lines[i].execution >= 0) draw_issued(client, i, lines[i]);
-      if (lines[i].phase != Phase::upcoming) continue;
+    for (const tx::LineState& line : lines) {
+      if (line.phase != Phase::upcoming || slot == slot_count) continue;
       const Box box = tile_at(client, slot);
-      const std::string words = run.line_text(client, i);
+      const std::string words = run.statement_text(line.statement, lines[0].phase == Phase::done);
       const bool is_next = slot++ == now;
-      const Color color =
-          is_next && board.allows(step) ? color_of(lines[i].statement) : Color::idle;
+      const Color color = is_next && board.allows(step) ? color_of(line.statement) : Color::idle;
       if (color != Color::idle) board.box(box, 0, {board.theme().region});
-      draw_captioned_tile(box, {words, color, false}, sql_of(lines[i]));
+      draw_fitted_tile(box, {words, color, false, sql_of(line.clauses)});
       if (!is_next) {
         board.explain_inert(box, board.offers(step) ? texts::why_not_next : Text{});
         continue;
       }
       const std::string name = fill(
           texts::run_statement, {{"name", IsolationLevels::name(client)}, {"statement", words}});
-      hang_chips(board, box, {{{texts::run, {step, name}}}, inner_side(client)});
+      hang_chips(board, box, {{{texts::run, {step, name}}}, side_of(client)(Side::right)});
     }
   }
 
-  void draw_lane(int client) const {
-    const float x = x_of(client), bottom = y_of(slot_count - 1) + plan.pitch / 2 + 0.1f * em;
-    const float width = plan.lane_width - 4;
-    draw_ground(board, {x - plan.lane_width / 2, 2, plan.lane_width, bottom - 2}, 0.7f * em);
-    for (int slot = 0; slot < slot_count; ++slot) {
-      const float y = y_of(slot) - plan.pitch / 2 + 1;
-      board.line({{x - plan.tile_width / 2, y}, {x + plan.tile_width / 2, y}},
-                 board.theme().board_edge, 1);
-    }
-    std::string title =
-        fill(run.current_case().roles[client], {{"name", IsolationLevels::name(client)}});
-    if (schedule.attempt(client) > 1) title = fill(texts::retried, {{"title", title}});
-    board.text({x, plan.title}, title, {.width = width});
-    draw_note(board, {x, plan.level}, run.level_text(), Align::center, width);
+  void draw_column(int client) const {
+    Box column = column_of(client);
+    draw_ground(board, column, 0.7f * em);
+    Box header = cut_top(column, plan.header_height);
+    const float line = plan.header_line_height, width = header.width - 4;
+    board.text(cut_top(header, line).center(),
+               fill(run.current_case().roles[client], {{"name", IsolationLevels::name(client)}}),
+               {.width = width});
+    draw_note(board, cut_top(header, line).center(), run.level_text(), Align::center, width);
     const std::string snapshot = run.snapshot_text(client);
-    if (snapshot.empty() || !board.is_wide() || !board.shows(Part::snapshots)) return;
-    board.text({x, plan.level + 1.25f * em}, labeled(texts::snapshot, snapshot),
-               {.color = board.hue(Color::read).text, .is_bold = false});
+    if (snapshot.empty() || header.height < line || !board.shows(Part::snapshots)) return;
+    draw_text(board, header.center(), labeled(texts::snapshot, snapshot), Color::read,
+              {.is_bold = false});
   }
 
   void draw_clock() const {
-    constexpr float x = 24;
-    draw_note(board, {2, 44}, texts::time, Align::left);
-    draw_wire(board, {{x, 76}, {x, y_of(slot_count - 1) + 50}}, Color::idle);
-    draw_badge(board, Icon::clock, {x, 76}, 16, Color::down);
+    const Box axis = board.box_at(left_of(column_of(0), 0.6f), {2 * plan.clock_radius, 0});
+    draw_note(board, above(slot_in(axis, 0)), texts::time);
+    draw_wire(board, {slot_in(axis, 0).top_middle(), slot_in(axis, slot_count).center()},
+              Color::idle);
     for (int slot = 0; slot < slot_count; ++slot) {
-      const ImU32 color = slot < now ? board.theme().text : board.theme().text_soft;
-      board.disc({x, y_of(slot)}, 16,
-                 {board.theme().region, slot < now ? color : board.theme().rail});
-      board.text({x, y_of(slot)}, number_text(slot + 1), {.color = color, .is_bold = slot < now});
+      const Point at = slot_in(axis, slot).center();
+      const Theme& theme = board.theme();
+      board.disc(at, plan.clock_radius, {theme.region, slot < now ? theme.text : theme.rail});
+      board.text(at, number_text(slot + 1), {.is_bold = slot < now});
     }
   }
 
   void draw() const {
-    for (const int client : {0, 1}) draw_lane(client);
-    if (board.is_wide()) draw_clock();
-    board.text({plan.middle, plan.table_title},
-               has_one_row ? std::string{run.current_case().outcome.view()}
-                           : fill(texts::table_title, {{"name", database.table().name}}));
-    for (const int client : {0, 1}) {
-      const std::vector<tx::LineState> lines = schedule.lines(client);
-      // The narrow board has no room to tell two reads' wires apart, so it shows only the later one.
-      const bool skips_first = !board.is_wide() && lines[1].execution >= 0 &&
-                               color_of(lines[1].statement) == Color::read;
-      for (std::size_t i = skips_first ? 1 : 0; i < lines.size(); ++i) {
-        if (lines[i].execution >= 0) draw_wires(client, i, lines[i].execution);
-      }
+    for (const int client : {0, 1}) draw_column(client);
+    if (plan.clock_radius > 0) draw_clock();
+    board.text(inside(plan.table, Side::above, 0),
+               fill(has_one_row ? run.current_case().outcome : texts::table_title,
+                    {{"name", database.table().name}}));
+    for (int slot = 0; slot < now; ++slot) draw_accesses(slot);
+    for (std::size_t i = 0; i < versions.size(); ++i) draw_version(i);
+    for (int slot = 0; slot < now; ++slot) draw_issued(slot);
+    for (const int client : {0, 1}) draw_upcoming(client);
+    if (run.shows_anomaly()) {
+      draw_stamp(board, slot_in(plan.table, slot_count - 1).center(),
+                 fill(run.current_case().damage, {{"outcome", run.outcome_text()}}), Color::bad,
+                 Size::label, plan.stamp_width);
     }
-    for (const tx::Version& version : database.versions()) {
-      if (is_shown(version.creator)) draw_version(version);
-    }
-    for (const int client : {0, 1}) draw_statements(client);
-    if (!run.shows_anomaly() || has_one_row) return;
-    draw_stamp(board, {plan.middle, y_of(slot_count - 1)},
-               fill(run.current_case().damage, {{"outcome", run.outcome_text()}}), Color::bad,
-               Size::label, board.pick(240.f, 100.f));
+    draw_verdict(board, board.box_at(below(plan.table, 0.6f), {plan.footer_width, 3.6f * em}), run);
   }
 };
 

@@ -47,8 +47,10 @@ std::string IsolationLevels::row_text(const tx::Row& row) const {
 
 std::string IsolationLevels::snapshot_text(int client) const {
   const std::vector<tx::Row>& rows = snapshots_[client];
-  // Read committed takes a new snapshot for every statement, so none is worth showing.
-  if (rows.empty() || level_ == tx::Level::read_committed) return {};
+  // Read committed takes a new snapshot for every statement, and a retry takes one too, so in those
+  // cases no single snapshot explains the whole column.
+  if (rows.empty() || level_ == tx::Level::read_committed || schedule_.attempt(client) > 1)
+    return {};
   std::string contents = dollars(rows.front().value);
   // Only the report reads from its snapshot.
   if (scenario_ == Anomaly::read_skew)
@@ -66,22 +68,19 @@ std::string IsolationLevels::outcome_text() const {
   return schedule_.lines(0)[1].phase == tx::LineState::Phase::done ? dollars(outcome()) : "–";
 }
 
-std::string IsolationLevels::line_text(int client, std::size_t line) const {
+std::string IsolationLevels::statement_text(const tx::Statement& statement, bool has_read) const {
   using Kind = tx::Statement::Kind;
-  const std::vector<tx::LineState> lines = schedule_.lines(client);
-  const tx::Statement& statement = lines[line].statement;
-  const bool has_read = lines.front().phase == tx::LineState::Phase::done;
+  const bool is_checking = statement.where.matches(database().versions().front().row);
   if (statement.ends_transaction()) return texts::commit;
   switch (scenario_) {
     case Anomaly::lost_update:
       if (statement.kind == Kind::select) return texts::line_read_balance;
       if (is_atomic_) return fill(texts::line_add, {{"amount", statement.value}});
-      if (has_read) return fill(texts::line_write, {{"amount", statement.value}});
-      return fill(texts::line_write_sum,
-                  {{"amount", schedule_.scenario().scripts[client][line].statement.value}});
+      return fill(has_read ? texts::line_write : texts::line_write_sum,
+                  {{"amount", statement.value}});
     case Anomaly::read_skew:
-      if (client == 0) return line == 0 ? texts::line_read_checking : texts::line_read_savings;
-      return line == 0 ? texts::line_debit : texts::line_credit;
+      if (statement.writes()) return is_checking ? texts::line_debit : texts::line_credit;
+      return is_checking ? texts::line_read_checking : texts::line_read_savings;
     case Anomaly::write_skew:
       if (statement.kind == Kind::count) return texts::line_count_doctors;
       return has_read ? texts::line_go_off : texts::line_go_off_if;
@@ -90,6 +89,17 @@ std::string IsolationLevels::line_text(int client, std::size_t line) const {
   }
   if (statement.kind == Kind::count) return texts::line_count_bookings;
   return has_read ? texts::line_book : texts::line_book_if;
+}
+
+Text IsolationLevels::remark_on_read(int execution) const {
+  const int client = schedule_.client_of(database().log()[execution].transaction);
+  if (schedule_.lines(client)[1].phase == tx::LineState::Phase::skipped)
+    return texts::write_skipped;
+  // A retry runs alone, so the level has nothing more to do.
+  if (database().transactions().size() > 2) return {};
+  if (level_ == tx::Level::serializable) return texts::read_tracked;
+  if (shows_anomaly() || !missed_newer_version(execution)) return {};
+  return level_ == tx::Level::read_committed ? texts::no_dirty_read : texts::from_snapshot;
 }
 
 std::string IsolationLevels::abort_reason(int client) const {
@@ -145,6 +155,8 @@ StatusLine IsolationLevels::status_line() const {
     if (schedule_.attempt(client) > 1 && snapshots_[client].empty())
       status.news = fill(texts::news_retrying, {{"name", name(client)}});
   }
+  if (!cleared_order_.empty())
+    status.words = fill(texts::cleared_order, {{"order", cleared_order_}});
   return status;
 }
 

@@ -1,9 +1,7 @@
 // Schedules two transactions on the Isolation Levels page, and copies the schedule as SQL.
 
 import { expect, test } from '@playwright/test';
-import { button, simPage } from './sim';
-import { fill } from '../sentence.mjs';
-import texts from '../../sims/isolation_levels/texts.json';
+import { button, settle, simPage, target } from './sim';
 import controlTexts from '../../web/controls/texts.json';
 
 interface State {
@@ -15,11 +13,17 @@ const { open, state } = simPage<State>('isolation-levels');
 
 test('taking turns loses a deposit, and a waiting transaction cannot step', async ({ page }) => {
   await open(page, '?paused=1');
-  const step = (name: string) => button(page, fill(texts.step, { name }));
-  for (const name of ['T1', 'T2', 'T1', 'T2']) await step(name).click();
+  const step = (client: number) => target(page, `step-${client}`);
+  const run = async (...clients: number[]) => {
+    for (const client of clients) {
+      await step(client).press('Enter');
+      await settle(page);
+    }
+  };
+  await run(1, 2, 1, 2);
   expect(await state(page)).toMatchObject({ transactions: [{ status: 'active' }, { status: 'waiting' }], serializable: null });
-  await expect(step('T2')).toHaveAttribute('aria-disabled', 'true');
-  for (const name of ['T1', 'T2']) await step(name).click();
+  await expect(step(2)).toHaveAttribute('aria-disabled', 'true');
+  await run(1, 2);
   expect(await state(page)).toMatchObject({ rows: [{ key: 'Alice', value: 120 }], serializable: false });
 });
 

@@ -27,6 +27,11 @@ TEST_CASE("Isolation Levels: a transaction can't step while it waits or after it
   run_order(sim, "2");
   CHECK(sim.shows_anomaly());
   CHECK(sim.outcome() == 120);
+  using isolation_levels_sim::VersionState;
+  const auto& versions = sim.database().versions();
+  CHECK(sim.state_of(versions[0]) == VersionState::old);
+  CHECK(sim.state_of(versions[1]) == VersionState::lost);
+  CHECK(sim.state_of(versions[2]) == VersionState::breaks_rule);
   CHECK(play::count_events(sim, "lost-update") == 1);
 }
 
@@ -89,9 +94,9 @@ TEST_CASE("Isolation Levels: only write skew and phantoms need serializable",
         anomaly <= Anomaly::read_skew ? tx::Level::repeatable_read : tx::Level::serializable;
     for (const tx::Level level :
          {tx::Level::read_committed, tx::Level::repeatable_read, tx::Level::serializable}) {
-      const Census census = census_of(each.scenario(), level);
-      CHECK(census.anomalous < census.schedules);
-      CHECK((census.anomalous == 0) == (level >= needed));
+      const ScheduleCounts counts = count_schedules(each.scenario(), level);
+      CHECK(counts.anomalous < counts.schedules);
+      CHECK((counts.anomalous == 0) == (level >= needed));
     }
   }
 }

@@ -21,6 +21,7 @@ TEST_CASE("Isolation Levels: each task describes what the learner did", "[isolat
             {"raise", "step-1", words::raise_result, {words::tile_aborted}},
             {"report", "step-2 step-2 step-1 step-1 step-1 step-2", words::report_fine},
             {"report", "step-2 step-2 step-1 step-2 step-1 step-1", words::report_result},
+            {"report", "step-2 step-1 step-2", {}},
             {"report", "step-1 step-1", words::report_fine},
             {"report", "step-2 step-1", words::dirty_read_prevented, {words::no_dirty_read}},
             {"report", "step-1 step-2 step-2 step-2 step-1", words::report_finish},
@@ -38,7 +39,7 @@ TEST_CASE("Isolation Levels: each task describes what the learner did", "[isolat
             {"queue",
              "step-1 step-1 step-2 step-2 step-2 step-1 retry",
              words::queue_retrying,
-             {fill(words::first_attempt_wrote, {{"other", "T2"}})}},
+             {words::tile_aborted}},
             {"queue", "step-2 step-2", words::queue_order},
             {"queue", "step-1 step-2 step-1 step-2 step-1 step-2 retry step-2 step-2",
              words::queue_left}});
@@ -94,4 +95,27 @@ TEST_CASE("Isolation Levels: the rows have the cast's names", "[isolation-levels
   const std::string description = session.model().describe();
   for (const char* name : {"Ann: ", "Ben: ", "Cleo: "})
     CHECK(description.find(name) != std::string::npos);
+}
+
+TEST_CASE("Isolation Levels: a retry leaves the earlier statements in their order",
+          "[isolation-levels]") {
+  Session session{*find_sim("isolation-levels"), 1};
+  play::open_task(session, "queue");
+  play::do_it_for_me(session);
+  std::vector<Box> writes;
+  for (const auto& area : taken_in_scene(session, {1000, 560})) {
+    if (area.words == isolation_texts::line_go_off.view()) writes.push_back(area.box);
+  }
+  REQUIRE(writes.size() == 2);
+  CHECK((writes[0].x < writes[1].x && writes[0].y < writes[1].y));
+}
+
+TEST_CASE("Isolation Levels: changing the level lists the steps that it cleared",
+          "[isolation-levels]") {
+  Session session{*find_sim("isolation-levels"), 1};
+  play::moves(session, "step-1 step-2 step-1 level=repeatable-read level=serializable step-1");
+  CHECK(session.model().status_line().words ==
+        fill(isolation_texts::cleared_order, {{"order", "T1 T2 T1"}}));
+  play::moves(session, "start-over");
+  CHECK(session.model().status_line().words.empty());
 }
