@@ -94,13 +94,13 @@ std::optional<Status> Retries::status() const {
 }
 
 Outcome Retries::outcome() const {
-  if (!status() || status() == Status::waiting) return Outcome::none;
   if (count(Operation::charge) > 1) {
     if (dedupe_ == Dedupe::none) return Outcome::double_charge;
     const bool has_lost_key = dedupe_ == Dedupe::key && has_write(Write::Progress::interrupted);
     return has_lost_key ? Outcome::key_lost : Outcome::overlapped;
   }
   if (count(Operation::reserve) > 1 || count(Operation::refund) > 1) return Outcome::repeated_step;
+  if (!is_over()) return Outcome::none;
   if (status() == Status::unknown) return Outcome::unknown;
   if (status() == Status::refunded) return Outcome::refunded;
   if (dedupe_ == Dedupe::key_in_transaction && has_write(Write::Progress::interrupted))
@@ -109,6 +109,22 @@ Outcome Retries::outcome() const {
     if (attempt.was_replayed) return Outcome::replayed;
   }
   return Outcome::paid;
+}
+
+std::pair<Text, Tone> Retries::card_stamp() const {
+  if (count(Operation::charge) > 1) return {texts::verdict_charges, Tone::bad};
+  if (count(Operation::refund) > 1) return {texts::verdict_refunds, Tone::bad};
+  const bool was_saved = outcome() == Outcome::replayed || outcome() == Outcome::rolled_back;
+  return {was_saved ? texts::verdict_once : Text{}, Tone::good};
+}
+
+bool Retries::is_repeat(const Write& write) const {
+  const auto& attempts = protocol_.attempts();
+  return write.is_committed &&
+         std::any_of(protocol_.writes().data(), &write, [&](const Write& earlier) {
+           return earlier.is_committed &&
+                  attempts[earlier.attempt].operation == attempts[write.attempt].operation;
+         });
 }
 
 bool Retries::is_total_wrong() const {

@@ -22,9 +22,9 @@ using Status = retries::Order::Status;
 /// What the order needs from the stock server, which only takes part if there is an item.
 enum class Item : std::uint8_t { none, in_stock, sold_out };
 
-/// The main thing to learn from how an order ended.
+/// The main thing to learn from an order.
 enum class Outcome : std::uint8_t {
-  none,           ///< there is no order, or the client is still waiting
+  none,           ///< the order is not over, and nothing has run twice
   double_charge,  ///< without keys
   key_lost,       ///< a double charge in spite of keys, because of a crash
   overlapped,     ///< a double charge in spite of keys, because they aren't unique
@@ -47,7 +47,17 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   Item item() const { return item_; }
   /// Empty before the first order.
   std::optional<Status> status() const;
+  /// Whether the client has its answer or has given up.
+  bool is_over() const { return status() && status() != Status::waiting; }
   Outcome outcome() const;
+  /// The outcome for the card in a word or two. Empty if there is nothing to point out.
+  std::pair<Text, Tone> card_stamp() const;
+  /// Whether this write and an earlier one have both committed the same operation.
+  bool is_repeat(const Write& write) const;
+  /// What an operation adds to the card's total, in dollars.
+  static int amount_of(Operation operation) {
+    return operation == Operation::charge ? price : operation == Operation::refund ? -price : 0;
+  }
   int count(Operation operation) const { return protocol_.count(0, operation); }
   /// The charges minus the refunds, in dollars.
   int total() const { return price * (count(Operation::charge) - count(Operation::refund)); }
@@ -55,7 +65,7 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   bool is_total_wrong() const;
   /// Whether the payment server has a write in this state.
   bool has_write(Write::Progress progress) const;
-  /// Whether the client is waiting for a reply that nothing can send anymore.
+  /// Whether the client is waiting for a reply that will never come.
   bool awaits_timeout() const;
   bool has_unique_key() const { return has_unique_key_; }
   /// In an order made by hand, time stops halfway through each message until the learner decides its
@@ -93,7 +103,7 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   void declare_moves_by_hand();
   void start_over();
   void start_order();
-  /// Lets time go on, after a fault for the waiting message if there is one.
+  /// Applies the fault, if any, to the waiting message, and restarts the clock.
   void decide(std::optional<Fault> fault);
   /// Notes where time must stop for the messages and writes that have just begun.
   void add_stops();
@@ -113,7 +123,7 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
     retries::MessageId message = 0;  // 0 for the server's write
     bool is_passed = false;
   };
-  /// The first one that is still to be passed, or null.
+  /// The earliest stop that the learner has yet to pass, or null.
   const Stop* next_stop() const;
   const Stop* stop_for(retries::MessageId message) const;
   std::vector<Stop> stops_;

@@ -1,10 +1,11 @@
 // The status line of the Simulation view, and the description for screen readers.
 
 #include "retries_and_idempotency/model.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims::retries_sim {
 
-// How the latest order ended. Empty if there is none.
+// The outcome as a sentence. Empty if there is none yet.
 std::string Retries::finding() const {
   constexpr Text findings[] = {"",
                                texts::found_double_charge,
@@ -19,7 +20,7 @@ std::string Retries::finding() const {
   return fill(findings[static_cast<std::size_t>(outcome())], {{"total", dollars(total())}});
 }
 
-// Empty if nothing is under way.
+// Empty if nothing is in progress.
 Text Retries::progress() const {
   if (waiting_message() != 0) return texts::message_waits;
   if (is_write_paused())
@@ -39,7 +40,7 @@ Text Retries::progress() const {
 
 StatusLine Retries::status_line() const {
   if (moving()) return {.news = progress()};
-  if (!progress().empty()) return {.news = progress(), .control = "deliver"};
+  if (!progress().empty()) return {.news = joined(finding(), progress()), .control = "deliver"};
   return {.news = status() ? finding() : fill(texts::ready, {{"price", dollars(price)}}),
           .control = "pay"};
 }

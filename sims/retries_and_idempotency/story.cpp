@@ -1,34 +1,35 @@
 // The story: the learner is the network. Each fix leaves a smaller gap for a second charge.
 
 #include "retries_and_idempotency/model.hpp"
-#include "retries_and_idempotency/staging.hpp"
 
 namespace microsims::retries_sim {
 namespace {
 
 using tasks::lost, tasks::note, tasks::won;
 
-bool is_over(const Retries& shop) {
-  return shop.status() && shop.status() != Status::waiting;
-}
-
 tasks::Status retry_goal(const tasks::Attempt& attempt, const Retries& shop) {
   if (shop.count(Operation::charge) > 1)
     return won(texts::retry_result, {{"total", Retries::dollars(shop.total())}});
-  if (is_over(shop)) return lost(texts::retry_paid);
+  if (shop.is_over()) return lost(texts::retry_paid);
   if (attempt.count("retried") == 0) return {};
-  return note(shop.total() == 0 ? texts::retry_nothing_yet : texts::retry_again);
+  if (shop.total() == 0) return note(texts::retry_nothing_yet);
+  const bool has_retried_since =
+      shop.checkout().writes().back().attempt + 1 < shop.checkout().attempts().size();
+  return has_retried_since ? note(texts::retry_again) : tasks::Status{};
 }
 
 tasks::Status give_up_goal(const tasks::Attempt&, const Retries& shop) {
-  if (!is_over(shop)) return {};
+  if (!shop.is_over()) return {};
   if (shop.status() != Status::unknown) return lost(texts::give_up_paid);
   return shop.total() > 0 ? won(texts::give_up_result) : lost(texts::give_up_unpaid);
 }
 
 tasks::Status key_goal(const tasks::Attempt& attempt, const Retries& shop) {
   if (attempt.count("replayed") == 0) return {};
-  return shop.status() == Status::paid ? won(texts::key_result) : note(texts::key_found);
+  if (shop.status() == Status::paid) return won(texts::key_result);
+  const bool is_replying =
+      shop.status() && shop.checkout().attempts().back().was_replayed && !shop.awaits_timeout();
+  return is_replying ? note(texts::key_found) : tasks::Status{};
 }
 
 // While a message waits, the clock stands still, so the server can't restart by itself.
@@ -65,7 +66,7 @@ bool was_too_early(const tasks::Attempt& attempt, std::string_view fault, std::s
 
 tasks::Status profit_goal(const tasks::Attempt& attempt, const Retries& shop) {
   if (shop.total() < 0) return won(texts::profit_result);
-  if (is_over(shop)) return lost(texts::profit_none, {{"total", Retries::dollars(shop.total())}});
+  if (shop.is_over()) return lost(texts::profit_none, {{"total", Retries::dollars(shop.total())}});
   return was_too_early(attempt, "discard", "refunding") ? lost(texts::profit_early)
                                                         : tasks::Status{};
 }
@@ -83,17 +84,15 @@ tasks::Status overlap_goal(const tasks::Attempt& attempt, const Retries& shop) {
 
 const tasks::Story& retries_story() {
   using tasks::goal;
-  constexpr Staging by_hand = show(Layout::checkout, Part::first_request);
+  constexpr std::string_view charge_the_card = "deliver ... deliver ...";
   static const tasks::Story story{
       .steps = {{.texts = texts::tasks::retry(),
                  .controls = "deliver,discard",
-                 .shows = by_hand,
                  .goal = goal<retry_goal>,
                  .solution = "deliver ... +900 discard ... +900 deliver ..."},
                 {.texts = texts::tasks::give_up(),
                  .settings = "retry=false",
                  .controls = "deliver,discard",
-                 .shows = by_hand,
                  .correct = 3,
                  .goal = goal<give_up_goal>,
                  .solution = "deliver ... +900 discard ..."},
@@ -101,7 +100,6 @@ const tasks::Story& retries_story() {
                  .settings = "dedupe=key",
                  .start = "deliver ... discard ...",
                  .controls = "deliver,discard",
-                 .shows = by_hand,
                  .correct = 1,
                  .goal = goal<key_goal>,
                  .solution = "deliver ... +900 deliver ..."},
@@ -126,20 +124,22 @@ const tasks::Story& retries_story() {
                  .solution = "pay ..."}},
       .puzzles = {{.texts = texts::tasks::profit(),
                    .settings = "item=sold-out",
+                   .start = charge_the_card,
+                   .former_start = "",
                    .controls = "deliver,discard",
-                   .shows = by_hand,
                    .goal = goal<profit_goal>,
-                   .solution = "deliver ... deliver ... deliver ... deliver ... deliver ... +900 "
+                   .solution = "deliver ... deliver ... deliver ... +900 "
                                "discard ... +900 deliver ...",
                    .budget = {"discard", 1},
                    .depth = 8},
                   {.texts = texts::tasks::overlap(),
                    .settings = "dedupe=key-in-transaction&item=sold-out&unique-key=false",
                    .former_settings = "dedupe=key-in-transaction&unique-key=false",
+                   .start = charge_the_card,
+                   .former_start = "",
                    .controls = "deliver,discard,hold",
-                   .shows = by_hand,
                    .goal = goal<overlap_goal>,
-                   .solution = "deliver ... deliver ... deliver ... deliver ... +900 hold ... +900 "
+                   .solution = "deliver ... deliver ... +900 hold ... +900 "
                                "deliver ... +900 deliver ...",
                    .budget = {"discard,hold", 1},
                    .depth = 8}},

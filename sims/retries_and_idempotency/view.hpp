@@ -1,6 +1,6 @@
 #pragma once
 // The scene is a sequence diagram, in which time runs downward. Beside it is the payment server's
-// record of the card, where each entry lines up with the request that made it.
+// ledger for the card, where each entry lines up with the request that made it.
 
 #include "retries_and_idempotency/model.hpp"
 #include "stage/draw/canvas.hpp"

@@ -13,28 +13,28 @@ TEST_CASE("Retries: each task describes what the learner did", "[retries-and-ide
        {"retry", "discard ...", texts::retry_nothing_yet, {texts::request_lost}},
        {"retry", "deliver ... discard ...", texts::retry_again, {texts::reply_lost}},
        {"retry", "deliver ... discard ... deliver ...", texts::retry_result, {"$40"}},
+       {"retry", "discard ... deliver ...", {}},
+       {"retry", "discard ... deliver ... discard ...", texts::retry_again},
        {"give-up", "discard ...", texts::give_up_unpaid, {texts::is_unknown, "$0"}},
        {"give-up", "deliver ... discard ...", texts::give_up_result, {texts::is_unknown, "$20"}},
        {"key", "deliver ...", texts::key_found, {texts::key_found_note, texts::ok}},
        {"key", "deliver ... discard ... deliver ... deliver ...", texts::key_result, {"$20"}},
+       {"key", "deliver ... discard ...", {}},
        {"crash", "deliver ...", texts::crash_too_late},
        {"crash", "server=false ... deliver ...", texts::crash_result, {"$40", texts::no_key}},
        {"crash", "server=false ... server=false", texts::down_again},
-       {"atomic", "server=false ...", texts::atomic_rolled_back, {"$0"}},
+       {"atomic", "server=false ...", texts::atomic_rolled_back, {"$0", texts::key_lock}},
        {"atomic", "server=false ... deliver ... deliver ...", texts::atomic_result, {"$20"}},
        {"profit", "deliver ... discard ...", texts::profit_early},
-       {"profit", "deliver ... deliver ... deliver ... deliver ... discard ...",
-        texts::profit_early},
-       {"profit", "deliver ... deliver ... deliver ... deliver ... deliver ... discard ...", {}},
-       {"overlap", "hold ...", texts::overlap_early},
-       {"overlap", "deliver ... deliver ... deliver ... deliver ... hold ...", {}},
-       {"overlap", "hold ... deliver ...", texts::overlap_early, {"$40"}},
+       {"profit", "deliver ... deliver ... discard ...", texts::profit_early},
+       {"profit", "deliver ... deliver ... deliver ... discard ...", {}},
+       {"overlap", "hold ...", texts::overlap_early, {texts::no_key_lock}},
+       {"overlap", "deliver ... deliver ... hold ...", {}},
        {"overlap", "deliver ... discard ...", texts::overlap_dropped},
-       {"overlap", "deliver ... deliver ... hold ... deliver ...", texts::overlap_early},
-       {"overlap", "deliver ... deliver ... deliver ... deliver ... deliver ...",
-        texts::overlap_committed},
+       {"overlap", "hold ... deliver ...", texts::overlap_early},
+       {"overlap", "deliver ... deliver ... deliver ...", texts::overlap_committed},
        {"overlap",
-        "deliver ... deliver ... deliver ... deliver ... hold ... deliver ... deliver ...",
+        "deliver ... deliver ... hold ... deliver ... deliver ...",
         texts::overlap_result,
         {"−$20"}}});
   CHECK(play::correct_answer(sim, "give-up") == texts::give_up_answer_3);
@@ -67,6 +67,31 @@ TEST_CASE("Retries: a double charge despite a key is blamed on the right cause",
                    "deliver ...") == Outcome::overlapped);
 }
 
+TEST_CASE("Retries: a double charge is stamped and described before the order ends",
+          "[retries-and-idempotency]") {
+  Session session{*find_sim("retries-and-idempotency"), 1};
+  play::moves(session,
+              "dedupe=key-in-transaction item=sold-out unique-key=false hold ... deliver ...");
+  const Retries& model = play::model_of<Retries>(session);
+  CHECK(play::scene_shows(session, "$40"));
+  CHECK(model.card_stamp().first == texts::verdict_charges);
+  CHECK(model.describe().find(texts::found_overlapped.view()) != std::string::npos);
+  CHECK_FALSE(model.is_repeat(model.checkout().writes()[0]));
+  CHECK(model.is_repeat(model.checkout().writes()[1]));
+}
+
+TEST_CASE("Retries: a link that plays a puzzle from its first charge still wins",
+          "[retries-and-idempotency]") {
+  for (const char* link :
+       {"?item=sold-out&task=profit&seed=1&do=deliver@0,deliver@9,deliver@18,deliver@27,"
+        "deliver@36,discard@45,deliver@54&at=63",
+        "?dedupe=key-in-transaction&item=sold-out&unique-key=false&task=overlap&seed=1&do="
+        "deliver@0,deliver@9,deliver@18,deliver@27,hold@36,deliver@45,deliver@54&at=63"}) {
+    const auto session = play::open(*find_sim("retries-and-idempotency"), link);
+    CHECK(session->tasks().status().kind == tasks::Status::Kind::won);
+  }
+}
+
 TEST_CASE("Retries: no timeout expires while the learner thinks", "[retries-and-idempotency]") {
   Session session{*find_sim("retries-and-idempotency"), 1};
   play::moves(session, "deliver +600000 deliver ...");
@@ -90,7 +115,7 @@ TEST_CASE("Retries: on both boards, a request can be delivered, dropped or delay
           "[retries-and-idempotency]") {
   Session session{*find_sim("retries-and-idempotency"), 1};
   play::open_task(session, "overlap");
-  for (int message = 0; message < 5; ++message) {
+  for (int message = 0; message < 3; ++message) {
     for (const ImVec2 size : {ImVec2{1000, 560}, ImVec2{390, 410}}) {
       CHECK(play::scene_shows(session, texts::deliver_short, size));
       if (message % 2 == 0) CHECK(play::scene_shows(session, texts::hold_short, size));
