@@ -17,19 +17,20 @@ using distributed::simulation::milliseconds;
 
 namespace {
 
-constexpr Milliseconds calm = 4000ms;       // how long a result stays up before a random incident
-constexpr double max_requests = 64000;      // per second
-constexpr double eventful_requests = 8000;  // random incidents start at this rate
+constexpr Milliseconds incident_delay =
+    4000ms;                                  // how long a result stays up before a random incident
+constexpr double max_requests = 64000;       // per second
+constexpr double incident_threshold = 8000;  // random incidents start at this rate
 
 // A challenge's starting point, its targets, and its budget in dollars per hour.
-struct Task {
+struct ChallengeSpec {
   distributed::growth::Demand demand{};
   distributed::growth::Setup setup{};
   Goals goals{};
   double budget = 0;
 };
 const Goals strict{10, 0.999, 0.1, 1};
-const Task tasks[] = {
+const ChallengeSpec challenge_specs[] = {
     {},
     {{2500, 0.2, 5e6}, {}, {}, 0.17},
     {{15000, 0.2, 50e6}, {16, true, false, 400, 0, 1, false}, strict, 1.4},
@@ -37,8 +38,8 @@ const Task tasks[] = {
     {{15000, 0.1, 40e6}, {8, true, false, 400, 0, 1, false}, strict, 0.7},
     {{20000, 0.5, 200e6}, {16, true, true, 20, 3, 1, false}, strict, 3},
     {{20000, 0.1, 20e6, 0.7}, {4, true, true, 20, 0, 8, false}, {5}, 1.5}};
-const Task& task_of(GrowADatabase::Challenge challenge) {
-  return tasks[static_cast<int>(challenge)];
+const ChallengeSpec& spec_of(GrowADatabase::Challenge challenge) {
+  return challenge_specs[static_cast<int>(challenge)];
 }
 
 }  // namespace
@@ -47,15 +48,15 @@ GrowADatabase::GrowADatabase(std::uint64_t seed)
     : rng_(seed), database_(setup_, demand_, rng_, costs_) {
   declare();
   start_measuring();  // so that the first frame has metrics
-  simulate(served);
+  simulate(measured);
   record_ = {};
 }
 
 const Goals& GrowADatabase::goals() const {
-  return task_of(challenge_).goals;
+  return spec_of(challenge_).goals;
 }
 double GrowADatabase::budget() const {
-  return task_of(challenge_).budget;
+  return spec_of(challenge_).budget;
 }
 
 // Estimated from recent requests until the measurement is done.
@@ -78,6 +79,11 @@ GrowADatabase::Queue GrowADatabase::queue() const {
   queue.refused = gauges.answered_share < goals().answered_share ? 1 - gauges.answered_share : 0;
   if (queue.refused > 0) queue.length = 1;
   queue.slow = gauges.p99_ms > goals().p99_ms;
+  queue.expected_refused =
+      event_ ? queue.refused
+             : 1 - distributed::growth::gauges(setup_, demand_, costs_).answered_share;
+  const CpuDemand cpu = cpu_demand();
+  queue.is_growing = cpu.load.busy() > 1 && !cpu.ignores_incident;
   return queue;
 }
 
@@ -136,7 +142,7 @@ void GrowADatabase::declare_experiments() {
       controls_.choice("challenge", texts::challenge, challenge_, texts::challenges);
   challenge.changed = [this] { start_challenge(); };
   challenge.warning = [this] { return replacement_warning(); };
-  controls_.button("keep", texts::keep, MarkKind::read, [this] { kept_ = present_; })
+  controls_.button("keep", texts::keep, MarkKind::read, [this] { saved_ = present_; })
       .when([this] { return !measuring(); }, texts::measure_first);
   controls_.explore(texts::section_events);
   controls_.choice("event", texts::event, chosen_event_, texts::events);
@@ -173,22 +179,22 @@ void GrowADatabase::grow() {
   demand_.rows *= 2;
   has_grown_ = true;
   event_is_due_ =
-      has_random_events_ && challenge_ == Challenge::none && demand_.requests >= eventful_requests;
-  has_tried_ = false;
+      has_random_events_ && challenge_ == Challenge::none && demand_.requests >= incident_threshold;
+  has_tried_remedy_ = false;
   record_.mark(now(), MarkKind::act, "grown", texts::grown);
   start_measuring();
   was_repaired_ = repairs;
 }
 
 Text GrowADatabase::replacement_warning() const {
-  return has_grown_ || !(setup_ == task_of(challenge_).setup) ? texts::replaces_shop : Text{};
+  return has_grown_ || !(setup_ == spec_of(challenge_).setup) ? texts::replaces_shop : Text{};
 }
 
 void GrowADatabase::start_challenge() {
-  const Task& task = task_of(challenge_);
-  demand_ = task.demand;
-  setup_ = task.setup;
-  has_grown_ = event_is_due_ = has_seen_event_ = has_tried_ = false;
+  const ChallengeSpec& spec = spec_of(challenge_);
+  demand_ = spec.demand;
+  setup_ = spec.setup;
+  has_grown_ = event_is_due_ = has_seen_event_ = has_tried_remedy_ = false;
   event_.reset();
   record_.mark(now(), MarkKind::act, "challenge",
                texts::challenges[static_cast<int>(challenge_)].label);
@@ -210,7 +216,7 @@ void GrowADatabase::start_measuring() {
   present_.gauges.cost_per_hour = distributed::growth::cost_per_hour(setup_, costs_);
   begun_ = database_.now();
   passed_ = 0ms;
-  ends_ = served;
+  ends_ = measured;
 }
 
 void GrowADatabase::simulate(Milliseconds time) {
@@ -225,7 +231,7 @@ void GrowADatabase::simulate(Milliseconds time) {
   go_to(until);
   passed_ = until;
   if (passed_ < ends_) return;
-  if (ends_ == served) return finish_measuring(now() + time);
+  if (ends_ == measured) return finish_measuring(now() + time);
   event_is_due_ = false;
   // The first incident is always a crash, which is the most common kind.
   const std::uint32_t next =
@@ -240,7 +246,7 @@ void GrowADatabase::finish_measuring(Milliseconds at) {
   if (kept && budget() > 0) solved_ |= 1u << static_cast<int>(challenge_);
   record_.mark(at, kept ? MarkKind::settled : MarkKind::lost, kept ? "kept" : "broken",
                news().head);
-  if (kept && event_is_due_) ends_ += calm;
+  if (kept && event_is_due_) ends_ += incident_delay;
 }
 
 void GrowADatabase::evaluate() {
@@ -267,7 +273,7 @@ GrowADatabase::Solution GrowADatabase::solution(const Setup& setup, const Gauges
 
 void GrowADatabase::apply(Remedy remedy, bool undo) {
   remedy_ = remedy;
-  has_tried_ = true;
+  has_tried_remedy_ = true;
   setup_ = with(setup_, remedy_, undo);
   record_.mark(now(), MarkKind::heal, undo ? "taken-back" : "applied",
                fill(undo ? texts::taken_back : texts::applied,
@@ -277,7 +283,7 @@ void GrowADatabase::apply(Remedy remedy, bool undo) {
 
 void GrowADatabase::start_event(Event event, Milliseconds at) {
   event_ = event;
-  has_tried_ = false;
+  has_tried_remedy_ = false;
   needs_backup_ = false;
   // The latest measurement may be of an earlier design.
   lost_seconds_ = event == Event::machine || event == Event::region
@@ -309,7 +315,7 @@ void GrowADatabase::apply_event() {
 
 void GrowADatabase::end_event() {
   event_.reset();
-  demand_.hot_share = task_of(challenge_).demand.hot_share;
+  demand_.hot_share = spec_of(challenge_).demand.hot_share;
   for (std::uint32_t i = 0; i < database_.machines(); ++i) {
     if (!database_.up(i)) database_.set_up(i, true);
   }
@@ -325,6 +331,18 @@ std::optional<distributed::growth::MachineLoad> GrowADatabase::load_after_crash(
   Setup rest = setup_;
   --rest.replicas;
   return distributed::growth::load_of(rest, demand_, costs_);
+}
+
+GrowADatabase::CpuDemand GrowADatabase::cpu_demand() const {
+  if (const auto load = load_after_crash()) return {*load};
+  return {load_, event_ && event_ != Event::celebrity};
+}
+
+// The formula covers the first shard, and the others only while they are just like it.
+double GrowADatabase::server_load(std::uint32_t server) const {
+  const CpuDemand cpu = cpu_demand();
+  const bool is_covered = server <= setup_.replicas || (!event_ && demand_.hot_share == 0);
+  return is_covered && !cpu.ignores_incident ? cpu.load.busy() : database_.busy(server);
 }
 
 GrowADatabase::LoadHistory GrowADatabase::load_history() const {

@@ -30,6 +30,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   using Demand = distributed::growth::Demand;
   using Setup = distributed::growth::Setup;
   using Gauges = distributed::growth::Gauges;
+  using Work = distributed::growth::Work;
 
   enum class Challenge : std::uint8_t { none, startup, shop, cluster, forum, photos, celebrity };
   static constexpr std::size_t challenges = 6;
@@ -45,9 +46,10 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   };
 
   struct Queue {
-    double length = 0;   // from 0 to 1, on a compressed scale of the mean wait
-    double refused = 0;  // the share of requests that are rejected
-    bool slow = false;
+    double length = 0;            // from 0 to 1, on a compressed scale of the mean wait
+    double refused = 0;           // the share of requests that are rejected
+    double expected_refused = 0;  // the same by formula, which is steady from run to run
+    bool slow = false, is_growing = false;
   };
 
   /// The best next move when a target is missed.
@@ -82,7 +84,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   /// The latest measurement.
   const Solution& present() const { return present_; }
   /// The design that was saved for comparison, and the cheapest one expected to meet the targets.
-  const std::optional<Solution>& kept() const { return kept_; }
+  const std::optional<Solution>& kept() const { return saved_; }
   const std::optional<Solution>& cheapest() const { return cheapest_; }
 
   /// Expected CPU demand on the busiest server, by kind of work.
@@ -90,14 +92,27 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   /// The same for the servers that a crash has left. Empty unless a replica has taken over, and with
   /// quorums, whose size this would get wrong.
   std::optional<distributed::growth::MachineLoad> load_after_crash() const;
-  /// That demand after each change in this run, in percent, with and without the selected remedy.
+  /// Whichever of those two applies, and whether it leaves out an incident that has no formula.
+  struct CpuDemand {
+    distributed::growth::MachineLoad load;
+    bool ignores_incident = false;
+  };
+  CpuDemand cpu_demand() const;
+  std::string cpu_demand_text() const;
+  /// One server's CPU demand, or its measured utilization if no formula covers it.
+  double server_load(std::uint32_t server) const;
+  /// Why this work takes as much time as it does. Empty if the design doesn't explain it.
+  Text cause_of(Work work) const;
+  /// Which failures the design would survive, or why it wouldn't.
+  Text crash_finding() const;
+  /// CPU demand after each change in this run, in percent, with and without the selected remedy.
   struct LoadHistory {
     std::vector<double> actual, without;
   };
   LoadHistory load_history() const;
 
   /// The five metrics, with the cost last. Those that miss their target have Tone::bad.
-  std::vector<Metric> metrics() const override { return gauges_of(present_); }
+  std::vector<Metric> metrics() const override { return metrics_of(present_); }
   /// The same metrics formatted for display. They update during a measurement.
   std::vector<Metric> live_metrics() const;
   /// The target for the metric with this id, such as "≤ 10 ms". Empty for any other id.
@@ -119,7 +134,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
 
   Milliseconds busy_for() const override { return ends_ - passed_; }
   /// Whether present() is out of date.
-  bool measuring() const { return moving() && ends_ == served; }
+  bool measuring() const { return moving() && ends_ == measured; }
   void state(Json& json) const override;
   std::string describe() const override;
   std::string describe_experiments() const override;
@@ -130,8 +145,8 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   void simulate(Milliseconds time) override;
 
  private:
-  // After a change, the queues settle and are then measured until `served`.
-  static constexpr Milliseconds settled = 1000ms, served = 3000ms;
+  // After a change, the queues settle and are then measured until `measured`.
+  static constexpr Milliseconds settled = 1000ms, measured = 3000ms;
 
   /// How much faster than the clock the servers run. Light traffic needs longer to give a good sample.
   int speedup() const { return static_cast<int>(std::clamp(32000 / demand_.requests, 2., 10.)); }
@@ -152,16 +167,16 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   void end_event();
   std::string event_words() const;
   std::string price_words() const;
-  std::vector<Metric> gauges_of(const Solution& solution) const;
-  std::vector<Metric> formatted_gauges_of(const Solution& solution) const;
+  std::vector<Metric> metrics_of(const Solution& solution) const;
+  std::vector<Metric> formatted_metrics_of(const Solution& solution) const;
   Solution solution(const Setup& setup, const Gauges& gauges) const;
   bool all_solved() const { return std::popcount(solved_) == int{challenges}; }
   double penalty(const Setup& setup) const;
   const Named& most_urgent_miss() const;
   Advice advice() const;
   std::string while_measuring() const;
-  StatusLine off_target_hint() const;
-  StatusLine on_target_hint() const;
+  StatusLine off_target_status() const;
+  StatusLine on_target_status() const;
 
   Remedy remedy_ = Remedy::index;
   Challenge challenge_ = Challenge::none;
@@ -174,7 +189,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   distributed::growth::GrownDatabase database_;
   distributed::growth::MachineLoad load_;
   Solution present_;
-  std::optional<Solution> kept_, cheapest_;
+  std::optional<Solution> saved_, cheapest_;
   std::optional<Advice> shown_advice_;
   std::vector<std::pair<Demand, Setup>> steps_;  // every change since the run or challenge began
   Milliseconds passed_ = 0ms, ends_ = 0ms;       // both count from the last change
@@ -183,9 +198,9 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   unsigned solved_ = 0;                          // one bit per challenge
   std::optional<Event> event_;
   bool has_grown_ = false, event_is_due_ = false, has_seen_event_ = false;
-  bool needs_backup_ = false;  // at some point, the incident left no server to copy from
-  bool was_repaired_ = false;  // the last change doubled traffic and ended an incident
-  bool has_tried_ = false;     // a remedy was changed since the current problem began
+  bool needs_backup_ = false;      // at some point, the incident left no server to copy from
+  bool was_repaired_ = false;      // the last change doubled traffic and ended an incident
+  bool has_tried_remedy_ = false;  // a remedy was changed since the current problem began
 };
 
 const tasks::Story& grow_a_database_story();

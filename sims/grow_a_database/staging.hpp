@@ -9,12 +9,11 @@ namespace microsims::growth_scene {
 enum class Layout { store, dashboard };
 
 enum class Part {
-  growth,    ///< the chip that doubles the traffic
   customer,  ///< Ann, when she is turned away
   cores,     ///< this and the next two are steppers
   replicas,
   shards,
-  disk,      ///< what a crash would lose, or has lost
+  disk,      ///< the chip that adds a replica, and the writes that a crash lost
   staleness  ///< the metric for stale reads, which the story doesn't teach
 };
 

@@ -84,13 +84,13 @@ std::string GrowADatabase::while_measuring() const {
   if (challenge_ != Challenge::none && steps_.size() == 1) {
     return as_sentence(texts::challenge_words[static_cast<int>(challenge_)]);
   }
-  if (has_tried_) return texts::watch_change;
+  if (has_tried_remedy_) return texts::watch_change;
   if (event_) return as_sentence(texts::happened[static_cast<int>(*event_)]);
   return was_repaired_ ? texts::watch_repaired
                        : fill(texts::watch, {{"requests", demand_.requests}});
 }
 
-StatusLine GrowADatabase::off_target_hint() const {
+StatusLine GrowADatabase::off_target_status() const {
   const std::string symptom = event_        ? event_words()
                               : is_rising() ? texts::not_for_long
                                             : most_urgent_miss().label;
@@ -110,7 +110,7 @@ StatusLine GrowADatabase::off_target_hint() const {
           .control = "show-hint"};
 }
 
-StatusLine GrowADatabase::on_target_hint() const {
+StatusLine GrowADatabase::on_target_status() const {
   if (budget() > 0)
     return {.news = two_sentences(news().head, news().words), .control = "next-challenge"};
   if (!controls_.find("grow")->is_enabled()) {
@@ -118,7 +118,7 @@ StatusLine GrowADatabase::on_target_hint() const {
             .control = "next-challenge"};
   }
   if (event_) return {.news = two_sentences(event_words(), texts::all_served), .control = "grow"};
-  if (has_tried_ && is_in_use(setup_, remedy_)) {
+  if (has_tried_remedy_ && is_in_use(setup_, remedy_)) {
     return {.news = joined(texts::all_served, texts::remedy_words[static_cast<int>(remedy_)]),
             .control = "grow"};
   }
@@ -128,9 +128,9 @@ StatusLine GrowADatabase::on_target_hint() const {
 
 StatusLine GrowADatabase::status_line() const {
   const bool is_lone_quorum =
-      has_tried_ && remedy_ == Remedy::quorum && setup_.majority && setup_.replicas == 0;
+      has_tried_remedy_ && remedy_ == Remedy::quorum && setup_.majority && setup_.replicas == 0;
   if (measuring()) return {.news = is_lone_quorum ? texts::lone_quorum : while_measuring()};
-  StatusLine result = meets_targets() ? on_target_hint() : off_target_hint();
+  StatusLine result = meets_targets() ? on_target_status() : off_target_status();
   if (is_lone_quorum && !shown_advice_)
     result.news = two_sentences(news().head, texts::lone_quorum);
   return result;

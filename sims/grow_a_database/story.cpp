@@ -37,19 +37,19 @@ Status scans_goal(const Attempt& attempt, const GrowADatabase& store) {
   if (store.database().demand().requests < 4000) return note(texts::scans_for_now);
   if (!is_measured(attempt, store)) return note(texts::watch_change);
   if (has_index) return won(texts::scans_result);
-  return miss(texts::scans_costly, {{"count", store.database().setup().cores}});
+  return won(texts::scans_costly, {{"count", store.database().setup().cores}});
 }
 
 Status tune_goal(const Attempt& attempt, const GrowADatabase& store) {
+  const auto& setup = store.database().setup();
+  const bool has_pool = is_in_use(setup, Remedy::pool);
+  if (has_pool && setup.copied_column && setup.cache) return miss(texts::tune_too_many);
   if (is_measured(attempt, store) && store.meets_targets()) return won(texts::tune_result);
   // Explains the remedy that the learner has just applied.
-  const auto& setup = store.database().setup();
   Text words;
   for (const Mark& mark : attempt.marks) {
-    if (mark.id == "toggle-pool")
-      words = is_in_use(setup, Remedy::pool) ? texts::tune_pool : Text{};
-    if (mark.id == "toggle-column")
-      words = is_in_use(setup, Remedy::column) ? texts::tune_column : Text{};
+    if (mark.id == "toggle-pool") words = has_pool ? texts::tune_pool : Text{};
+    if (mark.id == "toggle-column") words = setup.copied_column ? texts::tune_column : Text{};
     if (mark.id == "toggle-cache") words = setup.cache ? texts::tune_cache : Text{};
   }
   return words.empty() ? Status{} : note(words);
@@ -57,6 +57,7 @@ Status tune_goal(const Attempt& attempt, const GrowADatabase& store) {
 
 Status replica_goal(const Attempt& attempt, const GrowADatabase& store) {
   if (!is_measured(attempt, store) || store.database().setup().replicas == 0) return {};
+  if (store.load().busy() >= 0.9) return note(texts::replica_one, {{"load", load_of(store)}});
   return won(texts::replica_result, {{"load", load_of(store)}});
 }
 
@@ -111,14 +112,14 @@ const tasks::Story& grow_a_database_story() {
   static const tasks::Story story{
       .steps = {{.texts = texts::tasks::overload(),
                  .controls = "grow",
-                 .shows = show(Layout::store, Part::growth, Part::customer),
+                 .shows = show(Layout::store, Part::customer),
                  .goal = goal<overload_goal>,
                  .solution = "grow ... grow ..."},
                 {.texts = texts::tasks::scans(),
                  .settings = no_incidents,
                  .start = "grow grow ...",
                  .controls = "grow,toggle-index,add-cores,remove-cores",
-                 .shows = show(Layout::store, Part::growth, Part::customer, Part::cores),
+                 .shows = show(Layout::store, Part::customer, Part::cores),
                  .correct = 2,
                  .goal = goal<scans_goal>,
                  .solution = "add-cores ... grow ... remove-cores toggle-index ..."},
@@ -129,15 +130,16 @@ const tasks::Story& grow_a_database_story() {
                  .shows = show(Layout::store, Part::customer),
                  .hides_hand = true,
                  .goal = goal<tune_goal>,
-                 .solution = "toggle-pool ... toggle-column ... toggle-cache ..."},
+                 .solution = "toggle-pool ... toggle-cache ..."},
                 {.texts = texts::tasks::replica(),
                  .settings = no_incidents,
                  .start = "toggle-index toggle-pool toggle-column toggle-cache add-cores grow grow "
                           "grow grow grow ...",
-                 .controls = "add-replica",
+                 .controls = "add-replica,remove-replica",
+                 .shows = show(Layout::store, Part::replicas),
                  .correct = 2,
                  .goal = goal<replica_goal>,
-                 .solution = "add-replica ..."},
+                 .solution = "add-replica ... add-replica ..."},
                 {.texts = texts::tasks::shard(),
                  .settings = no_incidents,
                  .start =

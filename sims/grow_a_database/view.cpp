@@ -1,4 +1,4 @@
-// The scene's compositions, the path of the requests, and the metrics.
+// The scene's plans, the path of the requests, and the metrics.
 
 #include "grow_a_database/view.hpp"
 
@@ -13,74 +13,70 @@ namespace {
 using namespace cast;
 namespace texts = grow_a_database_texts;
 
-constexpr Plan wide_store{.shop = {20, 6, 184, 226},
-                          .queue = {350, 86, 266, 76},
-                          .cache = {272, 34},
-                          .cache_radius = 27,
-                          .exit = {350, 236},
-                          .stamp = {410, 286},
-                          .customer = {520, 178, 80, 126},
-                          .fleet = {660, 4, 336, 240},
-                          .radius = 70,
-                          .disk = {828, 254},
-                          .steppers = {{828, 312}, {-220, 0}},
-                          .bar = {10, 384, 980, 66},
-                          .tuning = {{{120, 508}, {365, 508}, {610, 508}, {860, 508}}}};
-constexpr Plan narrow_store{.shop = {5, 2, 98, 120},
-                            .queue = {146, 56, 88, 40},
-                            .cache = {123, 15},
-                            .cache_radius = 11,
-                            .exit = {146, 118},
-                            .stamp = {184, 150},
-                            .fleet = {250, 2, 138, 148},
-                            .radius = 42,
-                            .disk = {319, 168},
-                            .steppers = {{319, 214}, {-140, 0}},
-                            .bar = {4, 262, 382, 42},
-                            .tuning = {{{66, 350}, {142, 388}, {206, 350}, {316, 388}}}};
-constexpr Plan wide_dashboard{.shop = {20, 6, 184, 218},
-                              .queue = {350, 62, 266, 56},
-                              .cache = {272, 24},
-                              .cache_radius = 20,
-                              .exit = {330, 150},
-                              .stamp = {420, 150},
-                              .fleet = {660, 4, 336, 172},
-                              .radius = 60,
-                              .steppers = {{886, 208}, {-220, 0}},
-                              .options = {{610, 256}, {260, 0}},
-                              .price = {10, 256},
-                              .bar = {10, 320, 980, 56},
-                              .tuning = {{{120, 436}, {365, 436}, {610, 436}, {860, 436}}},
-                              .metrics = {0, 472, 1000, 86}};
-constexpr Plan narrow_dashboard{.shop = {5, 2, 98, 110},
-                                .queue = {146, 43, 88, 30},
-                                .cache = {123, 14},
-                                .cache_radius = 11,
-                                .exit = {141, 95},
-                                .stamp = {194, 95},
-                                .fleet = {250, 2, 138, 112},
-                                .radius = 38,
-                                .steppers = {{326, 135}, {-131, 0}},
-                                .options = {{97, 172}, {190, 0}},
-                                .price = {4, 170},
-                                .bar = {4, 216, 382, 36},
-                                .tuning = {{{66, 294}, {142, 329}, {236, 294}, {316, 329}}},
-                                .metrics = {0, 350, 390, 60}};
+// Indexed by Layout.
+constexpr Plan wide_plans[] = {{.shop = {20, 6, 184, 226},
+                                .servers = {660, 4, 336, 280},
+                                .queue_size = {266, 76},
+                                .queue_gap = 2.2f,
+                                .cache_radius = 27,
+                                .largest_server_radius = 70,
+                                .customer_height = 120,
+                                .row_height = 52,
+                                .stepper_width = 216,
+                                .bar_height = 66,
+                                .remedies_per_row = 4,
+                                .names_benefits = true},
+                               {.shop = {20, 6, 184, 188},
+                                .servers = {660, 4, 336, 196},
+                                .queue_size = {266, 56},
+                                .queue_gap = 2.2f,
+                                .cache_radius = 20,
+                                .largest_server_radius = 64,
+                                .row_height = 50,
+                                .stepper_width = 216,
+                                .bar_height = 56,
+                                .remedies_per_row = 4,
+                                .most_metrics = 5}};
+constexpr Plan narrow_plans[] = {{.shop = {5, 2, 98, 120},
+                                  .servers = {250, 2, 138, 190},
+                                  .queue_size = {88, 40},
+                                  .queue_gap = 1.2f,
+                                  .cache_radius = 11,
+                                  .largest_server_radius = 42,
+                                  .grow_chip_reach = 36,
+                                  .row_height = 38,
+                                  .stepper_width = 130,
+                                  .bar_height = 42,
+                                  .remedies_per_row = 2},
+                                 {.shop = {5, 2, 98, 86},
+                                  .servers = {250, 2, 138, 124},
+                                  .queue_size = {88, 30},
+                                  .queue_gap = 1.2f,
+                                  .cache_radius = 11,
+                                  .largest_server_radius = 38,
+                                  .grow_chip_reach = -2,
+                                  .row_height = 35,
+                                  .stepper_width = 130,
+                                  .bar_height = 36,
+                                  .remedies_per_row = 2,
+                                  .most_metrics = 3}};
 
 struct Storefront {
   Board& board;
-  const Plan& plan;
   const GrowADatabase& model;
 
   const GrowADatabase::Demand& demand = model.database().demand();
   const GrowADatabase::Setup& setup = model.database().setup();
   GrowADatabase::Queue queue = model.queue();
   bool is_dashboard = board.has_layout(Layout::dashboard);
+  const Plan& plan = board.pick(wide_plans, narrow_plans)[is_dashboard ? 1 : 0];
   bool is_rejecting = queue.refused > 0 && !model.measuring();
   float em = board.em();
-  Point fork{plan.cache.x, plan.queue.center().y};
+  Box queue_box = board.box_at(left_of(plan.servers, plan.queue_gap), plan.queue_size);
+  Route inflow{{plan.shop.right(), queue_box.center().y}, queue_box.left_middle()};
+  Point fork = inflow.at(0.45f);  // where cache hits and rejected requests branch off
 
-  // The prop: a shop, with a bar for each doubling of its traffic.
+  // The shop has a bar for each doubling of its traffic.
   void draw_shop() const {
     const Hue& blue = light_theme().pieces[static_cast<std::size_t>(Color::read)];
     const Box& shop = plan.shop;
@@ -110,33 +106,29 @@ struct Storefront {
       const int bars = 1 + static_cast<int>(std::lround(std::log2(demand.requests / 500)));
       const int slots = std::max(bars, 3);
       const float pitch = 0.9f * chart.width / static_cast<float>(slots);
-      for (int i = 0; i < bars; ++i) {
+      for (int i = 0; i < bars && chart.height > 0; ++i) {
         const float height = std::max(2.f, std::ldexp(chart.height, i + 1 - slots));
         board.box({row(slots, {x, 0}, pitch)[i].x - 0.44f * pitch, chart.bottom() - height,
                    0.88f * pitch, height},
                   2, {i + 1 == bars ? blue.fill : rgb(0xcad3dd)});
       }
     }
-    if (board.shows(Part::growth))
-      hang_chips(board, shop,
-                 {{{texts::grow, {{"grow", {}}}}}, Side::below, board.pick(8.f, 36.f)});
+    hang_chips(board, shop, {{{texts::grow, {{"grow", {}}}}}, Side::below, plan.grow_chip_reach});
   }
 
   // A pawn is a customer's request.
   void draw_pawn(Point at, Color color) const {
     const Hue& hue = board.hue(color);
     const Pen::Scope noun = board.as_noun(color);
-    const Pen::Scope placed = board.place(at, plan.queue.height / 76);
+    const Pen::Scope placed = board.place(at, queue_box.height / 76);
     board.path("M-13 22Q-12 2 -5 -6L5 -6Q12 2 13 22Q0 27 -13 22Z", {hue.fill, hue.edge});
     board.disc({0, -14}, 9.5f, {hue.fill, hue.edge});
   }
 
   void draw_queue() const {
-    const Box& box = plan.queue;
+    const Box& box = queue_box;
     const ImU32 red = board.hue(Color::bad).text;
-    const CpuDemand cpu = cpu_demand_of(model);
-    const bool is_growing = !model.measuring() && cpu.load.busy() > 1 && !cpu.ignores_incident;
-    const bool is_bad = is_rejecting || is_growing;
+    const bool is_bad = is_rejecting || queue.is_growing;
     board.box(box, 0.6f * em, {board.theme().board, is_bad ? red : board.theme().rail, 0.15f * em});
     const float pitch = 0.46f * box.height;
     const auto slots = static_cast<int>((box.width - 6) / pitch);
@@ -147,68 +139,64 @@ struct Storefront {
       const Color read = !setup.index && i % 3 == 1 ? Color::conflict : Color::read;
       draw_pawn(row(slots, box.center(), -pitch)[i], writes ? Color::write : read);
     }
-    board.text({box.center().x, box.y - 0.8f * em},
-               model.measuring() ? texts::measuring
-               : is_rejecting    ? texts::queue_full
-               : is_growing      ? texts::queue_growing
-                                 : texts::queue,
+    board.text(above(box, 0.2f),
+               model.measuring()  ? texts::measuring
+               : is_rejecting     ? texts::queue_full
+               : queue.is_growing ? texts::queue_growing
+                                  : texts::queue,
                {.color = is_bad ? red : 0});
     if (!model.measuring() || board.canvas().reduced_motion()) return;
     const auto share = static_cast<float>(std::fmod(in_milliseconds(model.now()) / 500., 1.));
-    draw_pawn(between({plan.shop.right() + em, fork.y}, {box.x - em, fork.y}, share), Color::read);
+    draw_pawn(inflow.trimmed(em, em).at(share), Color::read);
   }
 
   void draw_cache() const {
     const auto hits = distributed::growth::cache_hits(setup, demand, model.costs());
     const double share = demand.hot_share * hits.hot + (1 - demand.hot_share) * hits.others;
-    draw_wire(board, Route{fork, plan.cache}.trimmed(0, 1.3f * plan.cache_radius), Color::read);
-    const Box token = draw_server(board, {.at = plan.cache,
-                                          .radius = plan.cache_radius,
-                                          .number = texts::cache_initial,
-                                          .color = Color::read});
+    const float radius = plan.cache_radius;
+    const Point at{fork.x, plan.shop.y + radius};
+    draw_wire(board, Route{fork, at}.trimmed(0, 1.3f * radius), Color::read);
+    const Box token = draw_server(
+        board, {.at = at, .radius = radius, .number = texts::cache_initial, .color = Color::read});
     const std::string words = fill(texts::cache_hits, {{"share", percent_text(share, 0)}});
-    const Point at{token.right() + 0.3f * em, 0.85f * em};
-    const bool fits = at.x + board.measure(words).x < plan.fleet.x;
-    board.text(at, fits ? words : texts::cache, {.align = Align::left});
+    board.text(right_of(token),
+               board.fitting({words, texts::cache}, plan.servers.x - token.right() - 2));
   }
 
   void draw_rejected() const {
-    draw_wire(board, {fork, {fork.x, plan.exit.y}, plan.exit}, Color::bad);
-    // A sample varies from run to run, so the store shows the expected share, if there is one.
-    const double share =
-        is_dashboard || model.event()
-            ? queue.refused
-            : 1 - distributed::growth::gauges(setup, demand, model.costs()).answered_share;
-    draw_stamp(board, plan.stamp,
-               share < 0.01 ? texts::rejected
-                            : fill(texts::turned_away, {{"share", percent_text(share, 0)}}));
-    if (is_dashboard) return;
-    for (int i = 0; i < 3; ++i)
-      draw_pawn(row(3, {plan.stamp.x, plan.exit.y - 4}, 0.55f * plan.queue.height)[i], Color::idle);
-    if (!board.shows(Part::customer) || !board.is_wide()) return;
-    const Figure ann = draw_person(board, {.feet = plan.customer.bottom_middle(),
-                                           .height = plan.customer.height,
+    // The dashboard's stamp has to agree with the availability that it measured.
+    const double share = is_dashboard ? queue.refused : queue.expected_refused;
+    const Text words = share < 0.01 ? texts::rejected : texts::turned_away;
+    const Box stamp = draw_stamp(board, below(queue_box, 0.6f, Flush::start),
+                                 fill(words, {{"share", percent_text(share, 0)}}));
+    draw_wire(board, {fork, {fork.x, stamp.center().y}, stamp.left_middle()}, Color::bad);
+    if (!board.shows(Part::customer) || plan.customer_height == 0) return;
+    const Box spot =
+        board.box_at(below(queue_box, usual_gap, Flush::end), {4 * em, plan.customer_height});
+    const Figure ann = draw_person(board, {.feet = spot.bottom_middle(),
+                                           .height = spot.height,
                                            .mood = Mood::angry,
                                            .is_bust = true});
-    draw_bubble(board, {694, 246}, texts::elsewhere, ann.mouth, 130);
+    draw_bubble(board, right_of(spot, 0), texts::elsewhere, ann.mouth, 6.5f * em);
   }
 
-  void draw_metrics() const {
+  void draw_metrics(Box area) const {
     const std::vector<Metric> metrics = model.live_metrics();
     const auto misses = [&](const char* id) { return find_metric(metrics, id).tone == Tone::bad; };
     std::vector<Named> shown{std::begin(texts::gauge_tips), std::end(texts::gauge_tips)};
-    // The narrow board has room for three, and prefers those that miss their targets.
+    // Without room for all, show one of each pair, preferably one that misses its target.
     const bool prefers_answered = misses("answeredShare") && !misses("p99Ms");
     const bool prefers_stale = misses("staleShare") && !misses("atRisk");
+    const bool all_fit = shown.size() <= plan.most_metrics;
     std::erase_if(shown, [&](const Named& metric) {
       const std::string_view id = metric.id;
-      if (board.is_wide()) return id == "staleShare" && !board.shows(Part::staleness);
+      if (all_fit) return id == "staleShare" && !board.shows(Part::staleness);
       return id == (prefers_answered ? "p99Ms" : "answeredShare") ||
              id == (prefers_stale ? "atRisk" : "staleShare");
     });
-    Box rest = plan.metrics;
+    const float width = area.width / static_cast<float>(shown.size());
     for (const auto& [id, tip] : shown) {
-      const Box cell = cut_left(rest, plan.metrics.width / static_cast<float>(shown.size()));
+      const Box cell = cut_left(area, width);
       const Metric& metric = find_metric(metrics, id);
       const bool has_target = metric.id != "costPerHour" || model.budget() > 0;
       const bool is_judged = has_target && (metric.value || misses(id));
@@ -219,13 +207,10 @@ struct Storefront {
       const Box value =
           board.text(lines[1] + Point{is_judged ? 0.6f * em : 0, 0}, value_text(metric),
                      {Size::subhead, is_judged ? board.hue(color).text : 0});
-      if (is_judged) {
-        draw_badge(board, misses(id) ? Icon::cross : Icon::check, {value.x - 0.8f * em, lines[1].y},
-                   0.6f * em, color);
-      }
+      if (is_judged) draw_badge(board, verdict_icon(color), left_of(value, 0.2f), 0.6f * em, color);
       const std::string limit = model.target_text(id);
       const std::string target = fill(texts::goal, {{"limit", limit}});
-      const bool fits = board.measure(target, {.is_bold = false}).x < cell.width - 4;
+      const bool fits = board.fits(target, width - 4, {.is_bold = false});
       draw_note(board, lines[2], has_target && fits ? target : limit);
       touch::explain(board.canvas(), board.to_canvas(cell), tip);
     }
@@ -234,13 +219,14 @@ struct Storefront {
   void draw() const {
     if (is_rejecting) draw_rejected();
     if (setup.cache) draw_cache();
-    draw_wire(board, {{plan.shop.right(), fork.y}, {plan.queue.x - 3, fork.y}}, Color::read);
+    draw_wire(board, inflow.trimmed(0, 3), Color::read);
     draw_shop();
-    draw_cpu_demand(board, plan, model);
-    draw_fleet(board, plan, model);
+    draw_fleet(board, plan, model, queue_box);
     draw_queue();
-    draw_remedies(board, plan, model);
-    if (is_dashboard) draw_metrics();
+    Box rest = board.bounds();
+    cut_top(rest, plan.servers.bottom());
+    if (is_dashboard) draw_metrics(cut_bottom(rest, 4.3f * em));
+    draw_cpu_demand(board, plan, model, rest);
   }
 };
 
@@ -248,10 +234,7 @@ struct Storefront {
 
 void GrowADatabaseView::draw(Canvas& canvas, const Box& area, const GrowADatabase& model) {
   Board board{canvas, area, model};
-  const Plan& plan = board.has_layout(Layout::dashboard)
-                         ? board.pick(wide_dashboard, narrow_dashboard)
-                         : board.pick(wide_store, narrow_store);
-  Storefront{board, plan, model}.draw();
+  Storefront{board, model}.draw();
 }
 
 }  // namespace microsims::growth_scene

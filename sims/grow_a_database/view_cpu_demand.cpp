@@ -23,26 +23,27 @@ constexpr Color work_colors[] = {Color::read, Color::peer, Color::conflict, Colo
 struct Switch {
   Text add, remove;
   Remedy remedy;
-  Work work{};
+  Color color = Color::idle;  // of the work that it reduces
   Text benefit{};
 };
-// In the order of the work that they reduce.
+// In the order of the bar's segments.
 constexpr Switch tunings[] = {
-    {texts::add_cache, texts::remove_cache, Remedy::cache, Work::lookup, texts::benefit_cache},
-    {texts::add_column, texts::remove_column, Remedy::column, Work::join, texts::benefit_column},
-    {texts::add_index, texts::remove_index, Remedy::index, Work::search, texts::benefit_index},
-    {texts::add_pool, texts::remove_pool, Remedy::pool, Work::connections, texts::benefit_pool}};
-constexpr Switch options[] = {{texts::add_quorum, texts::remove_quorum, Remedy::quorum},
-                              {texts::add_region, texts::remove_region, Remedy::region}};
+    {texts::add_cache, texts::remove_cache, Remedy::cache, Color::read, texts::benefit_cache},
+    {texts::add_column, texts::remove_column, Remedy::column, Color::peer, texts::benefit_column},
+    {texts::add_index, texts::remove_index, Remedy::index, Color::conflict, texts::benefit_index},
+    {texts::add_pool, texts::remove_pool, Remedy::pool, Color::down, texts::benefit_pool}};
+constexpr Switch replica_options[] = {{texts::add_region, texts::remove_region, Remedy::region},
+                                      {texts::add_quorum, texts::remove_quorum, Remedy::quorum}};
 
-struct CpuBar {
+struct CpuPanel {
   Board& board;
   const Plan& plan;
   const GrowADatabase& model;
 
   const GrowADatabase::Setup& setup = model.database().setup();
-  CpuDemand cpu = cpu_demand_of(model);
+  GrowADatabase::CpuDemand cpu = model.cpu_demand();
   float em = board.em();
+  float remedy_width = board.bounds().width / static_cast<float>(plan.remedies_per_row);
 
   // The largest part absorbs the rounding, so that the parts add up to the total.
   std::string share_text(std::size_t work) const {
@@ -56,216 +57,130 @@ struct CpuBar {
     return percent_text(rest / 100, 0);
   }
 
-  Text cause_of(Work work) const {
-    if (work == Work::search && !setup.index) return texts::cause_scans;
-    if (work == Work::connections && !is_in_use(setup, Remedy::pool)) return texts::cause_crowd;
-    if (model.event()) return {};
-    if (work == Work::write && setup.shards > 1) return texts::cause_split;
-    if (work == Work::write && setup.replicas > 0) return texts::cause_replayed;
-    return work == Work::lookup && setup.replicas > 0 ? texts::cause_shared : Text{};
+  // A segment that is too short for its name gets it in the legend below the bar.
+  void draw_segment(std::size_t work, const Box& box, Box& legend) const {
+    const std::string name = texts::short_names[work], share = share_text(work);
+    const std::string both = phrase({name, " ", share});
+    const std::string cause = model.cause_of(static_cast<Work>(work));
+    const Color color = work_colors[work];
+    const float room = box.width - 0.2f * em;
+    if (!cause.empty() && board.fits(cause, room) && board.fits(both, room))
+      return draw_tile(board, box, {.words = both, .color = color, .detail = cause});
+    if (board.fits(name, room))
+      return draw_tile(board, box, {.words = name, .color = color, .detail = share});
+    if (box.width > 2) draw_tile(board, box, {"", color});
+    const float width = board.measure(both).x + 0.6f * em;
+    if (cpu.load.shares[work] < 0.01 || width > legend.width) return;
+    cut_left(legend, std::clamp(box.center().x - width / 2 - legend.x, 0.f, legend.width - width));
+    draw_text(board, cut_left(legend, width).center(), both, color);
   }
 
-  // Writes as much on a segment as fits beside the limit's line. Returns false if nothing does.
-  bool write_on(Box box, std::size_t work, float limit) const {
-    if (limit > box.x && limit < box.right()) {
-      const Box left = cut_left(box, limit - box.x);
-      if (left.width > box.width) box = left;
-    }
-    const auto fits = [&](std::string_view words) {
-      return !words.empty() && board.measure(words).x + 0.3f * em < box.width;
-    };
-    const std::string name = texts::short_names[work];
-    const std::string share = share_text(work);
-    const std::string both = phrase({name, " ", share}), cause = cause_of(static_cast<Work>(work));
-    if (!fits(name) || !fits(share)) return false;
-    const bool has_cause = fits(cause) && fits(both);
-    const ImU32 color = board.hue(work_colors[work]).ink;
-    const Seats lines = column(2, box.center(), 1.2f * em);
-    board.text(lines[0], has_cause ? both : name, {.color = color});
-    board.text(lines[1], has_cause ? cause : share, {.color = color, .is_bold = false});
-    return true;
-  }
-
-  void draw_heading(float limit) const {
-    const Box& bar = plan.bar;
-    const float y = bar.y - 1.3f * em;
-    const Text each = board.is_wide() ? texts::cpu_demand_each : texts::cpu_demand_each_short;
-    const std::string title = fill(cpu.ignores_incident   ? texts::cpu_demand_before
-                                   : setup.machines() > 1 ? each
-                                                          : texts::cpu_demand,
-                                   {{"share", percent_text(cpu.load.busy(), 0)}});
-    const std::string label = fill(texts::limit, {{"share", percent_text(1, 0)}});
-    const float half = board.measure(label).x / 2, width = board.measure(title).x + 0.5f * em;
-    const float x = std::max(limit, bar.x + half);
-    const bool fits_left = bar.x + width < x - half;
-    const bool fits_right = bar.right() - width > x + half;
-    const bool is_right = !fits_left && fits_right;
-    board.text(
-        {is_right ? x + half + 0.5f * em : bar.x, y}, title,
-        {.color = cpu.load.busy() > 1 ? board.hue(Color::bad).text : 0, .align = Align::left});
-    if (fits_left || fits_right) board.text({x, y}, label);
-    const Route line{{limit, bar.y - 0.55f * em}, {limit, bar.bottom() + 2}};
-    board.line(line, board.theme().region, 0.4f * em);
-    board.line(line, board.theme().text, 0.18f * em);
-  }
-
-  // A bracket shows that the bar describes the only server.
-  void draw_bracket() const {
-    const Box& bar = plan.bar;
-    const float x = plan.fleet.center().x;
-    const float y = bar.y - 0.45f * em;
-    board.line({{x, plan.fleet.center().y}, {x, y}}, board.theme().text_soft, 2);
-    board.line({{bar.x, bar.y - 3}, {bar.x, y}, {bar.right(), y}, {bar.right(), bar.y - 3}},
-               board.theme().text_soft, 2);
-  }
-
-  // Ties a remedy to the work that it would reduce, if there is much of that and no tag is in the way.
-  void draw_string(std::size_t tuning, const Box& segment, const std::vector<Box>& tags) const {
-    const Remedy remedy = tunings[tuning].remedy;
-    if (segment.width < 2 * em || is_in_use(setup, remedy) ||
-        !board.offers({control_id(remedy, false), {}}))
-      return;
-    const Point seat = plan.tuning[tuning];
-    const Point knot{std::clamp(seat.x, segment.x + em, segment.right() - em), segment.bottom()};
-    for (const Box& tag : tags) {
-      if (tag.x < std::max(knot.x, seat.x) && tag.right() > std::min(knot.x, seat.x)) return;
-    }
-    board.line({knot, {seat.x, plan.tuning[0].y - em}, seat}, board.theme().text, 2);
-  }
-
-  void draw() const {
-    const bool is_store = board.has_layout(Layout::store);
-    if (is_store && setup.machines() == 1) draw_bracket();
-    std::array<float, works> shares{};
-    float total = 0;
+  // The scale is fixed up to 200%. Each red dash above the bar is another server's worth of work.
+  void draw_bar(Box bar, Box legend) const {
+    float shares[works], total = 0;
     for (std::size_t work = 0; work < works; ++work) {
       const auto share = static_cast<float>(cpu.load.shares[work]);
       total += shares[work] = board.canvas().tween(phrase({"work ", work}), share, motion_time);
     }
-    const float unit = plan.bar.width / std::max(1.6f, total), limit = plan.bar.x + unit;
-    board.box({plan.bar.x, plan.bar.y, unit, plan.bar.height}, 4, {board.theme().board});
-    Box rest = plan.bar;
-    std::array<Box, works> segments;
+    const float unit = bar.width / std::max(2.f, total);
+    const Box capacity{bar.x, bar.y, unit, bar.height};
+    const Point limit{capacity.right(), bar.y - 0.3f * em};
+    board.box(capacity, 4, {board.theme().board});
+    for (Box excess{limit.x, bar.y - 0.45f * em, (total - 1) * unit, 0.3f * em};
+         excess.width > 3;) {
+      const Box dash = cut_left(excess, std::min(excess.width, std::max(unit, em)));
+      board.box(dash.middle(dash.width, 1.5f), 2, {board.hue(Color::bad).fill});
+    }
+    board.line({limit - Point{0, 0.3f * em}, {limit.x, legend.y + 0.3f * em}}, board.theme().text,
+               0.18f * em);
+    const Box label = draw_note(board, above(capacity, 0.55f, Flush::end) + Point{-0.5f * em, 0},
+                                fill(texts::limit, {{"share", percent_text(1, 0)}}));
+    const std::string demand = board.fitting(
+        {model.cpu_demand_text(), percent_text(cpu.load.busy(), 0)}, bar.right() - label.right());
+    draw_text(board, right_of(label, 1), demand, cpu.load.busy() > 1 ? Color::bad : Color::idle);
+    cut_top(legend, 0.25f * em);
     for (std::size_t work = 0; work < works; ++work)
-      segments[work] = cut_left(rest, unit * shares[work]);
-
-    std::vector<Box> tags;
-    for (std::size_t work = 0; work < works; ++work) {
-      const Box& box = segments[work];
-      {
-        const Pen::Scope noun = board.as_noun(work_colors[work]);
-        if (box.width > 3)
-          board.box({box.x, box.y, box.width - 2, box.height}, 4,
-                    {board.hue(work_colors[work]).fill});
-        if (cpu.load.shares[work] < 0.01 || write_on(box, work, limit)) continue;
-      }
-      const std::string words = phrase({texts::short_names[work], " ", share_text(work)});
-      const float width = board.measure(words).x + 0.9f * em;
-      const float free = tags.empty() ? plan.bar.x : tags.back().right() + 3;
-      const float left =
-          std::max(free, std::min(box.center().x - width / 2, plan.bar.right() - width));
-      if (left + width > plan.bar.right() + 1) continue;
-      tags.push_back(draw_label(board, {left + width / 2, box.bottom() + 0.95f * em}, words,
-                                work_colors[work]));
-    }
-    for (std::size_t i = 0; is_store && i < std::size(tunings); ++i)
-      draw_string(i, segments[static_cast<std::size_t>(tunings[i].work)], tags);
-    draw_heading(limit);
+      draw_segment(work, cut_left(bar, unit * shares[work]).inset_by(0.5f), legend);
   }
-};
 
-struct RemedyChips {
-  Board& board;
-  const Plan& plan;
-  const GrowADatabase& model;
-
-  const GrowADatabase::Setup& setup = model.database().setup();
-  bool is_dashboard = board.has_layout(Layout::dashboard);
-  float em = board.em();
-
-  // The chip that StatusLine has suggested gets a halo.
-  void draw_key(Point at, const Chip& chip) const {
+  // The chip that the hint suggests gets a halo.
+  Box draw_remedy_chip(const Anchor& at, const Chip& chip) const {
     if (model.shown_advice() && model.shown_advice()->control == chip.action.command.id) {
-      const Point size = chip_size(board, chip.text);
-      board.box(board.kept_inside(Box::around(at, size.x, size.y)).inset_by(-0.4f * em), 2 * em,
-                {board.hue(Color::lead).fill});
+      const Box halo = board.box_at(at, chip_size(board, chip.text)).inset_by(-0.4f * em);
+      board.box(halo, 2 * em, {board.hue(Color::lead).fill});
     }
-    draw_chip(board, at, chip);
+    return draw_chip(board, at, chip);
   }
 
-  // Where it can't be changed, a remedy that is in use is a label.
+  // A remedy that is in use but can't be changed is plain text, so that it doesn't look like a chip.
   void draw_switch(const Switch& each, Point at) const {
     const Command toggle{control_id(each.remedy, false), {}};
     const bool is_on = is_in_use(setup, each.remedy);
     if (board.offers(toggle)) {
-      // Adding a remedy has a benefit, and the color of the work that it reduces. Removing it has neither.
-      if (is_on) return draw_key(at, {each.remove, {toggle}, Color::good});
-      draw_key(at, {each.add,
-                    {toggle},
-                    each.benefit.empty() ? Color::idle
-                                         : work_colors[static_cast<std::size_t>(each.work)]});
+      const Box chip = draw_remedy_chip(
+          at, {is_on ? each.remove : each.add, {toggle}, is_on ? Color::good : each.color});
+      if (plan.names_benefits && !is_on) draw_note(board, below(chip), each.benefit);
     } else if (is_on) {
-      const Box label =
-          draw_label(board, at, texts::remedies[static_cast<int>(each.remedy)].label, Color::good);
-      draw_badge(board, Icon::check, {label.x - 0.6f * em, at.y}, 0.65f * em, Color::good);
-    } else {
-      return;
+      const Box name = draw_note(board, at, texts::remedies[static_cast<int>(each.remedy)].label);
+      draw_badge(board, Icon::check, left_of(name, 0.1f), 0.55f * em, Color::good);
     }
-    if (board.is_wide() && !is_dashboard) draw_note(board, at + Point{0, 1.9f * em}, each.benefit);
   }
 
-  void draw_count(Remedy remedy, Text words, Point at) const {
-    const float key = chip_size(board, texts::plus).x,
-                width = board.pick(200.f, remedy == Remedy::replica ? 126.f : 116.f);
-    board.box(Box::around(at, width, 2.2f * em), 2 * em, {board.theme().board});
-    board.text(at, fill(words, {{"count", amount_of(setup, remedy)}}),
-               {.width = width - 2 * key, .is_bold = board.is_wide()});
+  void draw_count(Remedy remedy, Text words, Box& row) const {
+    const Box box = cut_right(row, plan.stepper_width).inset_by(0.14f * em);
+    board.box(box, 2 * em, {board.theme().board});
+    board.text(box.center(), fill(words, {{"count", amount_of(setup, remedy)}}),
+               {.width = box.width - 2 * chip_size(board, texts::plus).x, .is_bold = false});
     for (const bool undo : {true, false}) {
-      const Control& control = *model.controls().find(control_id(remedy, undo));
-      draw_key(at + Point{(undo ? key - width : width - key) / 2, -0.1f * em},
-               {undo ? texts::minus : texts::plus, {{control.id, {}}, control.label}});
+      draw_remedy_chip(
+          inside(box, undo ? Side::left : Side::right, 0),
+          {undo ? texts::minus : texts::plus, board.action_for({control_id(remedy, undo), {}})});
     }
   }
 
-  void draw() const {
-    for (std::size_t i = 0; i < std::size(tunings); ++i) draw_switch(tunings[i], plan.tuning[i]);
-    int seat = 0;
-    if (board.shows(Part::shards))
-      draw_count(Remedy::shards, texts::has_shards, plan.steppers[seat++]);
-    if (board.shows(Part::replicas)) {
-      draw_count(Remedy::replica, texts::has_replicas, plan.steppers[seat++]);
-    } else {
-      draw_key(plan.steppers[seat],
-               {texts::add_replica, {{control_id(Remedy::replica, false), {}}}});
-    }
-    if (board.shows(Part::cores))
-      draw_count(Remedy::machine, texts::has_cores, plan.steppers[seat]);
-    if (!is_dashboard) return;
+  void draw_hardware(Box row) const {
+    if (board.shows(Part::shards)) draw_count(Remedy::shards, texts::has_shards, row);
+    if (board.shows(Part::replicas)) draw_count(Remedy::replica, texts::has_replicas, row);
+    if (board.shows(Part::cores)) draw_count(Remedy::machine, texts::has_cores, row);
+    if (!board.shows(Part::disk)) return;
+    const Box chip =
+        draw_remedy_chip(below(plan.servers), {texts::add_replica, {{"add-replica", {}}}});
+    if (!model.event()) return;
+    draw_label(board, left_of(chip),
+               fill(texts::writes_lost, {{"time", duration_text(model.lost_seconds())}}),
+               setup.replicas == 0 ? Color::bad : Color::write);
+  }
 
-    for (int i = 0; i < 2; ++i) draw_switch(options[i], plan.options[i]);
-    const bool has_options = board.offers({control_id(Remedy::quorum, false), {}}) ||
-                             setup.majority || setup.second_region;
-    if (has_options && !board.is_wide()) return;
-    draw_note(board, plan.price,
-              fill(setup.cache ? texts::fleet_price_with_cache : texts::fleet_price,
-                   {{"cost", hourly_cost_text(setup.cores * model.costs().core_hour)}}),
-              Align::left);
+  // These options do nothing without a replica, so they appear with the first one.
+  void draw_options_and_price(Box row) const {
+    for (const Switch& option : replica_options) {
+      if (setup.replicas > 0 || setup.majority)
+        draw_switch(option, cut_right(row, remedy_width).center());
+    }
+    draw_if_free(board, inside(row, Side::left),
+                 fill(setup.cache ? texts::fleet_price_with_cache : texts::fleet_price,
+                      {{"cost", hourly_cost_text(setup.cores * model.costs().core_hour)}}),
+                 {.color = board.theme().text_soft, .is_bold = false});
+  }
+
+  void draw(Box area) const {
+    draw_hardware(cut_top(area, plan.row_height));
+    if (board.has_layout(Layout::dashboard)) draw_options_and_price(cut_top(area, plan.row_height));
+    cut_top(area, 1.85f * em);  // for the bar's heading
+    const Box bar = cut_top(area, plan.bar_height).middle(area.width, 0.4f * em);
+    draw_bar(bar, cut_top(area, 1.5f * em));
+    Box row;
+    for (const Switch& tuning : tunings) {
+      if (row.width < 1) row = cut_top(area, plan.row_height);
+      draw_switch(tuning, cut_left(row, remedy_width).center());
+    }
   }
 };
 
 }  // namespace
 
-CpuDemand cpu_demand_of(const GrowADatabase& model) {
-  if (const auto load = model.load_after_crash()) return {*load};
-  return {model.load(), model.event() && model.event() != GrowADatabase::Event::celebrity};
-}
-
-void draw_cpu_demand(Board& board, const Plan& plan, const GrowADatabase& model) {
-  CpuBar{board, plan, model}.draw();
-}
-
-void draw_remedies(Board& board, const Plan& plan, const GrowADatabase& model) {
-  RemedyChips{board, plan, model}.draw();
+void draw_cpu_demand(Board& board, const Plan& plan, const GrowADatabase& model, Box area) {
+  CpuPanel{board, plan, model}.draw(area);
 }
 
 }  // namespace microsims::growth_scene

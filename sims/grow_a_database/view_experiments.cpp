@@ -42,17 +42,6 @@ std::string map_finding(const DesignMap& map, const GrowADatabase& model) {
                {"requests", number_text(map.requests[std::max(columns - 1, 0)], 0)}});
 }
 
-Text crash_finding(const GrowADatabase& model) {
-  const GrowADatabase::Solution& design = model.present();
-  if (design.survives_machine)
-    return design.survives_region ? texts::survives_both : texts::survives_machine;
-  if (design.setup.replicas == 0) return texts::crash_without_replica;
-  const auto after =
-      distributed::growth::gauges_after(design.setup, model.database().demand(),
-                                        distributed::growth::Failure::machine, model.costs());
-  return after.p99_ms > model.goals().p99_ms ? texts::crash_overloads : texts::survives_neither;
-}
-
 }  // namespace
 
 void draw_map(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
@@ -118,28 +107,21 @@ void explain_solutions(const Canvas& canvas, const Box&, const GrowADatabase& mo
   if (const auto& cheapest = model.cheapest()) {
     lines.push_back(
         fill(texts::cheapest_has, {{"least", hourly_cost_text(cheapest->gauges.cost_per_hour)},
-
                                    {"remedies", model.remedies_of(cheapest->setup)}}));
   } else {
     lines.emplace_back(texts::cheapest_none);
   }
   table = {{{""}}};
-  for (std::size_t column = 0; column < std::size(columns); ++column) {
-    if (!columns[column].empty()) table[0].push_back({texts::solution_names[column]});
-  }
-
-  for (const Named& row : texts::solution_rows) {
-    table.push_back({{row.label}});
-    for (const std::vector<Metric>& metrics : columns) {
-      if (metrics.empty()) continue;
-      const Metric& metric = find_metric(metrics, row.id);
-      table.back().push_back(
-          {value_text(metric), metric.tone == Tone::bad ? Tone::bad : Tone::plain});
-    }
-  }
+  for (const Named& row : texts::solution_rows) table.push_back({{row.label}});
   table.push_back({{texts::row_targets}});
-  for (const std::vector<Metric>& metrics : columns) {
+  for (std::size_t column = 0; column < std::size(columns); ++column) {
+    const std::vector<Metric>& metrics = columns[column];
     if (metrics.empty()) continue;
+    table.front().push_back({texts::solution_names[column]});
+    for (std::size_t row = 0; row < std::size(texts::solution_rows); ++row) {
+      const Metric& metric = find_metric(metrics, texts::solution_rows[row].id);
+      table[row + 1].push_back({value_text(metric), metric.tone});
+    }
     const bool misses = std::any_of(metrics.begin(), metrics.end(),
                                     [](const Metric& metric) { return metric.tone == Tone::bad; });
     table.back().push_back(misses ? Cell{texts::targets_missed, Tone::bad}
@@ -152,7 +134,7 @@ void explain_failures(const Canvas& canvas, const Box&, const GrowADatabase& mod
   const auto outcome = [](bool survives) {
     return survives ? Cell{texts::survives, Tone::good} : Cell{texts::breaks, Tone::bad};
   };
-  canvas.answer().lines = {crash_finding(model), texts::needs_for_survival};
+  canvas.answer().lines = {model.crash_finding(), texts::needs_for_survival};
   canvas.answer().table = {{{texts::event}, {texts::column_outcome}},
                            {{texts::event_machine}, outcome(design.survives_machine)},
                            {{texts::event_region}, outcome(design.survives_region)}};

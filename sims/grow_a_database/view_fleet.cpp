@@ -1,8 +1,7 @@
-// The database servers: a row for each shard, with its leader on the left and its replicas on the right.
+// The database servers: a column with requests arriving on its left, and replication on its right.
 
 #include <algorithm>
 
-#include "grow_a_database/staging.hpp"
 #include "grow_a_database/texts.hpp"
 #include "grow_a_database/view.hpp"
 #include "stage/model/words.hpp"
@@ -17,189 +16,110 @@ struct Fleet {
   Board& board;
   const Plan& plan;
   const GrowADatabase& model;
+  Point queue_exit;
 
   const distributed::growth::GrownDatabase& database = model.database();
   const GrowADatabase::Setup& setup = database.setup();
-  CpuDemand cpu = cpu_demand_of(model);
+  std::uint32_t per_shard = 1 + setup.replicas;
   float em = board.em();
-
-  // The formula covers the first shard, and the others only while they are just like it.
-  double load_of(std::uint32_t server) const {
-    const bool is_even = !model.event() && database.demand().hot_share == 0;
-    const bool has_formula = !cpu.ignores_incident && (is_even || server <= setup.replicas);
-    return has_formula ? cpu.load.busy() : database.busy(server);
-  }
-
-  Route wire_to(float x) const { return {plan.queue.right_middle(), {x, plan.queue.center().y}}; }
+  float pitch = plan.servers.height / static_cast<float>(setup.machines());
+  float radius = std::min(plan.largest_server_radius, 0.43f * pitch - 1);
 
   Color color_of(std::uint32_t server) const {
     if (!database.up(server)) return Color::down;
-    if (load_of(server) > 1) return Color::bad;
+    if (model.server_load(server) > 1) return Color::bad;
     if (database.is_leader(server)) return Color::lead;
     return database.is_far(server) ? Color::peer : Color::read;
   }
 
-  void draw_member(std::uint32_t server, Point at, float radius) const {
-    const bool is_alone = setup.replicas == 0, leads = database.up(server)
-                                                           ? database.is_leader(server)
-                                                           : server % (1 + setup.replicas) == 0;
-    const bool is_far = database.is_far(server) && !leads;
-    const bool is_shard = is_alone && setup.shards > 1;
-    const std::string initial = is_shard   ? fill(texts::shard_initial, {{"shard", server + 1}})
-                                : is_alone ? texts::only_machine_initial
-                                : leads    ? texts::leader_initial
-                                           : texts::replica_initial;
+  void draw_member(std::uint32_t server, Point at) const {
+    // A leader that has crashed keeps its initial and its place.
+    const bool is_alone = setup.machines() == 1;
+    const bool leads = database.is_leader(server) || server % per_shard == 0;
+    const Text replica = database.is_far(server) ? texts::far_machine : texts::replica_role;
     const Color color = color_of(server);
-    const std::string load = percent_text(load_of(server), 0);
-    const bool is_labeled = board.measure(initial).x < 1.6f * radius && radius > 0.65f * em;
-    draw_server(board,
-                {.at = at,
-                 .radius = radius,
-                 .number = is_labeled ? initial : "",
-                 .name = is_shard   ? fill(texts::shard_name, {{"shard", server + 1}})
-                         : is_alone ? texts::database
-                         : leads    ? texts::leader
-                         : is_far   ? texts::far_machine
-                                    : texts::replica_role,
-                 .value = board.measure(load).x < 1.75f * radius ? load : "",
-                 .detail = fill(texts::has_cores, {{"count", setup.cores}}),
-                 .color = color,
-                 .health = color == Color::down                           ? Health::down
-                           : color == Color::bad && setup.machines() == 1 ? Health::overloaded
-                                                                          : Health::up,
-                 .group = phrase({server})});
+    const Health if_up = is_alone && color == Color::bad ? Health::overloaded : Health::up;
+    draw_server(board, {.at = at,
+                        .radius = radius,
+                        .number = is_alone ? texts::only_machine_initial
+                                  : leads  ? texts::leader_initial
+                                           : texts::replica_initial,
+                        .name = is_alone ? texts::database
+                                : leads  ? texts::leader
+                                         : replica,
+                        .value = board.fitting({percent_text(model.server_load(server), 0), ""},
+                                               1.8f * radius),
+                        .detail = fill(texts::has_cores, {{"count", setup.cores}}),
+                        .color = color,
+                        .health = database.up(server) ? if_up : Health::down,
+                        .group = phrase({server})});
   }
 
-  // Returns the route that requests take from the queue.
-  Route draw_shard(std::uint32_t shard, Box box) const {
-    const std::uint32_t first = shard * (1 + setup.replicas);
-    if (setup.replicas == 0) {
-      const float radius = std::min(plan.radius, 0.41f * box.height);
-      draw_member(first, Point{box.center()} - Point{0, 0.1f * radius}, radius);
-      return wire_to(box.center().x - 1.4f * radius);
-    }
-    const float radius = std::min({plan.radius, 0.41f * box.height, 0.2f * box.width});
-    const auto count = static_cast<int>(setup.replicas);
-    const float pitch = box.height / static_cast<float>(count);
-    const float small = std::min(radius, 0.41f * pitch), y = box.center().y - 0.1f * radius;
-    const Point leader{box.x + 0.21f * box.width, y};
-    const Seats seats = column(count, {box.x + 0.78f * box.width, y}, pitch);
-    // After a failover, the new leader trades places with the one that went down.
-    int promoted = 0;
-    for (int i = 1; i <= count; ++i) {
-      if (database.is_leader(first + static_cast<std::uint32_t>(i))) promoted = i;
-    }
-    const auto traded = [&](int i) { return i == 0 ? promoted : i == promoted ? 0 : i; };
-    const auto seat = [&](int i) { return i == 0 ? leader : seats[i - 1]; };
-    const float share = board.phase(phrase({"failover ", shard}), promoted > 0);
-    for (int i = 1; i <= count; ++i) {
-      if (database.up(first + static_cast<std::uint32_t>(traded(i))))
-        draw_wire(board, Route{leader, seat(i)}.trimmed(0, small + 2), Color::write);
-    }
-    // Where there is room, a wire shows that the replica gets reads too.
-    const float width = wire_width(board), top = y - radius - 4.4f * width;
-    if (board.is_wide() && count == 1 && setup.shards == 1 && top > box.y && !model.event()) {
-      const Point fork = wire_to(plan.queue.right() + 1.3f * width).at(1);
-      draw_wire(board, via_height(fork, seat(1), top).trimmed(0, small + 3), Color::read);
-    }
-    for (int i = 0; i <= count; ++i) {
-      draw_member(first + static_cast<std::uint32_t>(i), between(seat(i), seat(traded(i)), share),
-                  traded(i) == 0 ? radius : small);
-    }
-    return wire_to(leader.x - radius - 3);
-  }
-
-  // Up to four shards without replicas, two to a row.
-  void draw_lone_shards() const {
-    const int rows = setup.shards > 2 ? 2 : 1;
-    const float width = plan.fleet.width / 2, height = plan.fleet.height / static_cast<float>(rows);
-    const float radius = std::min(0.36f * width, 0.39f * height);
-    board.box(plan.fleet, 0.6f * em, {board.theme().board});
-    for (int i = 0; i < static_cast<int>(setup.shards); ++i) {
-      const Point line = column(rows, plan.fleet.center(), height)[i / 2];
-      draw_member(static_cast<std::uint32_t>(i),
-                  row(2, line - Point{0, 0.1f * radius}, width)[i % 2], radius);
-    }
-  }
-
-  // Dots for servers that are too many to label, with a row for each shard if there is room.
-  void draw_dots() const {
-    std::vector<Color> colors(database.machines());
-    for (std::uint32_t i = 0; i < colors.size(); ++i) colors[i] = color_of(i);
-    draw_ground(board, plan.fleet, 0.7f * em);
-    Box box = plan.fleet.inset_by(0.4f * em);
-    // The legend runs along the bottom, where its words can't be taken for the names of rows.
-    Box line{};
-    for (const auto& [color, name] : {std::pair{Color::lead, texts::leader},
-                                      {Color::read, texts::replica_role},
-                                      {Color::peer, texts::far_machine}}) {
-      if (std::find(colors.begin(), colors.end(), color) == colors.end()) continue;
-      const float width = board.measure(name).x + 0.9f * em;
-      if (width > line.width) line = cut_bottom(box, 1.3f * em);
-      const Point at{cut_left(line, width).x + 0.4f * em, line.center().y};
-      board.disc(at, 0.25f * em, {board.hue(color).fill});
-      board.text(at + Point{0.4f * em, 0}, name,
-                 {.color = board.hue(color).text, .align = Align::left});
-    }
-    const float height = box.height / static_cast<float>(setup.shards);
-    if (setup.shards == 1 || height < 1.25f * em) return draw_crowd(board, box, colors);
-    const std::uint32_t count = 1 + setup.replicas;
-    for (std::uint32_t shard = 0; shard < setup.shards; ++shard) {
-      Box strip = cut_top(box, height);
-      board.text(cut_left(strip, 2 * em).center(),
-                 fill(texts::shard_initial, {{"shard", shard + 1}}));
-      const float pitch = strip.width / static_cast<float>(count), size = std::min(pitch, height);
-      for (std::uint32_t i = 0; i < count; ++i) {
-        draw_crowd(board, Box::around(cut_left(strip, pitch).center(), size, size),
-                   {&colors[shard * count + i], 1});
+  // Every server that is up gets reads, and each replica gets its leader's writes.
+  void draw_shard(std::uint32_t shard, Box box) const {
+    const float reads_x = box.x + wire_width(board);
+    const float writes_x = box.center().x + radius + 4.4f * wire_width(board);
+    const float lift = setup.machines() == 1 ? 0 : 0.1f * radius;  // for the token's lower edge
+    Point leader;
+    for (std::uint32_t server = shard * per_shard; server < (shard + 1) * per_shard; ++server) {
+      const Point at = Point{cut_top(box, pitch).center()} - Point{0, lift};
+      if (database.is_leader(server)) {
+        leader = at;
+      } else if (database.up(server)) {
+        const Route writes{leader, {writes_x, leader.y}, {writes_x, at.y}, at};
+        draw_wire(board, writes.trimmed(radius + 3, radius + 2), Color::write);
       }
+      const Route reads{queue_exit, {reads_x, queue_exit.y}, {reads_x, at.y}, at};
+      if (database.up(server)) draw_wire(board, reads.trimmed(0, 1.1f * radius), Color::read);
+      draw_member(server, at);
     }
   }
 
-  Route draw_servers() const {
-    const float height = plan.fleet.height / static_cast<float>(setup.shards);
-    const float heading = setup.shards > 1 && !board.is_wide() ? 1.25f * em : 0;
-    const bool is_tight =
-        height - heading < em * std::max(2.f, 1.7f * static_cast<float>(setup.replicas));
-    if (setup.shards == 1 && !is_tight) return draw_shard(0, plan.fleet);
-    if (is_tight || setup.replicas == 0) {
-      setup.replicas == 0 && setup.shards <= 4 ? draw_lone_shards() : draw_dots();
-      return wire_to(plan.fleet.x);
-    }
-    Box rest = plan.fleet;
-    for (std::uint32_t shard = 0; shard < setup.shards; ++shard) {
-      Box plate = cut_top(rest, height).inset_by(2);
-      board.box(plate, 0.6f * em, {board.theme().board});
-      const Box title = board.is_wide() ? cut_left(plate, 5 * em) : cut_top(plate, heading);
-      board.text(title.center(), fill(texts::shard_name, {{"shard", shard + 1}}));
-      draw_shard(shard, plate);
-    }
-    return wire_to(plan.fleet.x);
+  void draw_dots(std::uint32_t first, std::uint32_t count, const Box& box) const {
+    std::vector<Color> colors(count);
+    for (std::uint32_t i = 0; i < count; ++i) colors[i] = color_of(first + i);
+    draw_crowd(board, box.inset_by(2), colors);
   }
 
-  void draw_disk() const {
-    const float width = board.pick(170.f, 96.f);
-    const Point at = plan.disk;
-    if (!model.event()) {
-      if (setup.replicas == 0) draw_label(board, at, texts::only_copy, Color::idle, 1.35f * width);
-      return;
-    }
-    const std::string words =
-        fill(texts::writes_lost, {{"time", duration_text(model.lost_seconds())}});
-    setup.replicas == 0 ? draw_stamp(board, at, words, Color::bad, Size::label, width)
-                        : draw_label(board, at, words, Color::write, 1.3f * width);
+  void draw_legend(Box line) const {
+    const auto add = [&](Text name, Color color) {
+      if (!board.fits(name, line.width)) return;
+      cut_left(line, draw_text(board, inside(line, Side::left, 0), name, color).width + 0.5f * em);
+    };
+    add(texts::leader, Color::lead);
+    if (setup.replicas > 0) add(texts::replica_role, Color::read);
+    if (setup.second_region) add(texts::far_machine, Color::peer);
   }
 
+  // Servers that are too many to label are dots, with a row for each shard if there is room.
   void draw() const {
-    draw_wire(board, draw_servers(), Color::read);
-    if (board.shows(Part::disk)) draw_disk();
+    Box rest = plan.servers;
+    const bool is_crowded = pitch < 1.9f * em;
+    if (is_crowded) {
+      draw_wire(board, {queue_exit, rest.left_middle()}, Color::read);
+      draw_legend(cut_bottom(rest, 1.3f * em));
+    }
+    const float height = rest.height / static_cast<float>(setup.shards);
+    if (height < 1.25f * em) return draw_dots(0, setup.machines(), rest);
+    for (std::uint32_t shard = 0; shard < setup.shards; ++shard) {
+      const Box plate = cut_top(rest, height);
+      Box dots = plate;
+      if (setup.shards > 1) {
+        const NamedValues number = {{"shard", shard + 1}};
+        const std::string name = board.fitting(
+            {fill(texts::shard_name, number), fill(texts::shard_initial, number)}, plate.width / 4);
+        board.box(plate.inset_by(1), 0.6f * em, {board.theme().board});
+        board.text(inside(cut_right(dots, plate.width / 4), Side::right), name);
+      }
+      is_crowded ? draw_dots(shard * per_shard, per_shard, dots) : draw_shard(shard, plate);
+    }
   }
 };
 
 }  // namespace
 
-void draw_fleet(Board& board, const Plan& plan, const GrowADatabase& model) {
-  Fleet{board, plan, model}.draw();
+void draw_fleet(Board& board, const Plan& plan, const GrowADatabase& model, const Box& queue) {
+  Fleet{board, plan, model, queue.right_middle()}.draw();
 }
 
 }  // namespace microsims::growth_scene

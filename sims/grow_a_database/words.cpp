@@ -27,8 +27,8 @@ double rounded(double value) {
   return value < 10 ? value : std::round(value);
 }
 
-Tone tone(bool kept) {
-  return kept ? Tone::plain : Tone::bad;
+Tone tone(bool is_on_target) {
+  return is_on_target ? Tone::plain : Tone::bad;
 }
 
 // A sentence can't start with the lowercase "p99".
@@ -52,7 +52,7 @@ std::string hourly_cost_text(double dollars) {
   return fill(texts::dollars, {{"amount", digits}});
 }
 
-std::vector<Metric> GrowADatabase::gauges_of(const Solution& solution) const {
+std::vector<Metric> GrowADatabase::metrics_of(const Solution& solution) const {
   const Gauges& gauges = solution.gauges;
   return {{.id = "p99Ms",
            .label = texts::fact_p99,
@@ -82,8 +82,8 @@ std::vector<Metric> GrowADatabase::gauges_of(const Solution& solution) const {
            .tone = tone(budget() == 0 || gauges.cost_per_hour <= budget())}};
 }
 
-std::vector<Metric> GrowADatabase::formatted_gauges_of(const Solution& solution) const {
-  std::vector<Metric> metrics = gauges_of(solution);
+std::vector<Metric> GrowADatabase::formatted_metrics_of(const Solution& solution) const {
+  std::vector<Metric> metrics = metrics_of(solution);
   find_metric(metrics, "p99Ms").unit.decimals = 1;
   find_metric(metrics, "answeredShare").unit.decimals = 1;
   find_metric(metrics, "staleShare").unit.decimals = 1;
@@ -96,8 +96,8 @@ std::vector<Metric> GrowADatabase::formatted_gauges_of(const Solution& solution)
 }
 
 std::vector<Metric> GrowADatabase::live_metrics() const {
-  if (!measuring()) return formatted_gauges_of(present_);
-  std::vector<Metric> metrics = formatted_gauges_of({setup_, database_.gauges(), load_.busy()});
+  if (!measuring()) return formatted_metrics_of(present_);
+  std::vector<Metric> metrics = formatted_metrics_of({setup_, database_.gauges(), load_.busy()});
   if (passed_ > settled + 200ms) return metrics;
   for (const char* id : {"p99Ms", "answeredShare", "staleShare"}) {
     Metric& metric = find_metric(metrics, id);
@@ -126,7 +126,7 @@ std::string GrowADatabase::target_text(std::string_view metric) const {
 std::vector<Metric> GrowADatabase::comparison(const std::optional<Solution>& solution) const {
   if (!solution) return {};
   const Setup& setup = solution->setup;
-  std::vector<Metric> metrics = formatted_gauges_of(*solution);
+  std::vector<Metric> metrics = formatted_metrics_of(*solution);
   const auto outcome = [](bool survives) { return survives ? texts::survives : texts::breaks; };
   const auto add = [&](const char* id, Text label, std::string words) {
     metrics.push_back({.id = id, .label = label, .words = std::move(words)});
@@ -141,6 +141,31 @@ std::vector<Metric> GrowADatabase::comparison(const std::optional<Solution>& sol
 std::string GrowADatabase::traffic() const {
   return fill(texts::serving,
               {{"requests", amount(demand_.requests)}, {"rows", amount(demand_.rows)}});
+}
+
+std::string GrowADatabase::cpu_demand_text() const {
+  const CpuDemand cpu = cpu_demand();
+  const Text usual = setup_.machines() > 1 ? texts::cpu_demand_each_short : texts::cpu_demand;
+  return fill(cpu.ignores_incident ? texts::cpu_demand_before : usual,
+              {{"share", percent_text(cpu.load.busy(), 0)}});
+}
+
+Text GrowADatabase::cause_of(Work work) const {
+  if (work == Work::search && !setup_.index) return texts::cause_scans;
+  if (work == Work::connections && !is_in_use(setup_, Remedy::pool)) return texts::cause_crowd;
+  if (event_) return {};
+  if (work == Work::write && setup_.shards > 1) return texts::cause_split;
+  if (work == Work::write && setup_.replicas > 0) return texts::cause_replayed;
+  return work == Work::lookup && setup_.replicas > 0 ? texts::cause_shared : Text{};
+}
+
+Text GrowADatabase::crash_finding() const {
+  if (present_.survives_machine)
+    return present_.survives_region ? texts::survives_both : texts::survives_machine;
+  if (setup_.replicas == 0) return texts::crash_without_replica;
+  const auto after = distributed::growth::gauges_after(
+      setup_, demand_, distributed::growth::Failure::machine, costs_);
+  return after.p99_ms > goals().p99_ms ? texts::crash_overloads : texts::survives_neither;
 }
 
 // The incident, and the writes that it lost.
@@ -288,12 +313,12 @@ std::string GrowADatabase::remedies_of(const Setup& setup) const {
 
 std::string GrowADatabase::describe() const {
   const News now = news();
-  const std::vector<Metric> gauges = formatted_gauges_of(present_);
+  const std::vector<Metric> gauges = formatted_metrics_of(present_);
   return phrase(
       {as_sentence(now.head), " ", now.words.empty() ? "" : as_sentence(now.words) + " ",
        fill(texts::machines_said, {{"machines", database_.machines()}, {"cores", setup_.cores}}),
-       " ", fill(texts::cpu_demand, {{"share", percent_text(load_.busy(), 0)}}), ". ",
-       fill(texts::applied_said, {{"remedies", remedies_of(setup_)}}), " ", spoken(gauges)});
+       " ", cpu_demand_text(), ". ", fill(texts::applied_said, {{"remedies", remedies_of(setup_)}}),
+       " ", spoken(gauges)});
 }
 
 std::string GrowADatabase::describe_experiments() const {
@@ -306,7 +331,7 @@ std::string GrowADatabase::describe_experiments() const {
     if (solution) text += phrase({as_sentence(name), " ", spoken(comparison(solution)), " "});
   };
   say(texts::solution_names[0], present_);
-  say(texts::solution_names[1], kept_);
+  say(texts::solution_names[1], saved_);
   say(texts::solution_names[2], cheapest_);
   for (const std::string& claim : claims()) text += claim + " ";
   return phrase({text, texts::assumed_price, " ", texts::assumed_work, " ", texts::assumed_cache,

@@ -15,8 +15,8 @@ const { open, state } = simPage<State>('grow-a-database');
 test('traffic overloads the server, the hint suggests an index, and one press applies it', async ({ page }) => {
   await open(page, '?paused=1');
   for (const requests of [1000, 2000]) {
-    await button(page, texts.grow).click();
-    expect((await state(page)).load.requests).toBe(requests);
+    await button(page, texts.grow).press('Enter');
+    await expect.poll(async () => (await state(page)).load.requests).toBe(requests);
     await advance(page, 6);
   }
   expect((await state(page)).broken).toContain('answeredShare');

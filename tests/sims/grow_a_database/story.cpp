@@ -25,10 +25,14 @@ TEST_CASE("Grow a Database: each task describes what the learner did", "[grow-a-
        {"scans", "toggle-index grow ...", texts::scans_result},
        {"scans", "toggle-index grow", texts::watch_change},
        {"tune", "toggle-pool ...", texts::tune_pool},
-       {"tune", "toggle-pool toggle-column", texts::tune_column},
+       {"tune", "toggle-pool toggle-column ...", texts::tune_column},
+       {"tune", "toggle-pool toggle-column toggle-cache ...", texts::tune_too_many},
+       {"tune", "toggle-column toggle-cache ...", texts::tune_cache},
+       {"tune", "toggle-cache toggle-pool ...", texts::tune_result},
        {"tune", "toggle-cache", texts::tune_cache},
        {"replica", "", {}, {percent_text(1.08, 0), texts::queue_growing}},
-       {"replica", "add-replica ...", texts::replica_result, {percent_text(0.93, 0)}},
+       {"replica", "add-replica ...", texts::replica_one, {percent_text(0.93, 0)}},
+       {"replica", "add-replica add-replica ...", texts::replica_result, {texts::cause_replayed}},
        {"shard", "add-replica add-replica ...", texts::shard_replicas},
        {"shard", "remove-replica ...", texts::shard_behind},
        // Servers that are too many to label still have a row for each shard.
@@ -63,6 +67,36 @@ TEST_CASE("The forum needs both a copy of its posts and spare capacity", "[grow-
     CHECK((model.present().gauges.p99_ms <= model.goals().p99_ms && model.queue().refused == 0) ==
           (sentence == texts::forum_result));
   }
+}
+
+TEST_CASE("The crashed leader keeps its place, and the survivor's load is announced",
+          "[grow-a-database]") {
+  Session session{*find_sim("grow-a-database"), 1};
+  const auto height_of = [&](Text words) {
+    for (const auto& area : taken_in_scene(session, {1000, 560})) {
+      if (area.words == words.view()) return area.box.y;
+    }
+    FAIL("the scene lacks " << words);
+    return 0.f;
+  };
+  play::open_task(session, "forum");
+  play::moves(session, "toggle-cache add-replica ...");
+  const auto& model = play::model_of<GrowADatabase>(session);
+  CHECK(model.crash_finding() == texts::survives_machine);
+  const float replica = height_of(texts::replica_role);
+  play::attack(session);
+  CHECK(height_of(texts::leader) == replica);
+  CHECK(height_of(texts::leader_initial) < replica);
+  CHECK(model.server_load(1) > model.load().busy());
+  CHECK(play::scene_shows(session, model.cpu_demand_text()));
+  CHECK(model.describe().find(model.cpu_demand_text()) != std::string::npos);
+}
+
+TEST_CASE("Buying enough cores meets the goal of keeping up", "[grow-a-database]") {
+  Session session{*find_sim("grow-a-database"), 1};
+  play::open_task(session, "scans");
+  play::moves(session, "add-cores add-cores add-cores add-cores grow ...");
+  CHECK(session.tasks().status().kind == tasks::Status::Kind::won);
 }
 
 TEST_CASE("A chip that removes a remedy doesn't promise its benefit", "[grow-a-database]") {
