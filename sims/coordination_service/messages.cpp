@@ -22,7 +22,7 @@ CoordinationService::Purpose CoordinationService::infer_purpose(const Message& m
                    : protocol_.table().has(self.session) ? Purpose::routine
                                                          : Purpose::acquire;
   } else if (kind == Kind::status && self.believes()) {
-    if (expired_token(worker)) purpose.kind = Purpose::expiry;
+    if (latest_grants_[worker].has_expired) purpose.kind = Purpose::expiry;
   } else if (kind == Kind::status && self.wants && protocol_.holder() == worker) {
     purpose.kind = Purpose::grant;
   }

@@ -58,7 +58,7 @@ CoordinationService::CoordinationService(std::uint64_t seed)
 }
 
 void CoordinationService::start_run(void (*skip_ahead)(LockService&)) {
-  LockService service = service_of(servers_, timeout_, check_, rng_.split());
+  LockService service = service_of(servers_, timeout_, is_fencing_, rng_.split());
   overwritten_ = refused_ = 0;
   grants_.clear();
   latest_grants_ = {};
@@ -90,7 +90,7 @@ void CoordinationService::track(const LockService::Event& event) {
   } else if (event.kind == Event::ended && !grants_.empty() &&
              grants_.back().worker == event.worker) {
     grants_.back().has_expired = latest_grants_[event.worker].has_expired = true;
-  } else if (event.kind == Event::written && check_ && is_superseded(event.token)) {
+  } else if (event.kind == Event::written && is_fencing_ && is_superseded(event.token)) {
     late_token_ = event.token;
   }
 }
@@ -121,7 +121,7 @@ const LockService::Write* CoordinationService::stored_before(std::size_t write) 
 bool CoordinationService::is_lost(std::size_t write) const {
   int included = stored_write_;
   while (included > static_cast<int>(write))
-    included = grant_of(protocol_.writes()[static_cast<std::size_t>(included)].token).read_write;
+    included = grant_of(protocol_.writes()[static_cast<std::size_t>(included)].token).source_write;
   return included != static_cast<int>(write);
 }
 
@@ -136,6 +136,19 @@ bool CoordinationService::has_written(NodeId worker) const {
   return std::any_of(
       protocol_.writes().begin(), protocol_.writes().end(),
       [worker](const auto& write) { return write.worker == worker && write.accepted; });
+}
+
+bool CoordinationService::is_blocked(NodeId worker) const {
+  return protocol_.worker(worker).wants && !protocol_.worker(worker).believes() &&
+         (!protocol_.has_majority() || protocol_.holder().value_or(worker) != worker);
+}
+
+const LockService::Write* CoordinationService::last_write_by(NodeId worker) const {
+  const auto& writes = protocol_.writes();
+  for (std::size_t i = writes.size(); i-- > 0;) {
+    if (writes[i].worker == worker) return &writes[i];
+  }
+  return nullptr;
 }
 
 bool CoordinationService::has_retried() const {
@@ -178,7 +191,7 @@ void CoordinationService::declare() {
                 });
               })
       .when([this] { return can_take(chosen()); },
-            [this] { return full() ? texts::run_is_full : texts::wants_it_already; });
+            [this] { return is_full() ? texts::run_is_full : texts::wants_it_already; });
   controls_
       .button("pause-worker", texts::pause_worker, MarkKind::cut,
               [this] { act([this] { pause(chosen()); }); })
@@ -187,14 +200,14 @@ void CoordinationService::declare() {
       .button("resume-worker", texts::resume_worker, MarkKind::heal,
               [this] { act([this] { protocol_.resume(chosen()); }); })
       .when([this] { return protocol_.worker(chosen()).paused; }, texts::is_not_paused);
-  controls_.toggle("check-token", texts::check_token, check_).changed = [this] {
-    act([this] { protocol_.check_tokens(check_); });
+  controls_.toggle("check-token", texts::check_token, is_fencing_).changed = [this] {
+    act([this] { protocol_.check_tokens(is_fencing_); });
   };
   // Links from earlier releases use these two.
   controls_.button("new-run", texts::new_run, [this] { start_run(); }).place =
       ControlPlace::parameter;
   const auto try_again = [this] {
-    check_ = true;
+    is_fencing_ = true;
     start_run(run_until_both_expire);
   };
   controls_.button("try-again", texts::try_again, try_again).place = ControlPlace::parameter;
@@ -224,7 +237,7 @@ void CoordinationService::declare_moves(NodeId worker) {
            self.set_by_hand(true);
            self.protocol_.take_lock(id);
          })
-      .when([this, worker] { return can_take(worker) && !has_written(worker) && !is_writing(); },
+      .when([this, worker] { return has_item_left(worker) && !is_writing(); },
             texts::wants_it_already);
   button("write", texts::tip_write, MarkKind::write, [](CoordinationService& self, NodeId id) {
     self.protocol_.finish_work(id);

@@ -17,6 +17,7 @@
 
 #include "coordination/lock_service.hpp"
 #include "coordination_service/texts.hpp"
+#include "stage/model/news.hpp"
 #include "stage/model/task.hpp"
 #include "stage/model/words.hpp"
 #include "stage/protocol/protocol_model.hpp"
@@ -42,7 +43,7 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
     std::uint64_t token = 0;
     bool has_expired = false;
     int read = first_total;  // the total that the worker read on getting the lock
-    int read_write = -1;     // the index of the write that it came from, if any
+    int source_write = -1;   // the index of the write that it came from, if any
   };
 
   /// The protocol doesn't expose a message's contents, so they are inferred when it is sent.
@@ -57,7 +58,7 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
 
   const LockService& service() const { return protocol_; }
   NodeId chosen() const { return static_cast<NodeId>(worker_); }
-  bool is_fencing() const { return check_; }
+  bool is_fencing() const { return is_fencing_; }
   /// The lease in the experiment, in seconds. It doesn't affect the scene.
   int tested_lease() const { return tested_lease_; }
 
@@ -90,10 +91,6 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   bool is_superseded(std::uint64_t token) const {
     return !grants_.empty() && token < grants_.back().token;
   }
-  /// The token of a lease that the worker lost, until it is granted another. Otherwise 0.
-  std::uint64_t expired_token(NodeId worker) const {
-    return latest_grants_[worker].has_expired ? latest_grants_[worker].token : 0;
-  }
   /// The latest superseded token that storage accepted while fencing was on, or 0.
   std::uint64_t late_token() const { return late_token_; }
   /// The seconds until the holder's lease expires, or nullopt if there is no lease to renew.
@@ -110,6 +107,14 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   /// How many accepted writes are lost.
   int lost_updates() const;
   bool has_written(NodeId worker) const;
+  /// Whether the worker has yet to ask for the lock and add its item.
+  bool has_item_left(NodeId worker) const { return can_take(worker) && !has_written(worker); }
+  /// Whether the worker has asked for the lock, and the service can't grant it now.
+  bool is_blocked(NodeId worker) const;
+  std::optional<NodeId> paused_worker() const;
+  const LockService::Write* last_write_by(NodeId worker) const;
+  /// What became of the latest write. Its `head` is empty if the write was routine.
+  News write_outcome() const;
   /// Whether the latest write is a successful retry of the one before it.
   bool has_retried() const;
 
@@ -154,9 +159,8 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   void track(const LockService::Event& event);
   void track_messages();
   Purpose infer_purpose(const Message& message) const;
-  bool full() const { return protocol_.writes().size() >= 200; }
-  bool can_take(NodeId worker) const { return !protocol_.worker(worker).wants && !full(); }
-  std::optional<NodeId> paused_worker() const;
+  bool is_full() const { return protocol_.writes().size() >= 200; }
+  bool can_take(NodeId worker) const { return !protocol_.worker(worker).wants && !is_full(); }
   bool is_writing() const;
   bool is_acquiring() const;
   std::string describe_last_write() const;
@@ -166,7 +170,7 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   std::string describe_worker(NodeId worker) const;
 
   Worker worker_ = Worker::a;
-  bool check_ = protocol_.options().check_tokens;
+  bool is_fencing_ = protocol_.options().check_tokens;
   static constexpr int initial_servers = 3, initial_timeout = 4;  // fixed: see Sim::defaults
   int servers_ = initial_servers, timeout_ = initial_timeout;     // the timeout is in seconds
   int tested_lease_ = initial_timeout;

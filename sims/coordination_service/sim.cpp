@@ -36,14 +36,13 @@ const Sim coordination_service = sim_of<CoordinationService, CoordinationService
      .texts = texts::all_texts,
      .step = 0.5,
      .first = "take-lock,pause-worker,worker,check-token,reset",
-     .first_screen_override = "worker,take-lock,check-token,reset",
+     .first_screen_override = "check-token,reset",
      .questions = questions,
      .tasks = coordination_service_story,
      .moments = moments,
      .has_board = true,
-     .shows =
-         show(lock_scene::Layout::three_workers, lock_scene::Part::lease, lock_scene::Part::tokens,
-              lock_scene::Part::server_chips, lock_scene::Part::leader),
+     .shows = show(lock_scene::Layout::three_workers, lock_scene::Part::lease,
+                   lock_scene::Part::tokens, lock_scene::Part::leader),
      .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -8,11 +8,9 @@ namespace microsims::lock_scene {
 enum class Layout { three_workers, two_workers };
 
 enum class Part {
-  moves,         ///< the workers' chips are the moves by hand, even before the first one
-  lease,         ///< the time that the holder's lease has left
-  tokens,        ///< shown even while fencing is off
-  server_chips,  ///< the servers leave room for Crash and Restart
-  leader         ///< the leader among the servers wears a crown
+  lease,   ///< the time that the holder's lease has left
+  tokens,  ///< shown even while fencing is off
+  leader   ///< the leader among the servers wears a crown
 };
 
 }  // namespace microsims::lock_scene

@@ -22,7 +22,7 @@ std::optional<NodeId> CoordinationService::paused_worker() const {
 std::string_view CoordinationService::moment() const {
   if (is_by_hand_) return "";
   if (!protocol_.about_to_write() || paused_worker() || is_writing() || refused_ > 0) return "";
-  return check_ ? "holds-lock-checked" : "holds-lock";
+  return is_fencing_ ? "holds-lock-checked" : "holds-lock";
 }
 
 bool CoordinationService::is_writing() const {
@@ -83,7 +83,7 @@ std::string CoordinationService::describe_paused(NodeId paused) const {
 }
 
 StatusLine CoordinationService::status_line() const {
-  if (full()) return {.news = texts::run_is_full, .control = "reset"};
+  if (is_full()) return {.news = texts::run_is_full, .control = "reset"};
   if (!protocol_.has_majority()) return {.news = texts::too_few_servers};
   if (const auto paused = paused_worker())
     return {.news = describe_paused(*paused), .control = node_control_id(*paused)};
@@ -92,17 +92,19 @@ StatusLine CoordinationService::status_line() const {
             .control = node_control_id(*holder)};
   }
   const char* const next = can_take(chosen()) ? "take-lock" : "";
+  if (is_writing()) return {.news = texts::total_on_its_way};
+  if (std::string news = describe_last_write(); !news.empty())
+    return {.news = std::move(news), .control = next};
   if (!protocol_.servers().leader() && !moving())
     return {.news = texts::leader_down, .control = next};
   for (NodeId server = 0; server < protocol_.options().servers; ++server) {
     if (!protocol_.servers().up(server))
       return {.news = fill(texts::server_down, {{"server", server + 1}}), .control = next};
   }
-  if (is_writing()) return {.news = texts::total_on_its_way};
-  if (std::string news = describe_last_write(); !news.empty())
-    return {.news = std::move(news), .control = next};
   if (moving()) return {.news = texts::on_its_way};
-  return {.news = check_ ? texts::store_checks : texts::only_with_lock, .control = next};
+  if (is_by_hand_ && has_written(0) && has_written(1) && has_written(2))
+    return {.news = texts::all_written, .control = next};
+  return {.news = is_fencing_ ? texts::store_checks : texts::only_with_lock, .control = next};
 }
 
 }  // namespace microsims

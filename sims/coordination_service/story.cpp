@@ -12,7 +12,7 @@ namespace {
 using lock_scene::Layout, lock_scene::Part;
 using tasks::Attempt, tasks::lost, tasks::note, tasks::Status, tasks::won;
 
-constexpr NodeId a = 0, b = 1, c = 2;
+constexpr NodeId a = 0, b = 1;
 
 Status turns_goal(const Attempt&, const CoordinationService& locks) {
   if (locks.has_written(a) && locks.has_written(b))
@@ -24,9 +24,9 @@ Status turns_goal(const Attempt&, const CoordinationService& locks) {
               {{"worker", locks.name(*holder)}, {"total", locks.invoice()}});
 }
 
-Status pause_goal(const Attempt& attempt, const CoordinationService& locks) {
-  if (attempt.count("session-ended") > 0 && locks.service().worker(b).believes())
-    return won(texts::pause_result);
+Status pause_goal(const Attempt&, const CoordinationService& locks) {
+  if (locks.has_written(a)) return lost(texts::pause_finished);
+  if (locks.service().believers() > 1) return won(texts::pause_result);
   return locks.service().worker(a).paused ? note(texts::pause_waiting) : Status{};
 }
 
@@ -54,20 +54,22 @@ Status servers_goal(const Attempt& attempt, const CoordinationService& locks) {
   return is_stuck ? won(texts::servers_result) : Status{};
 }
 
-Status twice_goal(const Attempt& attempt, const CoordinationService& locks) {
+// Whether every holder but the first has read the first item, or will.
+bool is_first_item_safe(const CoordinationService& locks) {
+  return locks.stored() && (locks.grants().size() == 1 || locks.grants()[1].source_write >= 0);
+}
+
+Status twice_goal(const Attempt&, const CoordinationService& locks) {
   if (locks.lost_updates() >= 2) return won(texts::twice_result);
   if (locks.lost_updates() == 1) {
     const auto& latest = locks.grants().back();
-    if (latest.read_write >= 0 && locks.is_lost(static_cast<std::size_t>(latest.read_write)))
+    if (latest.source_write >= 0 && locks.is_lost(static_cast<std::size_t>(latest.source_write)))
       return lost(texts::twice_swap, {{"worker", locks.name(latest.worker)}});
     return lost(texts::twice_only_one);
   }
-  const auto& service = locks.service();
-  for (const NodeId worker : {a, b, c}) {
-    if (service.worker(worker).paused) return {};
-  }
-  if (service.writes().empty() || locks.moving()) return {};
-  return lost(attempt.count("pause-*") > 0 ? texts::twice_too_soon : texts::twice_in_order);
+  if (is_first_item_safe(locks)) return lost(texts::twice_in_order);
+  if (locks.paused_worker() || !locks.stored() || locks.moving()) return {};
+  return lost(texts::twice_too_soon);
 }
 
 Status unfenced_goal(const Attempt& attempt, const CoordinationService& locks) {
@@ -75,14 +77,8 @@ Status unfenced_goal(const Attempt& attempt, const CoordinationService& locks) {
   if (attempt.count("pause-b") > 0 && locks.grants().front().worker == b)
     return lost(texts::unfenced_paused_b);
   if (locks.lost_updates() > 0) return won(texts::unfenced_result);
-  if (locks.service().writes().empty() || locks.moving()) return {};
-  // An item can still be lost only if a worker holds a total from before the first write.
-  for (const NodeId id : {a, b}) {
-    const auto& worker = locks.service().worker(id);
-    if (worker.believes() && locks.grant_of(worker.token).read_write < 0)
-      return worker.paused ? lost(texts::unfenced_overtaken) : Status{};
-  }
-  return lost(texts::unfenced_in_order);
+  if (is_first_item_safe(locks)) return lost(texts::unfenced_in_order);
+  return locks.stored() && locks.paused_worker() ? lost(texts::unfenced_overtaken) : Status{};
 }
 
 }  // namespace
@@ -92,20 +88,20 @@ const tasks::Story& coordination_service_story() {
   static const tasks::Story story{
       .steps = {{.texts = texts::tasks::turns(),
                  .controls = "lock-a,lock-b,write-a,write-b",
-                 .shows = show(Layout::two_workers, Part::moves),
+                 .shows = show(Layout::two_workers),
                  .goal = goal<turns_goal>,
                  .solution = "lock-a ... lock-b ... +1200 write-a ... +1200 write-b ..."},
                 {.texts = texts::tasks::pause(),
                  .start = "lock-a ... lock-b ...",
-                 .controls = "pause-a",
-                 .shows = show(Layout::two_workers, Part::moves, Part::lease),
+                 .controls = "write-a,pause-a,resume-a",
+                 .shows = show(Layout::two_workers, Part::lease),
                  .correct = 3,
                  .goal = goal<pause_goal>,
                  .solution = "pause-a ..."},
                 {.texts = texts::tasks::overwrite(),
                  .start = "lock-a ... lock-b ... pause-a ...",
                  .controls = "resume-a,write-b",
-                 .shows = show(Layout::two_workers, Part::moves, Part::lease),
+                 .shows = show(Layout::two_workers, Part::lease),
                  .hides_hand = true,
                  .goal = goal<overwrite_goal>,
                  .solution = "write-b ... +900 resume-a ..."},
@@ -113,19 +109,19 @@ const tasks::Story& coordination_service_story() {
                  .settings = "check-token=true",
                  .start = "lock-a ... lock-b ... pause-a ... write-b ...",
                  .controls = "resume-a,write-a",
-                 .shows = show(Layout::two_workers, Part::moves, Part::lease),
+                 .shows = show(Layout::two_workers, Part::lease),
                  .correct = 3,
                  .goal = goal<fence_goal>,
                  .solution = "resume-a ... +1500 write-a ..."},
                 {.texts = texts::tasks::servers(),
                  .controls = "server-*,lock-a",
-                 .shows = show(Layout::two_workers, Part::moves, Part::server_chips),
+                 .shows = show(Layout::two_workers),
                  .hides_hand = true,
                  .goal = goal<servers_goal>,
                  .solution = "server-1=false +900 server-2=false +900 lock-a ..."}},
       .puzzles = {{.texts = texts::tasks::twice(),
                    .controls = "lock-*,write-*,pause-a,pause-b,pause-c,resume-a,resume-b,resume-c",
-                   .shows = show(Layout::three_workers, Part::moves, Part::lease),
+                   .shows = show(Layout::three_workers, Part::lease),
                    .goal = goal<twice_goal>,
                    .solution = "lock-a ... pause-a ... lock-b ... write-b ... lock-c ... write-c "
                                "... resume-a ...",
@@ -134,7 +130,7 @@ const tasks::Story& coordination_service_story() {
                   {.texts = texts::tasks::unfenced(),
                    .settings = "check-token=true",
                    .controls = "lock-a,lock-b,write-a,write-b,pause-a,pause-b,resume-a,resume-b",
-                   .shows = show(Layout::two_workers, Part::moves, Part::lease),
+                   .shows = show(Layout::two_workers, Part::lease),
                    .goal = goal<unfenced_goal>,
                    .solution =
                        "lock-a ... pause-a ... lock-b ... +900 resume-a ... +900 write-b ...",

@@ -3,6 +3,7 @@
 #include <numeric>
 
 #include "coordination_service/model.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -114,15 +115,24 @@ std::string CoordinationService::describe_lock() const {
   return text;
 }
 
+News CoordinationService::write_outcome() const {
+  if (protocol_.writes().empty()) return {};
+  const auto& last = protocol_.writes().back();
+  if (!last.accepted) return {Tone::bad, fill(texts::verdict_rejected, {{"token", last.token}})};
+  if (lost_updates() > 0) return {Tone::bad, texts::verdict_lost};
+  if (last.token == late_token_) return {Tone::good, texts::verdict_late};
+  if (!has_retried()) return {};
+  return {Tone::good, fill(texts::verdict_retry, {{"letter", letters[last.worker].label}})};
+}
+
 std::string CoordinationService::describe_storage() const {
   const auto* current = stored();
   if (!current) return texts::storage_is_empty;
   std::string text =
       fill(texts::last_write, {{"worker", name(current->worker)}, {"token", current->token}});
   if (current->overwrites) append(text, {" ", texts::two_writers});
-  if (const auto& last = protocol_.writes().back(); !last.accepted) {
-    append(text, {" ", fill(texts::was_refused, {{"token", last.token}})});
-  }
+  if (const News outcome = write_outcome(); !outcome.head.empty())
+    append(text, {" ", as_sentence(outcome.head)});
   return text;
 }
 

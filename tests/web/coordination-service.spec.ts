@@ -1,6 +1,6 @@
 // Distributed Locks, played on its page.
 
-import { expect, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { advance, button, described, pressBy, settle, simPage, tabTo } from './sim';
 import { fill, sentence } from '../sentence.mjs';
 import texts from '../../sims/coordination_service/texts.json';
@@ -13,23 +13,29 @@ interface State {
   twoWriters: boolean;
 }
 const { open, state } = simPage<State>('coordination-service');
+const chip = (page: Page, label: string, letter: string) => button(page, fill(label, { worker: fill(texts.worker_name, { letter }) }));
+async function pressChip(page: Page, label: string, letter: string) {
+  await chip(page, label, letter).press('Enter');
+  await expect(chip(page, label, letter)).toBeHidden();
+}
 
 for (const check of [false, true]) {
   test(`a worker pauses with the lock and resumes, and storage ${check ? 'rejects' : 'accepts'} its write`, async ({ page }) => {
     await open(page, '?paused=1');
     await page.getByRole('checkbox', { name: texts.check_token, exact: true }).setChecked(check);
-    await button(page, texts.take_lock).click();
-    await advance(page, 1);
+    await pressChip(page, texts.tip_lock, 'A');
+    await advance(page, 5);
     expect((await state(page)).holder).toBe('a');
-    await pressBy(page, 'mouse', 'worker-a');
+    await pressChip(page, texts.tip_pause, 'A');
     await expect.poll(async () => (await state(page)).workers[0]!.paused).toBe(true);
-    await page.getByRole('radio', { name: 'B', exact: true }).check();
-    await button(page, texts.take_lock).click();
+    await pressChip(page, texts.tip_lock, 'B');
+    await advance(page, 20);
+    await pressChip(page, texts.tip_write, 'B');
     await advance(page, 20);
     const { workers, writes } = await state(page);
     expect(workers.map(({ believes }) => believes)).toEqual([true, false, false]);
     expect(writes.map(({ worker }) => worker)).toEqual(['b']);
-    await pressBy(page, 'mouse', 'worker-a');
+    await pressChip(page, texts.tip_resume, 'A');
     await expect.poll(async () => (await state(page)).workers[0]!.paused).toBe(false);
     await advance(page, 1);
     const after = await state(page);
@@ -60,8 +66,7 @@ test('the keyboard can crash servers and request the lock', async ({ page }) => 
     await expect(crash(server)).toBeHidden();
     await page.keyboard.press('ArrowRight');
   }
-  await tabTo(page, button(page, texts.take_lock));
-  await page.keyboard.press('Enter');
+  await pressChip(page, texts.tip_lock, 'A');
   await advance(page, 10);
   expect((await state(page)).holder).toBeNull();
   expect(await described(page)).toMatch(sentence(texts.up_of, { up: 1, servers: 3 }));

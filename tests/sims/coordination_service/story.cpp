@@ -14,6 +14,7 @@ TEST_CASE("Distributed Locks: each task describes what the learner did", "[coord
       {{"turns", "lock-b ... lock-a ... +600000", texts::turns_waiting, {texts::waiting_for_lock}},
        {"turns", "lock-b ... lock-a ... write-b ... write-a ...", texts::turns_result, {"$170"}},
        {"pause", "pause-a ...", texts::pause_result, {texts::believes_aloud}},
+       {"pause", "write-a ...", texts::pause_finished},
        {"overwrite", "resume-a ...", texts::overwrite_too_soon},
        {"overwrite",
         "write-b ... resume-a ...",
@@ -30,6 +31,7 @@ TEST_CASE("Distributed Locks: each task describes what the learner did", "[coord
         texts::servers_result,
         {texts::majority_lost}},
        {"twice", "lock-c ... write-c ...", texts::twice_in_order},
+       {"twice", "lock-c ... write-c ... lock-a ... pause-a ...", texts::twice_in_order},
        {"twice",
         "lock-c ... pause-c ... lock-a ... write-a ... resume-c ...",
         texts::twice_only_one,
@@ -48,7 +50,7 @@ TEST_CASE("Distributed Locks: each task describes what the learner did", "[coord
         texts::unfenced_result,
         {"$150", texts::verdict_lost}}});
   CHECK(play::correct_answer(sim, "pause") == texts::pause_answer_3);
-  CHECK(play::correct_answer(sim, "fence").view() == "$170");
+  CHECK(play::correct_answer(sim, "fence") == texts::fence_answer_3);
 }
 
 TEST_CASE("Distributed Locks: fencing that can no longer be beaten ends the attempt",
@@ -75,6 +77,22 @@ TEST_CASE("Distributed Locks: a worker played by hand finishes once the usual co
   Session session{*find_sim("coordination-service"), 1};
   play::moves(session, "lock-a ... worker=b take-lock ...");
   CHECK(play::model_of<CoordinationService>(session).invoice() == "$170");
+}
+
+TEST_CASE("Distributed Locks: the Simulation view is played by hand, and names a lost update",
+          "[coordination-service]") {
+  Session session{*find_sim("coordination-service"), 1};
+  session.play_freely();
+  CHECK(play::scene_shows(session, texts::label_acquire));
+  play::moves(session, "check-token=true server-3=false lock-a ...");
+  CHECK(play::scene_shows(session, texts::move_write));
+  play::moves(session, "pause-a ... lock-b ... resume-a ... write-b ...");
+  const auto& model = play::model_of<CoordinationService>(session);
+  CHECK(model.write_outcome().tone == Tone::bad);
+  CHECK(play::scene_shows(session, texts::verdict_lost));
+  CHECK(model.describe().find(texts::verdict_lost.view()) != std::string::npos);
+  CHECK(model.status_line().news ==
+        fill(texts::old_over_new, {{"worker", model.name(1)}, {"other", model.name(0)}}));
 }
 
 TEST_CASE("Distributed Locks: the lease experiment leaves the scene alone",
