@@ -106,8 +106,9 @@ struct Fleet {
       Box dots = plate;
       if (setup.shards > 1) {
         const NamedValues number = {{"shard", shard + 1}};
-        const std::string name = board.fitting(
-            {fill(texts::shard_name, number), fill(texts::shard_initial, number)}, plate.width / 4);
+        const std::string name =
+            board.fitting({fill(texts::shard_name, number), fill(texts::shard_initial, number)},
+                          is_crowded ? 0 : plate.width / 4);
         board.box(plate.inset_by(1), 0.6f * em, {board.theme().board});
         board.text(inside(cut_right(dots, plate.width / 4), Side::right), name);
       }
