@@ -258,7 +258,7 @@ struct LockScene {
                {{locks.node_control_id(worker), self.paused},
                 board.action_for(move(self.paused ? "resume" : "pause")).label}}};
     }
-    if (locks.has_item_left(worker))
+    if (locks.has_item_left(worker) && !self.paused)
       chips.push_back({texts::label_acquire, board.action_for(move("lock")), Color::good});
     const auto offer = [&](const char* verb, Text text, Color color) {
       if (board.allows(move(verb))) chips.push_back({text, board.action_for(move(verb)), color});
