@@ -58,14 +58,9 @@ void draw_readouts(Board& board, const QuorumCalculator& model, Box box) {
 
 // The outcome of a request, beside its client.
 void draw_outcome(Board& board, const Box& client, std::string_view outcome, Color color) {
-  if (color == Color::bad) {
-    draw_stamp(board, right_of(client), outcome);
-    return;
-  }
-  const Pen::Scope noun = board.as_noun(color);
+  if (color == Color::bad) return void(draw_stamp(board, right_of(client), outcome));
   const float room = board.bounds().width - client.right() - board.em();
-  board.text(right_of(client), board.fitting({outcome, ""}, room),
-             {.color = board.hue(color).text});
+  draw_text(board, right_of(client), board.fitting({outcome, ""}, room), color);
 }
 
 std::string with_price(Text client, int version) {

@@ -150,10 +150,9 @@ void draw_checkout(Board& board, const QuorumCalculator& model, const CafePlan& 
                verdict);
   }
   if (!sale && !model.picked().empty()) {
-    draw_label(
-        board, below(receipt, -0.6f),
-        fill(texts::count_picked, {{"count", model.picked().size()}, {"r", model.quorum().r}}),
-        Color::read);
+    draw_tag(board, below(receipt, -0.6f),
+             fill(texts::count_picked, {{"count", model.picked().size()}, {"r", model.quorum().r}}),
+             Color::read);
   }
 
   if (has_two && !plan.is_roomy) return;
@@ -175,12 +174,14 @@ float draw_checkouts(Board& board, const QuorumCalculator& model, const CafePlan
     draw_checkout(board, model, plan, plan.only_receipt_x, model.current_sale());
     return plan.only_receipt_x;
   }
-  // The second customer steps up once the first has paid.
+  // Each customer steps up once the one before has paid, and the last two are shown.
   const std::vector<Sale>& sales = model.sales();
-  draw_checkout(board, model, plan, plan.first_receipt_x, sales.empty() ? nullptr : sales.data());
-  if (sales.empty()) return plan.first_receipt_x;
-  draw_checkout(board, model, plan, plan.second_receipt_x, sales.size() > 1 ? &sales[1] : nullptr);
-  return sales.size() == 1 && model.current_sale() ? plan.first_receipt_x : plan.second_receipt_x;
+  const std::size_t current = sales.size() - (model.current_sale() ? 1 : 0);
+  const std::size_t second = std::max<std::size_t>(current, 1);
+  const auto sale = [&](std::size_t i) { return i < sales.size() ? &sales[i] : nullptr; };
+  draw_checkout(board, model, plan, plan.first_receipt_x, sale(second - 1));
+  if (!sales.empty()) draw_checkout(board, model, plan, plan.second_receipt_x, sale(second));
+  return current == 0 ? plan.first_receipt_x : plan.second_receipt_x;
 }
 
 // W, N and R, and what they guarantee.
@@ -204,9 +205,8 @@ void draw_rule(Board& board, const QuorumCalculator& model, const CafePlan& plan
       : is_unfinished
           ? texts::no_write_quorum
           : fill(w + r > n ? texts::least_overlap : texts::no_overlap, {{"sum", w + r}});
-  const Pen::Scope noun = board.as_noun(color);
-  board.text(inside(caption, Side::below, 0.2f, Flush::start), words,
-             {plan.is_roomy && !has_two ? Size::subhead : Size::label, board.hue(color).text});
+  draw_text(board, inside(caption, Side::below, 0.2f, Flush::start), words, color,
+            {plan.is_roomy && !has_two ? Size::subhead : Size::label});
 }
 
 }  // namespace

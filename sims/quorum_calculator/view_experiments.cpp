@@ -113,8 +113,9 @@ void draw_outage(Canvas& canvas, const Box& box, const QuorumCalculator& model) 
   // A wide figure has the outcomes in a column of their own, and a narrow one under the titles.
   constexpr float heading_height = 22;
   const Box figure = box.middle(760);
-  const bool is_wide = figure.width >= 620;
-  const float titles_width = is_wide ? 220 : 112, outcomes_width = is_wide ? 120 : 0;
+  const bool has_outcome_column = figure.width >= 620;
+  const float titles_width = has_outcome_column ? 220 : 112;
+  const float outcomes_width = has_outcome_column ? 120 : 0;
   const float pitch = (figure.width - titles_width - outcomes_width) / 5.2f;
   const float row_height = std::min(96.f, (figure.height - heading_height) / 3);
   const float radius = std::min({pitch / 2 - 5, row_height / 2 - 5, 28.f});
@@ -144,7 +145,7 @@ void draw_outage(Canvas& canvas, const Box& box, const QuorumCalculator& model) 
                           .group = phrase({row, " ", i, " "})});
     }
     const cast::Tile outcome = outcome_of(stages[row], row == 0);
-    if (is_wide) {
+    if (has_outcome_column) {
       canvas.text({figure.x, y}, titles[row],
                   {TextSize::medium_strong, 0, Align::left, titles_width});
       draw_label(board,

@@ -38,9 +38,7 @@ void draw_quorums(Board& board, const QuorumCalculator& model, Box box, bool has
     const Box heading = cut_left(row, 3.4f * em);
     const Box stepper = cut_left(row, 5.2f * em * board.phase("steppers", has_steppers));
     if (has_steppers) draw_stepper(board, {stepper.x + 2.6f * em, row.center().y}, id, color);
-    const Pen::Scope noun = board.as_noun(color);
-    board.text(inside(heading, Side::left, 0), phrase({name, " = ", value}),
-               {.color = board.hue(color).text});
+    draw_text(board, inside(heading, Side::left, 0), phrase({name, " = ", value}), color);
     return row;
   };
   const Box writes = start_row("w", "W", w, Color::write);

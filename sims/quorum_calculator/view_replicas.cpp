@@ -52,6 +52,7 @@ struct Replicas {
   // Labels the replicas that explain what the last read returned.
   void draw_reason() const {
     const Sale* sale = model.current_sale();
+    int labels_left = board.has_layout(Layout::calculator) ? count : 1;
     for (int node = 0; sale && node < count; ++node) {
       const bool is_shared = color_of(node) == Color::good;
       const Text reason = is_shared ? texts::in_both
@@ -60,10 +61,11 @@ struct Replicas {
                           : sale->went_back && !sale->is_stale && has_write(node) ? texts::not_read
                                                                                   : Text{};
       if (reason.empty()) continue;
-      // Neighbors can both be in both quorums, and then there may be room only for a check mark.
+      // A check mark stands in for a label that has no room, or that the story has shown already.
       const std::string words = fill(reason, {{"name", customer_name(sale->customer)}});
-      const Anchor place = above(Box::around(seats[node], 0, 2 * radius), is_shared ? 1.25f : 0.7f);
-      if (is_shared && !board.fits(words, pitch - 0.6f * board.em(), {.width = 1})) {
+      const Anchor place = above(box_around(seats[node], radius), is_shared ? 1.25f : 0.7f);
+      const bool fits = board.fits(words, pitch - 0.6f * board.em(), {.width = 1});
+      if (is_shared && (!fits || labels_left == 0)) {
         draw_badge(board, Icon::check, {seats[node].x, envelopes_y}, 0.8f * board.em(),
                    Color::good);
         continue;
@@ -71,11 +73,13 @@ struct Replicas {
       draw_label(board, place, words, is_shared ? Color::good : Color::bad,
                  is_shared ? pitch - board.em() : 1.05f * pitch);
       if (!is_shared) return;
+      --labels_left;
     }
   }
 
   void draw_wires() const {
     const bool is_unread_figure = board.has_layout(Layout::calculator) && !store.last_read();
+    const bool is_write_past = board.has_layout(Layout::cafe) && store.last_read();
     for (int node = 0; node < count; ++node) {
       const bool is_held_up = !store.up(node) || store.waiting_for(node);
       if (!has_write(node)) draw_idle_wire(board, write_route(node), is_held_up);
@@ -84,7 +88,7 @@ struct Replicas {
         draw_idle_wire(board, read_route(node));
     }
     for (int node = 0; node < count; ++node) {
-      if (has_write(node)) draw_wire(board, write_route(node), Color::write);
+      if (has_write(node)) draw_wire(board, write_route(node), Color::write, is_write_past);
       if (model.has_answered(node)) draw_wire(board, read_route(node), Color::read);
     }
   }

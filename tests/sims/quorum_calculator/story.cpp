@@ -93,6 +93,14 @@ TEST_CASE("The second receipt leaves the overlap on screen", "[quorum-calculator
                                                fill(texts::paid, {{"name", texts::ben}})}}});
 }
 
+TEST_CASE("After playing on, the next customer steps up for a third read", "[quorum-calculator]") {
+  Session session{quorum_sim(), 1};
+  play::open_task(session, "rewind");
+  play::moves(session, "deliver-1 ... ask-1 ask-2 ... ask-2 ask-3 ... ask-1");
+  CHECK(play::scene_shows(session, fill(texts::pays, {{"name", texts::cleo}})));
+  CHECK_FALSE(play::scene_shows(session, fill(texts::paid, {{"name", texts::ann}})));
+}
+
 TEST_CASE("By default a write is sent even if too few replicas are up", "[quorum-calculator]") {
   const auto session = play::open(quorum_sim(), "?story=0");
   play::moves(*session, "node-1-down=true node-2-down=true node-3-down=true simulate-write ...");
