@@ -323,6 +323,10 @@ bool SplitBrainScenario::is_lost(int client) const {
   return write && write->lost;
 }
 
+bool SplitBrainScenario::is_first_victim(int client) const {
+  return (is_lost(client) || has_failed(client)) && (client == 0 || !is_wronged(0));
+}
+
 bool SplitBrainScenario::has_failed(int client) const {
   const Fate fate = fate_seen_by(client);
   return fate == Fate::refused || fate == Fate::unanswered;

@@ -174,6 +174,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   /// Whether a client's write has failed, been lost or is in conflict.
   bool is_wronged(int client) const;
   bool is_lost(int client) const;
+  /// Whether this is the first client whose write has failed or been lost.
+  bool is_first_victim(int client) const;
   /// Whether a client's write was rejected or got no reply, as far as the client knows.
   bool has_failed(int client) const;
 

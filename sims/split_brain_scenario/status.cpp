@@ -98,6 +98,9 @@ std::string SplitBrainScenario::status_while_cut() const {
 std::string SplitBrainScenario::status_of_writes() const {
   const std::vector<ClientWrite> sent = writes();
   const std::vector<NodeId> off = nodes_in(LogCluster::Role::down);
+  const auto name_of = [this](const ClientWrite& write) {
+    return setup_.writes_by_hand() ? texts::transactions[write.client()] : write.name;
+  };
   if (has_failed(0) && has_failed(1)) return texts::both_failed;
   for (const ClientWrite& write : sent) {
     if (write.fate == Fate::confirmed) continue;
@@ -108,15 +111,16 @@ std::string SplitBrainScenario::status_of_writes() const {
     return fill(why, {{"node", node_name(write.at)},
                       {"nodes", names_of(off)},
                       {"count", off.size()},
-                      {"write", write.name}});
+                      {"write", name_of(write)}});
   }
   if (sent.size() == 2 && cluster().leaders().size() > 1) return texts::both_confirmed;
   return fill(texts::write_taken,
-              {{"node", node_name(sent.back().at)}, {"write", sent.back().name}});
+              {{"node", node_name(sent.back().at)}, {"write", name_of(sent.back())}});
 }
 
 Reason SplitBrainScenario::reason_for(NodeId node, bool as_specified) const {
   const bool by_votes = setup_.promotion == Promotion::majority;
+  if (!as_specified && has_diverged()) return {};  // the story has moved on to the writes
   if (has_rolled_back(node)) return {texts::why_rolled_back, Tone::bad};
   if (is_cutting() && by_votes && node == 0) return reason_under_majority(node);
   if (!cluster().split()) {
@@ -131,7 +135,8 @@ Reason SplitBrainScenario::reason_for(NodeId node, bool as_specified) const {
   const bool leads = cluster().role(node) == LogCluster::Role::leader;
   if (leads && node > 0 && as_specified) return {texts::elected_new_leader};
   if (by_votes) return is_healing() ? Reason{} : reason_under_majority(node);
-  if (leads && node == 0) return {cluster().leaders().size() > 1 ? texts::why_still_leads : Text{}};
+  if (leads && node == 0)
+    return {cluster().leaders().size() == 2 ? texts::why_still_leads : Text{}};
   if (leads) {
     return {setup_.promotion == Promotion::bully     ? texts::elected_new_leader
             : setup_.promotion == Promotion::fencing ? texts::why_fenced_first

@@ -106,14 +106,10 @@ Status fence_goal(const Attempt& attempt, const SplitBrainScenario& model) {
                                    {"nodes", names_of(model.nodes_in(LogCluster::Role::down))}});
 }
 
-int cuts_left(const SplitBrainScenario& model) {
-  return cuts_among_five - model.cut_links();
-}
-
-// Cuts that can't win are pointed out at once, but the learner may still run them to see why.
-Status doomed(const SplitBrainScenario& model, Status warning) {
-  return cuts_left(model) > 0 || model.can_start_timeout() ? std::move(warning)
-                                                           : lost(texts::no_timeout);
+// Once the cuts are spent and can't win, the learner may still run them to see why.
+Status warn_if_out_of_cuts(const SplitBrainScenario& model, Status warning) {
+  if (model.cut_links() < cuts_among_five) return {};
+  return model.can_start_timeout() ? std::move(warning) : lost(texts::no_timeout);
 }
 
 Status depose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
@@ -123,8 +119,8 @@ Status depose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
     return lost(texts::depose_survived,
                 {{"reached", reached}, {"node", node_name(model.target_b())}});
   }
-  if (const int least = reached - cuts_left(model); model.is_cutting() && least >= majority_of_five)
-    return doomed(model, miss(texts::depose_wasted, {{"least", least}}));
+  if (model.is_cutting() && reached >= majority_of_five)
+    return warn_if_out_of_cuts(model, miss(texts::depose_wasted, {{"reached", reached}}));
   return progress(attempt, model);
 }
 
@@ -139,7 +135,8 @@ Status triple_goal(const Attempt& attempt, const SplitBrainScenario& model) {
   }
   if (model.decided() && waiting == 0)
     return lost(texts::triple_too_few, {{"leader", new_leader(model)}});
-  if (model.is_cutting() && cut_replicas > 2) return doomed(model, miss(texts::triple_wasted));
+  if (model.is_cutting() && cut_replicas > 2)
+    return warn_if_out_of_cuts(model, miss(texts::triple_wasted));
   return progress(attempt, model);
 }
 

@@ -44,7 +44,7 @@ struct Picture {
   void draw() const {
     draw_partition();
     for (const auto& [a, b] : model.links()) draw_link_between(a, b);
-    label_heartbeats();
+    if (is_figure || !has_receipt) label_heartbeats();
     for (const int client : {0, 1}) draw_writer(client);
     for (const NodeId node : all_nodes(cluster)) draw_node(node);
     for (const int client : {0, 1}) draw_log_of(client);
@@ -65,7 +65,7 @@ struct Picture {
     return {board.canvas().tween(phrase({"x", node}), seat.x),
             board.canvas().tween(phrase({"y", node}), seat.y)};
   }
-  Box face_of(NodeId node) const { return Box::around(at(node), 2 * radius, 2 * radius); }
+  Box face_of(NodeId node) const { return box_around(at(node), radius); }
   bool shows(int client) const {
     return plan.client.feet && board.shows(client == 0 ? Part::client_a : Part::client_b) &&
            !(plan.prompt_covers_clients && model.is_syncing());
@@ -169,7 +169,6 @@ struct Picture {
   }
 
   void label_heartbeats() const {
-    const Type type{.color = board.hue(Color::good).text};
     for (const auto& [a, b] : model.links()) {
       if (!has_heartbeat(a, b)) continue;
       const Route link = link_route(a, b);
@@ -185,8 +184,7 @@ struct Picture {
       } else if (a == 0 && (has_heartbeat(1, 2) || has_receipt || is_planning)) {
         continue;
       }
-      board.text(where, texts::heartbeat, type);
-      return;
+      return void(draw_text(board, where, texts::heartbeat, Color::good));
     }
   }
 
@@ -224,9 +222,7 @@ struct Picture {
   }
 
   [[gnu::noinline]] void draw_reason(NodeId node, const Box& token, const Reason& why) const {
-    const Color color = why.tone == Tone::plain  ? Color::lead
-                        : why.tone == Tone::good ? Color::good
-                                                 : Color::bad;
+    const Color color = tone_color(why.tone, Color::lead);
     if (node < 2) {
       const float crown = (is_bare || cluster.role(node) == Role::leader ? 0.58f : 0.2f) * radius;
       const Box top = Mirror{board.bounds(), node == 1}(Box{plan.label_x, token.y - crown, 0, 0});
@@ -260,8 +256,7 @@ struct Picture {
       const double seconds = std::min(model.timer(), heartbeat_timeout);
       const Box dial = draw_timer(board, at(plan.timer), em,
                                   static_cast<float>(seconds / heartbeat_timeout), Color::bad);
-      board.text(right_of(dial, 0.3f), tenths_text(seconds),
-                 {Size::subhead, board.hue(Color::bad).text});
+      draw_text(board, right_of(dial, 0.3f), tenths_text(seconds), Color::bad, {Size::subhead});
       draw_note(board, below(dial, 0.2f) + Point{2.2f * em, 0},
                 seconds < heartbeat_timeout ? texts::no_heartbeat : texts::timed_out, Align::center,
                 plan.timer_width);
@@ -287,11 +282,13 @@ struct Picture {
                              is_lost ? Icon::cross : Icon::none});
       if (log.entries.size() > plan.log_entries) log.entries.erase(log.entries.begin());
     }
-    const bool has_log = plan.log && !(plan.has_low_logs && model.in_conflict());
+    // In the story, the final statement replaces the logs.
+    const bool has_log = plan.log && !(plan.has_low_logs && model.in_conflict()) &&
+                         (is_figure || !has_receipt || !model.over());
     const Box holder = has_log ? draw_log(board, log) : face_of(node);
     if (!shows_damage || !model.has_missed(client)) return;
-    draw_stamp(board, below(holder, has_log ? -0.4f : 0),
-               (has_log ? texts::missed : texts::missed_briefly)[1 - client]);
+    const Text missed = (has_log ? texts::missed : texts::missed_briefly)[1 - client];
+    draw_label(board, below(holder, has_log ? 0.2f : 0.6f), missed, Color::bad);
   }
 
   void draw_writer(int client) const {
@@ -299,7 +296,8 @@ struct Picture {
     const Mirror side = side_of(client);
     const Fate fate = model.fate_seen_by(client);
     const bool is_sent = fate != Fate::unsent;
-    if (is_sent && !model.is_syncing()) draw_wire(board, client_route(client), Color::write);
+    if (is_sent && !model.is_syncing())
+      draw_wire(board, client_route(client), Color::write, !is_figure && model.over());
     if (!is_sent && !is_figure) draw_idle_wire(board, client_route(client), true);
     const bool is_wronged = model.is_wronged(client) || (shows_damage && model.has_diverged());
     const Figure person = draw_person(board, {.who = client == 0 ? Who::ann : Who::ben,
@@ -330,10 +328,13 @@ struct Picture {
     const std::string request =
         fill(texts::write_request,
              {{"write", name_of(client)}, {"balance", money(model.write_of(client)->balance)}});
-    const Box bubble = draw_bubble(
-        board, beside(person.bounds, toward, 0.5f), is_figure ? request : std::string{remark},
-        toward == Side::above ? Point{person.bounds.top_middle()} : person.mouth,
-        plan.client.bubble_width);
+    Box bubble = person.bounds;
+    if (is_figure || model.is_first_victim(client)) {
+      bubble = draw_bubble(board, beside(person.bounds, toward, 0.5f),
+                           is_figure ? request : std::string{remark},
+                           toward == Side::above ? Point{person.bounds.top_middle()} : person.mouth,
+                           plan.client.bubble_width);
+    }
     if (fate == Fate::under_way || model.is_syncing()) return;
     const Anchor reply = plan.client.reply ? side(at(plan.client.reply)) : above(bubble, 0.2f);
     if (model.has_failed(client)) {
@@ -342,10 +343,9 @@ struct Picture {
     } else if (model.is_lost(client) && !has_receipt) {
       draw_stamp(board, reply, texts::screen_lost);
     } else if (board.fits(texts::screen_confirmed, plan.client.reply_width)) {
-      draw_label(board, reply, texts::screen_confirmed, Color::good);
+      draw_tag(board, reply, texts::screen_confirmed, Color::good);
     } else {
-      draw_badge(board, Icon::check, reply.box_for({1.5f * em, 1.5f * em}, em).center(), 0.75f * em,
-                 Color::good);
+      draw_badge(board, Icon::check, reply, 0.75f * em, Color::good);
     }
   }
 
@@ -384,11 +384,10 @@ struct Picture {
     const Box question =
         board.text(at(plan.prompt), texts::which_wins,
                    board.shrunk_to_fit(texts::which_wins, 2 * plan.prompt.x - em, {Size::subhead}));
-    const Box values =
-        board.text(below(question, 0),
-                   fill(texts::either, {{"first", money(cluster.value(0))},
-                                        {"second", money(cluster.value(model.target_b()))}}),
-                   {Size::heading, board.hue(Color::bad).text});
+    const std::string either = fill(
+        texts::either,
+        {{"first", money(cluster.value(0))}, {"second", money(cluster.value(model.target_b()))}});
+    const Box values = draw_text(board, below(question, 0), either, Color::bad, {Size::heading});
     const Box newest =
         draw_chip(board, below(values), {texts::last_write_wins, {{"resolve-lww", {}}}});
     const touch::Action save{{"resolve-manual", {}}};

@@ -183,6 +183,13 @@ TEST_CASE("Each result is labeled with its cause", "[split-brain-scenario]") {
       {texts::why_rolled_back, fill(texts::should_be, {{"balance", money(balance_a)}})});
 }
 
+TEST_CASE("In the story, only the client who was wronged speaks", "[split-brain-scenario]") {
+  const SceneAfter resolved{"resolve", "heal ... resolve-lww ..."};
+  CHECK(resolved.model().is_first_victim(0));
+  resolved.shows({texts::ann_claims});
+  CHECK(resolved.boards_with(texts::ben_claims) == 0);
+}
+
 TEST_CASE("No link moves, whichever node takes over", "[split-brain-scenario]") {
   const std::vector<float> places = SceneAfter{"", ""}.link_places();
   REQUIRE(places.size() == 6);

@@ -216,12 +216,14 @@ TEST_CASE("Three leaders need a triangle of cuts", "[split-brain-scenario][puzzl
   if (!MICROSIMS_SANITIZED) CHECK(proof.solutions == 6 * 6);
 }
 
-TEST_CASE("Cuts that can't solve a puzzle get a warning at once, and lose once they have run",
+TEST_CASE("Cuts that can't solve a puzzle get a warning once all are spent, and lose when run",
           "[split-brain-scenario][puzzles]") {
-  CHECK(outcome_of("depose", "cut-2-3") == texts::depose_wasted);
+  CHECK(outcome_of("depose", "cut-2-3").empty());
+  CHECK(outcome_of("depose", "cut-2-3 cut-1-2 cut-1-3") == texts::depose_wasted);
   CHECK(outcome_of("depose", "cut-2-3 cut-1-2 start-timeout +10000").empty());
   CHECK(outcome_of("depose", "cut-2-3 cut-1-2 start-timeout ...") == texts::depose_survived);
-  CHECK(outcome_of("triple", "cut-1-2 cut-3-4") == texts::triple_wasted);
+  CHECK(outcome_of("triple", "cut-1-2 cut-3-4").empty());
+  CHECK(outcome_of("triple", "cut-1-2 cut-3-4 cut-1-3") == texts::triple_wasted);
   CHECK(outcome_of("triple", "cut-1-2 cut-3-4 start-timeout +9000").empty());
   CHECK(outcome_of("triple", "cut-1-2 cut-1-3 start-timeout ...") == texts::triple_too_few);
   for (const char* puzzle : {"depose", "triple"})
