@@ -231,7 +231,7 @@ distributed::Ring ConsistentHashRing::ring_with(NodeId node, unsigned token, int
 }
 
 ConsistentHashRing::Probe ConsistentHashRing::probe(int found) const {
-  const std::size_t index = found % 2 == 0 ? 61 : 89;
+  const std::size_t index = found == 0 ? 61 : 89;
   return {index, ring_.scheme().of_key(key_names(index + 1)[index])};
 }
 

@@ -21,7 +21,7 @@ using Kind = ConsistentHashRing::Kind;
 constexpr NodeId node_c = 3, node_f = 6;
 
 // The Simulation view's sentence, for a move that has nothing to do with the goal.
-Status aside(const ConsistentHashRing& ring) {
+Status status_as_note(const ConsistentHashRing& ring) {
   return {Status::Kind::note, {}, ring.status_line().news};
 }
 
@@ -50,7 +50,7 @@ bool was_rebuilt(const Attempt& attempt) {
 }
 
 Status look_up_goal(const Attempt& attempt, const ConsistentHashRing& ring) {
-  if (ring.picked() == 0) return attempt.marks.empty() ? Status{} : aside(ring);
+  if (ring.picked() == 0) return attempt.marks.empty() ? Status{} : status_as_note(ring);
   if (ring.bound() != 0) return note(texts::needs_one_position);
   const std::string node = node_label(ring.picked());
   if (ring.found() >= 2) return ring.moving() ? Status{} : won(texts::look_up_result);
@@ -253,8 +253,7 @@ const tasks::Story& consistent_hash_ring_story() {
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .fill =
           [](Text sentence, const ConsistentHashRing& ring) {
-            return fill(sentence,
-                        {{"key", key_label(ring.probe(std::min(ring.found(), 1)).index)}});
+            return fill(sentence, {{"key", key_label(ring.probe(ring.found()).index)}});
           },
       .unrelated_controls = "follow-key",
       .drawn_controls = "add-node,vnodes"};

@@ -58,7 +58,7 @@ std::vector<std::uint64_t> short_hashes(std::size_t keys, std::uint64_t period) 
 void draw_card(Board& board, const Box& box, std::size_t key, std::uint64_t hash, std::size_t nodes,
                const Hue& hue, bool has_moved) {
   const float em = board.em();
-  if (box.height < 2.3f * em) return draw_tag(board, box, key_label(key), hue, has_moved);
+  if (box.height < 2.3f * em) return draw_key(board, box, key_label(key), hue, has_moved);
   const Pen::Scope piece = board.piece(box, has_moved ? Color::write : Color::idle);
   board.box(box, 5, {hue.fill});
   const std::string division = phrase({static_cast<int>(hash), " % ", nodes});
@@ -152,10 +152,9 @@ void draw_card(Board& board, const Box& box, std::size_t key, std::uint64_t hash
     draw_note(board, finding.center(), texts::remainder_picks, Align::center, width);
     return;
   }
-  const Pen::Scope noun = board.as_noun(Color::write);
-  board.text(finding.center(),
-             fill(texts::new_remainders, {{"count", landed}, {"all", owners.size()}}),
-             {Size::subhead, board.hue(Color::write).text, Align::center, width});
+  draw_text(board, finding.center(),
+            fill(texts::new_remainders, {{"count", landed}, {"all", owners.size()}}), Color::write,
+            {.size = Size::subhead, .width = width});
 }
 
 }  // namespace microsims::ring_scene

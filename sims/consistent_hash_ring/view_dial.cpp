@@ -68,7 +68,7 @@ Hue owner_hue(const Theme& theme, NodeId node) {
           .text = mixed(color.fill, theme.text, 0.55f)};
 }
 
-void draw_tag(Board& board, Box box, std::string_view words, const Hue& hue, bool has_migrated,
+void draw_key(Board& board, Box box, std::string_view words, const Hue& hue, bool has_migrated,
               std::string_view owner) {
   const Pen::Scope piece = board.piece(box, has_migrated ? Color::write : Color::idle);
   board.box(box, 4, {hue.fill});

@@ -46,7 +46,7 @@ Hue owner_hue(const Theme& theme, NodeId node);
 
 /// Draws a key as a flat tag in its owner's color. An `owner` is printed at its right end, so that
 /// color isn't the only cue.
-void draw_tag(cast::Board& board, Box box, std::string_view words, const Hue& hue,
+void draw_key(cast::Board& board, Box box, std::string_view words, const Hue& hue,
               bool has_migrated, std::string_view owner = "");
 
 /// Finds room outside the ring for chips and labels, since hashes decide where the nodes are.

@@ -64,7 +64,7 @@ struct Histogram {
       Box block = span(x, level, 1);
       cut_top(block, std::max(1.f, 0.09f * unit));
       const bool has_label = block.height >= em && width >= 2.1f * em;
-      draw_tag(board, block, has_label ? key_label(pile.keys[i]) : "", hue, is_orange);
+      draw_key(board, block, has_label ? key_label(pile.keys[i]) : "", hue, is_orange);
     }
     // The change counts only owned keys, so it wouldn't add up to a pile that includes replicas.
     if (pile.change != 0 && ring.replicas() == 1 && !is_figure) {

@@ -29,7 +29,7 @@ RingPicture::RingPicture(Board& board, const ConsistentHashRing& ring, const Dia
       labels_keys_(!shows_sample_ && ring.keys().size() <= ConsistentHashRing::max_named_keys) {
   if (board.shows(Part::lookup)) {
     // A key stays until its walk has ended, and the second one stays for good.
-    probe_ = ring.probe(std::min(1, ring.found() - (ring.progress_of(Demo::pick) < 1)));
+    probe_ = ring.probe(ring.found() - (ring.progress_of(Demo::pick) < 1));
   }
   place_tokens();
   place_keys();
@@ -203,7 +203,7 @@ Point RingPicture::flight_position(const Key& key, float angle, float distance) 
 }
 
 // Too many keys to label become dots, and of thousands only the first are drawn.
-[[gnu::noinline]] void RingPicture::draw_dust() const {
+[[gnu::noinline]] void RingPicture::draw_key_dots() const {
   const auto most = static_cast<std::size_t>(7 * dial_.radius);
   const auto names = key_names(shows_sample_ ? most : std::min(most, ring_.keys().size()));
   const float size = (names.size() > 200 ? 0.11f : 0.2f) * board_.em();
@@ -263,7 +263,7 @@ void RingPicture::draw_keys() const {
     if (is_in_flight(key)) {
       board_.box(box, 4, {board_.theme().board});
     } else {
-      draw_tag(board_, box, key_label(i), hue, is_marked, node_label(ring_.holder(key)));
+      draw_key(board_, box, key_label(i), hue, is_marked, node_label(ring_.holder(key)));
     }
   }
 }
@@ -281,7 +281,7 @@ void RingPicture::draw_keys() const {
   const bool is_owned = is_found && walked == 1;
   draw_stem(probe_->point, box, theme.text);
   board_.box(box.inset_by(-0.2f * board_.em()), 7, {theme.text});
-  draw_tag(board_, box, key_label(probe_->index),
+  draw_key(board_, box, key_label(probe_->index),
            is_owned ? hue : Hue{theme.region, 0, theme.text, 0}, false,
            is_owned ? node_label(owner) : "?");
 }
@@ -319,7 +319,7 @@ void RingPicture::draw() {
                  dial_.at(token.angle, dial_.orbit())},
                 is_here ? board_.theme().text : board_.theme().rail, 0.3f * dial_.band());
   }
-  labels_keys_ ? draw_keys() : draw_dust();
+  labels_keys_ ? draw_keys() : draw_key_dots();
   if (probe_) draw_probe();
   for (Token& token : tokens_) {
     if (!token.is_lifted) token.bounds = draw_node(token);

@@ -62,7 +62,7 @@ class RingPicture {
   void draw_glow(float from, float sweep, cast::Color color) const;
   void draw_arcs(const distributed::Ring& ring) const;
   void draw_band() const;
-  void draw_dust() const;
+  void draw_key_dots() const;
   void draw_stem(Hash hash, const Box& tag, ImU32 color) const;
   void draw_keys() const;
   void draw_probe() const;

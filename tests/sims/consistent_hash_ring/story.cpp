@@ -63,6 +63,13 @@ TEST_CASE("Only the first node clockwise is accepted as a key's owner",
   }
 }
 
+TEST_CASE("After the first step is won, a pick is about the key on screen",
+          "[consistent-hash-ring][tasks]") {
+  Session session{ring_sim(), 1};
+  play::moves(session, "pick-3 ... pick-1 ... pick-1 ...");
+  CHECK(ring_in(session.model()).missed() == 0);
+}
+
 TEST_CASE("The specified controls get the status line in the first step",
           "[consistent-hash-ring][tasks]") {
   for (const char* move : {"add-node +500", "add-node ...", "remove-node ...", "vnodes=50"}) {
