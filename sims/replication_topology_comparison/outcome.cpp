@@ -113,9 +113,7 @@ Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t clie
       .is_gone = !is_pending && (write.lost || is_stranded),
       .has_won = conflict && conflict->winner == number};
   const std::vector<BalanceVersion> versions = clusters.undecided(topology);
-  for (const BalanceVersion& version : versions) {
-    if (version.write == number) receipt.clock = version.clock;
-  }
+  for (const BalanceVersion& version : versions) receipt.is_sibling |= version.write == number;
   receipt.standing = receipt.is_gone                               ? Receipt::wronged
                      : receipt.is_acknowledged && versions.empty() ? Receipt::safe
                                                                    : Receipt::uncertain;
@@ -128,10 +126,10 @@ Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t clie
   receipt.remark = !receipt.is_acknowledged ? texts::says_waiting
                    : receipt.is_gone        ? texts::says_lost
                                             : texts::says_saved;
-  receipt.entry = write.lost        ? texts::entry_lower
-                  : receipt.has_won ? texts::entry_higher
-                  : receipt.clock   ? texts::entry_kept
-                                    : texts::entry_counted;
+  receipt.entry = write.lost           ? texts::entry_lower
+                  : receipt.has_won    ? texts::entry_higher
+                  : receipt.is_sibling ? texts::entry_kept
+                                       : texts::entry_counted;
   return receipt;
 }
 
@@ -139,11 +137,12 @@ Text part_in_deposit(const Clusters& clusters, Topology topology, NodeId node) {
   const std::size_t number = clusters.last_write_of(topology, 0);
   if (number == 0) return {};
   const WriteRecord& write = clusters.of(topology).writes()[number - 1];
+  const bool is_only_copy = write.copies(clusters.now()) == 1;
   if (!clusters.up(node) && write.had(node))
-    return write.copies(clusters.now()) == 1 ? texts::had_only_copy : texts::had_a_copy;
+    return is_only_copy ? texts::had_only_copy : texts::had_a_copy;
   const bool has_taken_over =
       topology == Topology::single_leader && node == clusters.single().leader();
-  return write.lost && has_taken_over ? texts::took_over_without : Text{};
+  return write.lost && is_only_copy && has_taken_over ? texts::took_over_without : Text{};
 }
 
 TopologyOutcome verdict_of(const Clusters& clusters, const Rules& rules, Topology topology) {

@@ -34,9 +34,9 @@ struct Receipt {
   enum Standing : std::uint8_t { unsent, uncertain, safe, wronged } standing = unsent;
   std::size_t write = 0;  // its number, or 0 if the client has yet to make one
   std::int64_t amount = 0, before = 0, after = 0;
-  std::size_t acks = 0;                 // from leaderless nodes
-  std::optional<ClientCounts> clock{};  // while it is one of two conflicting versions
-  bool is_in_hand = true;               // the client has more nodes to take it to
+  std::size_t acks = 0;     // from leaderless nodes
+  bool is_sibling = false;  // it is one of two conflicting versions
+  bool is_in_hand = true;   // the client has more nodes to take it to
   bool is_acknowledged = false, is_gone = false, has_won = false;
   Text fate{}, remark{};  // what has become of it, and what the client says about that
   Text entry{};           // its line in the ledger of a race

@@ -32,7 +32,7 @@ Idea restart(const Clusters& clusters) {
 }
 
 // What to try after a write: a comparison if all nodes are up, and otherwise the end of the outage.
-Idea carry_on(const Clusters& clusters) {
+Idea idea_after_write(const Clusters& clusters) {
   return clusters.single().live() == World::nodes ? Idea{texts::write_all, "write-all"}
                                                   : restart(clusters);
 }
@@ -147,7 +147,7 @@ ReplicationTopologyComparison::Status ReplicationTopologyComparison::status_with
   }
   return {fill(texts::too_few_acks,
                {{"acks", store.acknowledgments(store.writes().size())}, {"w", rules_.w}}),
-          carry_on(protocol_)};
+          idea_after_write(protocol_)};
 }
 
 ReplicationTopologyComparison::Status ReplicationTopologyComparison::status_of_writes() const {
@@ -170,7 +170,7 @@ ReplicationTopologyComparison::Status ReplicationTopologyComparison::status_of_w
     const bool is_usual = !rules_.holds_copies && !protocol_.has_had_crash();
     return {fill(is_usual ? texts::flows[index] : texts::write_goes, names)};
   }
-  const Idea next = carry_on(protocol_);
+  const Idea next = idea_after_write(protocol_);
   switch (outcome(topology_).kind) {
     case TopologyOutcome::conflict:
       return {texts::decide};

@@ -25,8 +25,8 @@ bool was_reset(const Attempt& attempt) {
 }
 
 // What to say instead of judging a step that is about one bank, if anything.
-std::optional<Status> detour(const Attempt& attempt, const ReplicationTopologyComparison& banks,
-                             Topology topology) {
+std::optional<Status> off_track(const Attempt& attempt, const ReplicationTopologyComparison& banks,
+                                Topology topology) {
   if (was_reset(attempt)) return tasks::lost(texts::changed_settings);
   if (banks.topology() == topology) return std::nullopt;
   return tasks::note(texts::other_panel, {{"topology", title_of(topology)}});
@@ -58,7 +58,7 @@ Status write_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
 }
 
 Status crash_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
-  if (const auto status = detour(attempt, banks, Topology::single_leader)) return *status;
+  if (const auto status = off_track(attempt, banks, Topology::single_leader)) return *status;
   const Clusters& clusters = banks.clusters();
   const auto& bank = clusters.single();
   const NodeId leader = bank.leader() + 1;
@@ -74,7 +74,7 @@ Status crash_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
 }
 
 Status conflict_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
-  if (const auto status = detour(attempt, banks, Topology::multi_leader)) return *status;
+  if (const auto status = off_track(attempt, banks, Topology::multi_leader)) return *status;
   const auto& bank = banks.clusters().multi();
   if (!bank.conflicts().empty()) return tasks::won(texts::conflict_result);
   if (const auto miss = rejected(attempt, "not-leader", texts::write_replica)) return *miss;
@@ -93,7 +93,7 @@ Status conflict_goal(const Attempt& attempt, const ReplicationTopologyComparison
 }
 
 Status quorum_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
-  if (const auto status = detour(attempt, banks, Topology::leaderless)) return *status;
+  if (const auto status = off_track(attempt, banks, Topology::leaderless)) return *status;
   if (const auto miss = rejected(attempt, "no-response", texts::quorum_down)) return *miss;
   const SiblingStore& bank = banks.clusters().leaderless();
   if (bank.writes().empty() || bank.acknowledgments(bank.writes().size()) == 0) return {};
@@ -153,6 +153,13 @@ Status outlive_goal(const Attempt& attempt, const ReplicationTopologyComparison&
   return tasks::lost(texts::outlive_spread, {{"copies", copies}, {"left", crashes_left}});
 }
 
+Status count_acknowledgments(const Clusters& clusters) {
+  if (clusters.deposits(Topology::leaderless).empty()) return {};
+  return tasks::note(texts::ghost_progress,
+                     {{"ann", receipt_of(clusters, Topology::leaderless, 0).acks},
+                      {"ben", receipt_of(clusters, Topology::leaderless, 1).acks}});
+}
+
 Status ghost_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   const std::vector<Deposit>& deposits = banks.clusters().deposits(Topology::leaderless);
   const SiblingStore& bank = banks.clusters().leaderless();
@@ -161,7 +168,7 @@ Status ghost_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
     if (attempt.count("sync") > 0) return has_synced ? tasks::lost(texts::ghost_alone) : Status{};
     const auto copies =
         static_cast<std::size_t>(live_copies(banks.clusters(), Topology::leaderless));
-    if (bank.live() - copies >= banks.rules().r) return {};
+    if (bank.live() - copies >= banks.rules().r) return count_acknowledgments(banks.clusters());
     return tasks::lost(texts::ghost_too_late, {{"first", name_of_client(deposits[0].client)}});
   }
   if (deposits.size() > 2 || deposits[0].client == deposits[1].client)
@@ -172,13 +179,13 @@ Status ghost_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
     return tasks::lost(texts::ghost_saw, {{"first", first}, {"second", second}});
   if (bank.writes()[1].confirmed)
     return tasks::lost(texts::ghost_later_acknowledged, {{"second", second}});
-  if (!has_synced) return {};
+  if (!has_synced) return count_acknowledgments(banks.clusters());
   if (!bank.writes()[0].confirmed) return tasks::lost(texts::ghost_neither, {{"first", first}});
   return tasks::won(texts::ghost_result, {{"first", first}, {"second", second}});
 }
 
 // Ann's side is the smaller one, and node 1 is the first to get her deposit.
-std::string attack_ocean(const ReplicationTopologyComparison& banks) {
+std::string cut_and_crash(const ReplicationTopologyComparison& banks) {
   const std::string start = "cable-cut=true +900 ann-to-1 ... +400 ";
   if (banks.topology() == Topology::single_leader) return start + "ben-to-1 +600";
   const std::size_t w = banks.topology() == Topology::leaderless ? banks.rules().w : 1;
@@ -281,7 +288,7 @@ const tasks::Story& replication_topology_comparison_story() {
                    .solution = "topology=leaderless +600 w=2 +600 conflicts=merge +600",
                    .attack =
                        [](const ReplicationTopologyComparison& banks) {
-                         return attack_ocean(banks);
+                         return cut_and_crash(banks);
                        },
                    .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,

@@ -16,7 +16,7 @@ using namespace cast;
 enum class Shape { tree, peers, shared_peers, regions };
 
 // The places are Ann's. Ben's are their mirror images.
-struct Lobby {
+struct ClientPlan {
   Box ground;
   Point feet;
   float height;
@@ -30,16 +30,16 @@ struct Lobby {
   bool is_bust = true, has_title = true;
 };
 // A row of nodes, with any leaders above it.
-struct Rack {
+struct NodesPlan {
   float radius, row_y, pitch, leader_y = 0;
-  float lane_y = 0;  // where Ann's wires run across
+  float wires_y = 0;  // where Ann's wires run across
   Flush stamp = Flush::start;
 };
 struct BankPlan {
-  Lobby alone, shared;
-  Rack tree, peers, shared_peers, regions;
+  ClientPlan alone, shared;
+  NodesPlan tree, peers, shared_peers, regions;
   float west_x, east_x;  // of the two regions' leaders
-  Box strait;            // between the two regions' grounds
+  Box region_gap;        // between the two regions' grounds
   Seats choices;         // of the topology chips
   bool tickets_cover_choices;
   Side root_side;  // where the chip or label of a tree's root goes
@@ -66,12 +66,12 @@ constexpr BankPlan wide_bank{
                .words_width = 190,
                .ticket = {105, 204}},
     .tree = {.radius = 60, .row_y = 385, .pitch = 172, .leader_y = 135},
-    .peers = {.radius = 60, .row_y = 300, .pitch = 140, .lane_y = 175},
-    .shared_peers = {.radius = 50, .row_y = 240, .pitch = 109, .lane_y = 156},
-    .regions = {.radius = 58, .row_y = 424, .pitch = 164, .leader_y = 196, .lane_y = 94},
+    .peers = {.radius = 60, .row_y = 300, .pitch = 140, .wires_y = 175},
+    .shared_peers = {.radius = 50, .row_y = 240, .pitch = 109, .wires_y = 156},
+    .regions = {.radius = 58, .row_y = 424, .pitch = 164, .leader_y = 196, .wires_y = 94},
     .west_x = 322,
     .east_x = 632,
-    .strait = {405, 76, 70, 466},
+    .region_gap = {405, 76, 70, 466},
     .choices = {.first = {288, 42}, .step = {212, 0}},
     .tickets_cover_choices = false,
     .root_side = Side::right,
@@ -99,17 +99,17 @@ constexpr BankPlan narrow_bank{
                .fate_flush = Flush::end,
                .has_title = false},
     .tree = {.radius = 34, .row_y = 316, .pitch = 94, .leader_y = 168},
-    .peers = {.radius = 33, .row_y = 250, .pitch = 76, .lane_y = 182},
-    .shared_peers = {.radius = 29, .row_y = 232, .pitch = 76, .lane_y = 184},
+    .peers = {.radius = 33, .row_y = 250, .pitch = 76, .wires_y = 182},
+    .shared_peers = {.radius = 29, .row_y = 232, .pitch = 76, .wires_y = 184},
     .regions = {.radius = 34,
                 .row_y = 334,
                 .pitch = 118,
                 .leader_y = 204,
-                .lane_y = 152,
+                .wires_y = 152,
                 .stamp = Flush::end},
     .west_x = 93,
     .east_x = 284,
-    .strait = {140, 144, 42, 258},
+    .region_gap = {140, 144, 42, 258},
     .choices = {.first = {195, 24}, .step = {0, 42}},
     .tickets_cover_choices = true,
     .root_side = Side::left,
@@ -129,12 +129,12 @@ class Bank : Diagram {
  public:
   Bank(Board& board, const ReplicationTopologyComparison& model)
       : Diagram(board, model, model.topology(), {.is_large = true, .shows_whose = true}) {
-    radius_ = rack_.radius;
+    radius_ = nodes_.radius;
     for (const NodeId node : World::all) seats_[node] = seat_of(static_cast<int>(node));
   }
 
   void draw() const {
-    board_.shows(Part::cable) ? draw_regions() : draw_ground(board_, lobby_.ground, 1.3f * em_);
+    board_.shows(Part::cable) ? draw_regions() : draw_ground(board_, client_.ground, 1.3f * em_);
     draw_heading();
     draw_copy_wires();
     // Beside two clients' reads, there is no room for these.
@@ -155,19 +155,19 @@ class Bank : Diagram {
   Mirror side_of(std::size_t client) const { return {board_.bounds(), client == 1}; }
 
   Point seat_of(int node) const {
-    const Point middle{lobby_.ground.center().x, rack_.row_y};
+    const Point middle{client_.ground.center().x, nodes_.row_y};
     if (shape_ == Shape::tree)
-      return node == 0 ? Point{middle.x, rack_.leader_y} : row(4, middle, rack_.pitch)[node - 1];
-    if (shape_ != Shape::regions) return row(5, middle, rack_.pitch)[node];
-    if (node < 2) return {plan_.west_x, node == 0 ? rack_.leader_y : rack_.row_y};
-    if (node == 2) return {plan_.east_x, rack_.leader_y};
-    return row(2, {plan_.east_x, rack_.row_y}, rack_.pitch)[node - 3];
+      return node == 0 ? Point{middle.x, nodes_.leader_y} : row(4, middle, nodes_.pitch)[node - 1];
+    if (shape_ != Shape::regions) return row(5, middle, nodes_.pitch)[node];
+    if (node < 2) return {plan_.west_x, node == 0 ? nodes_.leader_y : nodes_.row_y};
+    if (node == 2) return {plan_.east_x, nodes_.leader_y};
+    return row(2, {plan_.east_x, nodes_.row_y}, nodes_.pitch)[node - 3];
   }
 
   Route client_route(std::size_t client, NodeId node) const override {
     const Mirror side = side_of(client);
-    const Point start = side(lobby_.deposit), seat = seats_[node];
-    const Point riser = side(Point{lobby_.riser, start.y});
+    const Point start = side(client_.deposit), seat = seats_[node];
+    const Point riser = side(Point{client_.riser, start.y});
     const bool is_own_side =
         shape_ == Shape::regions && World::is_in_region_b(node) == (client == 1);
     if (is_own_side || shape_ == Shape::tree) {
@@ -175,7 +175,7 @@ class Bank : Diagram {
       return Route{start, riser, turn, seat}.trimmed(0, radius_ + 3);
     }
     // It comes down on the client's side of the node, clear of a crown and of the other's wire.
-    const float y = rack_.lane_y - (client == 1 ? 2.4f * wire_width(board_) : 0);
+    const float y = nodes_.wires_y - (client == 1 ? 2.4f * wire_width(board_) : 0);
     const float aside = is_alone_ ? 0 : (leads(node) ? 0.8f : 0.38f) * side.sign();
     const Point rim = seat - Point{aside, std::sqrt(1 - aside * aside)} * (radius_ + 3);
     return {start, riser, {riser.x, y}, {rim.x, y}, rim};
@@ -207,28 +207,26 @@ class Bank : Diagram {
   }
 
   void draw_regions() const {
-    Box ground = lobby_.ground;
-    cut_top(ground, plan_.strait.y - ground.y);
-    draw_ground(board_, cut_left(ground, plan_.strait.x - ground.x), 1.3f * em_);
-    cut_left(ground, plan_.strait.width);
+    Box ground = client_.ground;
+    cut_top(ground, plan_.region_gap.y - ground.y);
+    draw_ground(board_, cut_left(ground, plan_.region_gap.x - ground.x), 1.3f * em_);
+    cut_left(ground, plan_.region_gap.width);
     draw_ground(board_, ground, 1.3f * em_);
-    const Box span =
-        Box::around({plan_.strait.center().x, ground.bottom() - 0.9f * em_}, 6.8f * em_, 0);
-    const Route cable{span.left_middle(), span.right_middle()};
+    const Route cable = Route{seats_[1], seats_[3]}.trimmed(radius_, radius_);
     const bool is_cut = clusters_.is_cable_cut();
     const ImU32 sheath = board_.theme().text_soft;
     is_cut ? draw_link(board_, {.route = cable, .is_cut = true})
            : board_.line(cable, sheath, wire_width(board_));
     for (const Point plug : cable.points()) board_.disc(plug, 0.5f * em_, {sheath});
-    board_.text(above(span, 0.85f), texts::cable,
-                {.color = is_cut ? board_.hue(Color::bad).text : 0});
+    draw_text(board_, below(box_around(cable.at(0.5f), radius_), 0.3f), texts::cable,
+              is_cut ? Color::bad : Color::idle);
   }
 
   // The topology's name, or the chips that choose it.
   void draw_heading() const {
     const Command keep{"topology", Value{id_of(topology_)}};
     if (!board_.allows(keep)) {
-      if (lobby_.has_title)
+      if (client_.has_title)
         board_.text(inside(floor_, Side::above, 0.2f, is_alone_ ? Flush::start : Flush::center),
                     title_of(topology_), {plan_.title});
       return;
@@ -282,14 +280,14 @@ class Bank : Diagram {
                  Color::bad, is_alone_ ? width : 0);
     } else if (is_root && board_.shows(Part::roles) && !clusters_.has_had_crash()) {
       draw_label(board_, aside, texts::role_of_leader, Color::lead, width);
-      draw_label(board_, below(bounds_of(2), 1.1f) + Point{rack_.pitch / 2, 0},
+      draw_label(board_, below(bounds_of(2), 1.1f) + Point{nodes_.pitch / 2, 0},
                  texts::role_of_replicas, Color::down);
     } else if (shape_ == Shape::tree ||
                (shape_ == Shape::regions && node == 0 && receipts_[0].is_gone)) {
       const Text part = part_in_deposit(clusters_, topology_, node);
-      const bool is_to_blame = clusters_.up(node) || !is_alone_;
-      if (!part.empty())
-        draw_label(board_, aside, part, is_to_blame ? Color::bad : Color::down, width);
+      if (part.empty()) return;
+      if (clusters_.up(node)) return void(draw_label(board_, above(token, 1.7f), part, Color::bad));
+      draw_label(board_, aside, part, is_alone_ ? Color::down : Color::bad, width);
     }
   }
 
@@ -298,7 +296,7 @@ class Bank : Diagram {
     const NamedValues names = {
         {"r", model_.rules().r}, {"w", model_.rules().w}, {"acks", receipts_[0].acks}};
     if (shape_ == Shape::regions) {
-      const Point at{plan_.east_x, (rack_.leader_y + rack_.row_y) / 2 + 3};
+      const Point at{plan_.east_x, (nodes_.leader_y + nodes_.row_y) / 2 + 3};
       draw_stepper(board_, at, "w", Color::peer, 3 * em_);
       return void(board_.text(at, fill(texts::badge_w, names), {Size::subhead}));
     }
@@ -310,7 +308,7 @@ class Bank : Diagram {
       draw_label(board_, foot, texts::caught_up, Color::peer);
     }
     if (is_alone_) {
-      return void(draw_label(board_, {seats_[2].x, rack_.lane_y - 2.3f * em_},
+      return void(draw_label(board_, {seats_[2].x, nodes_.wires_y - 2.3f * em_},
                              fill(texts::quorum_count, names),
                              receipts_[0].is_acknowledged ? Color::good : Color::write));
     }
@@ -320,11 +318,11 @@ class Bank : Diagram {
     float y = bounds_of(0).bottom() + 0.8f * radius_;
     for (const std::size_t write : clusters_.recent_writes(topology_, true)) {
       const Text name = name_of_client(clusters_.deposits(topology_)[write - 1].client);
-      board_.text({bounds_of(0).x, y}, fill(texts::read_nodes, {{"name", name}}),
-                  {.color = board_.hue(Color::read).text, .align = Align::left});
+      draw_text(board_, {bounds_of(0).x, y}, fill(texts::read_nodes, {{"name", name}}), Color::read,
+                {.align = Align::left});
       for (const NodeId node : World::all) {
         if (const auto balance = clusters_.leaderless().read_result(write, node))
-          draw_label(board_, {seats_[node].x, y + 1.5f * em_}, dollars_text(*balance), Color::read);
+          draw_tag(board_, {seats_[node].x, y + 1.5f * em_}, dollars_text(*balance), Color::read);
       }
       y += plan_.reads_pitch;
     }
@@ -334,16 +332,16 @@ class Bank : Diagram {
     const Receipt& receipt = receipts_[client];
     const Mirror side = side_of(client);
     const Box body = draw_person(board_, {.who = client == 0 ? Who::ann : Who::ben,
-                                          .feet = side(lobby_.feet),
-                                          .height = lobby_.height,
+                                          .feet = side(client_.feet),
+                                          .height = client_.height,
                                           .mood = moods[receipt.standing],
                                           .faces_left = client == 1,
-                                          .is_bust = lobby_.is_bust})
+                                          .is_bust = client_.is_bust})
                          .bounds;
-    const Anchor words = beside(body, side(lobby_.words), 1.2f);
+    const Anchor words = beside(body, side(client_.words), 1.2f);
     if (is_alone_) {
-      const Point edge = outward(lobby_.words).scaled({body.width / 2, body.height / 2 + 6});
-      draw_bubble(board_, words, receipt.remark, edge + body.center(), lobby_.words_width);
+      const Point edge = outward(client_.words).scaled({body.width / 2, body.height / 2 + 6});
+      draw_bubble(board_, words, receipt.remark, edge + body.center(), client_.words_width);
     } else if (receipt.write == 0) {
       board_.text(words, name_of_client(client), {Size::subhead});
     } else {
@@ -352,8 +350,8 @@ class Bank : Diagram {
                           : receipt.is_acknowledged ? Color::good
                                                     : Color::down;
       const Box ticket = draw_ticket(client);
-      draw_label(board_, below(ticket, 0.05f, side(lobby_.fate_flush)), receipt.fate, color,
-                 0.92f * lobby_.words_width);
+      draw_label(board_, below(ticket, 0.05f, side(client_.fate_flush)), receipt.fate, color,
+                 0.92f * client_.words_width);
     }
   }
 
@@ -361,8 +359,8 @@ class Bank : Diagram {
   Box draw_ticket(std::size_t client) const {
     const Receipt& receipt = receipts_[client];
     Paper ticket{.kind = Paper::Kind::ticket,
-                 .top = side_of(client)(lobby_.ticket),
-                 .width = lobby_.words_width,
+                 .top = side_of(client)(client_.ticket),
+                 .width = client_.words_width,
                  .title = fill(texts::ticket_title, {{"name", name_of_client(client)}}),
                  .items = {{texts::ticket_before, dollars_text(receipt.before)},
                            {texts::ticket_added, dollars_text(receipt.amount)}},
@@ -372,10 +370,6 @@ class Bank : Diagram {
       ticket.items[0].label = texts::ticket_read;
       ticket.items[1] = {texts::ticket_acks, fill(texts::client_acks, {{"acks", receipt.acks},
                                                                        {"w", model_.rules().w}})};
-    } else if (receipt.clock) {
-      for (const std::size_t i : {0U, 1U})
-        ticket.items[i] = {node_name(Clusters::leaders[i]),
-                           fill(texts::ticket_writes, {{"count", (*receipt.clock)[i]}})};
     }
     if (shape_ == Shape::shared_peers) {
       ticket.items.insert(ticket.items.begin() + 1,
@@ -391,15 +385,15 @@ class Bank : Diagram {
     const bool is_mutual = verdict.kind == TopologyOutcome::conflict && shape_ == Shape::regions &&
                            !board_.shows(Part::cable);
     draw_stamp(board_,
-               is_alone_ ? below(deposit_box(0), lobby_.stamp_gap)
+               is_alone_ ? below(deposit_box(0), client_.stamp_gap)
                          : inside(board_.bounds(), Side::below, 0.2f,
-                                  is_mutual ? Flush::center : rack_.stamp),
-               verdict.headline, color_for(verdict.tone));
+                                  is_mutual ? Flush::center : nodes_.stamp),
+               verdict.headline, tone_color(verdict.tone, Color::down));
   }
 
   Box deposit_box(std::size_t client) const {
     const Point size = envelope_size(board_, deposit_text(receipts_[client].amount));
-    return Box::around(side_of(client)(lobby_.deposit), size.x, size.y);
+    return Box::around(side_of(client)(client_.deposit), size.x, size.y);
   }
 
   void draw_deposit(std::size_t client) const {
@@ -408,7 +402,7 @@ class Bank : Diagram {
     const std::string label = deposit_text(receipt.amount);
     if (receipt.is_gone) return void(draw_dropped_envelope(board_, at, label));
     // What remains of a deposit that has been handed over is the start of its wire.
-    if (!receipt.is_in_hand) return void(draw_label(board_, at, label, color_of(client)));
+    if (!receipt.is_in_hand) return void(draw_tag(board_, at, label, color_of(client)));
     draw_movable(
         board_, deposit_in(deposit_box(client), client),
         [&](const touch::Move&) { draw_flying_envelope(board_, at, label, color_of(client)); },
@@ -418,13 +412,13 @@ class Bank : Diagram {
   const BankPlan& plan_ = board_.pick(wide_bank, narrow_bank);
   Shape shape_ = shape_for(board_, model_);
   bool is_alone_ = shape_ == Shape::tree || shape_ == Shape::peers;
-  const Lobby& lobby_ = is_alone_ ? plan_.alone : plan_.shared;
-  const Rack& rack_ = shape_ == Shape::tree      ? plan_.tree
-                      : shape_ == Shape::peers   ? plan_.peers
-                      : shape_ == Shape::regions ? plan_.regions
-                                                 : plan_.shared_peers;
-  Box floor_ = lobby_.ground.inset_by(0.6f * em_);
-  float under_row_ = rack_.row_y + 2.12f * rack_.radius;  // where the wires between peers run
+  const ClientPlan& client_ = is_alone_ ? plan_.alone : plan_.shared;
+  const NodesPlan& nodes_ = shape_ == Shape::tree      ? plan_.tree
+                            : shape_ == Shape::peers   ? plan_.peers
+                            : shape_ == Shape::regions ? plan_.regions
+                                                       : plan_.shared_peers;
+  Box floor_ = client_.ground.inset_by(0.6f * em_);
+  float under_row_ = nodes_.row_y + 2.12f * nodes_.radius;  // where the wires between peers run
   Receipt receipts_[2] = {receipt_of(clusters_, topology_, 0), receipt_of(clusters_, topology_, 1)};
 };
 

@@ -13,10 +13,6 @@ std::string deposit_text(std::int64_t amount) {
   return amount == 0 ? "" : fill(texts::deposit, {{"amount", dollars_text(amount)}});
 }
 
-Color color_for(Tone tone) {
-  return tone == Tone::good ? Color::good : tone == Tone::bad ? Color::bad : Color::down;
-}
-
 Diagram::Diagram(Board& board, const ReplicationTopologyComparison& model, Topology topology,
                  Style style)
     : board_(board),
@@ -60,20 +56,26 @@ Server Diagram::server_for(NodeId node) const {
   return server;
 }
 
-void Diagram::draw_arrow(const Route& route, Color color, bool is_usable) const {
+void Diagram::draw_arrow(const Route& route, Color color, bool is_usable, bool is_past) const {
   Route enlarged;
   for (const Point point : route.points()) enlarged.add(point * (1 / style_.wire_scale));
   const Pen::Scope thinner = board_.place({}, style_.wire_scale);
-  is_usable ? draw_wire(board_, enlarged, color) : draw_idle_wire(board_, enlarged, true);
+  is_usable ? draw_wire(board_, enlarged, color, is_past) : draw_idle_wire(board_, enlarged, true);
 }
 
 void Diagram::draw_write_wires() const {
+  const int client_lane = Clusters::lane(topology_, Clusters::client);
   for (const std::size_t write : clusters_.recent_writes(topology_, style_.shows_whose)) {
     const std::size_t client = clusters_.deposits(topology_)[write - 1].client;
     for (const NodeId node : clusters_.receivers(topology_, write)) {
-      draw_arrow(
-          client_route(client, node), color_of(client),
-          clusters_.up(node) || (style_.is_large && database_.writes()[write - 1].had(node)));
+      bool is_past = false;
+      for (const Message& message : model_.record().messages()) {
+        if (message.from == client_lane && message.to == Clusters::lane(topology_, node))
+          is_past = style_.is_large && board_.is_past(message.sent);
+      }
+      const bool was_received = style_.is_large && database_.writes()[write - 1].had(node);
+      draw_arrow(client_route(client, node), color_of(client), clusters_.up(node) || was_received,
+                 is_past);
     }
   }
 }

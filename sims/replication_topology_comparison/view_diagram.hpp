@@ -20,7 +20,6 @@ constexpr cast::Mood moods[] = {cast::Mood::calm, cast::Mood::waiting, cast::Moo
 
 /// "+$100".
 std::string deposit_text(std::int64_t amount);
-Color color_for(Tone tone);
 
 class Diagram {
  public:
@@ -45,7 +44,7 @@ class Diagram {
   Box bounds_of(NodeId node) const;
   cast::Server server_for(NodeId node) const;
 
-  void draw_arrow(const Route& route, Color color, bool is_usable = true) const;
+  void draw_arrow(const Route& route, Color color, bool is_usable, bool is_past = false) const;
   void draw_write_wires() const;
   /// Without `shows_flow`, they stay gray after they have carried a copy.
   void draw_copy_wires(bool shows_flow = true) const;

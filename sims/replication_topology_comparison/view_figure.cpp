@@ -127,7 +127,7 @@ class ComparedPanel : Panel {
                   {balance, {{texts::keeps[which].id, {}}, label}});
       }
     } else if (outcome.kind > TopologyOutcome::replicated && !clusters_.moving(topology_)) {
-      draw_label(board_, foot, outcome.headline, color_for(outcome.tone));
+      draw_label(board_, foot, outcome.headline, tone_color(outcome.tone, Color::down));
     }
   }
 };

@@ -66,19 +66,19 @@ class RacingPanel : Panel {
     }
     if (!is_roomy)
       board_.text(inside(box_, Side::below, 0.45f), balances_text(clusters_, topology_));
-    const TopologyOutcome outcome = model_.outcome(topology_);
-    if (outcome.tone == Tone::plain || model_.moving()) return;
-    draw_stamp(board_, below(box_, 0.1f),
-               outcome.has_kept_both() ? std::string{texts::no_loss} : outcome.headline,
-               color_for(outcome.tone));
   }
 };
 
 // How each kind of bank dealt with the two deposits.
 void draw_ledgers(Board& board, const ReplicationTopologyComparison& model, const RacePlan& plan) {
-  const bool is_merged = model.outcome(Topology::leaderless).has_kept_both();
+  const TopologyOutcome outcome = model.outcome(Topology::leaderless);
+  const bool is_merged = outcome.has_kept_both();
   Box rest = moved(plan.panels, {0, plan.panels.height + 2.5f * board.em()});
   const Box left = cut_left(rest, third_of(rest, Topology::single_leader, plan.panel.gap).width);
+  if (model.outcome(Topology::single_leader).has_kept_both())
+    draw_label(board, above(left, 0.5f), texts::no_loss, Color::good);
+  draw_stamp(board, above(rest, 0.1f), is_merged ? std::string{texts::no_loss} : outcome.headline,
+             tone_color(outcome.tone, Color::down));
   const Box corner = cut_right(rest, 0.9f * plan.witness_height);
   cut_left(rest, 0.6f * board.em());
   Log ordered{.top = left.top_middle(), .width = left.width, .title = texts::ledger_ordered};

@@ -109,8 +109,7 @@ TEST_CASE("Two leaders conflict only if neither has seen the other's deposit",
   CHECK(attempt("simulate-write ... simulate-write ...") == texts::conflict_unaware);
   CHECK(attempt("ben-to-3 ... ann-to-1 ... deliver-1 ...") == texts::conflict_result);
   CHECK(attempt("ann-to-1 ... ben-to-3 ... deliver-3 ...") == texts::conflict_result);
-  for (const int count : {0, 1})
-    check_labels(session, fill(texts::ticket_writes, {{"count", count}}), 2);
+  check_labels(session, texts::ticket_added, 2);
 }
 
 TEST_CASE("A leaderless deposit needs three live nodes and no failover",
@@ -136,7 +135,7 @@ TEST_CASE("The race costs two banks a deposit, which a CRDT keeps",
     check_balances(session.model(), Topology::single_leader, "300");
     check_balances(session.model(), Topology::multi_leader, "200");
     check_balances(session.model(), Topology::leaderless, "200");
-    check_labels(session, hundred_lost(), 2);
+    check_labels(session, hundred_lost(), 1);  // one stamp for both
     CHECK(play::scene_shows(session, texts::ledger_concurrent));
 
     play::open_task(session, "crdt");
@@ -210,7 +209,7 @@ TEST_CASE("An attempt that can no longer succeed says so at once",
 TEST_CASE("The board shows what decides each puzzle", "[replication-topology-comparison][tasks]") {
   play::check_outcomes(topology_sim().id, {{"ghost",
                                             "ann-to-2 ... ben-to-1 ...",
-                                            {},
+                                            texts::ghost_progress,
                                             {fill(texts::read_nodes, {{"name", texts::ben}}),
                                              fill(texts::ticket_time, {{"minute", 1}}),
                                              fill(texts::ticket_time, {{"minute", 2}})}},
