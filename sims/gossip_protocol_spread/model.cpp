@@ -107,7 +107,7 @@ void GossipProtocolSpread::declare() {
 void GossipProtocolSpread::start_over() {
   nodes_.resize(options_.nodes);
   options_.down = {down()};
-  is_rumor_ = is_rumor_ && fits_links();
+  is_flood_ = is_flood_ && fits_links();
   cuts_ = 0;
   runs_by_fanout_ = {};
   clear_run();
@@ -203,7 +203,7 @@ void GossipProtocolSpread::run_round(Milliseconds at) {
   release_messages();
   clock_ = std::max(clock_, messages_end);
   record_progress(at);
-  is_rumor_ ? spread_.run_round(rumor_pushes()) : spread_.run_round(rng_, first_, picks_);
+  is_flood_ ? spread_.run_round(flood_pushes()) : spread_.run_round(rng_, first_, picks_);
   picks_.clear();
   if (options_.exchange == Exchange::pull) pulls_ += spread_.contacts().size();
   for (const Contact& contact : spread_.contacts()) {
@@ -245,7 +245,7 @@ void GossipProtocolSpread::list_arrivals() {
 // A run in progress switches to the new settings in its next round, and so does the expected curve.
 void GossipProtocolSpread::settings_changed() {
   options_.loss = loss_percent_ / 100.0;
-  if (is_rumor_ && !fits_links()) return start_over();
+  if (is_flood_ && !fits_links()) return start_over();
   picks_.clear();
   other_style_.reset();
   trials_.forget();
@@ -332,7 +332,7 @@ Milliseconds GossipProtocolSpread::busy_for() const {
 
 // The specified cluster takes 1.5 s per round. A run that is only about its outcome takes about 3 s in all.
 double GossipProtocolSpread::time_scale() const {
-  if (is_rumor_) return ticking() ? 5 : 2;
+  if (is_flood_) return ticking() ? 5 : 2;
   if (!ticking()) return 1;
   if (stops_at_convergence_) {
     // Losses make a long tail more likely.

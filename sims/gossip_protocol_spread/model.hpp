@@ -133,7 +133,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   bool started() const { return started_; }
   /// Whether some node has yet to hear the news or, unless nodes only pull, to pass it on.
   bool running() const {
-    if (is_rumor_) return !arrivals_.empty();
+    if (is_flood_) return !arrivals_.empty();
     const bool passes_on = options_.exchange != Exchange::pull && !stops_at_convergence_;
     return started_ && (!spread_.complete() || (!arrivals_.empty() && passes_on));
   }
@@ -143,7 +143,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   const std::vector<std::uint32_t>& picks() const { return picks_; }
   /// Whether the round's messages are held in flight, for the user to drop some.
   bool is_waiting() const { return waiting_since_.has_value(); }
-  bool holds_messages() const { return drop_budget_ > 0 && !is_rumor_; }
+  bool holds_messages() const { return drop_budget_ > 0 && !is_flood_; }
   /// Whether a contact of this round waits to be delivered or dropped. Only one that would bring news does.
   bool is_held(std::size_t contact) const;
   int held_count() const;
@@ -151,7 +151,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   MessageNumber message_of(std::size_t contact) const;
   int drops_left() const { return drop_budget_ - drops_used_; }
   /// Whether nodes flood the news over the fixed links. Its control is `rumor`.
-  bool is_rumor() const { return is_rumor_; }
+  bool is_flood() const { return is_flood_; }
   bool is_cut(std::size_t link) const { return (cuts_ >> link & 1) != 0; }
   int cuts_left() const;
   /// The history of the latest run with this fanout that converged, if the other settings still hold.
@@ -179,15 +179,17 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::optional<std::uint32_t> converged_in() const;
   /// Whether the last round of a run has played out.
   bool is_over() const { return started_ && !running() && is_between_rounds(); }
-  bool has_flood_ended() const { return is_rumor_ && is_over(); }
+  bool has_flood_ended() const { return is_flood_ && is_over(); }
   /// Whether every message that brought no news went to a node that already had it.
   bool is_all_waste_redundant() const {
     return spread_.losses() == 0 && options_.exchange == Exchange::push;
   }
   std::vector<Transfer> transfers() const;
+  /// The messages dropped in any round, and those that brought news in this one.
+  std::vector<Transfer> drops_and_last_news() const;
   /// Whether a message in flight will be the first to inform its receiver.
   bool brings_news(const Message& message) const;
-  /// Up to two dropped messages or cut links whose receivers got the news from another peer.
+  /// The cut links whose receivers got the news from another peer.
   std::vector<Link> detours() const;
   /// Null until the broadcast has landed.
   std::optional<Reach> broadcast_reach() const;
@@ -320,7 +322,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void tell_last();
   void deliver(std::size_t contact);
   void run_round_of(Exchange exchange);
-  std::vector<GossipRun::Contact> rumor_pushes() const;
+  std::vector<GossipRun::Contact> flood_pushes() const;
   bool should_hold_messages() const;
   void release_messages();
 
@@ -354,7 +356,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   bool has_run_large_ = false;
   bool is_paused_ = false;  // automatic rounds wait for Start Gossip
   bool next_round_pauses_ = false, start_restarts_ = false, stops_at_convergence_ = false,
-       is_rumor_ = false;
+       is_flood_ = false;
   std::vector<std::uint32_t> picks_;
   int drop_budget_ = 0, drops_used_ = 0;
   std::optional<Milliseconds> waiting_since_;

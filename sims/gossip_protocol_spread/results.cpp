@@ -51,6 +51,18 @@ std::vector<GossipProtocolSpread::Transfer> GossipProtocolSpread::transfers() co
   return all;
 }
 
+std::vector<GossipProtocolSpread::Transfer> GossipProtocolSpread::drops_and_last_news() const {
+  std::vector<Transfer> all = transfers();
+  std::erase_if(all, [](const Transfer& transfer) { return transfer.fate != Fate::informs; });
+  for (const Message& message : record_.messages()) {
+    if (message.fate != Delivery::dropped || message.number <= record_.last_hidden_message())
+      continue;
+    all.push_back({static_cast<std::uint32_t>(message.from), static_cast<std::uint32_t>(message.to),
+                   Fate::lost});
+  }
+  return all;
+}
+
 bool GossipProtocolSpread::brings_news(const Message& message) const {
   const auto to = static_cast<std::uint32_t>(message.to);
   const bool is_beaten = spread_.status(to) == Status::fresh &&
@@ -60,23 +72,10 @@ bool GossipProtocolSpread::brings_news(const Message& message) const {
 
 std::vector<GossipProtocolSpread::Link> GossipProtocolSpread::detours() const {
   std::vector<Link> all;
-  const auto add = [&](Link blocked) {
-    const bool is_detour =
-        knows(blocked.to) && blocked.to != first_ && nodes_[blocked.to].heard_from != blocked.from;
-    if (is_detour && (all.empty() || (all.size() == 1 && all[0].to != blocked.to)))
-      all.push_back(blocked);
-  };
   for (std::size_t i = 0; i < std::size(links); ++i) {
-    if (is_cut(i)) add(links[i]);
-  }
-  for (const Message& message : record_.messages()) {
-    if (message.fate != Delivery::dropped || message.number <= record_.last_hidden_message())
-      continue;
-    const auto heard_later = [&](const Mark& mark) {
-      return mark.id == "heard" && mark.lane == message.to && mark.at >= message.ended;
-    };
-    if (std::any_of(record_.marks().begin(), record_.marks().end(), heard_later))
-      add({static_cast<std::uint32_t>(message.from), static_cast<std::uint32_t>(message.to)});
+    const auto [from, to] = links[i];
+    if (is_cut(i) && knows(to) && to != first_ && nodes_[to].heard_from != from)
+      all.push_back(links[i]);
   }
   return all;
 }
@@ -120,7 +119,7 @@ std::vector<GossipProtocolSpread::Curve> GossipProtocolSpread::curves() const {
                            other_style_->history, spread_.live()));
   }
   // The theory waits for the run, so that it can't spoil a prediction.
-  if (started_ && !is_rumor_ && expected_.size() > 1)
+  if (started_ && !is_flood_ && expected_.size() > 1)
     all.push_back({.name = texts::predicted,
                    .informed = expected_,
                    .from = expected_from_,

@@ -20,7 +20,7 @@ enum class Part {
   picks,      ///< chips for choosing the node that notices, and its peers
   ping,       ///< the first node's ping stays after round 0
   tally,      ///< how many messages brought news
-  detours,    ///< who told the nodes whose messages were dropped or cut off
+  detours,    ///< at the end, where the news was dropped or cut off, and how it got through
   source,     ///< a label that moves the node that starts
   secret,     ///< the node that mustn't find out
   long_axis,  ///< until the run starts, the chart has room for every answer to the prediction

@@ -30,7 +30,7 @@ std::string GossipProtocolSpread::status() const {
   if (!started_) return before_start();
   if (is_over()) return outcome();
   if (is_waiting()) return fill(texts::messages_wait, {{"count", drops_left()}});
-  if (is_rumor_) return texts::tell_once;
+  if (is_flood_) return texts::tell_once;
 
   constexpr Text rules[] = {texts::tell, texts::ask, texts::swap};  // indexed by Exchange
   std::string rule = fill(rules[static_cast<int>(options_.exchange)], {{"count", options_.fanout}});
@@ -71,7 +71,7 @@ std::string GossipProtocolSpread::outcome() const {
   if (run_fanout_ && loss_percent_ > 0)
     return fill(texts::despite_loss, {{"loss", loss_percent_}, {"live", live}, {"rounds", needed}});
   if (!small()) return fill(texts::multiplied, {{"live", live}, {"rounds", needed}});
-  if (!is_rumor_ && !spread_.contacts().empty() && needed < spread_.round())
+  if (!is_flood_ && !spread_.contacts().empty() && needed < spread_.round())
     return fill(texts::went_on, {{"live", live}, {"rounds", needed}, {"last", spread_.round()}});
   return fill(texts::all_know,
               {{"live", live}, {"rounds", needed}, {"vain", wasted}, {"messages", messages}});

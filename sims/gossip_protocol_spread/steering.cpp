@@ -16,7 +16,7 @@ std::string GossipProtocolSpread::cut_id(const Link& link) {
 }
 
 void GossipProtocolSpread::declare_steering() {
-  Control& rumor = controls_.toggle("rumor", texts::rumor, is_rumor_);
+  Control& rumor = controls_.toggle("rumor", texts::rumor, is_flood_);
   rumor.when([this] { return fits_links(); }, texts::rumor_needs);
   rumor.changed = [this] { start_over(); };
 
@@ -57,7 +57,7 @@ void GossipProtocolSpread::declare_steering() {
         .when(
             [this, i] {
               const bool is_used = started_ && links[i].from == first_ && spread_.round() > 0;
-              return is_rumor_ && (is_cut(i) || (cuts_left() > 0 && !is_used));
+              return is_flood_ && (is_cut(i) || (cuts_left() > 0 && !is_used));
             },
             texts::cannot_cut)
         .in_scene(MarkKind::cut, MarkKind::heal);
@@ -65,7 +65,7 @@ void GossipProtocolSpread::declare_steering() {
   controls_.button("tell-last", texts::tell_last, MarkKind::write, [this] { tell_last(); })
       .when(
           [this] {
-            return spread_.informed() + 1 == spread_.live() && !is_rumor_ &&
+            return spread_.informed() + 1 == spread_.live() && !is_flood_ &&
                    can_pick(last_uninformed());
           },
           texts::not_one_left);
@@ -91,14 +91,14 @@ bool GossipProtocolSpread::fits_links() const {
 bool GossipProtocolSpread::can_pick(std::uint32_t node) const {
   if (options_.nodes != specified_nodes || options_.exchange != Exchange::push || node == down())
     return false;
-  if (!started_ || is_rumor_) return true;
+  if (!started_ || is_flood_) return true;
   return running() && !ticking() && node != first_ &&
          std::count(picks_.begin(), picks_.end(), node) == 0;
 }
 
 Text GossipProtocolSpread::why_not_pick(std::uint32_t node) const {
   if (node == down()) return texts::pick_down;
-  if (is_rumor_) return {};
+  if (is_flood_) return {};
   if (ticking()) return texts::pick_automatic;
   if (spread_.status(node) >= Status::fresh) return texts::pick_knows;
   return std::count(picks_.begin(), picks_.end(), node) > 0 ? texts::pick_again : Text{};
@@ -106,7 +106,7 @@ Text GossipProtocolSpread::why_not_pick(std::uint32_t node) const {
 
 // The first pick is the node that notices, and the others are the peers that it tells.
 void GossipProtocolSpread::pick(std::uint32_t node) {
-  if (!started_ || is_rumor_) return start(node);
+  if (!started_ || is_flood_) return start(node);
   picks_.push_back(node);
   if (picks_.size() >= options_.fanout) run_round(now());
 }
@@ -130,7 +130,7 @@ void GossipProtocolSpread::run_round_of(Exchange exchange) {
   run_round(now());
 }
 
-std::vector<GossipRun::Contact> GossipProtocolSpread::rumor_pushes() const {
+std::vector<GossipRun::Contact> GossipProtocolSpread::flood_pushes() const {
   std::vector<GossipRun::Contact> pushes;
   for (std::size_t i = 0; i < std::size(links); ++i) {
     if (spread_.status(links[i].from) == Status::fresh)
@@ -140,7 +140,7 @@ std::vector<GossipRun::Contact> GossipProtocolSpread::rumor_pushes() const {
 }
 
 bool GossipProtocolSpread::should_hold_messages() const {
-  return clock_ == held_at && drops_left() > 0 && !is_rumor_ &&
+  return clock_ == held_at && drops_left() > 0 && !is_flood_ &&
          options_.exchange == Exchange::push && !in_flight_.empty() && spread_.round() > 0;
 }
 

@@ -189,8 +189,7 @@ Status budget_goal(const Attempt&, const GossipProtocolSpread& cluster) {
   if (!cluster.is_between_rounds())
     return note(texts::budget_sending, {{"round", run.round()}, {"cost", cost}});
   if (run.exchanges() > message_budget) {
-    return lost(pulled ? texts::budget_over_pulling : texts::budget_over_pushing,
-                {{"cost", cost}, {"callers", pulled ? run.live() - before : before}});
+    return lost(pulled ? texts::budget_over_pulling : texts::budget_over_pushing, {{"cost", cost}});
   }
   if (rounds_taken(cluster)) return won(texts::budget_result, {{"messages", run.exchanges()}});
   // Each remaining node needs a message of its own, and no round costs less than the cheaper style.

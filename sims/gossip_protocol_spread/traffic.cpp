@@ -109,7 +109,7 @@ std::optional<std::string> GossipProtocolSpread::why_fault_not_allowed(const Mes
   const InFlight& one = in_flight_[index_of(message)];
   if (message.kind == probe) return texts::asks_the_dead;
   if (one.lost) return texts::lost_anyway;
-  if (is_rumor_) return texts::cut_instead;
+  if (is_flood_) return texts::cut_instead;
   if (one.contact && one.round != spread_.round()) return texts::round_is_over;
   return std::nullopt;
 }

@@ -56,9 +56,8 @@ void draw_counter(const Drawing& drawing, const Box& line) {
 // While messages are held, a chip lets the rest of them go.
 [[gnu::noinline]] void draw_drop_controls(const Drawing& drawing, const Box& line) {
   const auto& [board, plan, grid, model] = drawing;
-  const Box count = board.text(inside(line, Side::right, 0.2f),
-                               fill(texts::drops_left, {{"count", model.drops_left()}}),
-                               {.color = board.hue(Color::bad).text});
+  const Box count = draw_text(board, inside(line, Side::right, 0.2f),
+                              fill(texts::drops_left, {{"count", model.drops_left()}}), Color::bad);
   if (const Command deliver{"deliver", {}}; board.allows(deliver))
     draw_chip(board, left_of(count, 0.6f),
               {model.held_count() > 0 ? texts::deliver : texts::next_round, {deliver}});
@@ -102,7 +101,7 @@ void draw_figure(const Drawing& drawing, Box area) {
 void draw_tally(const Drawing& drawing, Box line) {
   const auto& [board, plan, grid, model] = drawing;
   const auto [all, wasted] = model.shown_calls();
-  if (all == 0 || model.is_rumor() || !model.small()) return;
+  if (all == 0 || model.is_flood() || !model.small()) return;
   const std::string title = texts::tally_title,
                     news = fill(texts::tally_news, {{"count", all - wasted}});
   const std::string rest =
@@ -160,9 +159,10 @@ void draw_reach(const Drawing& drawing, const Box& ground,
   for (int line = 0; line < 3; ++line)
     board.text(seats[line], lines[line], {.width = ground.width, .is_bold = line == 0});
   if (!reach.missed) return;
-  draw_stamp(board, inside(ground, Side::below, -0.2f),
-             fill(*reach.missed ? texts::missed : texts::none_missed, {{"count", *reach.missed}}),
-             *reach.missed ? Color::bad : Color::good, plan.race.stamp);
+  const Anchor edge = inside(ground, Side::below, -0.2f);
+  if (*reach.missed == 0) return void(draw_label(board, edge, texts::none_missed, Color::good));
+  draw_stamp(board, edge, fill(texts::missed, {{"count", *reach.missed}}), Color::bad,
+             plan.race.stamp);
 }
 
 [[gnu::noinline]] void draw_race(const Drawing& drawing) {

@@ -129,7 +129,7 @@ void draw_marker(const Drawing& drawing, const char* id, const Box& box, const s
         {drawing.grid.token(node), {move_to(node), node_name(static_cast<int>(node))}});
   }
   const auto draw = [&](const touch::Move&) {
-    draw_label(drawing.board, box.center(), words, color);
+    draw_tag(drawing.board, box.center(), words, color);
   };
   if (draw_movable(drawing.board, marker, draw, color).is_lifted ||
       !drawing.board.shows(Part::source))
@@ -142,13 +142,9 @@ void draw_marker(const Drawing& drawing, const char* id, const Box& box, const s
 }
 
 void label_detours(const Drawing& drawing, Room& room) {
-  // A cut link may not have been the first to carry the news anyway.
-  const Text words = drawing.plan.cluster.has_long_labels && !drawing.model.is_rumor()
-                         ? texts::heard_instead
-                         : texts::heard_from;
   for (const GossipProtocolSpread::Link& blocked : drawing.model.detours()) {
     const std::uint32_t teller = drawing.model.nodes()[blocked.to].heard_from;
-    pin(drawing, room, blocked.to, fill(words, {{"other", teller + 1}}), Color::write);
+    pin(drawing, room, blocked.to, fill(texts::heard_from, {{"other", teller + 1}}), Color::write);
   }
 }
 
@@ -191,7 +187,7 @@ void label_outcome(const Drawing& drawing, Room& room) {
   const GossipProtocolSpread& model = drawing.model;
   for (const std::uint32_t peer : model.picks())
     pin(drawing, room, peer, texts::picked, Color::write);
-  if (model.is_rumor()) {
+  if (model.is_flood()) {
     if (model.has_flood_ended()) label_outcome(drawing, room);
   } else if (model.spread().round() == 0 || board.shows(Part::ping)) {
     if (model.knows(model.first()))
@@ -203,8 +199,8 @@ void label_outcome(const Drawing& drawing, Room& room) {
   // A label can't be read in the time between two automatic rounds.
   if (model.moving()) return;
   if (board.shows(Part::detours)) {
-    if (!model.running() || model.is_waiting()) label_detours(drawing, room);
-  } else if (!model.is_rumor() &&
+    if (!model.running()) label_detours(drawing, room);
+  } else if (!model.is_flood() &&
              model.options().exchange == GossipProtocolSpread::Exchange::push &&
              (model.running() || board.shows(Part::tally))) {
     label_redundancy(drawing, room);
@@ -245,7 +241,7 @@ void draw_cluster(const Drawing& drawing, const Box& area) {
                     return Command{"down-node", node + 1.};
                   });
     } else {
-      draw_label(board, down_box.center(), down, Color::bad);
+      draw_tag(board, down_box.center(), down, Color::bad);
     }
   });
   if (board.shows(Part::source) && model.started()) {

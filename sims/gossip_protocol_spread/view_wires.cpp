@@ -55,7 +55,7 @@ void at_scale(Board& board, const Route& route, float scale, Draw draw) {
 }
 
 // Where a held or lost envelope sits on its route, and where its Drop chip hangs.
-struct Berth {
+struct EnvelopeSlot {
   Transfer transfer;
   float share = 0.5f;
   Box box{}, chip{};
@@ -66,82 +66,83 @@ struct Berth {
 };
 
 // Finds the side on which the chip covers the least, and returns how much that is.
-float place_chip(const Board& board, const Room& room, Berth& berth, int reaches) {
+float place_chip(const Board& board, const Room& room, EnvelopeSlot& slot, int reaches) {
   const Point size = chip_size(board, stage_texts::drop_chip);
   float lowest = std::numeric_limits<float>::max();
   for (int step = 0; step < reaches; ++step) {
     const float reach = (static_cast<float>(step) - 0.2f) * board.em();
     for (const Side side : {Side::below, Side::right, Side::left, Side::above}) {
-      const Box chip = beside(berth.box, side, 0.5f + reach / board.em()).box_for(size, board.em());
+      const Box chip = beside(slot.box, side, 0.5f + reach / board.em()).box_for(size, board.em());
       const float cost = room.cost_of(chip.inset_by(-1)) + reach / 8;
       if (cost >= lowest) continue;
       lowest = cost;
-      berth.chip = chip;
-      berth.side = side;
-      berth.reach = reach;
+      slot.chip = chip;
+      slot.side = side;
+      slot.reach = reach;
     }
   }
   return lowest;
 }
 
 // Moves the envelope along its route to where it and its chip cover the least.
-[[gnu::noinline]] void place_envelope(const Drawing& drawing, const Room& room, Berth& berth) {
+[[gnu::noinline]] void place_envelope(const Drawing& drawing, const Room& room,
+                                      EnvelopeSlot& slot) {
   const Point size = envelope_size(drawing.board, "");
-  const Route& route = drawing.grid.route(berth.transfer.from, berth.transfer.to);
+  const Route& route = drawing.grid.route(slot.transfer.from, slot.transfer.to);
   float lowest = std::numeric_limits<float>::max();
   for (const float share : {0.5f, 0.42f, 0.58f, 0.34f, 0.66f, 0.26f, 0.74f, 0.18f, 0.82f}) {
-    Berth tried{berth.transfer, share, Box::around(route.at(share), size.x, size.y)};
+    EnvelopeSlot tried{slot.transfer, share, Box::around(route.at(share), size.x, size.y)};
     float cost = 2 * room.cost_of(tried.box.inset_by(-2)) + 4 * std::abs(share - 0.5f);
     if (drawing.model.holds_messages() && cost < lowest)
       cost += place_chip(drawing.board, room, tried, 3);
     if (cost >= lowest) continue;
     lowest = cost;
-    berth = tried;
+    slot = tried;
   }
 }
 
-// Every message that could have been held gets a berth, so that none moves when another is gone.
-std::vector<Berth> berths_of(const Drawing& drawing, Room wired,
-                             const std::vector<Transfer>& transfers) {
+// Every message that could have been held gets a slot, so that none moves when another is gone.
+std::vector<EnvelopeSlot> slots_of(const Drawing& drawing, Room wired,
+                                   const std::vector<Transfer>& transfers) {
   const bool holds = drawing.model.holds_messages();
-  std::vector<Berth> berths;
+  std::vector<EnvelopeSlot> slots;
   for (const Transfer& transfer : transfers) {
     if (transfer.fate != Fate::lost && !(holds && transfer.could_inform)) continue;
-    berths.push_back({transfer});
+    slots.push_back({transfer});
     wired.take(drawing.grid.route(transfer.from, transfer.to));
   }
-  if (std::none_of(berths.begin(), berths.end(),
-                   [](const Berth& berth) { return berth.is_drawn(); }))
+  if (std::none_of(slots.begin(), slots.end(),
+                   [](const EnvelopeSlot& slot) { return slot.is_drawn(); }))
     return {};
   // A second pass lets the first ones make way for the later ones.
   for (int pass = 0; pass < (holds ? 2 : 1); ++pass) {
-    for (Berth& berth : berths) {
+    for (EnvelopeSlot& slot : slots) {
       Room crowded = wired;
-      for (const Berth& other : berths) {
-        if (&other == &berth) continue;
+      for (const EnvelopeSlot& other : slots) {
+        if (&other == &slot) continue;
         // Envelopes should crowd each other rather than cover a node.
         constexpr float weight = 0.05f;
         crowded.take(other.box.inset_by(-2), weight);
         crowded.take(other.chip, weight);
       }
-      place_envelope(drawing, crowded, berth);
+      place_envelope(drawing, crowded, slot);
     }
   }
-  return berths;
+  return slots;
 }
 
 // A wire that has been used as far as its envelope.
-[[gnu::noinline]] void draw_wire_to(const Drawing& drawing, const Berth& berth) {
-  const Route& route = drawing.grid.route(berth.transfer.from, berth.transfer.to);
+[[gnu::noinline]] void draw_wire_to(const Drawing& drawing, const EnvelopeSlot& slot) {
+  const Route& route = drawing.grid.route(slot.transfer.from, slot.transfer.to);
   Board& board = drawing.board;
   const float length = route.length();
-  const bool is_held = berth.transfer.fate == Fate::held;
+  const bool is_held = slot.transfer.fate == Fate::held;
   const Color color = is_held ? Color::write : Color::bad;
   const Pen::Scope noun = board.as_noun(color);
   const float width = (is_held ? 0.8f : 0.35f) * wire_width(board);
   const ImU32 paint = board.hue(color).fill;
-  board.line(route.trimmed(0, (1 - berth.share) * length), paint, width);
-  board.dashes(route.trimmed(berth.share * length, 0), paint, 0.5f * wire_width(board), 0,
+  board.line(route.trimmed(0, (1 - slot.share) * length), paint, width);
+  board.dashes(route.trimmed(slot.share * length, 0), paint, 0.5f * wire_width(board), 0,
                1.2f * wire_width(board));
   if (is_held) {
     at_scale(board, route.trimmed(length - 2.2f * wire_width(board), 0), 0.8f,
@@ -150,7 +151,7 @@ std::vector<Berth> berths_of(const Drawing& drawing, Room wired,
 }
 
 [[gnu::noinline]] void draw_held_envelopes(const Drawing& drawing, Room& room,
-                                           const std::vector<Berth>& berths) {
+                                           const std::vector<EnvelopeSlot>& slots) {
   Board& board = drawing.board;
   const auto action = [](Command command, Text label, const Transfer& transfer) {
     return touch::Action{std::move(command),
@@ -160,35 +161,35 @@ std::vector<Berth> berths_of(const Drawing& drawing, Room wired,
     return action({"drop", phrase({"m", drawing.model.message_of(transfer.contact)})},
                   texts::touch_drop, transfer);
   };
-  for (const Berth& berth : berths) {
-    const Transfer& transfer = berth.transfer;
+  for (const EnvelopeSlot& slot : slots) {
+    const Transfer& transfer = slot.transfer;
     if (transfer.fate != Fate::held) continue;
     room.take(draw_waiting_envelope(
-        board, {.at = berth.box.center(),
+        board, {.at = slot.box.center(),
                 .destination = drawing.grid.center(transfer.to),
                 .deliver = action({phrase({"deliver-", transfer.contact + 1}), {}},
                                   texts::touch_deliver, transfer),
                 .drop = drop(transfer),
                 .drop_side = std::nullopt}));
   }
-  std::vector<Berth> crowded;
-  const auto hang = [&](const Berth& berth) {
-    if (!room.is_free(berth.chip.inset_by(2))) return false;
-    room.take(berth.chip);
-    hang_chips(board, berth.box,
-               {{{stage_texts::drop_chip, drop(berth.transfer), Color::bad}},
-                berth.side,
-                berth.reach,
+  std::vector<EnvelopeSlot> crowded;
+  const auto hang = [&](const EnvelopeSlot& slot) {
+    if (!room.is_free(slot.chip.inset_by(2))) return false;
+    room.take(slot.chip);
+    hang_chips(board, slot.box,
+               {{{stage_texts::drop_chip, drop(slot.transfer), Color::bad}},
+                slot.side,
+                slot.reach,
                 false});
     return true;
   };
-  for (const Berth& berth : berths) {
-    if (berth.transfer.fate == Fate::held && !hang(berth)) crowded.push_back(berth);
+  for (const EnvelopeSlot& slot : slots) {
+    if (slot.transfer.fate == Fate::held && !hang(slot)) crowded.push_back(slot);
   }
   // In a crush, a chip hangs on a long string. If even that finds no room, it waits until a neighbor is gone.
-  for (Berth& berth : crowded) {
-    place_chip(board, room, berth, 5);
-    hang(berth);
+  for (EnvelopeSlot& slot : crowded) {
+    place_chip(board, room, slot, 5);
+    hang(slot);
   }
 }
 
@@ -217,29 +218,27 @@ void draw_message_arrow(Board& board, const Route& route, bool brings_news) {
 void draw_messages(const Drawing& drawing, Room& room, const std::function<void()>& draw_nodes) {
   Board& board = drawing.board;
   const GossipProtocolSpread& model = drawing.model;
-  if (model.is_rumor()) {
+  if (model.is_flood()) {
     draw_fixed_links(drawing, room);
     return draw_nodes();
   }
-  std::vector<Transfer> transfers = model.transfers();
+  // The result of dropping messages shows every drop faintly, and the last round's news.
+  const bool looks_back = board.shows(Part::detours) && model.converged_in() && !model.moving();
+  std::vector<Transfer> transfers = looks_back ? model.drops_and_last_news() : model.transfers();
   // The round after convergence would leave the finished picture under a tangle of gray arrows.
   if (model.is_over() && model.converged_in() && *model.converged_in() < model.spread().round())
     transfers.clear();
-  // At the end, these show where the news was blocked and how it got through.
-  const bool looks_back = board.shows(Part::detours) && model.converged_in() && !model.moving();
-  for (const GossipProtocolSpread::Link& blocked :
-       looks_back ? model.detours() : std::vector<GossipProtocolSpread::Link>{}) {
-    transfers.push_back({blocked.from, blocked.to, Fate::lost});
-    transfers.push_back({model.nodes()[blocked.to].heard_from, blocked.to, Fate::informs});
-  }
-  const std::vector<Berth> berths = berths_of(drawing, room, transfers);
+
+  const std::vector<EnvelopeSlot> slots = slots_of(drawing, room, transfers);
   if (model.started() && (model.spread().round() == 0 || board.shows(Part::ping))) {
     const Route& route = drawing.grid.route(model.first(), model.down());
-    at_scale(board, route, 0.6f, [&](const Route& ping) { draw_wire(board, ping, Color::read); });
+    const bool is_past = model.spread().round() > 0;
+    at_scale(board, route, 0.6f,
+             [&](const Route& ping) { draw_wire(board, ping, Color::read, is_past); });
     room.take(route);
   }
-  // Gray arrows fade if something else matters more, or if there are enough of them to make a tangle.
-  const bool recedes = looks_back || transfers.size() > 20;
+  // Gray arrows fade if there are enough of them to make a tangle.
+  const bool recedes = transfers.size() > 20;
   for (const Fate fate : {Fate::redundant, Fate::informs}) {
     for (const Transfer& transfer : transfers) {
       // While the learner decides about held messages, the redundant ones would only be in the way.
@@ -250,11 +249,12 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
       room.take(route);
     }
   }
-  for (const Berth& berth : berths) {
+  for (const EnvelopeSlot& slot : slots) {
     // With heavy loss, the crossed-out envelopes say enough.
-    if (!berth.is_drawn() || (berth.transfer.fate == Fate::lost && berths.size() > 12)) continue;
-    draw_wire_to(drawing, berth);
-    room.take(drawing.grid.route(berth.transfer.from, berth.transfer.to));
+    if (!slot.is_drawn() || (slot.transfer.fate == Fate::lost && slots.size() > 12)) continue;
+    const Pen::Scope past = board.fade(looks_back ? 0.6f : 0);
+    draw_wire_to(drawing, slot);
+    room.take(drawing.grid.route(slot.transfer.from, slot.transfer.to));
   }
   for (const std::uint32_t peer : model.picks()) {
     board.dashes(drawing.grid.route(model.first(), peer), board.hue(Color::write).fill,
@@ -262,14 +262,14 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
   }
 
   draw_nodes();
-  for (const Berth& berth : berths) {
-    if (berth.transfer.fate != Fate::lost) continue;
+  for (const EnvelopeSlot& slot : slots) {
+    if (slot.transfer.fate != Fate::lost) continue;
     // Its cross sticks out, and has to stay on the board too.
-    const Point at = board.kept_inside(berth.box.inset_by(-0.6f * board.em())).center();
+    const Point at = board.kept_inside(slot.box.inset_by(-0.6f * board.em())).center();
     const Box box = draw_dropped_envelope(board, at, "");
     if (!drawing.model.is_waiting()) room.take(box);
   }
-  if (drawing.model.is_waiting()) return draw_held_envelopes(drawing, room, berths);
+  if (drawing.model.is_waiting()) return draw_held_envelopes(drawing, room, slots);
   draw_traffic(drawing.board, [&](const Message& message) { return flight_of(drawing, message); });
 }
 

@@ -25,7 +25,7 @@ std::vector<Metric> GossipProtocolSpread::metrics() const {
   const std::uint32_t round = spread_.round(), live = spread_.live();
   Metric informed{"informed", texts::fact_informed, static_cast<double>(spread_.informed()),
                   expected_nodes};
-  if (started_ && !is_rumor_ && round >= expected_from_) {
+  if (started_ && !is_flood_ && round >= expected_from_) {
     const std::size_t since = round - expected_from_;
     informed.expected = since < expected_.size() ? expected_[since] : live;
   }
@@ -84,7 +84,7 @@ void GossipProtocolSpread::state(Json& json) const {
     }
   });
   if (broadcast_) json.member("broadcastInformed", broadcast_->informed);
-  if (is_rumor_) {
+  if (is_flood_) {
     json.key("cuts").array([&] {
       for (std::size_t link = 0; link < std::size(links); ++link) {
         if (is_cut(link)) json.value(cut_id(links[link]));

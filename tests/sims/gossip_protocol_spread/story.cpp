@@ -163,6 +163,13 @@ TEST_CASE("Held messages wait, and eight drops only delay the news", "[gossip-pr
   CHECK(play::moves(session, "drop=m10 drop=m11") == texts::stop_out_of_drops);
   CHECK(play::moves(session, "...") == texts::stop_result);
   CHECK(shown_rounds(session) > 3);
+  int drops = 0;
+  for (const auto& transfer : model().drops_and_last_news()) {
+    drops += transfer.fate == Gossip::Fate::lost;
+    if (transfer.fate != Gossip::Fate::lost)
+      CHECK(model().shown(transfer.to) == Gossip::Status::fresh);
+  }
+  CHECK(drops == 8);
 
   session.act_in_task(&TaskPlayer::restart);
   while (model().is_waiting()) play::moves(session, "deliver ...");
