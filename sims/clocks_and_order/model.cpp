@@ -70,7 +70,7 @@ void ClocksAndOrder::declare() {
                 is_by_hand_ = false;
                 act_and_track_send([this] { protocol_.write(chosen(), broadcast_); });
               })
-      .when([this] { return !full(); }, texts::run_is_full);
+      .when([this] { return !is_full(); }, texts::run_is_full);
   controls_.choice("stamp", texts::stamp, stamp_, stamp_names).changed = [this] {
     act([this] { protocol_.let_writers_wait(stamp_ == Stamp::bounded); });
   };
@@ -105,8 +105,8 @@ void ClocksAndOrder::declare_moves() {
     controls_
         .button(save_id(from), fill(texts::save_as, {{"editor", editor(from)}}), MarkKind::write,
                 save)
-        .when([this] { return !moving() && !full(); },
-              [this] { return full() ? texts::run_is_full : texts::not_yet; });
+        .when([this] { return !moving() && !is_full(); },
+              [this] { return is_full() ? texts::run_is_full : texts::not_yet; });
     for (NodeId to = 0; to < nodes; ++to) {
       if (to == from) continue;
       controls_
@@ -181,29 +181,37 @@ bool ClocksAndOrder::replicas_agree() const {
          (participants() == 2 || first == protocol_.values(2, stamp_));
 }
 
-ClocksAndOrder::Writes ClocksAndOrder::gone() const {
-  Writes gone = protocol_.events().lost_writes(stamp_);
+ClocksAndOrder::Writes ClocksAndOrder::lost_writes() const {
+  Writes lost = protocol_.events().lost_writes(stamp_);
   for (NodeId node = 0; node < nodes; ++node) {
-    for (const std::size_t kept : protocol_.values(node, stamp_)) std::erase(gone, kept);
+    for (const std::size_t kept : protocol_.values(node, stamp_)) std::erase(lost, kept);
   }
-  return gone;
+  return lost;
 }
 
-ClocksAndOrder::Writes ClocksAndOrder::ever_gone(Stamp stamp) const {
+ClocksAndOrder::Writes ClocksAndOrder::ever_lost(Stamp stamp) const {
   const StampedEvents& events = protocol_.events();
-  Writes so_far, gone;
+  Writes so_far, lost;
   for (const std::size_t write : events.writes()) {
     so_far.push_back(write);
     if (events.done(stamp, events.kept(stamp, so_far).back()) < event(write).at)
-      gone.push_back(write);
+      lost.push_back(write);
   }
   for (NodeId node = 0; node < nodes; ++node) {
-    for (const std::size_t kept : protocol_.values(node, stamp)) std::erase(gone, kept);
+    for (const std::size_t kept : protocol_.values(node, stamp)) std::erase(lost, kept);
   }
-  return gone;
+  return lost;
 }
 
-bool ClocksAndOrder::distinguishes(std::size_t a, std::size_t b) const {
+std::size_t ClocksAndOrder::stored_after(std::size_t of) const {
+  Writes known = protocol_.known(event(of).node);
+  std::erase_if(known, [&](std::size_t write) {
+    return write != of && !protocol_.events().happened_before(write, of);
+  });
+  return protocol_.events().kept(stamp_, known).back();
+}
+
+bool ClocksAndOrder::sees_concurrent(std::size_t a, std::size_t b) const {
   return protocol_.events().compare(stamp_, a, b) == Order::concurrent;
 }
 
@@ -214,10 +222,10 @@ bool ClocksAndOrder::last_two_concurrent() const {
 }
 
 // Whether vector clocks are selected and have produced siblings at some point.
-bool ClocksAndOrder::kept_a_conflict() const {
+bool ClocksAndOrder::has_had_siblings() const {
   const Writes writes = protocol_.events().writes();
   for (std::size_t i = 1; i < writes.size() && stamp_ == Stamp::vector; ++i) {
-    if (distinguishes(writes[i - 1], writes[i])) return true;
+    if (sees_concurrent(writes[i - 1], writes[i])) return true;
   }
   return false;
 }
@@ -232,7 +240,7 @@ NodeId ClocksAndOrder::second_writer() const {
 std::string_view ClocksAndOrder::moment() const {
   if (is_by_hand_) return {};
   const auto packets = protocol_.in_flight();
-  if (packets.empty() || full() || kept_a_conflict()) return {};
+  if (packets.empty() || is_full() || has_had_siblings()) return {};
   const Writes writes = protocol_.events().writes();
   const StampedEvents::Event& last = event(writes.back());
   const bool first = !last_two_concurrent();
@@ -265,11 +273,11 @@ void ClocksAndOrder::state(Json& json) const {
   });
   const Writes writes = events.writes(), kept = events.kept(stamp_, writes);
   json.member("winner", kept.size() == 1 ? std::optional{id(kept[0])} : std::nullopt);
-  json.values("lost", gone(), id);
+  json.values("lost", lost_writes(), id);
   json.key("concurrent").array([&] {
     for (std::size_t a = 0; a < writes.size(); ++a) {
       for (std::size_t b = a + 1; b < writes.size(); ++b) {
-        if (!distinguishes(writes[a], writes[b])) continue;
+        if (!sees_concurrent(writes[a], writes[b])) continue;
         json.value(std::vector<std::string>{id(writes[a]), id(writes[b])});
       }
     }

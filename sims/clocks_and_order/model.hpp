@@ -4,6 +4,7 @@
 // This wraps core's StampedCopies. Every event carries all five kinds of timestamp, so switching the
 // clock reorders the same run without replaying it.
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -33,11 +34,20 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
     Time arrives_at;
   };
 
+  /// What a node made of a save or an arrival.
+  struct Decision {
+    NodeId node;
+    std::string words;  // "40 ms > 20 ms: Rain wins"
+    Tone tone = Tone::plain;
+    bool is_waiting = false;  // in a commit wait
+  };
+
   explicit ClocksAndOrder(std::uint64_t seed);
 
   const StampedCopies& copies() const { return protocol_; }
   const StampedEvents::Event& event(std::size_t i) const { return protocol_.events().events()[i]; }
   Stamp stamp() const { return stamp_; }
+  bool is_logical() const { return stamp_ == Stamp::lamport || stamp_ == Stamp::vector; }
   NodeId chosen() const { return static_cast<NodeId>(node_); }
   int skew() const { return skew_; }
   distributed::StampStudies studies() const;
@@ -55,11 +65,14 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   /// The messages that will still arrive, in order of arrival.
   std::vector<Transfer> transfers() const;
   /// Whether the selected clock reports two writes as concurrent.
-  bool distinguishes(std::size_t a, std::size_t b) const;
+  bool sees_concurrent(std::size_t a, std::size_t b) const;
   /// The writes that came after the current value but that no node has kept.
-  Writes gone() const;
+  Writes lost_writes() const;
   /// Every write that has lost to an earlier one, even if the value has changed since.
-  Writes ever_gone(Stamp stamp) const;
+  Writes ever_lost(Stamp stamp) const;
+  /// The write that an event's node stored after it, or the newest of its siblings.
+  std::size_t stored_after(std::size_t event) const;
+  std::optional<Decision> latest_decision() const;
   /// How many editors take part. When playing by hand, Cleo doesn't until she has an event.
   NodeId participants() const;
   /// The buttons for moves by hand, which take turns and replicate nothing: "save-1" and "send-1-2".
@@ -98,14 +111,14 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   };
 
   std::vector<NodeId> receivers() const;
-  bool full() const { return protocol_.events().writes().size() >= max_writes; }
+  bool is_full() const { return protocol_.events().writes().size() >= max_writes; }
   void clear();
   void declare_moves();
   void act_and_track_send(Callback<void()> action);
   /// The timestamp as state() reports it, which is the same in every language.
   std::string stamp_text(std::size_t event) const;
-  std::string why_gone(std::size_t lost, std::size_t kept) const;
-  bool kept_a_conflict() const;
+  std::string why_lost(std::size_t lost, std::size_t kept) const;
+  bool has_had_siblings() const;
   bool last_two_concurrent() const;
   NodeId second_writer() const;
   Text writer(std::size_t write) const { return editor(event(write).node); }

@@ -109,12 +109,12 @@ const Sim clocks_and_order = sim_of<ClocksAndOrder, ClocksView>(
      .texts = clocks_and_order_texts::all_texts,
      .step = 0.4,
      .first = "node,write,stamp,reset",
-     .first_screen_override = "node,write,stamp,skew,reset",
+     .first_screen_override = "stamp,skew,reset",
      .questions = questions,
      .tasks = clocks_and_order_story,
      .moments = moments,
      .has_board = true,
-     .shows = show(clocks_sim::Layout::tracks, clocks_sim::Part::cleo, clocks_sim::Part::chosen),
+     .shows = show(clocks_sim::Layout::tracks, clocks_sim::Part::cleo),
      .things_to_try = things_to_try});
 
 }  // namespace microsims

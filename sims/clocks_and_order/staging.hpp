@@ -5,8 +5,7 @@ namespace microsims::clocks_sim {
 
 enum class Layout { tracks };
 enum class Part {
-  cleo,   ///< the third editor, even before she has an event
-  chosen  ///< which editor the Save Headline button saves as
+  cleo  ///< the third editor, even before she has an event
 };
 
 }  // namespace microsims::clocks_sim

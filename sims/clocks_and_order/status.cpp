@@ -1,5 +1,6 @@
-// The status line of the Simulation view.
+// The status line, and the reason for what a node keeps.
 
+#include <algorithm>
 #include <cmath>
 
 #include "clocks_and_order/model.hpp"
@@ -11,7 +12,34 @@ namespace texts = clocks_and_order_texts;
 
 using distributed::simulation::to_milliseconds;
 
-std::string ClocksAndOrder::why_gone(std::size_t lost, std::size_t kept) const {
+std::optional<ClocksAndOrder::Decision> ClocksAndOrder::latest_decision() const {
+  const StampedEvents& history = protocol_.events();
+  if (history.events().empty()) return std::nullopt;
+  std::size_t last = history.events().size() - 1;
+  while (event(last).kind == StampedEvents::Event::send) --last;
+  const NodeId node = event(last).node;
+  if (const Time done = history.done(stamp_, last); !event(last).sent && done > protocol_.now()) {
+    const std::string wait = ms_text(std::round(to_milliseconds(done - event(last).at)));
+    return Decision{
+        .node = node, .words = fill(texts::choice_waiting, {{"time", wait}}), .is_waiting = true};
+  }
+  const Writes kept = protocol_.values(node, stamp_), lost = ever_lost(stamp_);
+  Writes rivals = kept.size() > 1 ? kept : protocol_.known(node);
+  std::erase(rivals, kept[0]);
+  if (rivals.empty()) return std::nullopt;
+  const std::string high = timestamp(kept[0]), low = timestamp(rivals.back());
+  const std::string_view sign = kept.size() > 1 ? texts::unordered.view() : high == low ? "=" : ">";
+  const Text words = kept.size() > 2   ? texts::choice_all
+                     : kept.size() > 1 ? texts::choice_both
+                                       : texts::choice_winner;
+  return Decision{
+      node,
+      fill(words,
+           {{"comparison", phrase({high, " ", sign, " ", low})}, {"winner", headline(kept[0])}}),
+      std::count(lost.begin(), lost.end(), rivals.back()) > 0 ? Tone::bad : Tone::plain};
+}
+
+std::string ClocksAndOrder::why_lost(std::size_t lost, std::size_t kept) const {
   const StampedEvents::Event &later = event(lost), &earlier = event(kept);
   if (stamp_ == Stamp::lamport) {
     return fill(texts::counted_less, {{"later", writer(lost)},
@@ -47,7 +75,7 @@ std::string ClocksAndOrder::status_at_rest() const {
     const double wait = to_milliseconds(events.done(stamp_, last) - event(last).at);
     return fill(texts::wait_is_sure, {{"time", ms_text(std::round(wait))}});
   }
-  return kept_a_conflict() ? texts::merged : fill(texts::last_stays, {{"editor", writer(last)}});
+  return has_had_siblings() ? texts::merged : fill(texts::last_stays, {{"editor", writer(last)}});
 }
 
 std::string ClocksAndOrder::status() const {
@@ -55,8 +83,9 @@ std::string ClocksAndOrder::status() const {
   if (writes.empty()) return texts::one_headline;
   const std::size_t last = writes.back();
   const bool agree = replicas_agree() && !protocol_.known(0).empty();
-  if (const Writes lost = gone(); agree && !lost.empty())
-    return why_gone(lost.back(), protocol_.values(0, stamp_)[0]);
+  if (const Writes lost = lost_writes();
+      !lost.empty() && (agree || (is_by_hand_ && lost.back() == last)))
+    return why_lost(lost.back(), protocol_.values(event(lost.back()).node, stamp_)[0]);
   if (!moment().empty())
     return fill(texts::not_seen, {{"other", editor(second_writer())}, {"editor", writer(last)}});
   const auto packets = protocol_.in_flight();
@@ -69,17 +98,16 @@ std::string ClocksAndOrder::status() const {
     if (protocol_.events().done(stamp_, *write) > protocol_.now())
       return fill(texts::writer_waits, {{"editor", writer(*write)}});
   }
-  const bool is_logical = stamp_ == Stamp::lamport || stamp_ == Stamp::vector;
-  if (!is_logical && events_before_skew_change_ == protocol_.events().events().size())
+  if (!is_logical() && events_before_skew_change_ == protocol_.events().events().size())
     return texts::skew_changed;
   if (agree && participants() == nodes) return status_at_rest();
   const std::size_t siblings = protocol_.events().kept(stamp_, writes).size();
   if (siblings > 1) return fill(texts::some_kept, {{"count", siblings}});
-  return texts::copies_differ;
+  return agree ? texts::two_agree : texts::copies_differ;
 }
 
 StatusLine ClocksAndOrder::status_line() const {
-  if (full()) return {.news = texts::run_is_full, .control = "reset"};
+  if (is_full()) return {.news = texts::run_is_full, .control = "reset"};
   const bool needs_second_writer = !moment().empty() && chosen() != second_writer();
   return {.news = status(), .control = needs_second_writer ? "node" : "write"};
 }

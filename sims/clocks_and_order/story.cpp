@@ -25,11 +25,11 @@ struct Reversal {
 std::optional<Reversal> find_reversal(const ClocksAndOrder& editors, bool is_causal = false) {
   for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
     const auto kept = editors.copies().values(node, editors.stamp());
-    for (const std::size_t write : editors.copies().known(node)) {
-      if (write > kept.back() &&
-          (!is_causal || editors.copies().events().happened_before(kept.back(), write)))
-        return Reversal{kept.back(), write};
-    }
+    if (kept.empty()) continue;
+    const std::size_t newest = editors.copies().known(node).back();
+    if (newest > kept.back() &&
+        (!is_causal || editors.copies().events().happened_before(kept.back(), newest)))
+      return Reversal{kept.back(), newest};
   }
   return std::nullopt;
 }
@@ -54,6 +54,7 @@ Status race(const ClocksAndOrder& editors, Text result, Text in_order) {
     const NodeId writer = editors.event(reversal->later).node;
     if (editors.copies().values(writer, editors.stamp()).back() == reversal->later)
       return note(texts::skew_half_lost, values);
+    if (!editors.replicas_agree()) return note(texts::skew_sending);
     return won(high == low ? texts::concurrent_tie : result, values);
   }
   const auto& events = editors.copies().events().events();
@@ -124,10 +125,11 @@ Status target_goal(const Attempt& attempt, const ClocksAndOrder& editors) {
   }
   // No entry ever goes down, and Cleo has room for only one event before her save.
   const auto& events = editors.copies().events().events();
-  if (!events.empty() && events.back().node == cleo) {
-    const auto& vector = events.back().vector;
+  for (std::size_t i = events.size(); i-- > 0;) {
+    if (events[i].node != cleo) continue;
+    const auto& vector = events[i].vector;
     if (vector.at(0) != 4 || vector.at(1) != 3 || vector.at(2) != 1)
-      return lost(texts::target_spoiled, {{"stamp", editors.timestamp(events.size() - 1)}});
+      return lost(texts::target_spoiled, {{"stamp", editors.timestamp(i)}});
   }
   return attempt.count("save-*,send-*") >= 6 ? lost(texts::target_unsaved) : Status{};
 }
@@ -159,7 +161,7 @@ const tasks::Story& clocks_and_order_story() {
                 {.texts = texts::tasks::vector(),
                  .settings = "stamp=vector",
                  .start = "save-1 ... save-1 ... save-2 ...",
-                 .controls = "send-1-2",
+                 .controls = "send-*",
                  .shows = three_editors,
                  .correct = 2,
                  .goal = goal<vector_goal>,

@@ -1,7 +1,5 @@
 #include "clocks_and_order/view.hpp"
 
-#include <cmath>
-
 #include "clocks_and_order/staging.hpp"
 #include "clocks_and_order/texts.hpp"
 #include "stage/cast/cast.hpp"
@@ -12,52 +10,66 @@ namespace {
 namespace texts = clocks_and_order_texts;
 using namespace cast;
 using clocks_sim::Part;
-using distributed::Order, distributed::simulation::to_milliseconds;
+using distributed::simulation::to_milliseconds;
 using Event = StampedEvents::Event;
 
-// Time runs rightward on the wide board, and downward on the narrow one. `along` is measured that way.
+// A track ends at its node, and everything else hangs on one of its two ends.
 struct TracksPlan {
-  float two_tracks[2], three_tracks[3], axis;
-  float start, first, last, node, radius;  // along the tracks
-  Point tile;
-  float write_room, dot_room, step, per_ms;  // along the tracks
-  Point person, clock;                       // along, and across from the track
-  float person_height, clock_radius;
+  Seats two_nodes, three_nodes;
+  float radius;
+  Point forward;  // the direction of time
+  // These are measured along a track.
+  float track_length, events_length, dot_length, length_per_ms;
+  Side track_sides[2];  // Ann's side first
+  Point clock_from_start, chip_from_node, outbox_from_node;
+  float clock_radius, person_height;
+  Side chip_side;
+  Placement person, clock_caption;  // by the clock
+  Placement decision;               // by the node
+  Point axis_tip;
+  Text axis_title;
 };
-constexpr TracksPlan wide_tracks{.two_tracks = {116, 350},
-                                 .three_tracks = {70, 240, 410},
-                                 .axis = 520,
-                                 .start = 214,
-                                 .first = 290,
-                                 .last = 744,
-                                 .node = 850,
+constexpr TracksPlan wide_tracks{.two_nodes = {.first = {850, 116}, .step = {0, 234}},
+                                 .three_nodes = {.first = {850, 70}, .step = {0, 170}},
                                  .radius = 54,
-                                 .tile = {88, 42},
-                                 .write_room = 46,
-                                 .dot_room = 36,
-                                 .step = 16,
-                                 .per_ms = 4.3f,
-                                 .person = {54, 44},
-                                 .clock = {174, 0},
+                                 .forward = {1, 0},
+                                 .track_length = 626,
+                                 .events_length = 566,
+                                 .dot_length = 72,
+                                 .length_per_ms = 4.3f,
+                                 .track_sides = {Side::above, Side::below},
+                                 .clock_from_start = {-50, 0},
+                                 .chip_from_node = {46, -28},
+                                 .outbox_from_node = {102, 30},
+                                 .clock_radius = 42,
                                  .person_height = 106,
-                                 .clock_radius = 42};
-constexpr TracksPlan narrow_tracks{.two_tracks = {134, 284},
-                                   .three_tracks = {88, 206, 324},
-                                   .axis = 8,
-                                   .start = 88,
-                                   .first = 104,
-                                   .last = 270,
-                                   .node = 340,
-                                   .radius = 27,
-                                   .tile = {54, 24},
-                                   .write_room = 16,
-                                   .dot_room = 9,
-                                   .step = 6,
-                                   .per_ms = 1.6f,
-                                   .person = {52, -30},
-                                   .clock = {28, 22},
-                                   .person_height = 50,
-                                   .clock_radius = 21};
+                                 .chip_side = Side::right,
+                                 .person = {.side = Side::left, .gap = 3.9f, .flush = Flush::end},
+                                 .clock_caption = {.side = Side::below},
+                                 .decision = {.side = Side::below, .gap = 0.6f},
+                                 .axis_tip = {850, 520},
+                                 .axis_title = texts::time_axis};
+constexpr TracksPlan narrow_tracks{
+    .two_nodes = {.first = {134, 340}, .step = {150, 0}},
+    .three_nodes = {.first = {88, 340}, .step = {118, 0}},
+    .radius = 27,
+    .forward = {0, 1},
+    .track_length = 250,
+    .events_length = 197,
+    .dot_length = 17,
+    .length_per_ms = 1.6f,
+    .track_sides = {Side::left, Side::right},
+    .clock_from_start = {22, -62},
+    .chip_from_node = {-17, 25},
+    .outbox_from_node = {41, 51},
+    .clock_radius = 21,
+    .person_height = 44,
+    .chip_side = Side::below,
+    .person = {.side = Side::left, .gap = 2.2f, .flush = Flush::end},
+    .clock_caption = {.side = Side::below, .gap = 1.5f, .flush = Flush::end},
+    .decision = {.side = Side::above, .gap = 0.25f},
+    .axis_tip = {10, 340},
+    .axis_title = texts::time_axis_short};
 
 // A headline has its editor's color wherever it goes.
 constexpr Color editor_colors[] = {Color::write, Color::conflict, Color::peer};
@@ -69,178 +81,172 @@ struct TracksScene {
   const TracksPlan& plan = board.pick(wide_tracks, narrow_tracks);
   const std::vector<Event>& events = model.copies().events().events();
   std::vector<ClocksAndOrder::Transfer> transfers = model.transfers();
-  ClocksAndOrder::Writes lost = model.ever_gone(model.stamp());
-  bool is_logical = model.stamp() == Stamp::lamport || model.stamp() == Stamp::vector;
+  ClocksAndOrder::Writes lost = model.ever_lost(model.stamp());
   NodeId tracks = board.shows(Part::cleo) || !model.copies().known(2).empty() ? 3 : 2;
   float em = board.em();
-  /// The place of each event, and then of each arrival that is still to come.
-  std::vector<float> places = lay_out();
+  Point tile = tile_size();
+  /// How far along its track each event is, and then each arrival that is still to come.
+  std::vector<float> distances = lay_out();
 
-  Point point(float along, float across) const {
-    return board.pick(Point{along, across}, Point{across, along});
+  Point seat(NodeId node) const {
+    return (tracks == 2 && node < 2 ? plan.two_nodes : plan.three_nodes)[static_cast<int>(node)];
   }
-  float track(NodeId node) const {
-    return tracks == 2 && node < 2 ? plan.two_tracks[node] : plan.three_tracks[node];
+  Point along(Point end, float distance) const {
+    return end + plan.forward * (std::max(distance, 0.f) - plan.track_length);
   }
-  bool is_visible(std::size_t place) const { return places[place] >= plan.first - 1; }
-  Point position(std::size_t place, NodeId node) const {
-    return point(std::max(places[place], plan.start), track(node));
+  Point position(std::size_t event) const {
+    return along(seat(events[event].node), distances[event]);
   }
-  Point position(std::size_t event) const { return position(event, events[event].node); }
+  Box bounds_of(std::size_t event) const {
+    return is_write(event) ? Box::around(position(event), tile.x, tile.y)
+                           : box_around(position(event), wire_width(board));
+  }
+  float half_length(bool of_write) const {
+    return (of_write ? tile.scaled(plan.forward).length() + 0.3f * em : plan.dot_length) / 2;
+  }
+  bool is_write(std::size_t event) const { return events[event].kind == Event::write; }
+  bool is_visible(std::size_t event) const {
+    return distances[event] >= half_length(is_write(event));
+  }
   Color color_of(std::size_t write) const { return editor_colors[events[write].node]; }
-  bool is_lost(std::size_t write) const { return std::count(lost.begin(), lost.end(), write) > 0; }
 
-  // Events are spaced by real time as far as the room allows, and never closer than their labels.
-  std::vector<float> spaced(float per_ms) const {
-    std::vector<float> all;
-    std::array<float, ClocksAndOrder::nodes> free_from{};
-    Time before = 0;
-    const auto add = [&](NodeId node, Time at, bool is_write) {
-      const float room = is_write ? plan.write_room : plan.dot_room;
-      const float passed = std::min(60.f, static_cast<float>(to_milliseconds(at - before)));
-      const float step = at > before ? std::max(plan.step, passed * per_ms) : 0;
-      all.push_back(all.empty() ? plan.first : std::max(all.back() + step, free_from[node] + room));
-      // On the narrow board, a write's timestamp goes under its tile if both sides are taken.
-      free_from[node] = all.back() + room + (is_write ? board.pick(0.f, 14.f) : 0);
-      before = at;
-    };
-    for (const Event& event : events) add(event.node, event.at, event.kind == Event::write);
-    for (const auto& transfer : transfers) add(transfer.to, transfer.arrives_at, false);
-    return all;
+  Point tile_size() const {
+    float widest = 3.4f * em;
+    for (const std::size_t write : model.copies().events().writes())
+      widest = std::max({widest, board.measure(model.headline(write)).x,
+                         board.measure(model.timestamp(write)).x});
+    return {widest + 0.6f * em, 2.55f * em};
   }
 
+  // Events keep their real-time order. They move closer as the run grows, and then the oldest scroll off.
   std::vector<float> lay_out() const {
     std::vector<float> all;
-    for (const float share : {1.f, 0.7f, 0.4f, 0.f}) {
-      all = spaced(share * plan.per_ms);
-      if (all.empty() || all.back() <= plan.last) return all;
+    float excess = 0;
+    for (const float zoom : {1.f, 0.7f, 0.4f, 0.f}) {
+      all.clear();
+      float used[ClocksAndOrder::nodes]{}, distance = 0;
+      Time before = 0;
+      const auto add = [&](NodeId node, Time at, bool of_write) {
+        const float passed = std::min(60.f, static_cast<float>(to_milliseconds(at - before)));
+        if (passed > 0)
+          distance += std::max(plan.dot_length / 4, passed * zoom * plan.length_per_ms);
+        distance = std::max(distance, used[node] + half_length(of_write));
+        used[node] = distance + half_length(of_write);
+        all.push_back(distance);
+        before = at;
+      };
+      for (const Event& event : events) add(event.node, event.at, event.kind == Event::write);
+      for (const auto& transfer : transfers) add(transfer.to, transfer.arrives_at, false);
+      excess = std::max({used[0], used[1], used[2]}) - plan.events_length;
+      if (excess <= 0) return all;
     }
-    const float excess = all.back() - plan.last;  // the oldest events scroll off
-    for (float& place : all) place -= excess;
+    for (float& distance : all) distance -= excess;
     return all;
   }
 
-  // The red wedge shows how far ahead it is.
+  // The red wedge shows how far ahead the clock is.
   void draw_clock(Point at, float ahead) const {
     const Pen::Scope placed = board.place(at, plan.clock_radius / 50);
     const ImU32 red = board.hue(Color::bad).fill;
     const float angle = full_turn * (ahead / 240 - 0.25f);
     board.disc({}, 47, {board.theme().paper, ahead > 0 ? red : board.theme().cloth, 6.5f});
-    if (ahead > 0) {
-      Route wedge = arc({}, 42, -full_turn / 4, angle);
-      wedge.add({});
-      board.polygon(wedge, {mixed(board.theme().paper, red, 0.35f)});
-    }
+    if (ahead > 0)
+      board.polygon(pie_slice({}, 42, ahead / 240), {mixed(board.theme().paper, red, 0.35f)});
     for (const Point tick : ring(12, {}, 41)) board.line({tick, tick * 0.87f}, ink, 2);
     board.line({{}, polar({}, 35, angle)}, ink, 5);
     board.disc({}, 5.5f, {ink});
   }
 
-  std::string counter_of(NodeId node) const {
-    for (std::size_t i = events.size(); i-- > 0;) {
-      if (events[i].node == node) return model.timestamp(i);
-    }
-    return model.stamp() == Stamp::lamport ? "0" : "[0,0,0]";
-  }
-
   void draw_editor(NodeId node) const {
     const bool is_wronged = std::any_of(
         lost.begin(), lost.end(), [&](std::size_t write) { return events[write].node == node; });
-    const Point feet = point(plan.person.x, track(node) + plan.person.y);
-    draw_person(board, {.who = static_cast<Who>(node),
-                        .feet = feet,
-                        .height = plan.person_height,
-                        .mood = is_wronged ? Mood::wronged : Mood::calm,
-                        .is_bust = true});
-    board.text(feet + Point{0, board.pick(20.f, 10.f)}, model.editor(node));
-    const Point clock = point(plan.clock.x, track(node) + plan.clock.y);
-    const Point caption = board.pick(Point{clock.x, feet.y + 20}, Point{track(node), feet.y + 26});
-    const double ahead = to_milliseconds(model.offset(node));
-    if (is_logical) {
-      const std::string value = counter_of(node);
-      const float width = std::max(2 * plan.clock_radius, board.measure(value).x + 0.6f * em);
-      draw_tile(board, board.kept_inside(Box::around(clock, width, 2 * em)), {value, Color::down});
-      draw_note(board, caption, model.stamp() == Stamp::lamport ? texts::counter : texts::counters);
+    const Box clock = box_around(along(seat(node), 0) + plan.clock_from_start, plan.clock_radius);
+    const Figure editor = draw_person(board, {.who = static_cast<Who>(node),
+                                              .feet = board.center_at(plan.person(clock), {}),
+                                              .height = plan.person_height,
+                                              .mood = is_wronged ? Mood::wronged : Mood::calm,
+                                              .is_bust = true});
+    board.text(below(editor.bounds), model.editor(node));
+    if (model.is_logical()) {
+      draw_tag(board, clock.center(), model.stamp() == Stamp::lamport ? "0" : "[0,0,0]",
+               Color::down);
+      draw_note(board, plan.clock_caption(clock), texts::at_start);
       return;
     }
-    draw_clock(clock, static_cast<float>(ahead));
-    board.text(caption,
-               ahead > 0 ? fill(texts::clock_ahead, {{"time", ms_text(ahead)}})
-                         : std::string{texts::clock_right},
-               {.color = ahead > 0 ? board.hue(Color::bad).text : board.theme().text_soft});
+    const double ahead = to_milliseconds(model.offset(node));
+    draw_clock(clock.center(), static_cast<float>(ahead));
+    draw_text(board, plan.clock_caption(clock),
+              fill(ahead > 0 ? texts::clock_ahead : texts::clock_right, {{"time", ms_text(ahead)}}),
+              ahead > 0 ? Color::bad : Color::idle);
   }
 
-  // The write that a node kept, or the newest of its siblings, after each of its events.
-  void draw_track(NodeId node) const {
-    const StampedEvents& history = model.copies().events();
-    const Point end = point(plan.node, track(node));
-    draw_idle_wire(board, {point(plan.start, track(node)), end});
-    for (std::size_t i = 0; i < events.size(); ++i) {
-      if (events[i].node != node || events[i].kind == Event::send) continue;
-      const std::optional<std::size_t> held = held_at(i);
-      if (!held) continue;
-      const Pen::Scope noun = board.as_noun(color_of(*held));
-      board.line({position(i), end}, board.hue(color_of(*held)).fill, wire_width(board));
+  // The band reaches past the events that happened during the wait, and stops short of the others.
+  void draw_commit_wait(std::size_t write) const {
+    float until = distances[write] + 2 * half_length(true);
+    for (std::size_t i = write; i < events.size(); ++i) {
+      until = events[i].at <= model.copies().events().done(Stamp::bounded, write)
+                  ? std::max(until, distances[i] + plan.dot_length / 4)
+                  : std::min(until, distances[i] - plan.dot_length / 4);
     }
-    for (const std::size_t write : history.writes()) {
-      if (model.stamp() != Stamp::bounded || events[write].node != node) continue;
-      float until = places[write] + board.pick(80.f, 44.f);
-      for (std::size_t i = write; i < events.size(); ++i) {
-        until = events[i].at <= history.done(Stamp::bounded, write)
-                    ? std::max(until, places[i] + plan.dot_room / 2)
-                    : std::min(until, places[i] - plan.dot_room / 2);
-      }
-      if (until > plan.start)
-        board.line({position(write), point(until, track(node))},
-                   faded(board.hue(Color::lead).fill, 0.6f), 1.3f * em);
-    }
-  }
-
-  std::optional<std::size_t> held_at(std::size_t event) const {
-    const StampedEvents& history = model.copies().events();
-    ClocksAndOrder::Writes known = model.copies().known(events[event].node);
-    std::erase_if(known, [&](std::size_t write) {
-      return write != event && !history.happened_before(write, event);
-    });
-    if (known.empty()) return std::nullopt;
-    return history.kept(model.stamp(), known).back();
+    if (until > 0)
+      board.line({position(write), along(seat(events[write].node), until)},
+                 faded(board.hue(Color::lead).fill, 0.6f), 1.3f * em);
   }
 
   Flight flight_of(std::size_t send, Point to) const {
-    const std::optional<std::size_t> held = held_at(send);
-    return {Route{position(send), to}.trimmed(0, wire_width(board)),
-            held ? model.headline(*held) : Text{}, held ? color_of(*held) : Color::idle};
+    const std::size_t write = model.stored_after(send);
+    return {Route{position(send), to}.trimmed(0, wire_width(board)), model.headline(write),
+            color_of(write)};
+  }
+  Flight transfer(std::size_t i) const {
+    return flight_of(transfers[i].send, along(seat(transfers[i].to), distances[events.size() + i]));
   }
 
-  void draw_messages() const {
+  void draw_tracks() const {
+    for (NodeId node = 0; node < tracks; ++node)
+      draw_idle_wire(board, {along(seat(node), 0), seat(node)});
+    std::size_t last_send = 0;
     for (std::size_t i = 0; i < events.size(); ++i) {
+      if (events[i].kind == Event::send) last_send = i;
+      draw_wire_segment(board, {position(i), seat(events[i].node)},
+                        color_of(model.stored_after(i)));
+    }
+    for (std::size_t i = 0; i < events.size(); ++i) {
+      if (is_write(i) && model.stamp() == Stamp::bounded) draw_commit_wait(i);
       const std::optional<std::size_t> sent = events[i].sent;
       if (!sent || !is_visible(i)) continue;
       const Flight flight = flight_of(*sent, position(i));
-      draw_wire(board, flight.route, flight.color);
+      draw_wire(board, flight.route, flight.color, i < last_send);
     }
     for (std::size_t i = 0; i < transfers.size(); ++i)
       draw_idle_wire(board, transfer(i).route, true);
   }
-  Flight transfer(std::size_t i) const {
-    return flight_of(transfers[i].send, position(events.size() + i, transfers[i].to));
+
+  // The axis shows only the order of the writes, so every time in the scene is a clock's reading.
+  void draw_axis() const {
+    const ImU32 color = board.theme().text_soft;
+    const Point tip = plan.axis_tip, back = plan.forward * (-0.4f * em);
+    board.line({along(tip, 0), tip}, color, 2);
+    board.line({tip + back + back.normal(), tip, tip + back - back.normal()}, color, 2);
+    draw_note(board, below(box_around(tip), usual_gap, Flush::end), plan.axis_title);
+    for (const std::size_t write : model.copies().events().writes()) {
+      if (!is_visible(write) || model.is_logical()) continue;
+      board.dashes({position(write), along(tip, distances[write])}, color, 2, 0, 8);
+      board.disc(along(tip, distances[write]), 0.2f * em, {color});
+    }
   }
 
   void draw_event(std::size_t event) const {
-    const Point at = position(event);
-    if (events[event].kind != Event::write)
-      return board.disc(at, 0.85f * wire_width(board), {board.theme().region, board.theme().text});
-    const Text words = model.headline(event);
-    const float width = std::max(plan.tile.x, board.measure(words).x + 6);
-    draw_tile(board, Box::around(at, width, plan.tile.y), {words, color_of(event)});
-    if (is_lost(event))
-      draw_badge(board, Icon::cross,
-                 at + Point{width / 2, board.pick(label_side(event), 1.f) * plan.tile.y / 2},
-                 0.5f * em, Color::bad);
+    const Box box = bounds_of(event);
+    if (!is_write(event))
+      return board.disc(box.center(), 0.42f * box.width,
+                        {board.theme().region, board.theme().text});
+    draw_tile(board, box,
+              {.words = model.headline(event),
+               .color = color_of(event),
+               .detail = model.timestamp(event),
+               .is_struck = std::count(lost.begin(), lost.end(), event) > 0});
   }
-
-  // On the wide board, timestamps are above Ann's track and below the others.
-  float label_side(std::size_t event) const { return events[event].node == 0 ? -1 : 1; }
 
   bool covers_message(const Box& box) const {
     const Box padded = box.inset_by(-0.8f * wire_width(board));
@@ -255,121 +261,74 @@ struct TracksScene {
     return false;
   }
 
-  // Takes the first free place around the event. Only a write's timestamp may cover an arrow.
-  bool draw_beside(std::size_t event, std::string_view words) const {
-    const bool is_write = events[event].kind == Event::write;
-    const Type type{.color = is_write ? board.hue(color_of(event)).text : board.theme().text_soft,
-                    .is_bold = is_write};
-    const Point size = board.measure(words, type);
-    const float x = size.x / 2, y = label_side(event) * (is_write ? 42.f : 36.f);
-    using Offsets = std::vector<Point>;
-    const Offsets offsets =
-        board.is_wide()
-            ? (is_write
-                   ? Offsets{{0, y}, {0, -y}}
-                   : Offsets{{0, y}, {x - 8, y}, {8 - x, y}, {0, -y}, {x + 14, -y}, {-x - 14, -y}})
-        : is_write   ? Offsets{{x + 35, 0}, {-x - 32, 0}, {0, 23}}
-        : is_logical ? Offsets{{x + 9, 0}, {-x - 9, 0}, {x + 9, 14}, {x + 9, -14}}
-                     : Offsets{{x + 9, 0}, {x + 9, 12}, {x + 9, -12}, {-x - 9, 0}};
-    for (const bool may_cover : {false, is_write}) {
-      for (const Point offset : offsets) {
-        const Point at = position(event) + offset;
-        if (!may_cover && covers_message(Box::around(at, size.x, 0.8f * size.y))) continue;
-        if (draw_if_free(board, at, words, type)) return true;
+  // Prefers a place that covers no arrow, and the side that faces away from the other tracks.
+  std::optional<Point> free_place_by(std::size_t event, Point size) const {
+    const int outer = events[event].node == 0 ? 0 : 1;
+    for (const bool may_cover : {false, true}) {
+      for (const int side : {outer, 1 - outer}) {
+        for (const Flush flush : {Flush::center, Flush::start, Flush::end}) {
+          const Box box = board.box_at(
+              beside(bounds_of(event), plan.track_sides[side], usual_gap, flush), size);
+          if (board.is_free(box) && (may_cover || !covers_message(box))) return box.center();
+        }
       }
     }
-    return false;
+    return std::nullopt;
   }
 
-  // The newest events go first, in case there isn't room for every timestamp.
-  void draw_timestamps(bool of_writes) const {
-    // A wall clock's timestamp could be mistaken for the real time.
-    const bool is_named = of_writes && model.stamp() == Stamp::wall && events.size() <= 4 &&
-                          (board.is_wide() || tracks == 2);
+  // Only a clock that counts events has a use for the timestamps of sends and receives.
+  void draw_message_timestamps() const {
+    if (!model.is_logical() && model.stamp() != Stamp::hybrid) return;
+    // The newest go first, in case there isn't room for all.
     for (std::size_t i = events.size(); i-- > 0;) {
-      if (!is_visible(i) || (events[i].kind == Event::write) != of_writes) continue;
+      if (is_write(i) || !is_visible(i)) continue;
       const std::string stamp = model.timestamp(i);
-      if (!is_named || !draw_beside(i, fill(texts::stamped, {{"stamp", stamp}})))
-        draw_beside(i, stamp);
+      if (const auto at = free_place_by(i, board.measure(stamp))) draw_note(board, *at, stamp);
     }
   }
 
-  // Events at one instant are drawn apart, but share the first one's mark on the axis.
-  std::size_t tick_of(std::size_t event) const {
-    std::size_t first = 0;
-    while (first < event && (!is_visible(first) || events[first].kind == Event::send ||
-                             events[first].at != events[event].at))
-      ++first;
-    return first;
-  }
-
-  void draw_axis() const {
-    const Route axis{point(plan.first - plan.write_room, plan.axis),
-                     point(plan.last + 2 * em, plan.axis)};
-    const ImU32 color = board.theme().text_soft;
-    const Point tip = axis.at(1), back = (axis.at(0) - tip).unit() * (0.5f * em);
-    board.line(axis, color, 2);
-    board.polygon({tip, tip + back + back.normal() * 0.5f, tip + back - back.normal() * 0.5f},
-                  {color});
-    board.is_wide() ? draw_note(board, axis.at(0) - Point{12, 0}, texts::real_time, Align::right)
-                    : draw_note(board, {2, plan.last + 66}, texts::real_time, Align::left, 48);
-    for (std::size_t i = 0; i < events.size() && !is_logical; ++i) {
-      if (!is_visible(i) || events[i].kind == Event::send) continue;
-      const Point tick = point(places[tick_of(i)], plan.axis);
-      const Point bend = point(places[i], plan.axis + board.pick(-44.f, 70.f));
-      board.disc(tick, 0.2f * em, {color});
-      if (events[i].kind == Event::write) board.dashes({position(i), bend, tick}, color, 2, 0, 8);
-    }
-  }
-
-  void draw_real_times() const {
-    for (std::size_t i = 0; i < events.size() && !is_logical; ++i) {
-      if (!is_visible(i) || events[i].kind == Event::send || tick_of(i) != i) continue;
-      const Point at = point(places[i], plan.axis + board.pick(24.f, 6.f));
-      const Type type{.color = board.theme().text_soft,
-                      .align = board.pick(Align::center, Align::left),
-                      .is_bold = false};
-      draw_if_free(board, at, model.clock_text(events[i].at), type);
+  void draw_loss() const {
+    if (lost.empty() || !is_visible(lost.back())) return;
+    const Point padding = Point{2.6f, 1.1f} * em;  // what a stamp adds to its words
+    for (const Text words : {texts::later_but_lost, texts::lost_short}) {
+      if (const auto at = free_place_by(lost.back(), board.measure(words) + padding))
+        return void(draw_stamp(board, *at, words));
     }
   }
 
   void draw_node(NodeId node) const {
     const auto kept = model.copies().values(node, model.stamp());
-    const Point at = point(plan.node, track(node));
-    const std::string number = number_text(static_cast<int>(node) + 1);
+    const Point at = seat(node);
     const bool has_one = kept.size() == 1;
     // Where the node's name doesn't fit, a bare number would look like a Lamport timestamp.
-    const Box token =
-        draw_server(board, {.at = at,
-                            .radius = plan.radius,
-                            .number = kept.size() > 1 ? Text{} : model.editor(node),
-                            .name = node_name(static_cast<int>(node)),
-                            .value = has_one        ? model.headline(kept[0])
-                                     : kept.empty() ? "–"
-                                                    : Text{},
-                            .color = has_one ? color_of(kept[0]) : Color::idle,
-                            .glows = board.shows(Part::chosen) && model.chosen() == node,
-                            .group = number});
+    const Box token = draw_server(board, {.at = at,
+                                          .radius = plan.radius,
+                                          .number = kept.size() > 1 ? Text{} : model.editor(node),
+                                          .name = node_name(static_cast<int>(node)),
+                                          .value = has_one        ? model.headline(kept[0])
+                                                   : kept.empty() ? "–"
+                                                                  : Text{},
+                                          .color = has_one ? color_of(kept[0]) : Color::idle,
+                                          .group = number_text(node)});
     const Seats shelves = column(static_cast<int>(kept.size()), at, 1.4f * em);
     for (int i = 0; !has_one && i < static_cast<int>(kept.size()); ++i) {
       const std::size_t write = kept[static_cast<std::size_t>(i)];
-      draw_tile(board, Box::around(shelves[i], plan.tile.x, 1.2f * em),
+      draw_tile(board, Box::around(shelves[i], tile.x, 1.2f * em),
                 {model.headline(write), color_of(write)});
     }
     const Chip save{
         texts::save_short,
         {{model.save_id(node), {}}, fill(texts::save_as, {{"editor", model.editor(node)}})},
         Color::write};
-    const Box knob = board.pick(Box{token.x, token.y, token.width - 8, 52},
-                                Box{token.x - 17, token.y, token.width, token.height - 5});
-    hang_chips(board, knob, {{save}, board.pick(Side::right, Side::below), 0, false});
+    hang_chips(board, box_around(at + plan.chip_from_node),
+               {.all = {save}, .side = plan.chip_side, .is_owner_tappable = false});
     touch::explain(board.canvas(), board.to_canvas(token), texts::use_chips);
   }
 
   // A node's headline can be sent any number of times, so its envelope is always there to be dragged.
   void draw_outbox(NodeId node) const {
     const auto kept = model.copies().values(node, model.stamp());
-    const Point at = point(plan.node, track(node)) + board.pick(Point{102, 30}, Point{41, 51});
+    const Point at = seat(node) + plan.outbox_from_node;
     const Point size = envelope_size(board, texts::send);
     touch::Movable headline{.id = phrase({"headline-", node + 1}),
                             .label = fill(texts::headline_of, {{"editor", model.editor(node)}}),
@@ -379,9 +338,7 @@ struct TracksScene {
     for (NodeId to = 0; to < tracks; ++to) {
       const Command send{model.send_id(node, to), {}};
       if (to == node || !board.offers(send)) continue;
-      headline.spots.push_back(
-          {Box::around(point(plan.node, track(to)), 2 * plan.radius, 2 * plan.radius),
-           {send, model.editor(to)}});
+      headline.spots.push_back({box_around(seat(to), plan.radius), {send, model.editor(to)}});
     }
     if (kept.empty() || headline.spots.empty()) return;
     if (headline.spots.size() == 1)
@@ -393,66 +350,9 @@ struct TracksScene {
     });
   }
 
-  // ">" or "=" between two timestamps, or "vs." for vectors that have no order.
-  std::string_view order_sign(std::size_t kept, std::size_t other) const {
-    if (model.stamp() == Stamp::bounded)
-      return events[kept].bounded.latest > events[other].bounded.latest ? ">" : "=";
-    const Order order = model.copies().events().compare(model.stamp(), kept, other);
-    return order == Order::after ? ">" : order == Order::equal ? "=" : texts::unordered.view();
-  }
-
-  // The comparison that the latest save or arrival called for.
-  void draw_choice() const {
-    if (events.empty()) return;
-    const std::size_t last = events.size() - (events.back().kind == Event::send ? 2 : 1);
-    const NodeId node = events[last].node;
-    const Point at = point(plan.node, track(node)) + board.pick(Point{0, 82}, Point{0, -42});
-    const Time done = model.copies().events().done(model.stamp(), last);
-    if (events[last].kind == Event::write && done > model.copies().now()) {
-      const double wait = std::round(to_milliseconds(done - events[last].at));
-      draw_label(board, at, fill(texts::choice_waiting, {{"time", ms_text(wait)}}), Color::lead);
-      return;
-    }
-    const auto kept = model.copies().values(node, model.stamp());
-    ClocksAndOrder::Writes others = kept.size() > 1 ? kept : model.copies().known(node);
-    if (others.size() < 2) return;
-    std::erase(others, kept[0]);
-    const Text words = kept.size() > 2   ? texts::choice_all
-                       : kept.size() > 1 ? texts::choice_both
-                                         : texts::choice_winner;
-    const std::string comparison =
-        phrase({model.timestamp(kept[0]), " ", order_sign(kept[0], others.back()), " ",
-                model.timestamp(others.back())});
-    draw_label(board, at,
-               fill(words, {{"comparison", comparison}, {"winner", model.headline(kept[0])}}),
-               is_lost(others.back()) ? Color::bad : Color::idle);
-  }
-
-  void draw_loss() const {
-    if (lost.empty() || !is_visible(lost.back())) return;
-    const float side = label_side(lost.back());
-    for (const bool may_cover : {false, true}) {
-      for (const Text words :
-           {board.pick(texts::later_but_lost, texts::lost_short), texts::lost_short}) {
-        const Point size = board.measure(words) + Point{2.6f, 1.1f} * em;
-        const Point beside{side * (size.x / 2 + (tracks == 2 ? 36.f : 28.f)), 0};
-        for (const Point away : {board.pick(Point{0, -side * 46}, beside * -1),
-                                 board.pick(Point{size.x / 2 - 44, -side * 46}, beside)}) {
-          const Point at = position(lost.back()) + away;
-          const Box box = board.kept_inside(Box::around(at, size.x, size.y - 0.5f * em));
-          if (!board.canvas().is_free(board.to_canvas(box)) || (!may_cover && covers_message(box)))
-            continue;
-          draw_stamp(board, at, words);
-          return;
-        }
-      }
-    }
-  }
-
   void draw() const {
     draw_axis();
-    for (NodeId node = 0; node < tracks; ++node) draw_track(node);
-    draw_messages();
+    draw_tracks();
     for (NodeId node = 0; node < tracks; ++node) {
       draw_editor(node);
       draw_node(node);
@@ -460,11 +360,12 @@ struct TracksScene {
     for (std::size_t i = 0; i < events.size(); ++i) {
       if (is_visible(i)) draw_event(i);
     }
-    draw_choice();
+    if (const auto decision = model.latest_decision()) {
+      draw_label(board, plan.decision(box_around(seat(decision->node), plan.radius)),
+                 decision->words, decision->is_waiting ? Color::lead : tone_color(decision->tone));
+    }
     draw_loss();
-    draw_timestamps(true);
-    draw_real_times();
-    if (model.stamp() != Stamp::bounded) draw_timestamps(false);  // TrueTime stamps only commits
+    draw_message_timestamps();
     for (NodeId node = 0; node < tracks; ++node) draw_outbox(node);
     draw_traffic(board, [this](const Message& message) -> std::optional<Flight> {
       for (std::size_t i = 0; i < transfers.size(); ++i) {

@@ -116,7 +116,7 @@ void ClocksAndOrder::record_change(Milliseconds at, NodeId of, const Writes& bef
 }
 
 std::vector<Metric> ClocksAndOrder::metrics() const {
-  const Writes writes = protocol_.events().writes(), lost = gone();
+  const Writes writes = protocol_.events().writes(), lost = lost_writes();
   std::optional<double> wait;
   if (stamp_ == Stamp::bounded && !writes.empty()) {
     const Time done = protocol_.events().done(stamp_, writes.back());
@@ -146,6 +146,11 @@ std::string ClocksAndOrder::describe() const {
                                                 {"headline", quoted_headlines({writes[i]})},
                                                 {"stamp", timestamp(writes[i])}})});
   }
+  if (const auto decision = latest_decision())
+    append(text, {" ", fill(texts::describe_decision,
+                            {{"node", node(decision->node)}, {"decision", decision->words}})});
+  if (const Writes lost = ever_lost(stamp_); !lost.empty())
+    append(text, {" ", fill(texts::describe_lost, {{"headline", headline(lost.back())}})});
   return phrase({text, " ", metrics_as_sentences(metrics())});
 }
 

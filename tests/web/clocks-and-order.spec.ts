@@ -15,7 +15,7 @@ interface State {
 const { open, state } = simPage<State>('clocks-and-order');
 
 test('a later write is lost, and a vector clock keeps both', async ({ page }) => {
-  await open(page, '?paused=1');
+  await open(page, '?paused=1&only=first');
   await button(page, texts.write).click();
   await advance(page, 0.8);
   await chooseBy(page, 'mouse', 'node', '2');

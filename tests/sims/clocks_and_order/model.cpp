@@ -34,7 +34,7 @@ TEST_CASE("Clocks and Ordering: the later write is lost if the skew exceeds the 
   for (const double gap : {5., 25., 35., 45.}) {
     const ClocksAndOrder sim = two_writes(40, gap);
     CAPTURE(gap);
-    CHECK(sim.gone().size() == (gap < 40 ? 1 : 0));
+    CHECK(sim.lost_writes().size() == (gap < 40 ? 1 : 0));
   }
 }
 
@@ -45,9 +45,9 @@ TEST_CASE("Clocks and Ordering: switching clocks reorders the same run", "[clock
     return sim.copies().values(2, sim.stamp()).size();
   };
   CHECK(values("vector") == 2);
-  CHECK(sim.gone().empty());
+  CHECK(sim.lost_writes().empty());
   CHECK(values("wall") == 1);
-  CHECK(sim.gone().size() == 1);
+  CHECK(sim.lost_writes().size() == 1);
 }
 
 TEST_CASE("Clocks and Ordering: time keeps running until a commit wait ends",
@@ -56,7 +56,7 @@ TEST_CASE("Clocks and Ordering: time keeps running until a commit wait ends",
   write(sim, "1", 60);
   CHECK(sim.copies().now() == distributed::simulation::milliseconds(80));
   write(sim, "2", 60);
-  CHECK(sim.gone().empty());
+  CHECK(sim.lost_writes().empty());
   CHECK(sim.copies().values(0, Stamp::bounded) == sim.copies().values(1, Stamp::bounded));
   CHECK(sim.copies().values(0, Stamp::bounded)[0] > 1);
 }
@@ -83,13 +83,13 @@ TEST_CASE("Clocks and Ordering: a message reaches only its recipient", "[clocks-
 
 TEST_CASE("Clocks and Ordering: a lost write stays lost after the next one", "[clocks-and-order]") {
   ClocksAndOrder sim = two_writes(40, 20);
-  const auto lost = sim.gone();
+  const auto lost = sim.lost_writes();
   write(sim, "1", 60);
-  CHECK(sim.ever_gone(Stamp::wall) == lost);
-  CHECK(sim.ever_gone(Stamp::vector).empty());
+  CHECK(sim.ever_lost(Stamp::wall) == lost);
+  CHECK(sim.ever_lost(Stamp::vector).empty());
 }
 
-TEST_CASE("Clocks and Ordering: the hint tells overlapping commits from simultaneous ones",
+TEST_CASE("Clocks and Ordering: the status line tells overlapping commits from simultaneous ones",
           "[clocks-and-order]") {
   const play::ShowKeys keys{*find_sim("clocks-and-order")};
   for (const double gap : {0., 20.}) {

@@ -17,6 +17,7 @@ namespace clock_texts = clocks_and_order_texts;
 // The label with which a node explains its choice.
 void check_choice(const Session& session, Text words, std::string_view comparison,
                   Text winner = {}) {
+  CHECK(session.model().describe().find(comparison) != std::string::npos);
   for (const ImVec2 size : play::scene_sizes) {
     INFO(play::scene_text(session, size));
     CHECK(play::scene_shows(session, fill(words, {{"comparison", comparison}, {"winner", winner}}),
@@ -39,6 +40,7 @@ TEST_CASE("Clocks and Ordering: each task describes what the learner did", "[clo
         texts::skew_result,
         {fill(texts::choice_winner,
               {{"comparison", ms_text(40) + " > " + ms_text(20)}, {"winner", texts::headline_1}})}},
+       {"skew", "save-1 ... save-2 ... send-2-1 ... save-2 ...", texts::skew_sending},
        {"lamport", "save-2 ...", texts::lamport_unseen},
        {"lamport", "send-1-2 ...", texts::lamport_received, {"3"}},
        {"lamport", "send-1-2 ... save-2 ...", texts::lamport_result, {"4"}},
@@ -47,11 +49,13 @@ TEST_CASE("Clocks and Ordering: each task describes what the learner did", "[clo
        {"concurrent", "save-2 ... save-1 ... send-2-1 ...", texts::concurrent_tie},
        {"concurrent", "save-1 ... save-1 ... save-2 ... send-1-2 ...", texts::concurrent_result},
        {"vector", "send-1-2 ...", texts::vector_result, {"[2,0,0]", "[0,1,0]"}},
+       {"vector", "send-1-3 ... send-3-2 ...", texts::vector_result},
        {"cause", "save-1 ... send-1-3 ... save-3 ...", texts::cause_won},
        {"cause", "save-3 ... send-3-2 ... save-2 ...", texts::cause_won},
        {"cause", "save-1 ... save-2 ... send-1-2 ...", texts::cause_missed},
        {"target", "save-3 ...", texts::target_other, {"[0,0,1]"}},
        {"target", "save-1 ... send-1-3 ...", texts::target_spoiled, {"[2,0,1]"}},
+       {"target", "save-1 ... send-1-3 ... save-2 ...", texts::target_spoiled},
        {"target", "save-2 ... save-2 ... send-2-1 ... save-1 ... save-1 ... send-1-3 ...",
         texts::target_unsaved},
        {"target",
@@ -78,7 +82,8 @@ TEST_CASE("Clocks and Ordering: a hybrid clock keeps a correction that a wall cl
 
 TEST_CASE("The scene and the Messages tab agree on times", "[clocks-and-order]") {
   Session session{*find_sim("clocks-and-order"), 1};
-  for (const char* script : {"save-1 ... +5000 send-1-2 ...", "+700 clear write ..."}) {
+  for (const char* script :
+       {"save-1 ... +5000 send-1-2 ... save-2 ...", "+700 clear write ... save-2 ..."}) {
     play::moves(session, script);
     const Record& record = session.model().record();
     CHECK(play::scene_shows(session,
@@ -148,4 +153,22 @@ TEST_CASE("The status line explains a new skew and unreplicated siblings", "[clo
   play::moves(session, "stamp=vector");
   CHECK_THAT(session.model().status_line().news,
              HasSentence(clock_texts::some_kept, {{"count", 2}}));
+}
+
+TEST_CASE("With wall clocks, the only times in the diagram are the writes' timestamps",
+          "[clocks-and-order]") {
+  Session session{*find_sim("clocks-and-order"), 1};
+  play::open_task(session, "skew");
+  play::moves(session, "save-1 ... send-1-2 ... send-2-1 ...");
+  for (const int time : {60, 80, 140, 180}) CHECK_FALSE(play::scene_shows(session, ms_text(time)));
+  CHECK_THAT(session.model().status_line().news, HasSentence(clock_texts::two_agree));
+}
+
+TEST_CASE("A write that loses on its own node is reported before any message is sent",
+          "[clocks-and-order]") {
+  Session session{*find_sim("clocks-and-order"), 1};
+  session.play_freely();
+  play::moves(session, "skew=100 save-1 ... skew=0 save-1 ...");
+  CHECK_THAT(session.model().status_line().news, HasSentence(clock_texts::clock_set_back));
+  CHECK_THAT(session.model().describe(), HasSentence(clock_texts::describe_lost));
 }

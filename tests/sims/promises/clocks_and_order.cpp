@@ -14,7 +14,7 @@ namespace {
 std::string broken(const ClocksAndOrder& sim) {
   namespace key = clocks_and_order_texts;
   const bool vector = sim.stamp() == Stamp::vector;
-  if (vector && !sim.gone().empty()) return "vector clocks have lost a write";
+  if (vector && !sim.lost_writes().empty()) return "vector clocks have lost a write";
   const std::string head = sim.status_line().news;
   const bool gone = says(head, key::clock_was_ahead) || says(head, key::lost_though_known) ||
                     says(head, key::clock_set_back) || says(head, key::counted_less);
@@ -22,9 +22,9 @@ std::string broken(const ClocksAndOrder& sim) {
     return sign == '-' && digit >= '0' && digit <= '9';
   };
   const bool behind = std::adjacent_find(head.begin(), head.end(), is_negative) != head.end();
-  if (gone && (sim.gone().empty() || behind)) return "no clock has lost a write";
+  if (gone && (sim.lost_writes().empty() || behind)) return "no clock has lost a write";
   if (!vector && (says(head, key::all_kept) || says(head, key::merged)))
-    return "the hint describes vector clocks, but they are not selected";
+    return "the status line describes vector clocks, but they are not selected";
   for (NodeId node = 0; node < sim.participants(); ++node) {
     const auto kept = sim.copies().values(node, sim.stamp());
     const auto has = [&](std::size_t write) {
@@ -39,7 +39,7 @@ std::string broken(const ClocksAndOrder& sim) {
         !has(sim.copies().events().writes().back())) {
       return "the last write did not stay";
     }
-    if (gone && has(sim.gone().back())) return "the write is not gone";
+    if (gone && has(sim.lost_writes().back())) return "the write is not gone";
   }
   return {};
 }
