@@ -15,7 +15,21 @@ bool is_copy_to(const Message& message, NodeId node) {
          message.to == static_cast<int>(ConsistencyLevels::clients + node);
 }
 
+bool precedes(const StoreCall& earlier, const StoreCall& later) {
+  return earlier.client == later.client && earlier.answered_at <= later.sent_at;
+}
+
 }  // namespace
+
+const StoreCall* ConsistencyLevels::seen_newer_before(const StoreCall& call,
+                                                      const StoreCall& read) const {
+  for (const StoreCall& earlier : protocol_.calls()) {
+    if (precedes(earlier, call) && earlier.key == read.key &&
+        protocol_.is_newer(earlier.write, read.write))
+      return &earlier;
+  }
+  return nullptr;
+}
 
 const StoreCall* ConsistencyLevels::missed_by(const StoreCall& read) const {
   if (read.kind != Operation::read || !read.answered()) return nullptr;
@@ -32,31 +46,18 @@ const StoreCall* ConsistencyLevels::missed_by(const StoreCall& read) const {
 ConsistencyLevels::Anomaly ConsistencyLevels::anomaly_of(const StoreCall& read) const {
   if (read.kind != Operation::read || !read.answered()) return Anomaly::none;
   const auto& calls = protocol_.calls();
-  const auto precedes = [](const StoreCall& earlier, const StoreCall& later) {
-    return earlier.client == later.client && earlier.answered_at <= later.sent_at;
-  };
-  // Whether the client of `call` had already seen something newer than what `read` returned.
-  const auto had_seen_newer = [&](const StoreCall& call) {
-    return std::any_of(calls.begin(), calls.end(), [&](const StoreCall& earlier) {
-      return precedes(earlier, call) && earlier.key == read.key &&
-             protocol_.is_newer(earlier.write, read.write);
-    });
-  };
   const StoreCall* missed = missed_by(read);
   if (missed && missed->client == read.client) return Anomaly::own_write;
-  if (had_seen_newer(read)) return Anomaly::went_back;
+  if (seen_newer_before(read, read)) return Anomaly::went_back;
   for (const StoreCall& seen : calls) {
     if (read.key != 0 || seen.key != 1 || !precedes(seen, read)) continue;
     for (const StoreCall& reply : calls) {
-      if (reply.kind == Operation::write && reply.write == seen.write && had_seen_newer(reply))
+      if (reply.kind == Operation::write && reply.write == seen.write &&
+          seen_newer_before(reply, read))
         return Anomaly::reply_first;
     }
   }
   return missed ? Anomaly::stale : Anomaly::none;
-}
-
-std::optional<std::uint32_t> ConsistencyLevels::key_carried_by(const Message& message) const {
-  return key_sent_by(static_cast<NodeId>(message.from) - clients);
 }
 
 std::optional<std::uint32_t> ConsistencyLevels::key_sent_by(NodeId node) const {
@@ -77,7 +78,7 @@ bool ConsistencyLevels::is_holding_reply(NodeId node) const {
                      [&](const Message& message) {
                        return message.number > record().last_hidden_message() &&
                               message.fate == Delivery::arrived && is_copy_to(message, node) &&
-                              key_carried_by(message) == 1u;
+                              key_sent_by(static_cast<NodeId>(message.from) - clients) == 1u;
                      });
 }
 

@@ -68,7 +68,7 @@ unsigned rungs_that_hold(const History& history, std::int64_t quiet) {
 
 }  // namespace
 
-void Judged::take(History now, std::int64_t agreed) {
+void CheckedHistory::take(History now, std::int64_t agreed) {
   std::vector<std::int64_t> instants{agreed};
   for (const Operation& operation : now) {
     instants.push_back(operation.call);
@@ -90,12 +90,12 @@ void Judged::take(History now, std::int64_t agreed) {
   judge();
 }
 
-std::vector<std::size_t> Judged::what_breaks(std::size_t level) const {
+std::vector<std::size_t> CheckedHistory::what_breaks(std::size_t level) const {
   if (rungs[level].holds) return contradiction(history, rungs[level].holds);
   return distributed::history::what_breaks(history, index_in_core(rungs[level]), quiet);
 }
 
-void Judged::judge() {
+void CheckedHistory::judge() {
   holds = rungs_that_hold(history, quiet);
   // The weakest level that is broken. Those after "eventual" are in no order of strength.
   std::size_t level_to_show = 0;
@@ -114,7 +114,7 @@ void Judged::judge() {
   witness = describe_witness(broken - 1, places);
 }
 
-bool Judged::has_read() const {
+bool CheckedHistory::has_read() const {
   return std::any_of(history.begin(), history.end(), [](const Operation& operation) {
     return operation.kind == Operation::read && operation.answered();
   });
@@ -142,8 +142,8 @@ void ConsistencyLevels::declare() {
     Control& button =
         controls_.button(id, label, writes ? MarkKind::write : MarkKind::read,
                          [this, kind] { act([&] { call(client(), node(), kind, key()); }); });
-    button.when([this] { return free(client()) && !full(); },
-                [this] { return full() ? full_run : t::wait_for_answer; });
+    button.when([this] { return is_idle(client()) && !is_full(); },
+                [this] { return is_full() ? full_run : t::wait_for_answer; });
   };
   action("write", t::write, Operation::write);
   action("read", t::read, Operation::read);
@@ -167,7 +167,7 @@ void ConsistencyLevels::declare() {
   controls_.slider("lag", t::lag, lag_ms_, {0, 400, 20}).changed = [this] {
     protocol_.lag = milliseconds(lag_ms_);
   };
-  controls_.toggle("second-register", t::second_register, second_);
+  controls_.toggle("second-register", t::second_register, uses_reply_);
   Control& cut = controls_.toggle("cut", t::cut, cut_);
   cut.changed = [this] { act([this] { protocol_.cut_off(2, cut_); }); };
   cut.mark = MarkKind::cut;
@@ -193,8 +193,7 @@ void ConsistencyLevels::declare_moves() {
     controls_
         .button(author == 0 ? "post" : "reply", author == 0 ? t::do_post : t::do_reply,
                 MarkKind::write, write)
-        .when([this,
-               author] { return free(author) && !full() && number_of(UINT32_MAX, author) == 0; },
+        .when([this, author] { return is_idle(author) && !is_full() && !is_written(author); },
               t::written_already);
   }
   for (NodeId from = 0; from < nodes; ++from) {
@@ -203,7 +202,7 @@ void ConsistencyLevels::declare_moves() {
           .button(read_id(from, to),
                   fill(t::do_reload, {{"name", t::people[from]}, {"node", to + 1}}), MarkKind::read,
                   [this, from, to] { act([&] { reload(from, to); }); })
-          .when([this, from] { return free(from) && !full(); }, t::wait_for_answer);
+          .when([this, from] { return is_idle(from) && !is_full(); }, t::wait_for_answer);
       if (from == to) continue;
       controls_
           .button(deliver_id(from, to), fill(t::do_deliver, {{"from", from + 1}, {"to", to + 1}}),
@@ -244,15 +243,17 @@ void ConsistencyLevels::declare_draft() {
     return Range{1, std::max(1., static_cast<double>(draft_.history.size())), 1};
   };
   Control& begins = controls_.slider(
-      "begins", t::begins, [this] { return room(); },
-      [this] { return draft_.history.empty() ? 0 : static_cast<double>(changing().call); },
+      "begins", t::begins, [this] { return start_time_range(); },
+      [this] {
+        return draft_.history.empty() ? 0 : static_cast<double>(selected_operation().call);
+      },
       [this](double call) {
-        const auto by = static_cast<std::int64_t>(call) - changing().call;
-        changing().call += by;
-        changing().answer += by;
+        const auto by = static_cast<std::int64_t>(call) - selected_operation().call;
+        selected_operation().call += by;
+        selected_operation().answer += by;
       });
   begins.changed = [this] { change_draft(); };
-  begins.when([this] { return !draft_.history.empty() && changing().answered(); },
+  begins.when([this] { return !draft_.history.empty() && selected_operation().answered(); },
               t::nothing_to_move);
   const auto written = [this] {
     std::uint32_t most = 0;
@@ -261,13 +262,15 @@ void ConsistencyLevels::declare_draft() {
   };
   Control& value = controls_.slider(
       "reads", t::reads, written,
-      [this] { return draft_.history.empty() ? 0 : static_cast<double>(changing().value); },
-      [this](double read) { changing().value = static_cast<std::uint32_t>(read); });
+      [this] {
+        return draft_.history.empty() ? 0 : static_cast<double>(selected_operation().value);
+      },
+      [this](double read) { selected_operation().value = static_cast<std::uint32_t>(read); });
   value.changed = [this] { change_draft(); };
   value.when(
       [this] {
-        return !draft_.history.empty() && changing().kind == Operation::read &&
-               changing().answered();
+        return !draft_.history.empty() && selected_operation().kind == Operation::read &&
+               selected_operation().answered();
       },
       t::not_a_read);
 }
@@ -297,34 +300,34 @@ const ScoresRead& ConsistencyLevels::scores(std::size_t reader) {
   return scores[reader];
 }
 
-Operation& ConsistencyLevels::changing() {
+Operation& ConsistencyLevels::selected_operation() {
   return draft_.history[static_cast<std::size_t>(chosen())];
 }
 
 // The selected operation can move only as far as the same client's neighboring operations.
-Range ConsistencyLevels::room() {
-  if (draft_.history.empty() || !changing().answered()) return {0, 0, 1};
+Range ConsistencyLevels::start_time_range() {
+  if (draft_.history.empty() || !selected_operation().answered()) return {0, 0, 1};
   std::int64_t first = 0, end = 0, next = Operation::none;
   for (const Operation& other : draft_.history) {
     if (other.answered()) end = std::max(end, other.answer + 4);
-    if (other.client != changing().client) continue;
-    if (other.call < changing().call) first = std::max(first, other.answer);
-    if (other.call > changing().call) next = std::min(next, other.call);
+    if (other.client != selected_operation().client) continue;
+    if (other.call < selected_operation().call) first = std::max(first, other.answer);
+    if (other.call > selected_operation().call) next = std::min(next, other.call);
   }
-  const std::int64_t length = changing().answer - changing().call;
+  const std::int64_t length = selected_operation().answer - selected_operation().call;
   return {static_cast<double>(first), static_cast<double>(std::min(next, end) - length), 1};
 }
 
 void ConsistencyLevels::take(const History& history, std::int64_t quiet, bool changed) {
-  changed_ = changed;
+  is_draft_edited_ = changed;
   draft_ = {};
   draft_.take(history, quiet);
   operation_ = std::clamp(operation_, 1, std::max(1, static_cast<int>(draft_.history.size())));
 }
 
 void ConsistencyLevels::change_draft() {
-  changed_ = true;
-  Judged edited{.history = std::move(draft_.history), .quiet = draft_.quiet};
+  is_draft_edited_ = true;
+  CheckedHistory edited{.history = std::move(draft_.history), .quiet = draft_.quiet};
   edited.judge();
   draft_ = std::move(edited);
 }
@@ -339,7 +342,7 @@ void ConsistencyLevels::show_example() {
   take({}, Operation::none, true);
 }
 
-bool ConsistencyLevels::free(NodeId client) const {
+bool ConsistencyLevels::is_idle(NodeId client) const {
   return std::none_of(waiting_.begin(), waiting_.end(), [&](std::size_t place) {
     return protocol_.calls()[place].client == nodes + client;
   });
@@ -354,7 +357,7 @@ void ConsistencyLevels::call(NodeId client, NodeId node, Operation::Kind kind, s
 // A feed with replies takes two reads.
 void ConsistencyLevels::reload(NodeId client, NodeId node) {
   call(client, node, Operation::read, key());
-  if (second_) reloads_.push_back(waiting_.back());
+  if (uses_reply_) reloads_.push_back(waiting_.back());
 }
 
 bool ConsistencyLevels::should_hold(const Message& message) const {
@@ -379,10 +382,10 @@ void ConsistencyLevels::restart_protocol() {
     replace(std::move(fresh));
     waiting_.clear();
     reloads_.clear();
-    quiet_ = Operation::none;
+    converged_at_ = Operation::none;
     live_ = {};
     live_.judge();
-    if (!changed_) take({}, Operation::none, false);
+    if (!is_draft_edited_) take({}, Operation::none, false);
   });
 }
 
@@ -399,16 +402,17 @@ void ConsistencyLevels::record_new_events(Milliseconds at) {
   const std::size_t waiting = waiting_.size();
   std::erase_if(waiting_, [&](std::size_t place) {
     const bool answered = protocol_.calls()[place].answered();
-    if (answered) note_answer(at, protocol_.calls()[place]);
+    if (answered) record_response(at, protocol_.calls()[place]);
     return answered;
   });
-  const bool was_quiet = quiet_ != Operation::none;
-  if (protocol_.agrees() != was_quiet) quiet_ = was_quiet ? Operation::none : protocol_.now();
+  const bool was_quiet = converged_at_ != Operation::none;
+  if (protocol_.agrees() != was_quiet)
+    converged_at_ = was_quiet ? Operation::none : protocol_.now();
   if (waiting_.size() == waiting && live_.history.size() == protocol_.calls().size()) return;
   const unsigned held = live_.holds;
-  live_.take(protocol_.history(), quiet_);
-  if ((held & ~live_.holds) != 0) note_broken(at, held);
-  if (!changed_) take(live_.history, live_.quiet, false);
+  live_.take(protocol_.history(), converged_at_);
+  if ((held & ~live_.holds) != 0) record_violation(at, held);
+  if (!is_draft_edited_) take(live_.history, live_.quiet, false);
   std::erase_if(reloads_, [this](std::size_t place) {
     const StoreCall first = protocol_.calls()[place];
     if (first.answered()) call(client_of(first), first.node, Operation::read, 0);

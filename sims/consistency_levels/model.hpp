@@ -32,7 +32,7 @@ using distributed::replication::TunableStore;
 /// The latency of a completed call: "10 ms".
 std::string time_taken(const StoreCall& call);
 /// A history with evenly spaced times, and the checkers' verdict on it.
-struct Judged {
+struct CheckedHistory {
   History history{};
   std::int64_t quiet = Operation::none;  // when the replicas converged
   unsigned holds = 0;                    // a bit for each level
@@ -63,7 +63,7 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   const TunableStore& store() const { return protocol_; }
   NodeId client() const { return static_cast<NodeId>(client_); }
   NodeId node() const { return static_cast<NodeId>(node_); }
-  std::uint32_t key() const { return second_ ? 1 : 0; }
+  std::uint32_t key() const { return uses_reply_ ? 1 : 0; }
   bool cut() const { return cut_; }
   static NodeId client_of(const StoreCall& call) { return call.client - nodes; }
   static int lane_of_node(NodeId node) { return static_cast<int>(clients + node); }
@@ -74,12 +74,15 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   }
   /// A write's position among the writes to its own register, from 1.
   std::size_t number_of(std::uint32_t write, std::uint32_t key) const;
+  bool is_written(std::uint32_t key) const { return number_of(UINT32_MAX, key) > 0; }
   /// "Post 1", "Reply 1", "no post"
   std::string name_of_post(std::uint32_t write, std::uint32_t key) const;
 
   /// For a stale read, a newer write that was acknowledged before the read began, preferring the
   /// reader's own. Null for any other call.
   const StoreCall* missed_by(const StoreCall& read) const;
+  /// An earlier call by the client of `call` that wrote or read something newer than `read` did, or null.
+  const StoreCall* seen_newer_before(const StoreCall& call, const StoreCall& read) const;
   /// The weakest guarantee that a read violates.
   enum class Anomaly : std::uint8_t { none, own_write, went_back, reply_first, stale };
   Anomaly anomaly_of(const StoreCall& read) const;
@@ -90,10 +93,8 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
     std::string status{};             // "Wrote in 10 ms"
   };
   Feed feed(NodeId client) const;
-  /// The register that a replication message carries. The trace omits payloads, so this is known
-  /// only if the sender has handled just one register.
-  std::optional<std::uint32_t> key_carried_by(const Message& message) const;
-  /// The register that a node's replication messages carry, if it has handled just one.
+  /// The register that a node's replication messages carry. The trace omits payloads, so this is
+  /// known only if the node has handled just one register.
   std::optional<std::uint32_t> key_sent_by(NodeId node) const;
   /// Whether a node has received its first reply but can't apply it yet.
   bool is_holding_reply(NodeId node) const;
@@ -101,18 +102,18 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   bool has_updated(NodeId from, NodeId to) const;
   /// Whether the response to a client's unfinished call is in flight.
   bool is_served(const StoreCall& call) const;
-  /// If the latest call is a strong read and was the last to finish, the first node to answer its node, and its node.
+  /// Just after a strong read, the node whose answer completed the majority, and the node that asked.
   std::optional<std::pair<NodeId, NodeId>> majority_partner() const;
 
   /// The history since the level was last changed.
-  const Judged& live() const { return live_; }
+  const CheckedHistory& live() const { return live_; }
   /// The verdict on the latest read, for screen readers.
   News news() const;
   /// Whether the selected level guarantees this rung of the ladder on a single register.
   bool promises(std::size_t level) const;
   const Named& level() const;
   /// The editable history in Experiments, its selected operation, and its explanation.
-  const Judged& draft() const { return draft_; }
+  const CheckedHistory& draft() const { return draft_; }
   int chosen() const { return operation_ - 1; }
   std::string draft_words() const;
   struct Cost {
@@ -126,7 +127,7 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   static const distributed::replication::ScoresRead& scores(std::size_t reader);
 
   /// Names the strongest level that holds and the next one up, which doesn't.
-  static std::string verdict(const Judged& judged);
+  static std::string verdict(const CheckedHistory& judged);
 
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
@@ -154,17 +155,17 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   std::string describe_miss(const StoreCall& read) const;
 
   /// Caps the history, because judging it takes quadratic time.
-  bool full() const { return protocol_.calls().size() >= request_limit / 4; }
+  bool is_full() const { return protocol_.calls().size() >= request_limit / 4; }
   void declare_draft();
-  bool free(NodeId client) const;
+  bool is_idle(NodeId client) const;
   void declare_moves();
   void call(NodeId client, NodeId node, Operation::Kind kind, std::uint32_t key);
   void reload(NodeId client, NodeId node);
   void restart_protocol();
-  void note_answer(Milliseconds at, const StoreCall& call);
-  void note_broken(Milliseconds at, unsigned held);
-  Operation& changing();
-  Range room();
+  void record_response(Milliseconds at, const StoreCall& call);
+  void record_violation(Milliseconds at, unsigned held);
+  Operation& selected_operation();
+  Range start_time_range();
   void take(const History& history, std::int64_t quiet, bool changed);
   void show_example();
   void change_draft();
@@ -174,14 +175,14 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   distributed::replication::Service level_ = distributed::replication::Service::eventual;
   Client client_ = Client::a;
   Node node_ = Node::one;
-  bool second_ = false, cut_ = false;
+  bool uses_reply_ = false, cut_ = false;
   int lag_ms_ = initial_lag_ms;
   std::vector<std::size_t> waiting_;  // calls still awaiting a response
   std::vector<std::size_t> reloads_;  // reads of the reply, after which the client reads the post
   bool answers_alone_ = false;        // whether the last call would survive a partition
-  std::int64_t quiet_ = Operation::none;
-  Judged live_, draft_;
-  bool changed_ = false;  // the draft differs from the live history
+  std::int64_t converged_at_ = Operation::none;
+  CheckedHistory live_, draft_;
+  bool is_draft_edited_ = false;  // the draft differs from the live history
   int operation_ = 1;
   int is_ = rung("sequential") + 1, is_not_ = rung("linearizable") + 1;  // the sliders count from 1
 };

@@ -34,13 +34,13 @@ const Sim consistency_levels = sim_of<ConsistencyLevels, ConsistencyLevelsView>(
      .texts = t::all_texts,
      .step = 0.5,
      .first = "write,node,read",
-     .first_screen_override = "level,node,write,read",
+     .first_screen_override = "level,reset",
      .moved_from_experiments = "lag,second-register,cut",
      .questions = questions,
      .tasks = consistency_levels_story,
      .moments = moments,
      .has_board = true,
-     .shows = levels_scene::with_all_guarantees(levels_scene::Layout::store),
+     .shows = levels_scene::all_guarantees,
      .things_to_try = things_to_try});
 
 }  // namespace microsims

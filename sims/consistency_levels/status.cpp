@@ -1,4 +1,4 @@
-// The status line of the Simulation view, and the pace of playback.
+// The status line and the pace of playback.
 
 #include <algorithm>
 
@@ -17,7 +17,7 @@ double ConsistencyLevels::time_scale() const {
   const auto is_client_hop = [](const auto& each) { return std::max(each.from, each.to) >= nodes; };
   if (std::any_of(messages.begin(), messages.end(), is_client_hop)) return 0.3;
   if (is_holding()) return is_working() ? 5 : level_ == Service::strong ? 2 : 1;
-  if (free(client())) return 1;
+  if (is_idle(client())) return 1;
   return messages.empty() ? std::max(1.5, lag_ms_ / 100.) : 1.5;
 }
 
@@ -40,7 +40,7 @@ std::string ConsistencyLevels::describe_miss(const StoreCall& read) const {
 }
 
 StatusLine ConsistencyLevels::status_line() const {
-  if (full()) return {.news = full_run, .control = "reset"};
+  if (is_full()) return {.news = full_run, .control = "reset"};
   if (!waiting_.empty()) return {.news = describe_wait(protocol_.calls()[waiting_.back()])};
   if (protocol_.calls().empty()) {
     // In the order of Service.
@@ -48,8 +48,7 @@ StatusLine ConsistencyLevels::status_line() const {
                                  t::eventual_promises};
     return {.news = promises[static_cast<std::size_t>(level_)], .control = "write"};
   }
-  if (number_of(UINT32_MAX, 0) + number_of(UINT32_MAX, 1) == 0)
-    return {.news = t::nothing_written, .control = "write"};
+  if (!is_written(0) && !is_written(1)) return {.news = t::nothing_written, .control = "write"};
   const StoreCall& last = protocol_.calls().back();
   if (std::string miss = describe_miss(last); !miss.empty())
     return {.news = std::move(miss), .control = "level"};

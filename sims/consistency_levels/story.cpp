@@ -79,12 +79,13 @@ Status early_goal(const Attempt&, const ConsistencyLevels& feed) {
 }
 
 Status causal_goal(const Attempt& attempt, const ConsistencyLevels& feed) {
+  if (has(feed, node_3, post)) return lost(t::early_post_arrived);
   const bool has_read = has_reloaded(feed, cleo);
   if (!feed.is_holding_reply(node_3)) return has_read ? miss(t::early_nothing) : Status{};
   // Only a reload after the delivery counts.
   bool is_after = false;
   for (const Mark& mark : attempt.marks) {
-    if (mark.command) is_after = mark.id == "read-c-3";
+    if (is_listed(mark.id, "read-c-3,deliver-2-3")) is_after = mark.id == "read-c-3";
   }
   return has_read && is_after ? won(t::causal_result) : note(t::causal_held);
 }
@@ -136,7 +137,8 @@ bool read_before_replying(const ConsistencyLevels& feed) {
   return false;
 }
 
-Status phone_goal(const Attempt&, const ConsistencyLevels& feed) {
+Status phone_goal(const Attempt& attempt, const ConsistencyLevels& feed) {
+  if (attempt.count("read-c-3") > 1) return lost(t::phone_again);
   if (read_before_replying(feed)) return lost(t::phone_held);
   if (has_reloaded(feed, cleo) && !saw(feed, cleo, post))
     return saw(feed, cleo, reply) ? won(t::phone_result) : lost(t::early_nothing);
@@ -164,7 +166,7 @@ const tasks::Story& consistency_levels_story() {
                 {.texts = t::tasks::session(),
                  .settings = "level=session",
                  .start = "post ...",
-                 .controls = "read-a-3,deliver-1-3",
+                 .controls = "read-a-3,deliver-*",
                  // The scoreboard would answer the prediction.
                  .shows = show(Layout::chat, Part::own_writes, Part::monotonic_reads),
                  .shows_once_won = parts(Part::promises),
@@ -184,7 +186,7 @@ const tasks::Story& consistency_levels_story() {
                 {.texts = t::tasks::causal(),
                  .settings = "level=causal&second-register=true",
                  .start = "post ... deliver-1-2 ... read-b-2 ... reply ...",
-                 .controls = "read-c-3,deliver-2-3",
+                 .controls = "read-c-3,deliver-*",
                  .shows = show(Layout::chat, Part::session_promises, Part::own_writes,
                                Part::monotonic_reads, Part::causal),
                  .shows_once_won = parts(Part::promises),
@@ -205,14 +207,14 @@ const tasks::Story& consistency_levels_story() {
             .settings = "level=causal&second-register=true",
             .start = "post ...",
             .controls = "reply,read-b-*,read-c-3,deliver-*",
-            .shows = levels_scene::with_all_guarantees(Layout::chat),
+            .shows = levels_scene::all_guarantees,
             .goal = goal<phone_goal>,
             .solution = "reply ... +900 deliver-2-3 ... read-c-3 ...",
             .depth = 5},
            {.texts = t::tasks::first(),
             .settings = "level=causal&second-register=true",
             .controls = "post,reply,read-a-2,read-a-3,read-b-1,read-b-3,deliver-*",
-            .shows = levels_scene::with_all_guarantees(Layout::chat),
+            .shows = show(Layout::chat, Part::promises, Part::causal, Part::sequential),
             .goal = goal<first_goal>,
             .solution =
                 "post ... deliver-1-2 ... read-a-2 ... reply ... deliver-2-3 ... read-b-3 ...",

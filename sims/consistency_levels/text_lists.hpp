@@ -1,5 +1,5 @@
 #pragma once
-// Sentences of texts.json that the code selects by an enum or shows in a row.
+// Strings from texts.json that the code looks up by index.
 
 #include "consistency_levels/texts.hpp"
 

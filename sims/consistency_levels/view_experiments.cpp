@@ -16,19 +16,19 @@ namespace t = consistency_levels_texts;
 constexpr float rung_height = 20;
 
 // Lists each level, strongest first, with whether the history satisfies it.
-void draw_ladder(const Canvas& canvas, const Box& box, const Judged& judged, int columns) {
+void draw_ladder(const Canvas& canvas, const Box& box, const CheckedHistory& judged, int columns) {
   const Theme& theme = canvas.theme();
   const int rows = (static_cast<int>(rung_count) + columns - 1) / columns;
   const float pitch = box.height / static_cast<float>(rows);
   const float width = box.width / static_cast<float>(columns);
-  const bool judges = judged.has_read();
+  const bool has_read = judged.has_read();
   for (std::size_t level = 0; level < rung_count; ++level) {
     const auto i = static_cast<int>(level);
     const Box row{box.x + width * static_cast<float>(i / rows),
                   box.y + pitch * static_cast<float>(i % rows), width, pitch};
     const float y = row.center().y;
     const bool holds = judged.is(level);
-    if (!judges) {
+    if (!has_read) {
       canvas.disc({row.x + 8, y}, 2.5f, theme.line);
     } else if (holds) {
       draw_check_mark(canvas, {row.x + 8, y}, 5.5f, theme.green.text);
@@ -37,9 +37,9 @@ void draw_ladder(const Canvas& canvas, const Box& box, const Judged& judged, int
     }
     canvas.text({row.x + 24, y}, rungs[level].name,
                 {.size = TextSize::body,
-                 .color = !judges ? theme.text_soft
-                          : holds ? theme.text
-                                  : theme.red.text,
+                 .color = !has_read ? theme.text_soft
+                          : holds   ? theme.text
+                                    : theme.red.text,
                  .max_width = width - 28});
     if (!holds && canvas.is_hovered(row)) canvas.tooltip(judged.why_not(level));
   }
@@ -79,14 +79,15 @@ void drag_operations(Canvas& canvas, const HistoryRows& rows, const ConsistencyL
 }
 
 // Draws a history with the list of levels beside or below it.
-HistoryRows draw_judged(const Canvas& canvas, const Box& box, const Judged& judged, int chosen) {
+HistoryRows draw_judged(const Canvas& canvas, const Box& box, const CheckedHistory& judged,
+                        int chosen) {
   const bool narrow = box.width < phone_width;
   const Box rows = narrow ? Box{box.x, box.y, box.width, 90}
                           : Box{box.x, box.center().y - 66, box.width - 210, 132};
   const Box ladder = narrow ? Box{box.x, rows.bottom() + 6, box.width, 5 * rung_height}
                             : Box{box.right() - 186, box.y, 186, box.height};
   const HistoryRows history(canvas, rows, judged.history, ConsistencyLevels::clients);
-  history.draw(canvas, {.marked = judged.places, .chosen = chosen});
+  history.draw(canvas, judged.places, chosen);
   if (!narrow) canvas.muted_text({rows.right(), rows.bottom() + 12}, t::time_axis, Align::right);
   draw_ladder(canvas, ladder, judged, narrow ? 2 : 1);
   return history;
@@ -155,7 +156,7 @@ void explain_guarantees(const Canvas& canvas, const Box&, const ConsistencyLevel
 }
 
 void draw_draft(Canvas& canvas, const Box& box, const ConsistencyLevels& model) {
-  const Judged& draft = model.draft();
+  const CheckedHistory& draft = model.draft();
   canvas.answer().lines = {ConsistencyLevels::verdict(draft), model.draft_words()};
   if (!canvas.for_print()) canvas.answer().lines.emplace_back(t::drag);
   drag_operations(canvas, draw_judged(canvas, box, draft, model.chosen()), model);

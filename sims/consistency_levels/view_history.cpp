@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "consistency_levels/text_lists.hpp"
-#include "consistency_levels/texts.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -45,7 +44,8 @@ Box HistoryRows::bar(std::size_t place) const {
   return {left, y + (pitch - height) / 2, std::min(x(end), plot_.right()) - left, height};
 }
 
-void HistoryRows::draw(const Canvas& canvas, const Marks& marks) const {
+void HistoryRows::draw(const Canvas& canvas, const std::vector<std::size_t>& violating,
+                       int selected) const {
   const Theme& theme = canvas.theme();
   const float pitch = box_.height / static_cast<float>(clients_);
   for (std::uint32_t client = 0; client < clients_; ++client) {
@@ -58,8 +58,8 @@ void HistoryRows::draw(const Canvas& canvas, const Marks& marks) const {
     const Box box = bar(place);
     if (box.width < 4) continue;
     const bool writes = operation.kind == Operation::write;
-    const bool bad = std::count(marks.marked.begin(), marks.marked.end(), place) > 0;
-    const bool chosen = static_cast<int>(place) == marks.chosen;
+    const bool bad = std::count(violating.begin(), violating.end(), place) > 0;
+    const bool chosen = static_cast<int>(place) == selected;
     Hue hue = writes ? theme.orange : theme.blue;
     if (!operation.answered())
       hue = {mixed(hue.fill, theme.region, 0.7f), hue.edge, theme.text, {}};

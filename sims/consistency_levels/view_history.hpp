@@ -5,7 +5,7 @@
 //   Ben             [ r 0 ]  [ w 2 ······       no response yet
 //
 //   const HistoryRows rows(canvas, box, history);
-//   rows.draw(canvas, {.marked = contradiction});
+//   rows.draw(canvas, contradiction, selected);
 //   rows.bar(3);                                  // for hit testing
 
 #include <vector>
@@ -26,11 +26,8 @@ class HistoryRows {
   /// The time that a width in pixels stands for.
   float time_of(float width) const { return width / scale_; }
 
-  struct Marks {
-    std::vector<std::size_t> marked{};  // outlined in red
-    int chosen = -1;                    // outlined in the text color
-  };
-  void draw(const Canvas& canvas, const Marks& marks) const;
+  /// Outlines the `violating` operations in red, and the `selected` one in the text color.
+  void draw(const Canvas& canvas, const std::vector<std::size_t>& violating, int selected) const;
 
  private:
   const distributed::history::History& history_;

@@ -15,7 +15,7 @@ constexpr cast::Color color_of(std::uint32_t key) {
 /// The node that a client has to reload from, if only one is offered.
 std::optional<NodeId> pinned_node(const cast::Board& board, NodeId client);
 
-void draw_wires(cast::Board& board, const Plan& plan, const ConsistencyLevels& model);
+void draw_network(cast::Board& board, const Plan& plan, const ConsistencyLevels& model);
 /// Call this last, so that envelopes pass over the other pieces.
 void draw_envelopes(cast::Board& board, const Plan& plan, const ConsistencyLevels& model);
 

@@ -62,7 +62,8 @@ std::string witness_of(const History& history, const std::vector<std::size_t>& p
 
 }  // namespace
 
-std::string Judged::describe_witness(std::size_t level, const std::vector<std::size_t>& by) const {
+std::string CheckedHistory::describe_witness(std::size_t level,
+                                             const std::vector<std::size_t>& by) const {
   std::string what = witness_of(history, by);
   if (level != rung("eventual") || quiet == Operation::none) return what;
   if (by.size() == 2 && history[by[0]].kind == Operation::read) {
@@ -71,7 +72,7 @@ std::string Judged::describe_witness(std::size_t level, const std::vector<std::s
   return by.size() == 1 ? what : fill(t::witness_at_rest, {{"sentence", what}});
 }
 
-std::string Judged::why_not(std::size_t level) const {
+std::string CheckedHistory::why_not(std::size_t level) const {
   return describe_witness(level, what_breaks(level));
 }
 

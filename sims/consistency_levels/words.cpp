@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "consistency_levels/diagnosis.hpp"
 #include "consistency_levels/model.hpp"
 #include "consistency_levels/text_lists.hpp"
 
@@ -59,7 +60,7 @@ std::vector<MessageKind> ConsistencyLevels::message_kinds() const {
   return kinds;
 }
 
-void ConsistencyLevels::note_answer(Milliseconds at, const StoreCall& call) {
+void ConsistencyLevels::record_response(Milliseconds at, const StoreCall& call) {
   const NodeId client = call.client - nodes;
   const bool writes = call.kind == Operation::write;
   record_.mark(at, MarkKind::settled, writes ? "written" : "was-read",
@@ -73,7 +74,7 @@ void ConsistencyLevels::note_answer(Milliseconds at, const StoreCall& call) {
                static_cast<int>(client));
 }
 
-void ConsistencyLevels::note_broken(Milliseconds at, unsigned held) {
+void ConsistencyLevels::record_violation(Milliseconds at, unsigned held) {
   std::vector<std::string> names;
   for (std::size_t level = 0; level < rung_count; ++level) {
     if ((held >> level & 1) != 0 && !live_.is(level)) names.push_back(rungs[level].name);
@@ -97,7 +98,7 @@ ConsistencyLevels::Feed ConsistencyLevels::feed(NodeId client) const {
   return feed;
 }
 
-std::string ConsistencyLevels::verdict(const Judged& judged) {
+std::string ConsistencyLevels::verdict(const CheckedHistory& judged) {
   if (!judged.has_read()) return t::nothing_yet;
   if (judged.holds == all_rungs) return t::linearizable;
   for (std::size_t level = 1; level < chain; ++level) {
@@ -113,7 +114,7 @@ std::string ConsistencyLevels::verdict(const Judged& judged) {
 }
 
 std::string ConsistencyLevels::draft_words() const {
-  if (!changed_ || !draft_.history.empty()) return draft_.witness;
+  if (!is_draft_edited_ || !draft_.history.empty()) return draft_.witness;
   const auto name = [](int level) { return rungs[static_cast<std::size_t>(level - 1)].name; };
   return fill(is_ == is_not_ ? t::none_itself : t::none,
               {{"level", name(is_)}, {"other", name(is_not_)}});
@@ -162,7 +163,7 @@ std::vector<Metric> ConsistencyLevels::metrics() const {
 }
 
 void ConsistencyLevels::state(Json& json) const {
-  const auto write_levels = [&json](const Judged& judged) {
+  const auto write_levels = [&json](const CheckedHistory& judged) {
     json.key("levels").object([&] {
       for (std::size_t level = 0; level < rung_count; ++level) {
         json.member(rungs[level].id, judged.is(level));
@@ -208,6 +209,12 @@ std::string ConsistencyLevels::describe() const {
     append(text, {fill(sentence, values), " "});
   };
   if (!live_.witness.empty()) say(t::numbers_are_posts, {});
+  const auto remark = [&say](std::string_view name, Text words) {
+    if (!words.empty()) say(t::describe_remark, {{"name", name}, {"remark", words}});
+  };
+  const Remark stamp = verdict_on(*this), reason = reason_in(*this);
+  remark(t::people[stamp.at], stamp.words);
+  if (!protocol_.calls().empty()) remark(node_name(static_cast<int>(reason.at)), reason.words);
   for (NodeId client = 0; client < clients; ++client) {
     const Feed feed = this->feed(client);
     if (!feed.last) continue;
@@ -215,6 +222,7 @@ std::string ConsistencyLevels::describe() const {
     say(t::describe_client, {{"name", t::people[client]},
                              {"post", name_of_post(known ? known->write : 0, feed.last->key)},
                              {"status", feed.status}});
+    remark(t::people[client], seen_list_of(*this, client));
   }
   for (NodeId node = 0; node < nodes; ++node) {
     say(t::describe_node,

@@ -43,7 +43,7 @@ test('the arrow keys move to the next stronger level', async ({ page }) => {
   await expect.poll(async () => (await state(page)).level).toBe('session');
 });
 
-test("clicking a client's phone selects that client", async ({ page }) => {
+test("clicking a person selects that client", async ({ page }) => {
   await open(page, '?paused=1');
   const { x, y } = await centerOf(target(page, 'client=b'));
   await page.mouse.click(x, y);

@@ -266,7 +266,7 @@ TEST_CASE("The draft's explanation follows its edits", "[consistency-levels]") {
 TEST_CASE("Screen-reader text always agrees with the checkers", "[consistency-levels]") {
   int said[4] = {};
   play::fiddle<ConsistencyLevels>(sim, 150, 40, [&](const ConsistencyLevels& levels) {
-    const Judged& live = levels.live();
+    const CheckedHistory& live = levels.live();
     const News news = levels.news();
     INFO(news.head << ". " << news.words);
     const bool question = news.head == sentence::question.view();
@@ -277,7 +277,7 @@ TEST_CASE("Screen-reader text always agrees with the checkers", "[consistency-le
     REQUIRE(live.witness.empty() == (live.holds == all_rungs));
     REQUIRE(live.places.empty() == live.witness.empty());
     REQUIRE(levels.draft().witness.empty() == (levels.draft().holds == all_rungs));
-    for (const Judged* judged : {&live, &levels.draft()}) {
+    for (const CheckedHistory* judged : {&live, &levels.draft()}) {
       REQUIRE_FALSE(judged->witness.starts_with(':'));
       if (judged->broken > 0) REQUIRE_FALSE(judged->is(judged->broken - 1));
       if (!judged->has_read()) REQUIRE(judged->holds == all_rungs);

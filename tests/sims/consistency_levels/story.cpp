@@ -29,7 +29,10 @@ TEST_CASE("Consistency Levels: each task describes what the learner did", "[cons
         "deliver-1-3 ... read-b-3 ... read-b-2 ...",
         texts::back_result,
         {texts::no_post, texts::stamp_back, texts::wire_saw}},
-       {"session", "read-a-3 ... +600000", texts::session_waiting, {texts::reason_catching_up}},
+       {"session",
+        "read-a-3 ... +600000",
+        texts::session_waiting,
+        {texts::reason_catching_up, texts::seen_post, texts::seen_none}},
        {"session", "deliver-1-3 ...", texts::session_caught_up},
        {"session", "deliver-1-3 ... read-a-3 ...", texts::session_caught_up},
        {"session", "read-a-3 ... deliver-1-3 ...", texts::session_result, {texts::reason_waited}},
@@ -38,12 +41,13 @@ TEST_CASE("Consistency Levels: each task describes what the learner did", "[cons
        {"early",
         "deliver-2-3 ... read-c-3 ...",
         texts::early_result,
-        {texts::no_post, texts::stamp_reply, texts::reason_overtook, texts::still_in_flight}},
+        {texts::no_post, texts::stamp_reply, texts::reason_overtook, texts::message_post}},
        {"causal", "read-c-3 ... deliver-2-3 ...", texts::causal_held},
        {"causal",
         "deliver-2-3 ... read-c-3 ...",
         texts::causal_result,
-        {texts::no_post, texts::no_reply, texts::reason_held, texts::stamp_stale}},
+        {texts::no_post, texts::no_reply, texts::reason_held, texts::stamp_in_order}},
+       {"causal", "deliver-1-3 ...", texts::early_post_arrived},
        {"strong", "read-c-3 ...", texts::strong_unfinished},
        {"strong", "deliver-1-2 ... read-c-3 ...", texts::strong_result, {texts::reason_asked}},
        {"strong", "deliver-1-3 ... read-c-2 ...", texts::strong_result, {texts::message_value}},
@@ -57,6 +61,7 @@ TEST_CASE("Consistency Levels: each task describes what the learner did", "[cons
         "reply ... deliver-2-3 ... read-c-3 ...",
         texts::phone_result,
         {texts::reason_concurrent}},
+       {"phone", "reply ... read-c-3 ... deliver-2-3 ... read-c-3 ...", texts::phone_again},
        {"phone", "read-b-1 ...", texts::phone_held},
        {"first", "post ... read-b-1 ...", texts::first_saw_other},
        {"first", "post ... reply ...", texts::first_one_node},
@@ -65,7 +70,7 @@ TEST_CASE("Consistency Levels: each task describes what the learner did", "[cons
        {"first",
         "reply ... deliver-2-1 ... read-b-1 ... post ... deliver-1-3 ... read-a-3 ...",
         texts::first_result,
-        {texts::stamp_no_order}}});
+        {texts::stamp_no_order, texts::wire_earlier, texts::level_sequential}}});
   CHECK(play::correct_answer(sim, "session") == texts::session_answer_2);
   CHECK(play::correct_answer(sim, "causal") == texts::causal_answer_3);
 }
@@ -223,4 +228,21 @@ TEST_CASE("The cost chart draws the story's latencies to one scale", "[consisten
   const float write = left_of(ms_text(170)) - left_of(texts::write_latency);
   const float read = left_of(ms_text(130)) - left_of(texts::read_latency);
   CHECK_THAT(write / read, Catch::Matchers::WithinAbs(170.0 / 130, 0.05));
+}
+
+TEST_CASE("The story's moves work in the Simulation view, and screen readers get the verdict",
+          "[consistency-levels]") {
+  Session session{*find_sim("consistency-levels"), 1};
+  session.play_freely();
+  play::moves(session, "second-register=true");
+  for (const Text chip : {texts::message_post, texts::message_reply, texts::reload})
+    CHECK(play::scene_shows(session, chip));
+  play::moves(session, "post ... read-b-1 ... reply ... deliver-2-3 ... read-c-3 ...");
+  for (const Text words : {texts::stamp_reply, texts::reason_overtook}) {
+    CHECK(play::scene_shows(session, words));
+    CHECK(session.model().describe().find(words.view()) != std::string::npos);
+  }
+  CHECK_FALSE(play::scene_shows(session, texts::wire_earlier));
+  play::moves(session, "deliver-1-3 ...");
+  CHECK(play::scene_shows(session, texts::wire_earlier));
 }

@@ -10,7 +10,7 @@ namespace {
 // The checkers confirm each level's guarantees, and each model implies the weaker ones. The verdict
 // doesn't depend on the selected client, and it reports the same latency as the metrics.
 std::string broken(const ConsistencyLevels& sim) {
-  const Judged& live = sim.live();
+  const CheckedHistory& live = sim.live();
   for (const auto& [stronger, weaker] : {std::pair{"linearizable", "sequential"},
                                          {"sequential", "causal"},
                                          {"causal", "pram"},

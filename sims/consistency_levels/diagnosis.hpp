@@ -1,9 +1,9 @@
 #pragma once
-// What the scene says about the run: the verdict on the latest read, and the reason for it.
+// The verdict on the latest read and the reason for it, for both the scene and screen readers.
 
 #include "consistency_levels/model.hpp"
 
-namespace microsims::levels_scene {
+namespace microsims {
 
 struct Remark {
   Text words{};   // empty if there is nothing to say
@@ -17,7 +17,13 @@ Remark verdict_on(const ConsistencyLevels& model);
 Remark reason_in(const ConsistencyLevels& model);
 /// What a client says about its feed, if it can tell that something is wrong.
 Text complaint_of(const ConsistencyLevels& model, NodeId client);
+/// What a client's requests list as already written or read. Empty at a level that keeps no such list.
+Text seen_list_of(const ConsistencyLevels& model, NodeId client);
+/// Whether the node that served a client's last read has stored something newer since.
+bool is_read_outdated(const ConsistencyLevels& model, NodeId client);
+/// Whether another node has a newer write to this register.
+bool is_behind(const ConsistencyLevels& model, NodeId node, std::uint32_t key);
 /// Whether a call is held up at its node.
 bool is_stalled(const ConsistencyLevels& model, const StoreCall& call);
 
-}  // namespace microsims::levels_scene
+}  // namespace microsims
