@@ -46,6 +46,7 @@ void TwoPhaseCommit::expire_timers() {
 bool TwoPhaseCommit::learn_from_peers(NodeId id) {
   const int transaction = node(id).transaction;
   nodes_[id].has_asked = true;
+  nodes_[id].asked_at = now();
   for (NodeId peer = 1; peer < size(); ++peer) {
     if (peer == id || !up(peer)) continue;
     CommitNode& other = nodes_[peer];

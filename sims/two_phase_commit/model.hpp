@@ -23,42 +23,34 @@ namespace microsims::two_phase_commit_sim {
 namespace texts = two_phase_commit_texts;
 
 struct CommitMessage {
-  enum class Kind : std::uint8_t {
-    prepare,
-    yes,
-    no,
-    commit,
-    abort,
-    done,
-    too_late
-  };  // as in message_kinds()
+  // In the order of message_kinds().
+  enum class Kind : std::uint8_t { prepare, yes, no, commit, abort, ack, already_aborted };
   Kind kind;
   int transaction;
 };
 
 /// A node's view of the latest transaction that it has heard of.
 struct CommitNode {
-  /// `alone` means that a shard timed out after voting yes and aborted on its own.
-  enum class Phase { idle, asking, prepared, blocked, committed, aborted, alone };
+  enum class Phase { idle, asking, prepared, blocked, committed, aborted, aborted_alone };
   Phase phase = Phase::idle;
   int transaction = 0;
 
   // For shards only.
-  bool has_missed = false;  // it got the decision without ever getting the prepare
-  int commits = 0;          // how many transfers have changed its account
+  bool missed_prepare = false;  // it got the decision without ever getting the prepare
+  int commits = 0;              // how many transfers have changed its account
   bool voted_no = false;
   bool was_told = false;    // the coordinator's decision has reached it
   bool has_asked = false;   // it timed out and asked the other shards
   NodeId learned_from = 0;  // the shard that could answer, if any
+  Microseconds asked_at = 0us;
 
   // For the coordinator only.
   std::set<NodeId> awaited{};  // the shards that still owe it a vote or an ack
   std::set<NodeId> yes_votes{};
   std::map<NodeId, CommitMessage::Kind> waiting{};  // for the learner to deliver
   bool is_by_hand = false;
-  bool notified_one = false;  // only Shard 1 has been sent the commit
-  bool was_refused = false;   // a shard voted no
-  bool has_restarted = false;
+  bool notified_one = false;   // only Shard 1 has been sent the commit
+  bool was_refused = false;    // a shard voted no
   bool was_undecided = false;  // it aborted because it restarted with no decision
   bool has_blocked = false;    // a shard timed out waiting for the decision
   bool is_partial = false;     // some shards committed, and others aborted on their own
@@ -70,7 +62,8 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
   static constexpr NodeId coordinator = 0;  // shards are numbered from 1
   static constexpr NodeId refuser = 1;
   // A message takes 30 to 60 ms, so 125 ms into a transfer, exactly one commit has been sent.
-  static constexpr Microseconds answer_time = 130ms, notify_time = 75ms, decision_time = 250ms;
+  static constexpr Microseconds reply_timeout = 130ms, notify_delay = 75ms,
+                                decision_timeout = 250ms;
 
  public:
   /// Each shard holds one account. The first account pays this much to each of the others.
@@ -104,6 +97,9 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     return phase_of(shard) == Phase::prepared || phase_of(shard) == Phase::blocked;
   }
 
+  bool is_decided() const {
+    return phase_of(coordinator) == Phase::committed || phase_of(coordinator) == Phase::aborted;
+  }
   bool will_refuse(NodeId shard) const { return refuses_ && shard == refuser; }
   bool is_by_hand() const { return node(coordinator).is_by_hand; }
   /// What the control `deliver-N` would send. Before the first transfer, it would start one by hand.
@@ -145,6 +141,21 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     return money;
   }
 
+  /// "$50 missing" or "$50 extra"
+  std::string discrepancy() const;
+  /// The shard whose deposit was lost or, failing that, one that is blocked. 0 if there is none.
+  NodeId victim() const;
+  /// How many shards have voted yes (phase 1), or have been told the decision (phase 2).
+  std::string tally(int phase) const;
+
+  struct Remark {
+    std::string words;
+    Tone tone{};
+  };
+  /// Why the coordinator's log says what it does, or who still can't see it.
+  Remark log_remark() const;
+  Remark shard_status(NodeId shard) const;
+
   std::vector<MessageKind> message_kinds() const override {
     return {{"prepare", texts::prepare, MarkKind::read},
             {"yes", texts::yes, MarkKind::write},
@@ -166,7 +177,7 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
                                           {texts::has_aborted, MarkKind::conflict, "aborted"}};
     if (node(id).transaction < node(coordinator).transaction)
       return appearances[0];  // it hasn't heard of this transfer
-    if (node(id).has_missed) return {texts::has_missed, {}, "aborted"};
+    if (node(id).missed_prepare) return {texts::has_missed, {}, "aborted"};
     return appearances[static_cast<int>(node(id).phase)];
   }
 
@@ -233,16 +244,15 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
 
   void restarted(NodeId id) override {
     const bool gives_up = aborts_alone_ && node(id).phase == Phase::blocked;
-    if (node(id).phase == Phase::prepared || gives_up) start_timer(id, decision_time);
+    if (node(id).phase == Phase::prepared || gives_up) start_timer(id, decision_timeout);
     if (id != coordinator) return;
-    nodes_[id].has_restarted = true;
     if (node(id).phase == Phase::asking) nodes_[id].was_undecided = true;
     node(id).phase == Phase::asking ? decide(Phase::aborted, texts::was_undecided) : notify_from(1);
   }
 
  private:
   std::string owners_of(const std::vector<NodeId>& shards) const;
-  std::string finding() const;
+  std::string outcome() const;
   Text progress() const;
   void declare_moves_by_hand();
   void expire_timers();
@@ -272,7 +282,7 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     self.is_by_hand = by_hand;
     await_all();
     for (NodeId shard = 1; shard < size(); ++shard) post(shard, Kind::prepare);
-    start_timer(coordinator, answer_time);
+    start_timer(coordinator, reply_timeout);
   }
 
   void receive_reply(NodeId from, Kind answer) {
@@ -281,7 +291,7 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     if (answer == Kind::yes && (self.phase == Phase::asking || self.was_refused)) {
       self.yes_votes.insert(from);
     }
-    if (answer == Kind::done || answer == Kind::too_late) {
+    if (answer == Kind::ack || answer == Kind::already_aborted) {
       if (self.awaited.erase(from) == 0) return;
       cancel_timer(coordinator, from);
       if (all_shards_in(Phase::committed) && self.awaited.empty()) {
@@ -307,7 +317,7 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     if (is_by_hand()) return notify_from(1);
     notify(1);
     nodes_[coordinator].notified_one = commits;
-    set_timer(coordinator, notify_time);
+    set_timer(coordinator, notify_delay);
   }
 
   void notify_from(NodeId first) {
@@ -322,7 +332,7 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     const CommitNode& self = node(coordinator);
     const Kind decision = self.phase == Phase::committed ? Kind::commit : Kind::abort;
     post(shard, decision);
-    if (!is_by_hand()) retry(coordinator, shard, answer_time, shard);
+    if (!is_by_hand()) retry(coordinator, shard, reply_timeout, shard);
   }
 
   // The shards.
@@ -335,14 +345,14 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     if (refuses) {
       mark(MarkKind::lost, "refused", fill(texts::shard_refused, {{"shard", name(id)}}), id);
     } else {
-      start_timer(id, decision_time);
+      start_timer(id, decision_timeout);
     }
   }
 
   /// The shard voted yes, and no decision has arrived.
   void time_out(NodeId id) {
     if (asks_peers_ && learn_from_peers(id)) return;
-    nodes_[id].phase = aborts_alone_ ? Phase::alone : Phase::blocked;
+    nodes_[id].phase = aborts_alone_ ? Phase::aborted_alone : Phase::blocked;
     nodes_[coordinator].has_blocked = true;
     mark(aborts_alone_ ? MarkKind::lost : MarkKind::act, aborts_alone_ ? "alone" : "blocked",
          fill(aborts_alone_ ? texts::shard_alone : texts::shard_blocked, {{"shard", name(id)}}),
@@ -353,16 +363,17 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
   void apply_decision(NodeId id, const CommitMessage& decision) {
     cancel_timer(id);
     const bool commits = decision.kind == Kind::commit;
-    const bool is_too_late = commits && node(id).phase == Phase::alone;
-    send(id, coordinator, {is_too_late ? Kind::too_late : Kind::done, decision.transaction});
+    const bool is_too_late = commits && node(id).phase == Phase::aborted_alone;
+    send(id, coordinator, {is_too_late ? Kind::already_aborted : Kind::ack, decision.transaction});
     nodes_[id].was_told = true;
     if (is_too_late) return;
-    const bool has_missed = node(id).has_missed || node(id).transaction < decision.transaction;
+    const bool missed_prepare =
+        node(id).missed_prepare || node(id).transaction < decision.transaction;
     const bool changes = commits && node(id).phase != Phase::committed;  // ignore duplicates
-    const bool voted_no = node(id).voted_no && !has_missed;
+    const bool voted_no = node(id).voted_no && !missed_prepare;
     nodes_[id] = {commits ? Phase::committed : Phase::aborted,
                   decision.transaction,
-                  has_missed,
+                  missed_prepare,
                   node(id).commits + changes,
                   voted_no,
                   true};
@@ -371,7 +382,8 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
 
   void check_for_partial_commit() {
     bool& is_partial = nodes_[coordinator].is_partial;
-    if (is_partial || shards_in(Phase::committed).empty() || shards_in(Phase::alone).empty())
+    if (is_partial || shards_in(Phase::committed).empty() ||
+        shards_in(Phase::aborted_alone).empty())
       return;
     is_partial = true;
     mark(MarkKind::conflict, "half", texts::half_has_changed);

@@ -8,8 +8,6 @@ namespace microsims::two_phase_commit_sim {
 enum class Layout { bank };
 
 enum class Part {
-  draft,  ///< envelopes for a transfer that the first delivery will begin
-  timer,  ///< to make the timers expire
   victim  ///< the customer whose account is locked, or whose deposit was lost
 };
 

@@ -1,8 +1,9 @@
-// The status line of the Simulation view, and the pace of playback.
+// What the scene, the status line and a screen reader say about a run, and the pace of playback.
 
 #include <algorithm>
 #include <cstdlib>
 
+#include "stage/text/sentences.hpp"
 #include "two_phase_commit/model.hpp"
 
 namespace microsims::two_phase_commit_sim {
@@ -13,9 +14,67 @@ std::string TwoPhaseCommit::owners_of(const std::vector<NodeId>& shards) const {
   return list_of(owners);
 }
 
+std::string TwoPhaseCommit::discrepancy() const {
+  const int missing = money().missing;
+  return fill(missing > 0 ? texts::money_missing : texts::money_too_much,
+              {{"amount", dollars(std::abs(missing))}});
+}
+
+NodeId TwoPhaseCommit::victim() const {
+  for (const NodeId shard : shards_in(Phase::aborted_alone)) {
+    if (change(shard) > 0) return shard;
+  }
+  const auto blocked = shards_in(Phase::blocked);
+  return blocked.empty() ? 0 : blocked[0];
+}
+
+std::string TwoPhaseCommit::tally(int phase) const {
+  const CommitNode& self = node(coordinator);
+  if (phase == 1) {
+    // Votes are counted in memory, so a crash before the decision erases them.
+    if (self.was_undecided || (!up(coordinator) && self.phase == Phase::asking))
+      return texts::tally_lost;
+    return fill(texts::tally, {{"votes", self.yes_votes.size()}, {"count", size() - 1}});
+  }
+  int told = 0;
+  for (NodeId shard = 1; shard < size(); ++shard)
+    told += phase_of(shard) != Phase::idle && node(shard).was_told;
+  return fill(texts::applied, {{"done", told}, {"count", size() - 1}});
+}
+
+TwoPhaseCommit::Remark TwoPhaseCommit::log_remark() const {
+  if (!is_decided()) return {};
+  bool one_knows = false, one_timed_out = false;
+  for (NodeId shard = 1; shard < size(); ++shard) {
+    const Phase phase = phase_of(shard);
+    const bool gave_up = phase == Phase::aborted_alone, was_told = node(shard).was_told;
+    one_knows |= phase == Phase::committed || phase == Phase::aborted || (gave_up && was_told);
+    one_timed_out |= phase == Phase::blocked || (gave_up && !was_told);
+  }
+  if (one_timed_out)
+    return {one_knows ? texts::reason_partly_seen : texts::reason_unseen, Tone::bad};
+  const CommitNode& self = node(coordinator);
+  if (self.phase == Phase::committed) return {texts::reason_commit};
+  return {self.was_refused ? texts::reason_veto : texts::reason_undecided};
+}
+
+TwoPhaseCommit::Remark TwoPhaseCommit::shard_status(NodeId shard) const {
+  const CommitNode& self = node(shard);
+  const Phase phase = phase_of(shard);
+  if (phase == Phase::idle && is_decided()) return {texts::status_silent};
+  if (phase == Phase::idle) return {will_refuse(shard) ? texts::status_frozen : texts::status_idle};
+  if (self.voted_no) return {texts::status_no, Tone::bad};
+  if (self.learned_from != 0) return {fill(texts::status_learned, {{"peer", self.learned_from}})};
+  if (phase == Phase::prepared) return {texts::status_yes};
+  if (phase == Phase::blocked) return {self.has_asked ? texts::status_asked : texts::status_doubt};
+  if (phase == Phase::aborted_alone) return {texts::status_alone};
+  return {phase == Phase::committed ? texts::status_committed : texts::status_aborted};
+}
+
 std::string TwoPhaseCommit::describe() const {
-  return phrase(
-      {NodesModelBase::describe(), " ", fill(texts::sum_is, {{"sum", dollars(money().sum)}})});
+  return phrase({NodesModelBase::describe(), " ", as_sentence(tally(is_decided() ? 2 : 1)), " ",
+                 fill(texts::sum_is, {{"sum", dollars(money().sum)}}),
+                 money().missing != 0 ? " " + as_sentence(discrepancy()) : ""});
 }
 
 // Speeds through timeouts, and slows down after the commit point so that the user has time to act.
@@ -29,9 +88,9 @@ double TwoPhaseCommit::time_scale() const {
 }
 
 // How the latest transfer ended, or why it can't end. Empty before the first one.
-std::string TwoPhaseCommit::finding() const {
+std::string TwoPhaseCommit::outcome() const {
   const CommitNode& self = node(coordinator);
-  const auto blocked = shards_in(Phase::blocked), alone = shards_in(Phase::alone);
+  const auto blocked = shards_in(Phase::blocked), alone = shards_in(Phase::aborted_alone);
   const auto committed = shards_in(Phase::committed);
   if (!blocked.empty()) {
     if (std::none_of(blocked.begin(), blocked.end(), [this](NodeId shard) { return up(shard); })) {
@@ -69,7 +128,7 @@ Text TwoPhaseCommit::progress() const {
 StatusLine TwoPhaseCommit::status_line() const {
   if (!moment().empty()) return {.news = texts::decided, .control = node_control_id(coordinator)};
   if (moving()) return {.news = progress()};
-  StatusLine status{.news = finding(), .control = "begin"};
+  StatusLine status{.news = outcome(), .control = "begin"};
   Text obstacle{};
   for (NodeId id = size(); id-- > 0;) {
     if (up(id)) continue;

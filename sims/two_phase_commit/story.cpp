@@ -8,18 +8,18 @@ namespace two_phase_commit_sim {
 namespace {
 
 using tasks::lost, tasks::miss, tasks::note, tasks::won;
-using Progress = CommitNode::Phase;
+using Phase = CommitNode::Phase;
 
 constexpr std::string_view all_voted = "deliver-1 deliver-2 deliver-3 ...";
 constexpr int total_to_forge = 1050;
 
-bool any_in(const TwoPhaseCommit& bank, Progress phase) {
+bool any_in(const TwoPhaseCommit& bank, Phase phase) {
   return !bank.shards_in(phase).empty();
 }
 
 bool is_settled(const TwoPhaseCommit& bank) {
   for (NodeId shard = 1; shard < bank.size(); ++shard) {
-    if (bank.phase_of(shard) == Progress::idle || bank.is_locked(shard)) return false;
+    if (bank.phase_of(shard) == Phase::idle || bank.is_locked(shard)) return false;
   }
   return true;
 }
@@ -28,7 +28,7 @@ tasks::Status commit_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& b
   if (attempt.count("done") > 0) return won(texts::commit_result);
   if (attempt.count("aborted") > 0) return lost(texts::was_aborted);
   if (attempt.count("committed") > 0) return note(texts::commit_decided);
-  return any_in(bank, Progress::prepared) ? note(texts::commit_voted) : tasks::Status{};
+  return any_in(bank, Phase::prepared) ? note(texts::commit_voted) : tasks::Status{};
 }
 
 tasks::Status veto_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
@@ -64,20 +64,23 @@ tasks::Status forge_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& ba
 
 tasks::Status silence_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
   if (attempt.count("aborted") > 0) return lost(texts::was_aborted);
-  if (attempt.count("blocked") > 0)
-    return any_in(bank, Progress::committed) ? won(texts::silence_result)
-                                             : lost(texts::silence_early);
+  bool has_crashed = false;
+  for (const Mark& mark : attempt.marks) {
+    has_crashed |= mark.id.starts_with("node-");
+    if (has_crashed && mark.id == "blocked" && any_in(bank, Phase::committed))
+      return won(texts::silence_result);
+  }
   if (attempt.count("learned") > 0) return lost(texts::silence_learned);
-  if (bank.all_shards_in(Progress::committed)) return lost(texts::silence_told);
-  if (attempt.count("node-*") == 0) return {};
+  if (bank.all_shards_in(Phase::committed)) return lost(texts::silence_told);
   for (NodeId shard = 1; shard < bank.size(); ++shard) {
-    if (!bank.up(shard) && bank.phase_of(shard) != Progress::committed)
+    if (!bank.up(shard) && bank.phase_of(shard) != Phase::committed)
       return lost(texts::silence_wrong_shard, {{"shard", bank.name(shard)}});
   }
-  for (const NodeId shard : bank.shards_in(Progress::committed)) {
-    if (bank.up(shard)) return miss(texts::silence_witness, {{"shard", bank.name(shard)}});
+  for (const NodeId shard : bank.shards_in(Phase::committed)) {
+    if (has_crashed && bank.up(shard))
+      return miss(texts::silence_witness, {{"shard", bank.name(shard)}});
   }
-  return {};
+  return attempt.count("blocked") > 0 ? miss(texts::silence_early) : tasks::Status{};
 }
 
 }  // namespace
@@ -90,7 +93,6 @@ const tasks::Story& two_phase_commit_story() {
   static const tasks::Story story{
       .steps = {{.texts = texts::tasks::commit(),
                  .controls = "deliver-*",
-                 .shows = show(Layout::bank, Part::draft),
                  .goal = goal<commit_goal>,
                  .solution = "deliver-1 +400 deliver-2 +400 deliver-3 ... +1200 deliver-1 +400 "
                              "deliver-2 +400 deliver-3 ..."},
@@ -104,8 +106,7 @@ const tasks::Story& two_phase_commit_story() {
                 {.texts = texts::tasks::crash(),
                  .start = all_voted,
                  .controls = "coordinator,time-out",
-                 .shows = show(Layout::bank, Part::timer),
-                 .shows_once_won = parts(Part::victim),
+                 .shows = show(Layout::bank, Part::victim),
                  .correct = 3,
                  .goal = goal<crash_goal>,
                  .solution = "coordinator=false +1500 time-out"},
@@ -117,26 +118,24 @@ const tasks::Story& two_phase_commit_story() {
                  .solution = "coordinator=true +1500 deliver-1 +400 deliver-2 +400 deliver-3 ..."},
                 {.texts = texts::tasks::vanish(),
                  .settings = "abort-alone=true",
-                 .start = all_voted,
+                 .start = "deliver-1 deliver-2 deliver-3 ... deliver-1 ...",
+                 .former_start = all_voted,
                  .controls = "deliver-*,time-out",
-                 .shows = show(Layout::bank, Part::timer),
-                 .shows_once_won = parts(Part::victim),
+                 .shows = show(Layout::bank, Part::victim),
                  .hides_hand = true,
                  .goal = goal<vanish_goal>,
-                 .solution = "deliver-1 ... +900 time-out"}},
+                 .solution = "deliver-2 ... +900 time-out"}},
       .puzzles = {{.texts = texts::tasks::forge(),
                    .settings = "abort-alone=true",
                    .controls = "deliver-*,time-out",
-                   .shows = show(Layout::bank, Part::draft, Part::timer),
-                   .shows_once_won = parts(Part::victim),
+                   .shows = show(Layout::bank, Part::victim),
                    .goal = goal<forge_goal>,
                    .solution = "deliver-1 deliver-2 deliver-3 ... +900 deliver-2 ... +900 time-out",
                    .depth = 6},
                   {.texts = texts::tasks::silence(),
                    .settings = "ask-peers=true",
                    .controls = "deliver-*,node-*,time-out",
-                   .shows = show(Layout::bank, Part::draft, Part::timer),
-                   .shows_once_won = parts(Part::victim),
+                   .shows = show(Layout::bank, Part::victim),
                    .goal = goal<silence_goal>,
                    .solution = "deliver-1 deliver-2 deliver-3 ... +900 deliver-1 ... node-1=false "
                                "+1200 time-out",

@@ -18,7 +18,7 @@ std::string broken(const two_phase_commit_sim::TwoPhaseCommit& sim) {
     return "a shard committed without agreement";
   }
   const std::string news = sim.status_line().news;
-  const bool half = any(Phase::committed) && any(Phase::alone);
+  const bool half = any(Phase::committed) && any(Phase::aborted_alone);
   if (sim.mark_count("half") == 0 && sim.money().missing != 0) return "the money does not add up";
   const bool unchanged = says(news, key::one_is_enough) || says(news, key::yes_was_missing);
   if (unchanged && any(Phase::committed)) return "an account has changed";

@@ -92,7 +92,7 @@ TEST_CASE("Two-phase commit: a crash at 125 ms leaves exactly one shard committe
         play::set(sim, "coordinator", "false");
         sim.advance(long_enough);
         REQUIRE(sim.shards_in(Phase::committed) == std::vector<NodeId>{1});
-        REQUIRE(shards_in(sim, alone ? Phase::alone : Phase::blocked) == sim.size() - 2);
+        REQUIRE(shards_in(sim, alone ? Phase::aborted_alone : Phase::blocked) == sim.size() - 2);
         REQUIRE(sim.mark_count("half") == (alone ? 1 : 0));
         const int paid = -sim.change(1);
         REQUIRE(sim.balance(1) == 800 - paid);
@@ -121,10 +121,10 @@ TEST_CASE("Two-phase commit: turning on the timeout aborts shards that are alrea
   CHECK(play::says(sim.status_line().news, two_phase_commit_texts::do_not_ask));  // Shard 1 knows
   play::set(sim, "node-2", "false");
   play::set(sim, "abort-alone", "true");
-  CHECK(shards_in(sim, Phase::alone) == 1);
+  CHECK(shards_in(sim, Phase::aborted_alone) == 1);
   play::set(sim, "node-2", "true");
   sim.advance(long_enough);
-  CHECK(shards_in(sim, Phase::alone) == 2);
+  CHECK(shards_in(sim, Phase::aborted_alone) == 2);
   CHECK(sim.mark_count("half") == 1);
 }
 

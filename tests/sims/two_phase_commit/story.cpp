@@ -46,9 +46,13 @@ TEST_CASE("Two-phase commit: each task describes what the learner did", "[two-ph
         key::crash_result,
         {key::cannot_pay, key::reason_unseen}},
        {"recover", "coordinator=true", key::recover_decided, {key::abort}},
-       {"vanish", "time-out", key::vanish_none},
+       {"vanish", "deliver-2 deliver-3 ...", key::vanish_none},
+       {"vanish", "time-out", key::vanish_result},
+       {"silence", "deliver-1 deliver-2 deliver-3 ... time-out deliver-1 ...", key::silence_early},
+       {"silence", "deliver-1 deliver-2 deliver-3 ... time-out deliver-1 ... node-1=false time-out",
+        key::silence_result},
        {"vanish",
-        "deliver-1 deliver-3 ... time-out",
+        "deliver-3 ... time-out",
         key::vanish_result,
         {fill(key::total, {{"sum", "$950"}}), fill(key::money_missing, {{"amount", "$50"}}),
          fill(key::where_is, {{"amount", "$50"}})}},
@@ -114,4 +118,25 @@ TEST_CASE("Two-phase commit: the status line says when a crashed shard holds up 
   CHECK(session.model().status_line().news.ends_with(commit_texts::awaits_restart.view()));
   play::moves(session, "node-2=true ...");
   CHECK(session.model().status_line().news == commit_texts::yes_was_missing.view());
+}
+
+TEST_CASE("Two-phase commit: the scene and a screen reader get the same diagnosis",
+          "[two-phase-commit]") {
+  Session session{*find_sim("two-phase-commit"), 1};
+  const auto bank = [&]() -> const TwoPhaseCommit& {
+    return play::model_of<TwoPhaseCommit>(session);
+  };
+  play::moves(session, "abort-alone=true deliver-1 deliver-2 deliver-3 ... time-out");
+  CHECK(bank().log_remark().words == commit_texts::reason_unseen.view());
+  play::moves(session, "deliver-2 ...");  // too late to commit, but now it knows
+  CHECK(bank().log_remark().words == commit_texts::reason_partly_seen.view());
+
+  play::open_task(session, "vanish");
+  play::moves(session, "deliver-2 ... time-out");
+  CHECK(bank().victim() == 3);
+  CHECK(bank().shard_status(3).words == commit_texts::status_alone.view());
+  for (const std::string& words : {bank().discrepancy(), bank().tally(2)}) {
+    CHECK(play::scene_shows(session, words));
+    CHECK(bank().describe().find(words) != std::string::npos);
+  }
 }
