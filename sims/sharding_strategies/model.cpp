@@ -36,7 +36,7 @@ ShardingStrategies::ShardingStrategies(std::uint64_t seed) : seed_(seed), rng_(s
 void ShardingStrategies::declare() {
   controls_.group(texts::strategy);
   controls_.choice("strategy", texts::strategy, scheme_.strategy, texts::strategies).changed =
-      [this] { compare(); };
+      [this] { keep_sides_distinct(); };
   controls_.group(texts::query);
   controls_.choice("query", texts::query, query_kind_, texts::queries).changed = [this] {
     forget_outcome();
@@ -65,7 +65,7 @@ void ShardingStrategies::declare_moves() {
       const auto move = [this, country, shard] {
         sides_[0].table->move_value(country, shard);
         sides_[1].table->lay_out(scheme(1));
-        begin();
+        animate_change();
       };
       const auto can_move = [this, country, shard] {
         return scheme_.strategy == Strategy::geographic &&
@@ -74,7 +74,7 @@ void ShardingStrategies::declare_moves() {
       controls_
           .button(move_id(country, static_cast<int>(shard)),
                   fill(texts::move_country, {{"country", Users::text(Column::country, country)},
-                                             {"shard", shown(shard)}}),
+                                             {"shard", display_number(shard)}}),
                   move)
           .when(can_move, texts::only_geographic);
     }
@@ -83,7 +83,7 @@ void ShardingStrategies::declare_moves() {
     const auto split = [this, keys] {
       sides_[0].table->split_at(keys);
       sides_[1].table->change_shards(true);
-      begin();
+      animate_change();
     };
     const auto can_split = [this, keys] {
       return shards() < most_shards && table().placement().can_split_at(keys);
@@ -106,7 +106,7 @@ void ShardingStrategies::declare_exploration() {
       .changed = rebuilds;
   key.chosen = [this]() -> std::string_view { return id_of(texts::columns, scheme_.column()); };
   controls_.choice("beside", texts::beside, beside_, texts::strategies).changed = [this] {
-    compare();
+    keep_sides_distinct();
   };
   controls_.explore(texts::rows);
   controls_.slider("rows", texts::rows, rows_at_first_, {fewest_rows, most_rows, 10}).changed =
@@ -121,7 +121,7 @@ void ShardingStrategies::declare_exploration() {
                 if (!try_change()) return;
                 const auto rows = std::max<std::uint32_t>(10, table().users().size() / 10);
                 for (Side& side : sides_) side.table->insert(rows);
-                begin();
+                animate_change();
               })
       .when([this] { return table().users().size() < most_rows + most_rows / 2; },
             texts::most_rows);
@@ -137,7 +137,7 @@ void ShardingStrategies::declare_exploration() {
               [this] {
                 if (!sides_[0].table->move_logical()) return;
                 sides_[1].table->lay_out(scheme(1));
-                begin();
+                animate_change();
               })
       .when([this] { return !table().placement().logical().empty(); }, texts::only_logical);
   controls_.choice("range-growth", texts::range_growth, scheme_.growth, texts::growths)
@@ -168,7 +168,7 @@ void ShardingStrategies::declare_exploration() {
 }
 
 // Choosing the other side's strategy swaps the two sides.
-void ShardingStrategies::compare() {
+void ShardingStrategies::keep_sides_distinct() {
   if (scheme_.strategy == beside_) {
     scheme_.strategy == compared_[0] ? scheme_.strategy = compared_[1] : beside_ = compared_[0];
   }
@@ -185,7 +185,7 @@ Scheme ShardingStrategies::scheme(int side) const {
 
 // An outcome belongs to the kind of query and the state of the directory that produced it.
 void ShardingStrategies::forget_outcome() {
-  finish(false);
+  flush_messages(false);
   asked_.reset();
   change_failed_ = false;
 }
@@ -201,7 +201,7 @@ bool ShardingStrategies::try_change() {
 void ShardingStrategies::change_shards(bool joins) {
   if (!try_change()) return;
   for (Side& side : sides_) side.table->change_shards(joins);
-  begin();
+  animate_change();
 }
 
 void ShardingStrategies::start_over() {
@@ -211,13 +211,13 @@ void ShardingStrategies::start_over() {
     sides_[side].table.emplace(users, scheme(side), static_cast<NodeId>(shards_at_first_));
   }
   set_up_router();
-  begin();
+  animate_change();
 }
 
 void ShardingStrategies::rebuild() {
   for (int side = 0; side < 2; ++side) sides_[side].table->lay_out(scheme(side));
   set_up_router();
-  begin();
+  animate_change();
 }
 
 void ShardingStrategies::set_up_router() {
@@ -228,8 +228,8 @@ void ShardingStrategies::set_up_router() {
 }
 
 // Starts the animation of whatever just changed in the tables.
-void ShardingStrategies::begin() {
-  finish(true);
+void ShardingStrategies::animate_change() {
+  flush_messages(true);
   forget_outcome();
   comparison_.reset();
   for (Side& side : sides_) {
@@ -263,7 +263,7 @@ void ShardingStrategies::send_rows() {
     const auto from = static_cast<NodeId>(i / places), to = static_cast<NodeId>(i % places);
     const Milliseconds sent = departures().departs(first);
     send({.from = from == 0 ? router_lane : lane_of(from), .to = lane_of(to), .kind = migrates},
-         now() + sent, departures().departs(end - 1) + departures().way - sent);
+         now() + sent, departures().departs(end - 1) + departures().travel_time - sent);
   }
 }
 
@@ -291,7 +291,7 @@ void ShardingStrategies::play(Microseconds until) {
 }
 
 // Delivers a query's in-flight messages immediately, and cancels its unsent ones.
-void ShardingStrategies::finish(bool rows_too) {
+void ShardingStrategies::flush_messages(bool rows_too) {
   const auto ends = [=](const Message& each) { return rows_too || !moves_rows(each); };
   for (const Message& message : script_) {
     if (ends(message) && message.number != 0) record_.end(message.number, message.fate, now());
@@ -303,7 +303,7 @@ int ShardingStrategies::shown_shards() const {
   return shards() + (table().change().kind == Kind::left && clock_ < end_of_moves());
 }
 
-std::vector<std::size_t> ShardingStrategies::held(int side, bool counts_flying) const {
+std::vector<std::size_t> ShardingStrategies::row_counts(int side, bool counts_flying) const {
   std::vector<std::size_t> counts(most_shards + 1);
   const std::uint32_t arrived = landed(side);
   const std::uint32_t departed = counts_flying ? arrived : departures(side).departed(clock_);
@@ -386,15 +386,15 @@ bool ShardingStrategies::moves_rows(const Message& message) {
   return message.kind == migrates;
 }
 
-bool ShardingStrategies::query_under_way() const {
+bool ShardingStrategies::query_in_flight() const {
   return !std::all_of(script_.begin(), script_.end(), moves_rows);
 }
 
-bool ShardingStrategies::searches() const {
+bool ShardingStrategies::query_has_filter() const {
   return asked_ && !asked_->failed() && asked_->query.kind != QueryKind::join;
 }
 
-bool ShardingStrategies::finds(std::uint32_t row) const {
+bool ShardingStrategies::matches_query(std::uint32_t row) const {
   const UserQuery& query = asked_->query;
   const std::uint32_t value = table().users().value(row, query.column);
   return value >= query.low && value < query.high;
@@ -412,11 +412,12 @@ void ShardingStrategies::simulate(Milliseconds time) {
   clock_ += std::min(left, time);
   if (left > 0ms && left <= time) {
     const bool inserted = table().change().kind == Kind::inserted;
-    record_.mark(now() + left, MarkKind::settled, inserted ? "inserted" : "moved", seen());
+    record_.mark(now() + left, MarkKind::settled, inserted ? "inserted" : "moved",
+                 change_summary());
   }
-  const bool asks = query_under_way();
+  const bool asks = query_in_flight();
   play(now() + time);
-  if (asks && !query_under_way()) {
+  if (asks && !query_in_flight()) {
     record_.mark(ceil_milliseconds(asked_->over),
                  asked_->failed() ? MarkKind::lost : MarkKind::settled,
                  asked_->failed() ? "query-failed" : "query-answered",

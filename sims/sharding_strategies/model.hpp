@@ -24,11 +24,11 @@
 
 namespace microsims {
 
-/// A schedule for rows that leave one after another, evenly over `spread`, and each take `way` to
+/// A schedule for rows that leave one after another, evenly over `spread`, and each take `travel_time` to
 /// arrive. The first leaves after `wait`, so that the reader can see which ones will move.
 struct Departures {
   std::uint32_t count = 0;
-  Milliseconds wait = 0ms, spread = 1200ms, way = 800ms;
+  Milliseconds wait = 0ms, spread = 1200ms, travel_time = 800ms;
 
   Milliseconds departs(std::uint32_t i) const {
     return wait + (count > 0 ? spread * i / count : 0ms);
@@ -38,8 +38,8 @@ struct Departures {
     const auto so_far = ((by - wait + 1ms) * count + spread - 1ms) / spread;
     return static_cast<std::uint32_t>(std::min<std::int64_t>(so_far, count));
   }
-  std::uint32_t landed(Milliseconds by) const { return departed(by - way); }
-  Milliseconds end() const { return count > 0 ? departs(count - 1) + way : 0ms; }
+  std::uint32_t landed(Milliseconds by) const { return departed(by - travel_time); }
+  Milliseconds end() const { return count > 0 ? departs(count - 1) + travel_time : 0ms; }
 };
 
 class ShardingStrategies : public ModelOf<ShardingStrategies> {
@@ -81,7 +81,9 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
 
   /// Readers see shards numbered from 0, so that a remainder names one. The code, control ids and
   /// state() count from 1.
-  static constexpr int shown(std::integral auto shard) { return static_cast<int>(shard) - 1; }
+  static constexpr int display_number(std::integral auto shard) {
+    return static_cast<int>(shard) - 1;
+  }
   static std::string shard_name(int shard);
 
   const distributed::ShardedTable& table(int side = 0) const { return *sides_[side].table; }
@@ -94,16 +96,16 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   std::uint32_t landed(int side = 0) const { return departures(side).landed(clock_); }
   /// Row counts by shard number. A row in flight counts toward the shard that it left, or toward
   /// none without `counts_flying`.
-  std::vector<std::size_t> held(int side = 0, bool counts_flying = true) const;
+  std::vector<std::size_t> row_counts(int side = 0, bool counts_flying = true) const;
   const std::optional<Asked>& asked() const { return asked_; }
   const Asked::Shard* asked_of(int shard, int side = 0) const;  // null if it wasn't queried
   /// Whether the last query filters rows, and whether this row matches.
-  bool searches() const;
-  bool finds(std::uint32_t row) const;
+  bool query_has_filter() const;
+  bool matches_query(std::uint32_t row) const;
   /// Whether a message carries rows from one shard to another.
   static bool moves_rows(const Message& message);
-  bool query_under_way() const;
-  bool lookup_failed() const { return asked_ && asked_->failed() && !query_under_way(); }
+  bool query_in_flight() const;
+  bool lookup_failed() const { return asked_ && asked_->failed() && !query_in_flight(); }
   /// Whether the last insert or resharding failed because the directory is down.
   bool change_failed() const { return change_failed_; }
   const distributed::Router& router() const { return router_; }
@@ -137,14 +139,14 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   std::uint64_t hash_of(std::uint32_t row, int side) const;
   /// Whether a side places rows by hash % N.
   bool uses_modulo(int side) const;
-  std::string words_for(std::uint32_t row, int side = 0) const;
-  std::string words_for_shard(int shard, std::size_t rows, int side = 0) const;
+  std::string row_tooltip(std::uint32_t row, int side = 0) const;
+  std::string shard_tooltip(int shard, std::size_t rows, int side = 0) const;
   /// How well the shard key spreads the load.
-  struct Verdict {
+  struct KeyAssessment {
     int hot;  // the shard that is or will be overloaded, or 0
     std::string words;
   };
-  Verdict verdict(int side = 0) const;
+  KeyAssessment assess_key(int side = 0) const;
   /// A hot spot that the reader can see: a shard that took every new row, or one that a skewed key
   /// has overfilled.
   struct HotSpot {
@@ -152,6 +154,19 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
     std::string label, news;
   };
   std::optional<HotSpot> hot_spot(int side) const;
+  /// Whether the shard is that hot spot, or another one that a skewed key has overfilled.
+  bool is_hot(int shard, int side) const;
+  /// Whether the last query or insert went to this shard.
+  bool was_contacted(int shard, int side) const;
+  /// What the last action cost a side, or how it went wrong.
+  struct Outcome {
+    std::string words, brief;
+    Tone tone{};
+  };
+  Outcome outcome(int side) const;
+  /// The results so far of a join, inserts, a directory outage and a new shard, which the design
+  /// puzzle runs in that order until one fails.
+  std::array<Tone, 4> design_tests() const;
   /// The last query's condition, and a description of its outcome. Both are empty without a query.
   std::string condition() const;
   std::string answer() const;
@@ -189,19 +204,19 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   };
 
   void declare_exploration();
-  void compare();
+  void keep_sides_distinct();
   distributed::Scheme scheme(int side) const;
   void change_shards(bool joins);
   bool try_change();
   void forget_outcome();
   Milliseconds end_of_moves() const;
-  std::string seen() const;
+  std::string change_summary() const;
   std::string news() const;
   std::string moving_news() const;
   void declare_moves();
   void start_over();
   void rebuild();
-  void begin();
+  void animate_change();
   void set_up_router();
   void run_query();
   Microseconds ask_directory(const distributed::Router::Route& route, Microseconds at);
@@ -209,12 +224,12 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   Microseconds send(Message message, Microseconds sent, Microseconds latency);
   void send_rows();
   void play(Microseconds until);
-  void finish(bool rows_too);
+  void flush_messages(bool rows_too);
 
   std::uint64_t seed_;
   distributed::Scheme scheme_;
   distributed::Strategy beside_ = distributed::Strategy::range;
-  // The previous pair, so that compare() can tell which side changed.
+  // The previous pair, so that keep_sides_distinct() can tell which side changed.
   distributed::Strategy compared_[2] = {distributed::Strategy::hash, distributed::Strategy::range};
   int shards_at_first_ = 4;
   double rows_at_first_ = fewest_rows, exponent_ = 1, slow_percent_ = 1, cache_percent_ = 50;

@@ -13,10 +13,9 @@ enum class Layout {
 };
 
 enum class Part {
-  empty_slot,   ///< for the next shard
-  boundary,     ///< to split a range with
-  router_chip,  ///< runs a query or inserts users
-  tooltips      ///< for rows and shards
+  empty_slot,  ///< for the next shard
+  boundary,    ///< to split a range with
+  tooltips     ///< for rows and shards
 };
 
 }  // namespace microsims::sharding_scene

@@ -47,7 +47,7 @@ std::string ShardingStrategies::news() const {
     case Kind::left:
       break;
   }
-  return as_sentence(seen());
+  return as_sentence(change_summary());
 }
 
 std::string ShardingStrategies::moving_news() const {
@@ -57,14 +57,14 @@ std::string ShardingStrategies::moving_news() const {
     case Kind::moved_by_hand:
       return scheme_.strategy == Strategy::geographic ? texts::country_went : texts::logical_goes;
     case Kind::left:
-      return fill(texts::leaves, {{"shard", shown(shards() + 1)}});
+      return fill(texts::leaves, {{"shard", display_number(shards() + 1)}});
     default:
-      return fill(texts::joined, {{"shard", shown(shards())}});
+      return fill(texts::joined, {{"shard", display_number(shards())}});
   }
 }
 
 StatusLine ShardingStrategies::status_line() const {
-  if (query_under_way()) {
+  if (query_in_flight()) {
     const bool needs_lookup = asked_ && (asked_->failed() || asked_->route.lookup);
     return {.news = needs_lookup ? texts::query_steps : texts::query_goes};
   }
@@ -74,7 +74,7 @@ StatusLine ShardingStrategies::status_line() const {
 
 // Queries are brief, and many rows in flight are hard to follow at full speed.
 double ShardingStrategies::time_scale() const {
-  if (query_under_way()) return 0.4;
+  if (query_in_flight()) return 0.4;
   return clock_ < departures().end() && departures().count > 20 ? 0.5 : 1;
 }
 

@@ -10,7 +10,7 @@ namespace microsims {
 namespace {
 
 namespace texts = sharding_strategies_texts;
-using distributed::Column, distributed::Strategy;
+using distributed::Column, distributed::QueryKind, distributed::Strategy;
 using sharding_scene::Layout, sharding_scene::Part;
 using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
 
@@ -25,9 +25,11 @@ Status added_shard(const Attempt& attempt, const ShardingStrategies& table, Text
   if (attempt.count("moved") > 0) {
     const int source = table.table().before()[table.table().moved_row(0)];
     return won(result, {{"moved", table.table().change().moved},
-                        {"shard", ShardingStrategies::shown(source)}});
+                        {"share", table.table().users().size() / table.shards()},
+                        {"shard", ShardingStrategies::display_number(source)}});
   }
-  return attempt.count("add-shard,split-*") > 0 ? note(progress) : Status{};
+  return attempt.count("add-shard,split-*") > 0 ? note(progress, {{"shards", table.shards()}})
+                                                : Status{};
 }
 
 Status hash_goal(const Attempt& attempt, const ShardingStrategies& table) {
@@ -43,7 +45,11 @@ Status range_goal(const Attempt& attempt, const ShardingStrategies& table) {
 }
 
 Status scan_goal(const Attempt& attempt, const ShardingStrategies& table) {
-  if (attempt.count("query-answered") == 0 || !table.asked()) return {};
+  if (attempt.count("query-answered") == 0 || !table.asked() || table.query_in_flight()) return {};
+  const QueryKind kind = table.asked()->query.kind;
+  if (kind == QueryKind::join) return miss(texts::scan_join);
+  if (kind != QueryKind::range)
+    return miss(kind == QueryKind::one_key ? texts::scan_one_key : texts::scan_country);
   return won(texts::scan_result, {{"asked", table.asked()->shards.size()}});
 }
 
@@ -75,15 +81,15 @@ std::string attack_design(const ShardingStrategies& table) {
                        : " +1800 add-shard ...");
 }
 
-Status design_goal(const Attempt& attempt, const ShardingStrategies& table) {
-  const auto& asked = table.asked();
-  if (attempt.count("query-failed") > 0) return lost(texts::design_directory);
-  if (asked && !asked->query.joins_by_itself(table.table().placement()))
-    return lost(texts::design_join);
-  if (attempt.count("moved") == 0) return table.hot_spot(0) ? lost(texts::design_hot) : Status{};
-  const std::uint32_t moved = table.table().change().moved, rows = table.table().users().size();
-  return 2 * moved < rows ? won(texts::design_result, {{"moved", moved}, {"rows", rows}})
-                          : lost(texts::design_moves, {{"moved", moved}, {"rows", rows}});
+Status design_goal(const Attempt&, const ShardingStrategies& table) {
+  const auto [join, inserts, outage, growth] = table.design_tests();
+  if (join == Tone::bad) return lost(texts::design_join);
+  if (inserts == Tone::bad) return lost(texts::design_hot);
+  if (outage == Tone::bad) return lost(texts::design_directory);
+  const NamedValues values = {{"moved", table.table().change().moved},
+                              {"rows", table.table().users().size()}};
+  if (growth == Tone::bad) return lost(texts::design_moves, values);
+  return growth == Tone::good ? won(texts::design_result, values) : Status{};
 }
 
 }  // namespace
@@ -110,16 +116,17 @@ const tasks::Story& sharding_strategies_story() {
                  .goal = goal<range_goal>,
                  .solution = "split-after-35 ..."},
                 {.texts = texts::tasks::scan(),
-                 .settings = "strategy=range&query=range",
-                 .controls = "run-query",
-                 .shows = show(Layout::compared, Part::router_chip),
+                 .settings = "strategy=range",
+                 .former_settings = "strategy=range&query=range",
+                 .controls = "query,run-query",
+                 .shows = show(Layout::compared),
                  .correct = 2,
                  .goal = goal<scan_goal>,
-                 .solution = "run-query ..."},
+                 .solution = "query=range +600 run-query ..."},
                 {.texts = texts::tasks::signup(),
                  .settings = "strategy=range",
                  .controls = "insert",
-                 .shows = show(Layout::compared, Part::router_chip),
+                 .shows = show(Layout::compared),
                  .correct = 2,
                  .goal = goal<signup_goal>,
                  .solution = "insert ..."},
@@ -127,7 +134,7 @@ const tasks::Story& sharding_strategies_story() {
                  .settings = "strategy=directory&cache=0",
                  .start = "add-shard ...",
                  .controls = "directory-down,run-query",
-                 .shows = show(Layout::single, Part::router_chip),
+                 .shows = show(Layout::single),
                  .hides_hand = true,
                  .goal = goal<lookup_goal>,
                  .solution = "directory-down=true +600 run-query ..."}},

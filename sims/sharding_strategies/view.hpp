@@ -9,6 +9,9 @@ namespace microsims {
 class ShardingStrategiesView : public ViewOf<ShardingStrategies> {
  protected:
   void draw(Canvas& canvas, const Box& area, const ShardingStrategies& model) override;
+
+ private:
+  std::optional<std::uint32_t> picked_row_;  // the row that the learner has chosen to follow
 };
 
 }  // namespace microsims

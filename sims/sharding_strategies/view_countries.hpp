@@ -6,6 +6,7 @@
 namespace microsims::sharding_scene {
 
 /// Geographic shards as stacks of countries, which the learner can move from one shard to another.
-void draw_countries(cast::Board& board, const ShardingStrategies& model);
+void draw_countries(cast::Board& board, const ShardingStrategies& model, const Box& room,
+                    std::span<const Box> tokens);
 
 }  // namespace microsims::sharding_scene

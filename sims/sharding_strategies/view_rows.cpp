@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sharding_strategies/staging.hpp"
-#include "stage/cast/paper.hpp"
 #include "stage/draw/easing.hpp"
 
 namespace microsims::sharding_scene {
@@ -57,11 +56,11 @@ void Stacks::choose_grid() {
   }
   const bool is_country = table_.scheme().column() == Column::country;
   const char* widest = is_country ? "GB" : table_.users().size() < 100 ? "00" : "000";
-  const float label = board_.measure(widest, {.is_bold = false}).x + board_.pick(0.2f, 0.45f) * em;
+  const float label = board_.measure(widest, {.is_bold = false}).x + 0.3f * em;
   for (std::size_t columns = 2; columns <= 32 && !has_labels_; ++columns) {
     const std::size_t lines = (most + columns - 1) / columns;
-    const Point cell{std::min(board_.pick(66.f, 31.f), width / static_cast<float>(columns)),
-                     std::min(board_.pick(28.f, 21.f), room_.height / static_cast<float>(lines))};
+    const Point cell{std::min(3.3f * em, width / static_cast<float>(columns)),
+                     std::min(1.45f * em, room_.height / static_cast<float>(lines))};
     has_labels_ = cell.x >= label && cell.y >= 1.15f * em;
     if (!has_labels_ && std::min(cell.x, cell.y) <= std::min(cell_.x, cell_.y)) continue;
     cell_ = cell;
@@ -82,12 +81,6 @@ Point Stacks::top(int shard) const {
   return {x_of(shard), slot(shard, rows - 1).y - cell_.y / 2 - 3};
 }
 
-Point Stacks::followed_top(int shard) const {
-  const bool is_there = table_.owners()[*followed_] == shard;
-  const Point above = slot(shard, has_[shard] - is_there) - Point{0, cell_.y / 2 + 2};
-  return model_.moving() ? Point{above.x, top(shard).y} : above;
-}
-
 // A name gets its initial. Sign-up dates are too long, but they rise with the ID.
 std::string Stacks::label_of(std::uint32_t row) const {
   const Column key = table_.scheme().column(),
@@ -96,25 +89,29 @@ std::string Stacks::label_of(std::uint32_t row) const {
   return column == Column::name ? label.substr(0, 1) : label;
 }
 
-void Stacks::draw_row(std::uint32_t row, Point at) const {
-  const auto* asked = model_.searches() ? model_.asked_of(table_.owners()[row], side_) : nullptr;
+void Stacks::draw_row(std::uint32_t row, Point at) {
+  const auto* asked =
+      model_.query_has_filter() ? model_.asked_of(table_.owners()[row], side_) : nullptr;
   const bool has_failed = side_ == 0 && model_.lookup_failed();
   const bool is_changed = table_.before()[row] != table_.owners()[row] && !model_.asked();
-  const Color color = has_failed && model_.finds(row)                              ? Color::bad
-                      : asked && model_.now() >= asked->asked && model_.finds(row) ? Color::read
-                      : is_changed                                                 ? Color::write
-                                                                                   : Color::idle;
+  const bool is_found = asked && model_.now() >= asked->asked && model_.matches_query(row);
+  const Color color = has_failed && model_.matches_query(row)         ? Color::bad
+                      : is_found || (followed_ == row && !is_changed) ? Color::read
+                      : is_changed                                    ? Color::write
+                                                                      : Color::idle;
   const Box box = Box::around(at, cell_.x - std::min(4.f, 0.08f * cell_.x + 0.5f), 0.82f * cell_.y);
   draw_slab(board_, box, color, followed_ == row);
   const Pen::Scope noun = board_.as_noun(color);
   if (has_labels_)
     board_.text(at, label_of(row), {.color = board_.hue(color).ink, .is_bold = followed_ == row});
+  if (followed_ && board_.canvas().touch(phrase({"row ", row}), board_.to_canvas(box)).clicked)
+    tapped_ = row;
   if (board_.shows(Part::tooltips) && board_.canvas().is_hovered(board_.to_canvas(box)))
-    board_.canvas().tooltip(model_.words_for(row, side_));
+    board_.canvas().tooltip(model_.row_tooltip(row, side_));
 }
 
 void Stacks::draw_bars() const {
-  const std::vector<std::size_t> held = model_.held(side_);
+  const std::vector<std::size_t> held = model_.row_counts(side_);
   for (int shard = 1; shard <= model_.shown_shards(); ++shard) {
     const auto bar = [&](std::size_t rows, Color color) {
       const float height = cell_.y * static_cast<float>(rows);
@@ -127,7 +124,7 @@ void Stacks::draw_bars() const {
   }
 }
 
-void Stacks::draw(Point router) const {
+void Stacks::draw(Point router) {
   if (table_.users().size() > ShardingStrategies::rows_to_show) return draw_bars();
   const Departures& departures = model_.departures(side_);
   const bool is_still = board_.canvas().reduced_motion();
@@ -144,22 +141,16 @@ void Stacks::draw(Point router) const {
   std::uint32_t number = 0;
   for (std::uint32_t row = 0; row < table_.owners().size(); ++row) {
     const int from = table_.before()[row], to = table_.owners()[row];
-    const auto next = [&](auto& slots, const auto& totals, int shard) {
-      return slot(shard, followed_ == row ? totals[shard] - 1 : slots[shard]++);
-    };
-    const Point start =
-        from == 0
-            ? router
-            : between(next(old, had_, from),
-                      from == to ? next(stays, kept_, from) : next(leaves, had_, from), sorted);
+    const Point in_order = slot(from, from == to ? stays[from]++ : leaves[from]++);
+    const Point start = from == 0 ? router : between(slot(from, old[from]++), in_order, sorted);
     if (from == to) {
       draw_row(row, start);
       continue;
     }
-    const Point end = next(comes, has_, to);
+    const Point end = slot(to, comes[to]++);
     const Milliseconds departs = departures.departs(number++);
     const float share =
-        ease_in_out(progress_between(model_.clock(), departs, departs + departures.way));
+        ease_in_out(progress_between(model_.clock(), departs, departs + departures.travel_time));
     const float rise = from == 0 ? 0 : std::max(0.f, (start.y + end.y) / 2 - room_.y);
     if (share >= 1) {
       draw_row(row, end);
@@ -171,13 +162,7 @@ void Stacks::draw(Point router) const {
     }
   }
   for (const auto& [row, at] : flying) draw_row(row, at);
-  if (model_.clock() < departures.end()) {
-    occupied.resize(count);
-  } else if (followed_ && table_.moved(*followed_)) {
-    const int from = table_.before()[*followed_];
-    const Box gap = Box::around(slot(from, has_[from]), 0.9f * cell_.x, 0.78f * cell_.y);
-    draw_tile(board_, gap, {has_labels_ ? label_of(*followed_) : "", Color::idle, false});
-  }
+  if (model_.clock() < departures.end()) occupied.resize(count);
 }
 
 }  // namespace microsims::sharding_scene

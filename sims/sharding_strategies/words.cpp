@@ -29,6 +29,12 @@ std::size_t hottest(const std::vector<std::size_t>& counts) {
   return static_cast<std::size_t>(std::max_element(counts.begin(), counts.end()) - counts.begin());
 }
 
+// A shard's rows, relative to its fair share.
+double load_factor(const ShardedTable& table, std::size_t shard) {
+  return static_cast<double>(table.counts()[shard]) * table.shards() / table.users().size();
+}
+constexpr double hot_load_factor = 1.2;
+
 std::string shard_id(NodeId shard) {
   return phrase({"shard-", shard});
 }
@@ -46,7 +52,7 @@ std::vector<Metric> ShardingStrategies::metrics() const {
   const ShardedTable::Change& change = table().change();
   const std::uint32_t rows = table().users().size();
   const std::vector<std::size_t>& next = table().next_hundred();
-  const std::uint32_t on_way = change.moved - std::min(change.moved, landed());
+  const std::uint32_t in_flight = change.moved - std::min(change.moved, landed());
   return {
       {"moved", texts::fact_moved, change.moved, rows_unit, change.expected.law},
       {"leastMoves", texts::fact_least, static_cast<double>(change.expected.least), rows_unit},
@@ -54,7 +60,7 @@ std::vector<Metric> ShardingStrategies::metrics() const {
       {"fullest", texts::fact_fullest,
        static_cast<double>(counts[hottest(counts)]) / (static_cast<double>(rows) / shards())},
       {"nextOnOne", texts::fact_next, static_cast<double>(next[hottest(next)]) / 100, percent_unit},
-      {"requestsPerRead", texts::fact_requests, requests_per_read(rows, on_way)}};
+      {"requestsPerRead", texts::fact_requests, requests_per_read(rows, in_flight)}};
 }
 
 std::vector<Metric> ShardingStrategies::lookups() const {
@@ -76,7 +82,7 @@ std::vector<Metric> ShardingStrategies::lookups() const {
 }
 
 std::string ShardingStrategies::shard_name(int shard) {
-  return fill(texts::shard_number, {{"shard", shown(shard)}});
+  return fill(texts::shard_number, {{"shard", display_number(shard)}});
 }
 
 std::string ShardingStrategies::counter() const {
@@ -106,7 +112,7 @@ std::string ShardingStrategies::describe_comparison(int side) const {
        " ", fill(texts::told_least, {{"least", least}})});
 }
 
-std::string ShardingStrategies::seen() const {
+std::string ShardingStrategies::change_summary() const {
   const ShardedTable::Change &here = table(0).change(), &there = table(1).change();
   if (here.kind == Kind::inserted) return fill(texts::rows_inserted, {{"rows", here.rows}});
   return fill(texts::rows_moved, {{"By", texts::By[static_cast<std::size_t>(scheme_.strategy)]},
@@ -175,7 +181,7 @@ std::string ShardingStrategies::contents(int shard, int side, bool brief) const 
 }
 
 // A row's tooltip, which works through the modulo when there is one.
-std::string ShardingStrategies::words_for(std::uint32_t row, int side) const {
+std::string ShardingStrategies::row_tooltip(std::uint32_t row, int side) const {
   const auto text = [&](Column column) {
     return Users::text(column, table().users().value(row, column));
   };
@@ -191,9 +197,10 @@ std::string ShardingStrategies::words_for(std::uint32_t row, int side) const {
     append(words, {"\n", fill(texts::row_hash,
                               {{"key", text(scheme.column())}, {"hash", std::to_string(hash)}})});
   const auto place = [&](std::uint8_t shard, int of) {
-    return by_mod ? fill(texts::row_mod,
-                         {{"shards", of}, {"rest", shown(shard)}, {"shard", shown(shard)}})
-                  : fill(texts::row_shard, {{"shard", shown(shard)}});
+    return by_mod ? fill(texts::row_mod, {{"shards", of},
+                                          {"rest", display_number(shard)},
+                                          {"shard", display_number(shard)}})
+                  : fill(texts::row_shard, {{"shard", display_number(shard)}});
   };
   append(words, {"\n", place(placed.owners()[row], shards())});
   if (!placed.moved(row)) return words;
@@ -202,10 +209,10 @@ std::string ShardingStrategies::words_for(std::uint32_t row, int side) const {
   return words;
 }
 
-std::string ShardingStrategies::words_for_shard(int shard, std::size_t rows, int side) const {
+std::string ShardingStrategies::shard_tooltip(int shard, std::size_t rows, int side) const {
   std::string words =
       fill(texts::shard_told,
-           {{"shard", shown(shard)}, {"rows", rows}, {"contents", contents(shard, side)}});
+           {{"shard", display_number(shard)}, {"rows", rows}, {"contents", contents(shard, side)}});
   if (shard <= shards()) {
     const std::size_t next = table(side).next_hundred()[static_cast<std::size_t>(shard)];
     append(words, {"\n", fill(texts::shard_next, {{"rows", next}})});
@@ -217,7 +224,7 @@ std::string ShardingStrategies::words_for_shard(int shard, std::size_t rows, int
   return words;
 }
 
-ShardingStrategies::Verdict ShardingStrategies::verdict(int side) const {
+ShardingStrategies::KeyAssessment ShardingStrategies::assess_key(int side) const {
   const ShardedTable& placed = table(side);
   const Column column = placed.scheme().column();
   const std::size_t newest = hottest(placed.next_hundred());
@@ -227,22 +234,23 @@ ShardingStrategies::Verdict ShardingStrategies::verdict(int side) const {
                        : column == Column::user_id                 ? texts::hot_highest_user_id
                        : column == Column::signup                  ? texts::hot_highest_signup
                                                                    : texts::hot_newest;
-    return {static_cast<int>(newest), fill(words, {{"shard", shown(newest)}, {"rows", rows}})};
+    return {static_cast<int>(newest),
+            fill(words, {{"shard", display_number(newest)}, {"rows", rows}})};
   }
-  const std::vector<std::size_t> counts = placed.counts();
-  const std::size_t full = hottest(counts);
-  const double times = static_cast<double>(counts[full]) * shards() / placed.users().size();
+  const std::size_t full = hottest(placed.counts());
+  const double times = load_factor(placed, full);
   if (column != Column::country && column != Column::name) return {0, texts::good_key};
   const bool names = column == Column::name;
-  if (times <= 1.2) return {0, names ? texts::even_by_luck_name : texts::even_by_luck_country};
+  if (times <= hot_load_factor)
+    return {0, names ? texts::even_by_luck_name : texts::even_by_luck_country};
   return {static_cast<int>(full),
           fill(names ? texts::hot_together_name : texts::hot_together_country,
-               {{"shard", shown(full)}, {"times", number_text(times, 1)}})};
+               {{"shard", display_number(full)}, {"times", number_text(times, 1)}})};
 }
 
 std::optional<ShardingStrategies::HotSpot> ShardingStrategies::hot_spot(int side) const {
   const ShardedTable& placed = table(side);
-  const int shard = verdict(side).hot;
+  const int shard = assess_key(side).hot;
   if (shard == 0 || asked_ || change_failed_ || moving()) return std::nullopt;
   const Text by = by_strategy(placed.scheme().strategy);
   const ShardedTable::Change& change = placed.change();
@@ -250,20 +258,64 @@ std::optional<ShardingStrategies::HotSpot> ShardingStrategies::hot_spot(int side
     const auto is_on_it = [shard](std::uint8_t owner) { return owner == shard; };
     if (!std::all_of(placed.owners().end() - change.rows, placed.owners().end(), is_on_it))
       return std::nullopt;
-    return HotSpot{
-        shard, fill(texts::hot_inserts_label, {{"rows", change.rows}}),
-        fill(texts::runs_hot, {{"by", by}, {"shard", shown(shard)}, {"rows", change.rows}})};
+    return HotSpot{shard, fill(texts::hot_inserts_label, {{"rows", change.rows}}),
+                   fill(texts::runs_hot,
+                        {{"by", by}, {"shard", display_number(shard)}, {"rows", change.rows}})};
   }
   const Column column = placed.scheme().column();
-  const double share = static_cast<double>(placed.counts()[static_cast<std::size_t>(shard)]) *
-                       shards() / placed.users().size();
-  if (change.kind != Kind::none || share <= 1.2 ||
+  const double share = load_factor(placed, shard);
+  if (change.kind != Kind::none || share <= hot_load_factor ||
       (column != Column::name && column != Column::country))
     return std::nullopt;
   const std::string times = number_text(share, 1);
   return HotSpot{shard, fill(texts::hot_skew_label, {{"times", times}}),
                  fill(column == Column::name ? texts::hot_by_name : texts::hot_by_country,
-                      {{"by", by}, {"shard", shown(shard)}, {"times", times}})};
+                      {{"by", by}, {"shard", display_number(shard)}, {"times", times}})};
+}
+
+bool ShardingStrategies::is_hot(int shard, int side) const {
+  const auto hot = hot_spot(side);
+  if (!hot || table().change().kind != Kind::none) return hot && hot->shard == shard;
+  return load_factor(table(side), shard) > hot_load_factor;
+}
+
+bool ShardingStrategies::was_contacted(int shard, int side) const {
+  if (asked_) return asked_of(shard, side) != nullptr;
+  const auto& owners = table(side).owners();
+  return table().change().kind == Kind::inserted && !change_failed_ &&
+         std::find(owners.end() - table().change().rows, owners.end(), shard) != owners.end();
+}
+
+ShardingStrategies::Outcome ShardingStrategies::outcome(int side) const {
+  const Text failure = change_failed_                   ? texts::change_failed
+                       : lookup_failed()                ? texts::lookup_failed
+                       : design_tests()[0] == Tone::bad ? texts::join_is_remote
+                                                        : Text{};
+  if (side == 0 && !failure.empty()) return {failure, failure, Tone::bad};
+  if (const auto hot = hot_spot(side)) return {hot->label, texts::hot_spot, Tone::bad};
+  if (change_failed_ || (!asked_ && table().change().kind == Kind::none)) return {};
+  int contacted = 0;
+  for (int shard = 1; shard <= shards(); ++shard) contacted += was_contacted(shard, side);
+  const bool counts_shards = asked_ || table().change().kind == Kind::inserted;
+  const NamedValues values = {{"part", counts_shards ? contacted : landed(side)},
+                              {"whole", counts_shards ? shards() : table().users().size()}};
+  const Text words = asked_          ? texts::figure_queried
+                     : counts_shards ? texts::figure_written
+                                     : texts::figure_moved;
+  return {fill(words, values), fill(texts::part_of, values)};
+}
+
+std::array<Tone, 4> ShardingStrategies::design_tests() const {
+  const auto result = [this](bool passes) {
+    return moving() ? Tone{} : passes ? Tone::good : Tone::bad;
+  };
+  const ShardedTable::Change& change = table().change();
+  if (asked_ && asked_->query.kind == QueryKind::join)
+    return {result(asked_->query.joins_by_itself(table().placement()))};
+  if (asked_) return {Tone::good, Tone::good, result(!asked_->failed())};
+  if (change.kind == Kind::inserted) return {Tone::good, result(!hot_spot(0))};
+  if (change.kind != Kind::joined) return {};
+  return {Tone::good, Tone::good, Tone::good, result(2 * change.moved < table().users().size())};
 }
 
 std::string ShardingStrategies::condition() const {
@@ -287,13 +339,13 @@ std::string ShardingStrategies::condition() const {
 
 std::string ShardingStrategies::answer() const {
   if (!asked_) return {};
-  const bool under_way = query_under_way();
+  const bool in_flight = query_in_flight();
   const std::string condition = this->condition();
   if (asked_->failed()) {
-    return fill(under_way ? texts::asks_directory : texts::no_answer, {{"condition", condition}});
+    return fill(in_flight ? texts::asks_directory : texts::no_answer, {{"condition", condition}});
   }
   const bool both = asked_->both_places;
-  return fill(under_way ? (both ? texts::asks_both_places : texts::asks)
+  return fill(in_flight ? (both ? texts::asks_both_places : texts::asks)
                         : (both ? texts::answered_both_places : texts::answered),
               {{"condition", condition},
                {"asked", asked_->shards.size()},
@@ -361,7 +413,11 @@ std::string ShardingStrategies::describe() const {
     append(text, {" ", fill(texts::told_beside,
                             {{"beside", by_strategy(beside_)}, {"others", landed(1)}})});
   }
-  append(text, {" ", verdict().words});
+  append(text, {" ", assess_key().words});
+  // The counter has already said how many rows moved.
+  if (const Outcome last = outcome(0);
+      last.tone == Tone::bad || (!asked_ && change.kind == Kind::inserted))
+    append(text, {" ", as_sentence(last.words)});
   if (!asked_) return text;
   const std::string query = fill(texts::query_told, {{"answer", answer()}});
   return joined(text, as_sentence(query));

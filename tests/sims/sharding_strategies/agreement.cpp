@@ -17,7 +17,7 @@ TEST_CASE("A hot spot in the scene is explained, and is a shard with extra rows"
     ++explained;
     CHECK(sim.status_line().news == hot->news);
     if (sim.table().change().kind == ShardingStrategies::Kind::inserted) return;
-    CHECK(sim.held(side)[hot->shard] * sim.shards() > sim.table().users().size());
+    CHECK(sim.row_counts(side)[hot->shard] * sim.shards() > sim.table().users().size());
   });
   CHECK(explained > 0);
 }

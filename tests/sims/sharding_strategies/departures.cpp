@@ -11,8 +11,8 @@ TEST_CASE("Departure and arrival counts match the schedule", "[stage]") {
       const std::uint32_t departed = rows.departed(now), landed = rows.landed(now);
       CHECK((departed == 0 || rows.departs(departed - 1) <= now));
       CHECK((departed == count || rows.departs(departed) > now));
-      CHECK((landed == 0 || rows.departs(landed - 1) + rows.way <= now));
-      CHECK((landed == count || rows.departs(landed) + rows.way > now));
+      CHECK((landed == 0 || rows.departs(landed - 1) + rows.travel_time <= now));
+      CHECK((landed == count || rows.departs(landed) + rows.travel_time > now));
     }
     CHECK(rows.landed(rows.end()) == count);
     if (count > 0) CHECK(rows.landed(rows.end() - 1ms) < count);

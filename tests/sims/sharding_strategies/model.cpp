@@ -207,7 +207,7 @@ TEST_CASE("The counter includes only rows that have arrived", "[sharding-strateg
   press(sim, "add-shard");
   const auto moved = sim.table().change().moved;
   CHECK(sim.counter() == fill(texts::counter, {{"moved", 0}, {"rows", 60}}));
-  const Counts at_first = sim.held();
+  const Counts at_first = sim.row_counts();
   CHECK(at_first[5] == 0);
   sim.advance(2.5);
   CHECK(sim.landed() > 0);
@@ -215,7 +215,7 @@ TEST_CASE("The counter includes only rows that have arrived", "[sharding-strateg
   sim.advance(long_enough);
   CHECK_FALSE(sim.moving());
   CHECK(sim.counter() == fill(texts::counter, {{"moved", moved}, {"rows", 60}}));
-  const Counts held = sim.held(), counts = sim.table().counts();
+  const Counts held = sim.row_counts(), counts = sim.table().counts();
   CHECK(std::equal(counts.begin(), counts.end(), held.begin()));
   CHECK(sim.record().marks().back().id == "moved");
 }
@@ -333,19 +333,19 @@ TEST_CASE("A new query delivers in-flight messages and cancels unsent ones",
 
 TEST_CASE("A moving row counts toward its old shard until it arrives", "[sharding-strategies]") {
   ShardingStrategies sim{1};
-  const Counts before = sim.held();
+  const Counts before = sim.row_counts();
   press(sim, "add-shard");
   for (int i = 0; i < 40; ++i) {
-    const Counts held = sim.held();
+    const Counts held = sim.row_counts();
     CHECK(held[5] == std::min<std::size_t>(held[5], sim.landed()));
     CHECK(std::accumulate(held.begin(), held.end(), std::size_t{0}) == 60);
     if (sim.landed() == 0) CHECK(held == before);
-    const Counts stacked = sim.held(0, false);
+    const Counts stacked = sim.row_counts(0, false);
     CHECK(std::accumulate(stacked.begin(), stacked.end(), std::size_t{0}) ==
           60 - sim.departures().departed(sim.clock()) + sim.landed());
     sim.advance(0.1);
   }
-  CHECK(sim.held()[5] == sim.table().counts()[5]);
+  CHECK(sim.row_counts()[5] == sim.table().counts()[5]);
 }
 
 TEST_CASE("A lookup of a moving row queries both shards", "[sharding-strategies]") {
@@ -359,7 +359,7 @@ TEST_CASE("A lookup of a moving row queries both shards", "[sharding-strategies]
 
 TEST_CASE("Low-cardinality and ever-increasing keys cause hot spots", "[sharding-strategies]") {
   ShardingStrategies sim{1};
-  CHECK_THAT(sim.verdict().words, HasSentence(texts::good_key));
+  CHECK_THAT(sim.assess_key().words, HasSentence(texts::good_key));
   set(sim, "shard-key", "country");
   CHECK_THAT(sim.describe(), HasSentence(texts::hot_together_country));
   CHECK(figure(sim, "fullest") > 1.2);
@@ -368,7 +368,7 @@ TEST_CASE("Low-cardinality and ever-increasing keys cause hot spots", "[sharding
     set(sim, "shard-key", key);
     set(sim, "strategy", "range");
     CHECK(sim.table().next_hundred() == Counts{0, 0, 0, 0, 100});
-    CHECK_THAT(sim.verdict().words, HasSentence(is_hot, {{"shard", 3}, {"rows", 100}}));
+    CHECK_THAT(sim.assess_key().words, HasSentence(is_hot, {{"shard", 3}, {"rows", 100}}));
     press(sim, "insert");
     CHECK(counts_of(sim) == Counts{15, 15, 15, 25});
     CHECK(sim.table().users().size() == 70);
@@ -387,7 +387,7 @@ TEST_CASE("A verdict names a hot shard exactly when it warns of one", "[sharding
     ShardingStrategies sim{seed};
     for (const char* key : {"user-id", "name", "country", "signup"}) {
       set(sim, "shard-key", key);
-      const auto [hot, words] = sim.verdict();
+      const auto [hot, words] = sim.assess_key();
       bool says_hot = false;
       for (const Text why :
            {texts::hot_newest, texts::hot_highest_user_id, texts::hot_highest_signup,
@@ -467,17 +467,17 @@ TEST_CASE("With the directory down, only cached keys are found", "[sharding-stra
 TEST_CASE("With the directory down, no rows are inserted or moved", "[sharding-strategies]") {
   for (const char* change : {"insert", "add-shard", "remove-shard"}) {
     auto sim = model_with<ShardingStrategies>("strategy", "directory");
-    const Counts before = sim.held();
+    const Counts before = sim.row_counts();
     asked_by(sim, "one-key");
     set(sim, "directory-down", "true");
     CHECK_FALSE(sim.asked());
     press_and_wait(sim, change, long_enough);
-    CHECK(sim.held() == before);
+    CHECK(sim.row_counts() == before);
     CHECK_THAT(sim.status_line().news, HasSentence(texts::directory_blocks));
     set(sim, "directory-down", "false");
     CHECK_THAT(sim.status_line().news, !HasSentence(texts::directory_blocks));
     press_and_wait(sim, change, long_enough);
-    CHECK(sim.held() != before);
+    CHECK(sim.row_counts() != before);
   }
 }
 
@@ -539,14 +539,14 @@ TEST_CASE("A row's tooltip shows its hash and both remainders", "[sharding-strat
   ShardingStrategies sim{1};
   press(sim, "add-shard");
   const std::uint32_t row = sim.table().moved_row(0);
-  const std::string words = sim.words_for(row);
+  const std::string words = sim.row_tooltip(row);
   const std::uint64_t hash = sim.hash_of(row, 0);
   CHECK_THAT(words, HasSentence(texts::row_hash, {{"hash", hash}}));
   CHECK_THAT(words, HasSentence(texts::row_mod, {{"shards", 5}, {"rest", hash % 5}}));
   CHECK_THAT(words, HasSentence(texts::row_mod, {{"shards", 4}, {"rest", hash % 4}}));
   CHECK(sim.table().owners()[row] == hash % 5 + 1);
   CHECK(sim.table().before()[row] == hash % 4 + 1);
-  CHECK_THAT(sim.words_for(row, 1), !HasSentence(texts::row_hash));
+  CHECK_THAT(sim.row_tooltip(row, 1), !HasSentence(texts::row_hash));
 }
 
 TEST_CASE("The remainder of the hash on screen is the number on the row's shard",
@@ -555,7 +555,8 @@ TEST_CASE("The remainder of the hash on screen is the number on the row's shard"
   for (int shards = sim.fewest_shards; shards <= sim.most_shards; ++shards) {
     set(sim, "shards", std::to_string(shards));
     for (std::uint32_t row = 0; row < sim.table().users().size(); ++row)
-      CHECK(static_cast<int>(sim.hash_of(row, 0)) % shards == sim.shown(sim.table().owners()[row]));
+      CHECK(static_cast<int>(sim.hash_of(row, 0)) % shards ==
+            sim.display_number(sim.table().owners()[row]));
   }
 }
 

@@ -39,6 +39,10 @@ TEST_CASE("Sharding Strategies: each prediction comes true", "[sharding-strategi
                         {"range", "split-after-5 ...", texts::range_result, {"10 moved", "6–15"}},
                         {"range", "split-after-55 ...", texts::range_result, {"5 moved"}},
                         {"range", "add-shard ...", texts::range_result, {"7 moved"}},
+                        {"hash", "add-shard add-shard", texts::hash_moving, {"% 6"}},
+                        {"scan", "run-query ...", texts::scan_one_key},
+                        {"scan", "query=country run-query ...", texts::scan_country},
+                        {"scan", "query=join run-query ...", texts::scan_join},
                         {"signup", "insert ...", texts::signup_result, {texts::hot_spot}},
                         {"lookup", "run-query ...", texts::lookup_answered},
                         {"lookup", "run-query ... directory-down=true", texts::lookup_down},
@@ -63,6 +67,13 @@ TEST_CASE("Sharding Strategies: an attack plays the flaw in each design", "[shar
     const auto& model = play::model_of<ShardingStrategies>(session);
     CHECK(tasks::Attempt{model.record().marks()}.count("query-answered") == 1);
     CHECK(model.table().users().size() == (outcome == texts::design_join ? 60 : 70));
+    const auto tests = model.design_tests();
+    CHECK(std::count(tests.begin(), tests.end(), Tone::bad) ==
+          (outcome == texts::design_result ? 0 : 1));
+    if (const auto anomaly = model.outcome(0); anomaly.tone == Tone::bad) {
+      CHECK(play::scene_shows(session, anomaly.brief));
+      CHECK(model.describe().find(anomaly.words) != std::string::npos);
+    }
   }
 }
 
@@ -78,4 +89,21 @@ TEST_CASE("The shard key experiment names no other key for geographic sharding",
     }
   }
   CHECK(was_found);
+}
+
+TEST_CASE("Sharding Strategies: tapping a row follows it, and isn't a move",
+          "[sharding-strategies]") {
+  Session session{*find_sim("sharding-strategies"), 1};
+  play::open_task(session, "hash");
+  Watched watched{session};
+  const auto place_of = [&](std::string_view words) -> std::optional<ImVec2> {
+    for (const auto& area : watched.scene.occupied_areas()) {
+      if (area.words == words) return area.box.center();
+    }
+    return std::nullopt;
+  };
+  const auto tile = place_of("42");
+  REQUIRE(tile);
+  CHECK(watched.click(tile.value_or(ImVec2{})).empty());
+  CHECK(place_of(phrase({play::model_of<ShardingStrategies>(session).hash_of(41, 0)})));
 }
