@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "cap_theorem/text_lists.hpp"
+#include "cap_theorem/texts.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -16,7 +16,7 @@ namespace t = cap_theorem_texts;
 
 constexpr Named choices[] = {{"cp", t::cp}, {"ap", t::ap}};
 constexpr Named needs[] = {{"majority", t::ask_majority}, {"site", t::ask_site}};
-constexpr Named otherwises[] = {{"error", t::error}, {"waits", t::wait}, {"site", t::site_answers}};
+constexpr Named fallbacks[] = {{"error", t::error}, {"waits", t::wait}, {"site", t::site_answers}};
 constexpr Named cut_kinds[] = {
     {"both-ways", t::both_ways}, {"one-way", t::one_way}, {"partial", t::partial}};
 constexpr Named healings[] = {{"last-write-wins", t::last_write_wins}, {"keep-both", t::keep_both}};
@@ -99,10 +99,10 @@ void CapTheorem::declare() {
   controls_.choice("withdrawal", t::withdrawal, withdrawal_, withdrawals);
   controls_.slider("opening", t::opening, account_.opening, {100, 500, 100})
       .when([this] { return protocol_.requests().empty(); }, t::account_is_open);
-  declare_exploring();
+  declare_experiments();
 }
 
-void CapTheorem::declare_exploring() {
+void CapTheorem::declare_experiments() {
   const auto changed = [this] { act([this] { change_rules(); }); };
   controls_.explore(t::round_trip);
   controls_.choice("regions", t::regions, regions_, regions_apart).changed = changed;
@@ -113,7 +113,7 @@ void CapTheorem::declare_exploring() {
   controls_.explore(t::cp_reads);
   controls_.choice("cp-reads", t::cp_reads, reads_, needs).changed = changed;
   controls_.explore(t::otherwise);
-  controls_.choice("otherwise", t::otherwise, otherwise_, otherwises).changed = changed;
+  controls_.choice("otherwise", t::otherwise, otherwise_, fallbacks).changed = changed;
   controls_.explore(t::at_heal);
   controls_.choice("at-heal", t::at_heal, healing_, healings).changed = changed;
   controls_.explore(t::clients);
@@ -212,7 +212,7 @@ double CapTheorem::time_scale() const {
 void CapTheorem::begin_to_measure(News news) {
   news_ = std::move(news);
   outcome_.clear();
-  loss_ = {};
+  has_lost_write_ = false;
   for (std::uint32_t client = 0; client < 2; ++client) {
     if (!receipts_[client]) replies_[client] = {};
   }
@@ -233,7 +233,7 @@ double CapTheorem::longest_wait() const {
   return longest;
 }
 
-Text CapTheorem::left() const {
+Text CapTheorem::properties_kept() const {
   const bool quick = available() && (is_cut() || !waited());
   if (consistent() && quick) return t::so_far;
   if (!is_cut()) return consistent() ? "EC" : quick ? "EL" : "E";
@@ -270,7 +270,7 @@ bool CapTheorem::diverged() const {
 }
 
 bool CapTheorem::has_conflict() const {
-  return loss_.amount > 0 || (choice_ == Choice::ap && diverged());
+  return has_lost_write_ || (choice_ == Choice::ap && diverged());
 }
 
 int CapTheorem::lane_of(NodeId node, NodeId) const {
@@ -282,7 +282,7 @@ void CapTheorem::record_new_events(Milliseconds) {
   for (const SiteEvent& event : protocol_.take_events()) record_event(event);
   if (has_conflict() && meters_.violation.empty()) meters_.violation = t::why_conflict;
   if (!consistent()) meters_.violation = t::why_missed;
-  if (measured()) meters_.availability = protocol_.measured().answered_share();
+  if (measured()) meters_.has_served_all = meters_.has_served_all.value_or(true) && available();
   if (const SiteRequest* last = last_request())
     meters_.latency = last->outcome == SiteRequest::ok ? latency_of(*last) : "";
   if (consistent()) {

@@ -52,7 +52,7 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   bool waited() const { return longest_wait() >= round_trip(); }
   /// The properties that still hold: "CP" or "AP" during a partition, and otherwise "EC" or "EL".
   /// "so far" if nothing has been given up yet.
-  Text left() const;
+  Text properties_kept() const;
   /// Whether a read has succeeded. Until one has, consistency can't be judged.
   bool has_read() const;
   /// Whether each site has a withdrawal that the other lacks.
@@ -67,14 +67,23 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
     return request.writes && protocol_.both(request.value).newer != 0;
   }
 
-  /// The scene's meters. Only a change of mode clears them, since a crash or a healed link doesn't
-  /// undo a violation.
-  struct Meters {
-    Text violation{};                      // why consistency was violated, if it was
-    std::optional<double> availability{};  // empty until a request has finished
-    std::string latency{};                 // of the latest request, if it succeeded
+  /// The scene's meters: consistency, availability and the latest latency. Only a change of mode
+  /// clears them, since a crash or a healed link doesn't undo a violation.
+  std::vector<News> guarantees() const;
+  /// The cash that was paid, and what the bank deducted for it.
+  std::vector<News> books() const;
+  /// The latency and freshness of the last two reads.
+  std::vector<News> last_reads() const;
+
+  struct Replica {
+    std::uint32_t value = 0;
+    bool was_read = false;     // by the latest request
+    bool was_written = false;  // before the ATM paid, by the write that this request made or read
+    bool conflicts = false, is_behind = false;
+    Text remark{};  // "new", "old" or "conflict"
   };
-  const Meters& meters() const { return meters_; }
+  Replica replica(NodeId node) const;
+  NodeId replicas_needed(std::uint32_t client) const;
 
   /// The total that both ATMs have paid out.
   int cash_paid() const;
@@ -85,17 +94,14 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   bool reads_then_writes() const { return withdrawal_ == Withdrawal::read_then_write; }
   /// An ATM's latest request. Null if it has made none.
   const SiteRequest* last_request_at(std::uint32_t client) const;
-  /// The money that last-write-wins has dropped since the network or the mode changed.
-  struct Loss {
-    std::uint32_t client = 0;
-    int amount = 0;
-  };
-  const Loss& loss() const { return loss_; }
+  /// What an ATM's screen shows. Only a receipt survives a change of network or mode.
+  News screen_of(std::uint32_t client) const;
+  /// The request whose outcome is on that screen, if any, and what went wrong with it.
+  const SiteRequest* shown_at(std::uint32_t client) const;
+  Text problem_at(std::uint32_t client) const;
 
   /// The latest event.
   const News& news() const { return news_; }
-  /// What an ATM's screen shows. Only a receipt survives a change of network or mode.
-  const News& reply(int client) const { return replies_[client]; }
   /// "3", or "1+2" for a merged value.
   std::string value_label(std::uint32_t value) const;
   /// The balance that a register value stands for.
@@ -132,7 +138,7 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   enum class Withdrawal : std::uint8_t { atomic, read_then_write };
 
   bool full() const { return protocol_.requests().size() >= request_limit / 2; }
-  void declare_exploring();
+  void declare_experiments();
   void request(const char* id, Text label, std::uint32_t client, bool writes);
   void change_rules();
   void cut();
@@ -160,8 +166,12 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   int uncertainty_ms_ = 7;
   bool is_down_[TwoSites::nodes] = {};
   Account account_;
-  Loss loss_;
-  Meters meters_;
+  bool has_lost_write_ = false;  // since the network or the mode changed
+  struct Meters {
+    Text violation{};                      // why consistency was violated, if it was
+    std::optional<bool> has_served_all{};  // empty until a request has finished
+    std::string latency{};                 // of the latest request, if it succeeded
+  } meters_;
   std::string outcome_;  // how the latest conflict was resolved
   News news_, replies_[2];
   bool receipts_[2] = {};  // whether each reply is for a withdrawal

@@ -18,7 +18,7 @@ constexpr Question questions[] = {
     {"corners", t::ask_corners, "cp-reads", draw_with_model<cap_experiments::draw_triangle>, 220,
      false},
     {"heal", t::ask_heal, "at-heal", draw_with_model<cap_experiments::explain_conflicts>, 0, false},
-    {"news", t::ask_news, "", draw_with_model<cap_experiments::draw_handovers>, 220, false},
+    {"news", t::ask_news, "", draw_with_model<cap_experiments::draw_write_then_read>, 220, false},
     {"commit-wait", t::ask_commit_wait, "uncertainty",
      draw_with_model<cap_experiments::draw_commit_wait>, 220, false}};
 
@@ -35,18 +35,18 @@ std::array<Text, 3> things_to_try() {
 }  // namespace
 
 extern const Sim cap_theorem;
-const Sim cap_theorem = sim_of<CapTheorem, cap_scene::BankView>(
-    {.id = "cap-theorem",
-     .title = cap_theorem_texts::title,
-     .texts = cap_theorem_texts::all_texts,
-     .step = 0.5,
-     .first = "write-a,read-b,cut,heal",
-     .first_screen_override = "choice",
-     .questions = questions,
-     .tasks = cap_theorem_story,
-     .moments = moments,
-     .has_board = true,
-     .shows = show(Layout::bank, Part::consistency, Part::availability, Part::latency),
-     .things_to_try = things_to_try});
+const Sim cap_theorem =
+    sim_of<CapTheorem, cap_scene::BankView>({.id = "cap-theorem",
+                                             .title = cap_theorem_texts::title,
+                                             .texts = cap_theorem_texts::all_texts,
+                                             .step = 0.5,
+                                             .first = "write-a,read-b,cut,heal",
+                                             .first_screen_override = "choice",
+                                             .questions = questions,
+                                             .tasks = cap_theorem_story,
+                                             .moments = moments,
+                                             .has_board = true,
+                                             .shows = show(Layout::bank, Part::latency),
+                                             .things_to_try = things_to_try});
 
 }  // namespace microsims

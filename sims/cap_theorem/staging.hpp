@@ -7,13 +7,12 @@ namespace microsims::cap_scene {
 
 enum class Layout { bank };
 
-/// Each is an entry, or two, of the score between the sites.
+/// The meters show consistency and availability, unless `books` or `reads` replaces them.
 enum class Part {
-  consistency,
-  availability,
-  latency,
-  books,  ///< the cash that was paid, and what the bank deducted
-  reads   ///< the last two reads, with their latencies
+  overlap,  ///< the replicas in a read's majority, in its write's, and in both
+  latency,  ///< a third meter
+  books,    ///< the cash that was paid, and what the bank deducted
+  reads     ///< the last two reads, with their latencies
 };
 
 }  // namespace microsims::cap_scene

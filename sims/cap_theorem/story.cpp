@@ -140,11 +140,7 @@ tasks::Status heist_goal(const tasks::Attempt& attempt, const CapTheorem& bank) 
   }
   const int most = bank.cash_paid() + most_cash(bank.newest_balance(), held, left);
   if (most >= cash_to_collect) return {};
-  const bool holds_old = std::any_of(held.begin(), held.end(), [&](int balance) {
-    return balance != 0 && balance != bank.newest_balance();
-  });
-  return lost(holds_old ? texts::heist_stuck : texts::heist_current,
-              {{"most", CapTheorem::dollars(most)}});
+  return lost(texts::heist_stuck, {{"most", CapTheorem::dollars(most)}});
 }
 
 }  // namespace
@@ -158,12 +154,11 @@ const tasks::Story& cap_theorem_story() {
       .steps =
           {{.texts = texts::tasks::majority(),
             .controls = "write-a,read-b",
-            .shows_once_won = parts(Part::consistency),
+            .shows = show(Layout::bank, Part::overlap),
             .goal = goal<majority_goal>,
             .solution = "write-a ... read-b ..."},
            {.texts = texts::tasks::partition(),
             .controls = "cut,write-a,read-b",
-            .shows = show(Layout::bank, Part::consistency, Part::availability),
             .correct = 3,
             .goal = goal<partition_goal>,
             .solution = "cut +900 write-a ... read-b ..."},
@@ -171,7 +166,6 @@ const tasks::Story& cap_theorem_story() {
             .settings = "choice=ap",
             .start = "cut",
             .controls = "write-a,read-b",
-            .shows = show(Layout::bank, Part::consistency, Part::availability),
             .goal = goal<available_goal>,
             .solution = "write-a ... +900 read-b ..."},
            {.texts = texts::tasks::heal(),
@@ -198,7 +192,6 @@ const tasks::Story& cap_theorem_story() {
             .solution = "read-a ... read-b ... write-a ... write-b ..."}},
       .puzzles = {{.texts = texts::tasks::outage(),
                    .controls = "cut,node-*,read-*",
-                   .shows_once_won = parts(Part::consistency, Part::availability),
                    .goal = goal<outage_goal>,
                    .solution = "cut +900 node-1=false +900 read-a ... read-b ...",
                    .budget = {"cut,node-*", most_faults},

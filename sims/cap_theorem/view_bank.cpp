@@ -1,7 +1,5 @@
 #include "cap_theorem/view_bank.hpp"
 
-#include <algorithm>
-
 #include "cap_theorem/staging.hpp"
 #include "cap_theorem/texts.hpp"
 #include "stage/cast/cast.hpp"
@@ -11,51 +9,50 @@ namespace microsims::cap_scene {
 namespace {
 
 using namespace cast;
-using distributed::replication::Cut, distributed::replication::Needs;
+using distributed::replication::Cut;
 namespace t = cap_theorem_texts;
 
 struct BankPlan {
   Box sites[2];
-  Box atm;  // centered on its site, so x is unused
-  float screen, lane, replicas, radius, pitch;
-  Point link[4], link_label;
-  float label_width;
-  Seats score;
-  float score_width;
-  std::size_t most_scores;
+  Point atm_size;
+  float screen_height, key_pitch;
+  float wire_length, replica_radius, replica_pitch;
+  Box link;  // it runs down the left edge, along the bottom and up the right edge
+  Placement link_label;
+  Side link_chip;
+  float link_label_width;
+  Seats meters;
+  float meter_width;
+  std::size_t most_meters;
 };
 constexpr BankPlan wide_bank{.sites = {{2, 2, 404, 526}, {694, 2, 304, 526}},
-                             .atm = {0, 48, 232, 268},
-                             .screen = 84,
-                             .lane = 336,
-                             .replicas = 432,
-                             .radius = 60,
-                             .pitch = 130,
-                             .link = {{406, 436}, {406, 436}, {694, 436}, {694, 436}},
-                             .link_label = {550, 498},
-                             .label_width = 280,
-                             .score = {{436, 44}, {0, 104}},
-                             .score_width = 228,
-                             .most_scores = 3};
+                             .atm_size = {232, 276},
+                             .screen_height = 84,
+                             .key_pitch = 46,
+                             .wire_length = 58,
+                             .replica_radius = 60,
+                             .replica_pitch = 130,
+                             .link = {406, 436, 288, 0},
+                             .link_label = {.side = Side::below, .gap = 2},
+                             .link_chip = Side::above,
+                             .link_label_width = 280,
+                             .meters = {.first = {436, 44}, .step = {0, 104}},
+                             .meter_width = 228,
+                             .most_meters = 3};
 constexpr BankPlan narrow_bank{.sites = {{3, 0, 228, 324}, {235, 0, 152, 324}},
-                               .atm = {0, 21, 140, 167},
-                               .screen = 52,
-                               .lane = 197,
-                               .replicas = 244,
-                               .radius = 30,
-                               .pitch = 75,
-                               .link = {{112, 326}, {112, 348}, {278, 348}, {278, 326}},
-                               .link_label = {52, 348},
-                               .label_width = 100,
-                               .score = {{14, 380}, {195, 0}},
-                               .score_width = 164,
-                               .most_scores = 2};
-
-struct Score {
-  std::string verdict, why;
-  Color color = Color::idle;
-  double bar = 0;  // a latency, as a share of two round trips
-};
+                               .atm_size = {140, 167},
+                               .screen_height = 52,
+                               .key_pitch = 39,
+                               .wire_length = 25,
+                               .replica_radius = 30,
+                               .replica_pitch = 75,
+                               .link = {112, 326, 166, 22},
+                               .link_label = {.side = Side::left, .gap = 1.5f},
+                               .link_chip = Side::right,
+                               .link_label_width = 96,
+                               .meters = {.first = {14, 380}, .step = {195, 0}},
+                               .meter_width = 164,
+                               .most_meters = 2};
 
 // Lane 0 is ATM A, the next five are the replicas, and the last is ATM B.
 bool is_atm_lane(int lane) {
@@ -79,125 +76,94 @@ struct BankScene {
   const SiteRequest* latest = bank.last_request();
   float em = board.em();
 
-  std::uint32_t value_of(NodeId node) const {
-    return static_cast<std::uint32_t>(sites.cluster().value(node));
+  Box atm_of(std::uint32_t site) const {
+    return inside(plan.sites[site], Side::above, 1.6f).box_for(plan.atm_size, em);
   }
 
-  // The request whose outcome is on an ATM's screen.
-  const SiteRequest* shown_at(std::uint32_t site) const {
-    return bank.reply(static_cast<int>(site)).head.empty() ? nullptr : bank.last_request_at(site);
-  }
-
-  bool was_read(NodeId node) const {
-    if (!latest || latest->writes || sites.cluster().reads().empty()) return false;
-    // A write that arrived since has replaced the balance that a stale read got.
-    if (latest->missed && value_of(node) != latest->value) return false;
-    const std::vector<NodeId>& used = sites.cluster().reads().back().consulted;
-    return std::find(used.begin(), used.end(), node) != used.end();
-  }
-
-  Point seat_of(NodeId node, float pitch, float y) const {
+  // A site's replicas are in a row, `drop` below its ATM.
+  Point seat_of(NodeId node, float pitch, float drop) const {
     const std::uint32_t site = site_of(node);
-    const auto count =
-        static_cast<int>(site ? TwoSites::nodes - TwoSites::larger : TwoSites::larger);
-    return row(count, {plan.sites[site].center().x, y},
-               pitch)[static_cast<int>(node - site * TwoSites::larger)];
+    const int count = site ? TwoSites::nodes - TwoSites::larger : TwoSites::larger;
+    const Seats seats = row(count, Point{0, drop} + atm_of(site).bottom_middle(), pitch);
+    return seats[static_cast<int>(node - site * TwoSites::larger)];
+  }
+
+  Box token_of(NodeId node) const {
+    const float radius = plan.replica_radius;
+    return box_around(seat_of(node, plan.replica_pitch, plan.wire_length + radius), radius);
   }
 
   Route route_to(NodeId node) const {
-    return via_height(
-        seat_of(node, site_of(node) ? plan.pitch : 2.4f * wire_width(board), plan.atm.bottom()),
-        seat_of(node, plan.pitch, plan.replicas - plan.radius - 2), plan.lane);
+    const Point start = seat_of(node, site_of(node) ? plan.replica_pitch : em, 0);
+    return via_height(start, token_of(node).top_middle(), start.y + 0.38f * plan.wire_length);
   }
 
   Route link_from(std::uint32_t site) const {
-    Route route;
-    for (const Point corner : plan.link) route.add(corner);
+    const Box& link = plan.link;
+    const Route route = via_height(link.top_left(), {link.right(), link.y}, link.bottom());
     return site == 0 ? route : route.reversed();
   }
 
   void draw_replica(NodeId node) const {
-    const std::uint32_t site = site_of(node), value = value_of(node);
-    const SiteRequest* request = shown_at(site);
-    if (was_read(node) && latest->client == site) {
+    const CapTheorem::Replica replica = bank.replica(node);
+    const SiteRequest* request = bank.shown_at(site_of(node));
+    const bool is_up = bank.is_up(node), shows_overlap = board.shows(Part::overlap);
+    if (replica.was_read && latest->client == site_of(node)) {
       draw_wire(board, route_to(node).reversed(), Color::read);
-    } else if (request && request->writes && request->value == value && bank.is_up(node)) {
-      draw_wire(board, route_to(node), Color::write);
+    } else if (request && request->writes && request->value == replica.value && is_up) {
+      draw_wire(board, route_to(node), Color::write, request != latest);
     } else {
-      draw_idle_wire(board, route_to(node), !bank.is_up(node));
+      draw_idle_wire(board, route_to(node), !is_up);
     }
-    bool is_old = false, is_new = false;
-    for (NodeId other = 0; other < TwoSites::nodes; ++other) {
-      if (value_of(other) == value) continue;
-      (sites.cluster().version(other) > sites.cluster().version(node) ? is_old : is_new) = true;
-    }
-    // A write to a connected majority simply replaces the other balance.
-    const bool conflicts =
-        bank.diverged() && (bank.is_cut() || sites.rules().writes == Needs::site);
+    const bool is_in_both = shows_overlap && replica.was_read && replica.was_written;
+    const Color color = is_in_both                                 ? Color::good
+                        : replica.was_read                         ? Color::read
+                        : replica.conflicts                        ? Color::conflict
+                        : replica.value != 0 && !replica.is_behind ? Color::write
+                                                                   : Color::idle;
     const std::string name = CapTheorem::replica_name(node);
-    const bool is_up = bank.is_up(node);
-    const bool is_tight = node == 1 && stagger(board, plan.pitch, 1) > 0;
-    draw_server(board,
-                {.at = seat_of(node, plan.pitch, plan.replicas),
-                 .radius = plan.radius,
-                 .number = phrase({node + 1}),
-                 .name = name,
-                 .value = bank.money(value),
-                 .detail = conflicts ? t::in_conflict
-                           : is_old  ? t::is_old
-                           : is_new  ? t::is_new
-                                     : Text{},
-                 .color = was_read(node)          ? Color::read
-                          : conflicts             ? Color::conflict
-                          : value != 0 && !is_old ? Color::write
-                                                  : Color::idle,
-                 .health = !is_up                 ? Health::down
-                           : is_old && !conflicts ? Health::behind
-                                                  : Health::up,
-                 .chips = {{crash_chip({CapTheorem::node_control(node), !is_up}, is_up, name)},
-                           is_tight ? Side::above : Side::below,
-                           is_tight ? -4.f : 0.f}});
-  }
-
-  Text verdict_at(std::uint32_t site) const {
-    const SiteRequest* request = shown_at(site);
-    if (!request) return {};
-    if (request->outcome != SiteRequest::ok)
-      return sites.reached(site) < TwoSites::majority ? t::stamp_no_majority : Text{};
-    if (request->missed) return t::old_value;
-    if (request->writes && bank.reply(static_cast<int>(site)).tone == Tone::bad)
-      return t::stamp_lost;
-    return bank.balance(request->value) < 0 ? t::stamp_overdrawn : Text{};
+    const bool is_tight = node == 1 && stagger(board, plan.replica_pitch, 1) > 0;
+    const Server server{
+        .at = token_of(node).center(),
+        .radius = plan.replica_radius,
+        .number = phrase({node + 1}),
+        .name = name,
+        .value = bank.money(replica.value),
+        .detail = replica.remark,
+        .color = color,
+        .health = !is_up              ? Health::down
+                  : replica.is_behind ? Health::behind
+                                      : Health::up,
+        .chips = {{crash_chip({CapTheorem::node_control(node), !is_up}, is_up, name)},
+                  is_tight ? Side::above : Side::below,
+                  is_tight ? -4.f : 0.f}};
+    const Box token = draw_server(board, server);
+    if (!shows_overlap || !(replica.was_read || replica.was_written)) return;
+    const Text quorum = is_in_both ? t::in_both : replica.was_read ? t::pill_read : t::pill_write;
+    draw_tag(board, below(token), quorum, color);
   }
 
   void draw_screen(std::uint32_t site, const Box& screen) const {
-    const SiteRequest* last = bank.last_request_at(site);
-    const bool is_waiting = last && last->outcome == SiteRequest::waiting;
-    News reply = bank.reply(static_cast<int>(site));
-    if (reply.head.empty()) {
-      reply = {Tone::plain, is_waiting ? "…" : t::welcome, is_waiting ? t::please_wait : ""};
-    } else if (bank.reads_then_writes() && last->writes && last->outcome == SiteRequest::ok) {
-      const int amount = Account::withdrawal[site];
-      reply.words = fill(t::subtraction,
-                         {{"balance", CapTheorem::dollars(bank.balance(last->value) + amount)},
-                          {"amount", CapTheorem::dollars(amount)}});
-    }
+    const News reply = bank.screen_of(site);
     const Hue& red = light_theme().pieces[static_cast<std::size_t>(Color::bad)];
-    const bool is_long = board.measure(reply.head, {Size::figure}).x > screen.width - 4;
+    const Type large{Size::figure, reply.tone == Tone::bad ? red.text : ink};
     board.box(screen, 0.4f * em, {board.theme().paper, board.hue(Color::idle).edge, 1.5f});
-    board.text({screen.center().x, screen.y + 1.25f * em}, reply.head,
-               {is_long ? Size::subhead : Size::figure, reply.tone == Tone::bad ? red.text : ink});
-    const Point below{screen.center().x, screen.bottom() - 0.85f * em};
-    if (const Text verdict = verdict_at(site); !verdict.empty()) {
-      draw_stamp(board, below + Point{0, 0.42f * em}, verdict);
+    board.text(inside(screen, Side::above, 0.03f), reply.head,
+               board.shrunk_to_fit(reply.head, screen.width - 4, large));
+    // If both ATMs have a problem, only the later one gets a stamp.
+    const Text problem = bank.problem_at(site);
+    if (!problem.empty() &&
+        (bank.problem_at(1 - site).empty() || bank.shown_at(site) > bank.shown_at(1 - site))) {
+      draw_stamp(board, below(screen, -1.59f), problem);
     } else {
-      board.text(below, reply.words, {.color = ink, .is_bold = false});
+      board.text(inside(screen, Side::below, 0.24f), problem.empty() ? reply.words : problem,
+                 {.color = ink, .is_bold = false});
     }
   }
 
   void draw_slot(std::uint32_t site, Point at) const {
     board.box(Box::around(at, 5.4f * em, 0.4f * em), em, {ink});
-    const SiteRequest* paid = shown_at(site);
+    const SiteRequest* paid = bank.shown_at(site);
     if (!paid || !paid->writes || paid->outcome != SiteRequest::ok) return;
     const Hue& green = light_theme().pieces[static_cast<std::size_t>(Color::good)];
     const Box bill{at.x - 2.1f * em, at.y, 4.2f * em, 1.5f * em};
@@ -207,60 +173,38 @@ struct BankScene {
   }
 
   // The prop: an ATM, with a screen, two keys and a cash slot.
-  void draw_atm(std::uint32_t site, std::string_view name) const {
+  void draw_atm(std::uint32_t site) const {
     const Hue& steel = board.hue(Color::idle);
-    const float x = plan.sites[site].center().x;
     const std::string amount = CapTheorem::dollars(Account::withdrawal[site]);
+    const NamedValues values = {{"client", site_letters[site]}, {"amount", amount}};
     const Command write{site ? "write-b" : "write-a", {}}, read{site ? "read-b" : "read-a", {}};
-    const bool has_both = board.offers(write) && board.offers(read);
-    Box rest = moved(plan.atm, {x - plan.atm.width / 2, 0});
+    const float key_pitch = board.offers(write) && board.offers(read) ? plan.key_pitch : 0;
+    Box rest = atm_of(site);
     {
       const Pen::Scope piece = board.piece(rest, Color::idle);
       board.box(moved(rest, {0, 0.25f * em}), 0.9f * em, {steel.edge});
       board.box(rest, 0.9f * em, {steel.fill, steel.edge, 1.5f});
-      board.text(cut_top(rest, 1.65f * em).center(), name, {.color = steel.ink});
-      // On the narrow board, two keys need the slot's room to be a finger apart.
-      if (board.is_wide() || !has_both) draw_slot(site, {x, cut_bottom(rest, 1.8f * em).y});
+      board.text(cut_top(rest, 1.65f * em).center(),
+                 phrase({fill(t::site, values), " · ", fill(t::client, values)}),
+                 {.color = steel.ink});
+      draw_screen(site, cut_top(rest, plan.screen_height).middle(rest.width, 0.3f * em));
+      // The slot gives way if the keys need its room.
+      if (rest.height > 2 * key_pitch + 1.8f * em)
+        draw_slot(site, cut_bottom(rest, 1.8f * em).top_middle());
     }
-    {
-      const Box screen =
-          cut_top(rest, plan.screen).middle(rest.width - board.pick(0.9f, 0.6f) * em);
-      const Pen::Scope piece = board.piece(screen, Color::idle);
-      draw_screen(site, screen);
-    }
-    const Seats keys =
-        column(2, {x, rest.center().y + 2}, has_both ? board.pick(2.3f, 2.8f) * em : 0);
-    const auto action = [&](const Command& command) {
-      return touch::Action{command, bank.controls().find(command.id)->label};
-    };
+    const Seats keys = column(2, Point{0, 2} + rest.center(), key_pitch);
     draw_chip(board, keys[0],
-              {fill(t::key_withdraw, {{"amount", amount}}), action(write), Color::write});
-    draw_chip(board, keys[1], {t::key_balance, action(read), Color::read});
+              {fill(t::key_withdraw, values), board.action_for(write), Color::write});
+    draw_chip(board, keys[1], {t::key_balance, board.action_for(read), Color::read});
   }
 
   void draw_site(std::uint32_t site) const {
-    const Box& ground = plan.sites[site];
-    draw_ground(board, ground, 1.2f * em);
-    const SiteRequest* request = shown_at(site);
-    const Needs needs = request && !request->writes ? sites.rules().reads : sites.rules().writes;
-    const bool is_local = needs == Needs::site ||
-                          (request && request->alone &&
-                           sites.rules().otherwise == distributed::replication::Otherwise::site);
-    const NodeId needed = is_local ? 1 : TwoSites::majority, reached = sites.reached(site);
-    const std::string title = fill(t::site, {{"client", site_letters[site]}});
-    const std::string reach = fill(t::reaches, {{"reached", reached}, {"needed", needed}});
-    const std::string name = fill(t::client, {{"client", site_letters[site]}});
-    // Where the site's name doesn't fit beside its reach, it goes on the ATM.
-    const bool has_title = board.measure(phrase({title, reach})).x + 2 * em < plan.sites[1].width;
-    const float y = (ground.y + plan.atm.y) / 2 + 1;
-    if (has_title) board.text({ground.x + 0.9f * em, y}, title, {.align = Align::left});
-    const float width = board.measure(reach, {.is_bold = false}).x;
-    const float x = has_title ? ground.right() - 0.9f * em - width / 2 : ground.center().x;
-    board.text(board.kept_inside(Box::around({x, y}, width, em)).center(), reach,
-               {.color = reached < needed ? board.hue(Color::bad).text : board.theme().text_soft,
-
-                .is_bold = false});
-    draw_atm(site, has_title ? name : phrase({title, " · ", name}));
+    const NodeId needed = bank.replicas_needed(site), reached = sites.reached(site);
+    draw_ground(board, plan.sites[site], 1.2f * em);
+    draw_text(board, above(atm_of(site), 0.15f),
+              fill(t::reaches, {{"reached", reached}, {"needed", needed}}),
+              reached < needed ? Color::bad : Color::idle, {.is_bold = false});
+    draw_atm(site);
     for (NodeId node = 0; node < TwoSites::nodes; ++node) {
       if (site_of(node) == site) draw_replica(node);
     }
@@ -268,34 +212,27 @@ struct BankScene {
 
   void draw_site_link() const {
     // Indexed by Cut.
-    constexpr Text cuts[] = {{}, t::cut_head, t::cut_one_way, t::cut_partial};
+    constexpr Text labels[] = {t::link_round_trip, t::cut_head, t::cut_one_way, t::cut_partial};
     const bool is_cut = bank.is_cut();
     // The link shows which way the latest request's data crossed it.
     Color flow = Color::idle;
     std::uint32_t from = 0;
     for (NodeId node = 0; latest && !is_cut && node < TwoSites::nodes; ++node) {
       if (site_of(node) == latest->client) continue;
-      if (latest->writes ? value_of(node) != latest->value : !was_read(node)) continue;
+      const CapTheorem::Replica replica = bank.replica(node);
+      if (latest->writes ? replica.value != latest->value : !replica.was_read) continue;
       flow = latest->writes ? Color::write : Color::read;
       from = latest->writes ? latest->client : 1 - latest->client;
     }
     const touch::Action toggle{{is_cut ? "heal" : "cut", {}}, is_cut ? t::tip_heal : t::tip_cut};
     const Route route = link_from(from);
+    const Box stretch{plan.link.x, plan.link.bottom(), plan.link.width, 0};
+    hang_chips(board, stretch, {{{is_cut ? t::heal : t::cut, toggle}}, plan.link_chip, em, false});
     draw_link(board, {.route = route, .is_cut = is_cut, .toggle = toggle, .flow = flow});
-    const Box knot = Box::around(board.pick(route.at(0.5f), plan.link[2]), 2, is_cut ? 34 : 2);
-    hang_chips(board, knot,
-               {{{is_cut ? t::heal : t::cut, toggle}},
-                board.pick(Side::above, Side::right),
-                board.pick(is_cut ? 10.f : 26.f, 8.f),
-                false});
-    if (!is_cut) {
-      draw_note(board, plan.link_label,
-                fill(t::link_round_trip, {{"time", ms_text(bank.round_trip())}}), Align::center,
-                plan.label_width);
-      return;
-    }
-    board.text(plan.link_label, cuts[static_cast<std::size_t>(sites.cut())],
-               {.color = board.hue(Color::bad).text, .width = plan.label_width});
+    draw_text(board, plan.link_label(stretch),
+              fill(labels[static_cast<int>(sites.cut())], {{"time", ms_text(bank.round_trip())}}),
+              is_cut ? Color::bad : Color::idle,
+              {.width = plan.link_label_width, .is_bold = is_cut});
     // A balance that the other site lacks gets no farther than the cut.
     for (std::uint32_t site = 0; site < 2 && sites.cut() == Cut::whole; ++site) {
       const bool is_ahead = sites.value(site) != sites.value(1 - site) &&
@@ -307,77 +244,23 @@ struct BankScene {
     }
   }
 
-  // Leaves out writes in flight, so that the deduction changes together with the cash.
-  int acknowledged_balance() const {
-    const SiteRequest* newest = nullptr;
-    for (const SiteRequest& write : sites.requests()) {
-      if (write.writes && write.outcome == SiteRequest::ok &&
-          (!newest || write.version > newest->version))
-        newest = &write;
+  void draw_meters() const {
+    const std::vector<News> meters = board.shows(Part::books)   ? bank.books()
+                                     : board.shows(Part::reads) ? bank.last_reads()
+                                                                : bank.guarantees();
+    const std::size_t most = board.shows(Part::latency)   ? plan.most_meters
+                             : board.shows(Part::overlap) ? 1
+                                                          : 2;
+    for (std::size_t i = 0; i < std::min(meters.size(), most); ++i) {
+      const Color color = tone_color(meters[i].tone);
+      const Box badge = box_around(plan.meters[static_cast<int>(i)], 0.8f * em);
+      if (color != Color::idle)
+        draw_badge(board, verdict_icon(color), badge.center(), badge.width / 2, color);
+      const Box head = draw_text(board, right_of(badge), meters[i].head, color, {Size::subhead});
+      const Type note{Size::label, board.theme().text_soft, Align::left, plan.meter_width, false};
+      if (head.bottom() + board.measure(meters[i].words, note).y < board.bounds().height)
+        board.text(below(head, 0, Flush::start), meters[i].words, note);
     }
-    return bank.balance(newest ? newest->value : 0);
-  }
-
-  std::vector<Score> scores() const {
-    const auto& [violation, availability, latency] = bank.meters();
-    std::vector<Score> all;
-    if (board.shows(Part::consistency)) {
-      all.push_back(!violation.empty() ? Score{t::not_consistent, violation, Color::bad}
-                    : availability     ? Score{t::is_consistent, t::why_fresh, Color::good}
-                                       : Score{t::consistency, t::not_measured});
-    }
-    if (board.shows(Part::availability)) {
-      all.push_back(!availability       ? Score{t::availability, t::not_measured}
-                    : *availability < 1 ? Score{t::not_available, t::why_unserved, Color::bad}
-                                        : Score{t::is_available, t::why_served, Color::good});
-    }
-    if (board.shows(Part::latency) && !latency.empty()) all.push_back({latency, t::why_latency});
-    if (board.shows(Part::books)) {
-      const int paid = bank.cash_paid(), debited = bank.opening_balance() - acknowledged_balance();
-      const bool is_short =
-          paid > debited && !bank.is_cut() && (bank.reads_then_writes() || !bank.moving());
-      all.push_back({CapTheorem::dollars(paid), t::cash});
-      all.push_back({CapTheorem::dollars(debited), t::debited});
-      if (is_short) {
-        all.back() = {fill(t::unaccounted, {{"amount", CapTheorem::dollars(paid - debited)}}),
-                      fill(t::only_debited, {{"amount", CapTheorem::dollars(debited)}}),
-                      Color::bad};
-      }
-    }
-    if (!board.shows(Part::reads)) return all;
-    for (const SiteRequest& read : sites.requests()) {
-      if (read.writes || read.outcome != SiteRequest::ok) continue;
-      if (all.size() == 2) all.erase(all.begin());
-      const double trips =
-          distributed::simulation::to_milliseconds(read.ended - read.called) / bank.round_trip();
-      // Only an AP read can finish without a round trip to the other site.
-      all.push_back(
-          {fill(trips < 1 ? t::ap_read : t::cp_read, {{"time", CapTheorem::latency_of(read)}}),
-           read.missed ? t::read_stale : t::read_fresh, read.missed ? Color::bad : Color::good,
-           trips / 2});
-    }
-    return all;
-  }
-
-  void draw_score(const Score& score, Point at) const {
-    const Hue& hue = board.hue(score.color);
-    const bool is_judged = score.color != Color::idle;
-    const Pen::Scope noun = board.as_noun(score.color);
-    if (is_judged) {
-      draw_badge(board, score.color == Color::good ? Icon::check : Icon::cross, at, 0.8f * em,
-                 score.color);
-    }
-    at.x += 1.2f * em;
-    board.text(at, score.verdict, {Size::subhead, is_judged ? hue.text : 0, Align::left});
-    // Only the wide board has room for a second line.
-    const float width = board.pick(plan.score_width, 0.f);
-    const Point size = board.measure(score.why, {.width = width, .is_bold = false});
-    if (size.x > plan.score_width) return;
-    const Box why =
-        draw_note(board, at + Point{0, 0.75f * em + size.y / 2}, score.why, Align::left, width);
-    if (!board.is_wide() || score.bar == 0) return;
-    const float length = width * static_cast<float>(std::min(score.bar, 1.));
-    board.box({at.x, why.bottom() + 6, length, em}, 4, {hue.fill});
   }
 
   std::optional<Flight> flight_of(const Message& message) const {
@@ -397,16 +280,13 @@ struct BankScene {
                to = static_cast<NodeId>(message.to - 1);
     if (is_atm_lane(message.from)) return Flight{route_to(to), "", color};
     if (is_atm_lane(message.to)) return Flight{route_to(from).reversed(), "", color};
-    const float y = plan.replicas + plan.radius;
-    return Flight{{seat_of(from, plan.pitch, y), seat_of(to, plan.pitch, y)}, "", color};
+    return Flight{{token_of(from).bottom_middle(), token_of(to).bottom_middle()}, "", color};
   }
 
   void draw() const {
     draw_site_link();
     for (std::uint32_t site = 0; site < 2; ++site) draw_site(site);
-    const std::vector<Score> all = scores();
-    for (std::size_t i = 0; i < std::min(all.size(), plan.most_scores); ++i)
-      draw_score(all[i], plan.score[static_cast<int>(i)]);
+    draw_meters();
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }
 };

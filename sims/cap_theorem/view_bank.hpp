@@ -1,5 +1,5 @@
 #pragma once
-// The scene: two sites, each with an ATM above its replicas, and the link and the score between them.
+// The scene: two sites, each with an ATM above its replicas, and the link and the meters between them.
 
 #include "cap_theorem/model.hpp"
 #include "stage/draw/view.hpp"

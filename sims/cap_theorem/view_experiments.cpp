@@ -28,19 +28,10 @@ void draw_corner(const Canvas& canvas, const Corner& corner, float radius, const
                  bool words_above, float room) {
   const Theme& theme = canvas.theme();
   const Hue& hue = corner.given_up ? theme.red : corner.lit ? lit : theme.plain;
-  if (corner.given_up) {
-    // The cross goes on the rim so that the letter stays legible.
-    canvas.disc(corner.at, radius, theme.region, hue.text, 2.5f);
-    canvas.text(corner.at, corner.letter,
-                {.size = TextSize::strong, .color = hue.text, .align = Align::center});
-    const ImVec2 sign{corner.at.x + radius * 0.6f + 6, corner.at.y - radius * 0.6f - 4};
-    canvas.disc(sign, 7, theme.red.fill);
-    draw_cross(canvas, sign, 3, theme.red.ink);
-  } else {
-    canvas.disc(corner.at, radius, hue.fill, hue.edge, 1.75f);
-    canvas.text(corner.at, corner.letter, {TextSize::strong, hue.ink, Align::center});
-  }
+  canvas.disc(corner.at, radius, hue.fill, hue.edge, 1.75f);
+  canvas.text(corner.at, corner.letter, {TextSize::strong, hue.ink, Align::center});
   const auto [x, y] = corner.at;
+  if (corner.given_up) draw_cross(canvas, {x + radius + 8, y - radius}, 4, hue.text);
   const TextStyle name{TextSize::strong, theme.text, Align::center, room};
   const TextStyle words{TextSize::small, corner.given_up || corner.lit ? hue.text : theme.text_soft,
                         Align::center, room};
@@ -60,7 +51,7 @@ std::vector<ImVec2> try_waits(float uncertainty) {
 }
 
 // The combined latency of a write and a read at each distance.
-std::vector<ImVec2> try_handovers(const ModelledSystem& system) {
+std::vector<ImVec2> write_then_read_latencies(const ModelledSystem& system) {
   std::vector<ImVec2> points;
   for (const double round_trip : {81, 87, 145, 230, 310}) {
     const Time way = distributed::simulation::milliseconds(round_trip / 2);
@@ -116,7 +107,7 @@ void draw_triangle(const Canvas& canvas, const Box& box, const CapTheorem& model
                                left ? 3.f : 1.5f);
   }
   if (judged) {
-    const Text left = model.left();
+    const Text left = model.properties_kept();
     const bool letters = left.english() != t::so_far.english();
     canvas.text({middle, top + (base - top) * 0.66f}, left,
                 {.size = letters ? TextSize::title : TextSize::strong, .align = Align::center});
@@ -173,11 +164,11 @@ void draw_commit_wait(const Canvas& canvas, const Box& box, const CapTheorem& mo
                    t::wrong_order});
 }
 
-void draw_handovers(const Canvas& canvas, const Box& box, const CapTheorem&) {
+void draw_write_then_read(const Canvas& canvas, const Box& box, const CapTheorem&) {
   const Theme& theme = canvas.theme();
   canvas.answer().lines = {t::news_words};
-  static const auto ap = try_handovers(modelled_systems[0]);
-  static const auto cp = try_handovers(modelled_systems[1]);
+  static const auto ap = write_then_read_latencies(modelled_systems[0]);
+  static const auto cp = write_then_read_latencies(modelled_systems[1]);
   constexpr float farthest = 160;
   draw_line_chart(canvas, box,
                   {{{t::least, {{0, 0}, {farthest, farthest}}, theme.purple, true},

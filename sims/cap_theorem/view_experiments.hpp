@@ -13,7 +13,7 @@ void draw_trade_off(const Canvas& canvas, const Box& box, const CapTheorem& mode
 /// Misordered writes against commit wait.
 void draw_commit_wait(const Canvas& canvas, const Box& box, const CapTheorem& model);
 /// The latency of a write and a read against the distance between the sites.
-void draw_handovers(const Canvas& canvas, const Box& box, const CapTheorem& model);
+void draw_write_then_read(const Canvas& canvas, const Box& box, const CapTheorem& model);
 /// The PACELC classes of real systems.
 void explain_systems(const Canvas& canvas, const Box& box, const CapTheorem& model);
 /// The result of a read at site B under each type of partition.

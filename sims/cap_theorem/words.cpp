@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "cap_theorem/model.hpp"
-#include "cap_theorem/text_lists.hpp"
+#include "cap_theorem/texts.hpp"
 #include "history/contradiction.hpp"
 #include "history/linearizability.hpp"
 
@@ -45,7 +45,8 @@ std::vector<Lane> CapTheorem::lanes() const {
 }
 
 Text CapTheorem::description_of(SiteStudy::Fate fate) {
-  return t::fates[static_cast<int>(fate)];
+  constexpr Text fates[] = {t::fate_error, t::fate_wait, t::fate_old_value, t::fate_fresh};
+  return fates[static_cast<int>(fate)];
 }
 
 std::string CapTheorem::value_label(std::uint32_t value) const {
@@ -108,6 +109,11 @@ void CapTheorem::record_event(const SiteEvent& event) {
                   seen,
                   fill(request.writes ? t::reply_wrote : t::reply_read, {{"time", time}})};
       }
+      if (request.writes && reads_then_writes()) {
+        const int amount = Account::withdrawal[request.client];
+        report.small = fill(t::subtraction, {{"balance", dollars(balance(request.value) + amount)},
+                                             {"amount", dollars(amount)}});
+      }
       break;
     }
     case SiteEvent::refused:
@@ -131,7 +137,7 @@ void CapTheorem::record_event(const SiteEvent& event) {
       }
       outcome_ = fill(t::forgot, {{"amount", dollars(missing)}});
       for (const SiteRequest& write : protocol_.requests()) {
-        if (write.writes && write.value == event.value) loss_ = {write.client, missing};
+        if (write.writes && write.value == event.value) has_lost_write_ = true;
         News& reply = replies_[write.client];
         if (!write.writes || write.value != event.value || reply.head != value) continue;
         reply = {Tone::bad, value, ""};
@@ -242,6 +248,11 @@ std::string CapTheorem::describe() const {
                 fill(t::sites_hold,
                      {{"a", money(protocol_.value(0))}, {"b", money(protocol_.value(1))}})});
   if (newest_balance() < 0) append(text, {" ", t::told_overdrawn});
+  // Unlike the counts below, the meters remember what happened before the network changed.
+  for (const News& meter : guarantees()) {
+    if (meter.tone == Tone::bad)
+      append(text, {" ", fill(t::full_stop, {{"sentence", meter.head}})});
+  }
   if (!this->measured()) return text;
   append(text, {" ", fill(t::answered_of,
                           {{"answered", measured.answered}, {"asked", measured.requests}})});

@@ -45,7 +45,7 @@ TEST_CASE("Both sites start with the same value, and nothing is given up", "[cap
              ContainsSubstring(R"("requests":[],"measured":{"linearizable":true,)"
                                R"("answeredShare":1},"givenUp":null,"pacelc":"PC/EC")"));
   CHECK_FALSE(cap.moving());
-  CHECK(std::string_view{cap.left()} == sentence::so_far.view());
+  CHECK(std::string_view{cap.properties_kept()} == sentence::so_far.view());
 }
 
 TEST_CASE("Without a partition, CP costs latency and AP costs consistency", "[cap]") {
@@ -53,10 +53,10 @@ TEST_CASE("Without a partition, CP costs latency and AP costs consistency", "[ca
     CapTheorem cap{1};
     play::set(cap, "choice", choice);
     press_and_wait(cap, "write-a", 0.5);
-    CHECK(std::string_view{cap.left()} == sentence::so_far.view());
+    CHECK(std::string_view{cap.properties_kept()} == sentence::so_far.view());
     press_and_wait(cap, "read-b", long_enough);
     CHECK(cap.waited() == (cap.longest_wait() > 80));
-    return std::string{cap.left()};
+    return std::string{cap.properties_kept()};
   };
   CHECK(left("cp") == "EC");
   CHECK(left("ap") == "EL");
@@ -79,7 +79,7 @@ TEST_CASE("CP gives up availability on the minority side", "[cap]") {
                                R"("givenUp":"A")"));
   CHECK_THAT(state(cap), ContainsSubstring(R"("client":"b","kind":"read","value":null,)"
                                            R"("outcome":"error")"));
-  CHECK(std::string_view{cap.left()} == "CP");
+  CHECK(std::string_view{cap.properties_kept()} == "CP");
   CHECK(cap.news().head == sentence::reply_error.view());
   CHECK(events(cap) == play::Ids{"written", "refused"});
   // The majority side keeps working.
@@ -92,7 +92,7 @@ TEST_CASE("AP gives up consistency, and the description names the contradiction"
   play::set(cap, "choice", "ap");
   prove(cap);
   CHECK_THAT(state(cap), ContainsSubstring(R"("answeredShare":1},"givenUp":"C","pacelc":"PA/EL")"));
-  CHECK(std::string_view{cap.left()} == "AP");
+  CHECK(std::string_view{cap.properties_kept()} == "AP");
   CHECK(cap.news().words ==
         fill(sentence::read_old,
              {{"client", "B"}, {"value", dollars(500)}, {"newer", dollars(400)}}));
@@ -110,7 +110,7 @@ TEST_CASE("A property is given up only when a request shows it", "[cap]") {
   for (const char* choice : {"cp", "ap"}) {
     play::set(cap, "choice", choice);
     press(cap, "cut");
-    CHECK(std::string_view{cap.left()} == sentence::so_far.view());
+    CHECK(std::string_view{cap.properties_kept()} == sentence::so_far.view());
     press(cap, "write-a");
     press_and_wait(cap, "read-a", long_enough);
     CHECK_THAT(state(cap), ContainsSubstring(R"("givenUp":null)"));

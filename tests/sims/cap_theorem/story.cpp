@@ -35,7 +35,10 @@ TEST_CASE("Each CAP task describes what the learner did", "[cap][stories]") {
   play::check_outcomes(
       "cap-theorem",
       {{"majority", "read-b ...", key::withdraw_first},
-       {"majority", "write-a ... read-b ...", key::majority_result, {pair(atm_b, "$400")}},
+       {"majority",
+        "write-a ... read-b ...",
+        key::majority_result,
+        {pair(atm_b, "$400"), key::in_both}},
        {"partition", "read-b ...", key::partition_whole},
        {"partition", "write-a ...", key::partition_early},
        {"partition", "write-a ... cut", key::partition_down},
@@ -69,11 +72,11 @@ TEST_CASE("Each CAP task describes what the learner did", "[cap][stories]") {
        {"outage", "node-1=false node-2=false", key::outage_spent},
        {"outage", "cut node-4=false", key::outage_spent},
        {"outage", "node-5=false", key::outage_wasted},
-       {"heist", "read-a ... write-a ...", key::heist_current, {pair("$100", key::cash)}},
+       {"heist", "read-a ... write-a ...", key::heist_stuck, {pair("$100", key::cash)}},
        {"heist", "read-a read-b ... write-b ...", key::heist_stuck},
        {"heist", "read-a read-b ... write-a ... read-a ... write-a ...", {}},
        {"heist", "read-a read-b ... write-a ... read-a ... write-a ... read-b ...",
-        key::heist_current},
+        key::heist_stuck},
        {"heist",
         "read-a read-b ... write-a ... read-a ... write-a ... write-b ... read-b ... write-b ...",
         key::heist_short},
@@ -91,7 +94,7 @@ TEST_CASE("Without a partition, an AP read is stale and a CP read is slow", "[ca
   play::watch(session);
   CHECK(play::correct_answer("cap-theorem", "fast") == key::fast_answer_1);
   check_bank_shows(session, {fill(key::ap_read, {{"time", ms_text(10)}}),
-                             fill(key::cp_read, {{"time", ms_text(162)}})});
+                             fill(key::cp_read, {{"time", ms_text(162)}}), key::read_repaired});
 }
 
 TEST_CASE("A read and a write can overdraw an account that stays linearizable", "[cap]") {
@@ -145,7 +148,7 @@ TEST_CASE("A crashed replica doesn't count toward a majority", "[cap]") {
 
   REQUIRE_FALSE(cap.controls().set("node-1", true));
   play::press_and_wait(cap, "read-a", play::long_enough);
-  CHECK(cap.reply(0).head == CapTheorem::dollars(400));
+  CHECK(cap.screen_of(0).head == CapTheorem::dollars(400));
   CHECK_FALSE(cap.moving());
 }
 
@@ -187,4 +190,23 @@ TEST_CASE("The partition experiment reports CP reads even in AP mode", "[cap]") 
   CHECK(table[1][2].words == texts::fate_error.view());
   CHECK(table[2][2].words == texts::fate_error.view());
   CHECK(table[3][2].words == texts::fate_fresh.view());
+}
+
+TEST_CASE("The majorities of a write at A and a read at B share one replica", "[cap]") {
+  CapTheorem cap{1};
+  for (const char* key : {"write-a", "read-b"}) play::press_and_wait(cap, key, play::long_enough);
+  for (NodeId node = 0; node < TwoSites::nodes; ++node) {
+    CHECK(cap.replica(node).was_written == (node < 3));
+    CHECK(cap.replica(node).was_read == (node == 0 || node >= 3));
+  }
+}
+
+TEST_CASE("A refused request stays on the meter after the partition heals", "[cap]") {
+  namespace texts = cap_theorem_texts;
+  CapTheorem cap{1};
+  for (const char* key : {"cut", "read-b"}) play::press_and_wait(cap, key, play::long_enough);
+  CHECK(cap.problem_at(1) == texts::stamp_no_majority);
+  for (const char* key : {"heal", "read-b"}) play::press_and_wait(cap, key, play::long_enough);
+  CHECK(cap.guarantees()[1].words == texts::why_unserved.view());
+  CHECK(cap.describe().find(texts::not_available.view()) != std::string::npos);
 }
