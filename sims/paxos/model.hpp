@@ -83,6 +83,8 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
   static const char* erase_control(NodeId acceptor);
   /// "Ann", "Ann and Ben" or "nobody yet".
   std::string chosen_text() const;
+  /// Its previous ballot if that was rejected and it hasn't adopted or won since, and otherwise 0.
+  protocol::Ballot abandoned_ballot(NodeId proposer) const;
   /// What a proposer is doing, in a few words.
   std::string status_of(NodeId proposer) const;
   /// A message's type, ballot and value: "Accept 2: Ann".

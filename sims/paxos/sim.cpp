@@ -1,7 +1,6 @@
 // Declares Paxos: its view, its controls, its experiment and its timeline moments.
 
 #include "paxos/duels.hpp"
-#include "paxos/staging.hpp"
 #include "paxos/view.hpp"
 #include "stage/diagrams/charts.hpp"
 #include "stage/draw/view.hpp"
@@ -58,7 +57,6 @@ const Sim paxos = sim_of<paxos_sim::Paxos, paxos_sim::PaxosView>({
     .tasks = paxos_story,
     .moments = paxos_sim::moments,
     .has_board = true,
-    .shows = show(paxos_sim::Layout::seat, paxos_sim::Part::ballots),
     .things_to_try = paxos_sim::things_to_try,
 });
 

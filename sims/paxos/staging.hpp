@@ -10,7 +10,6 @@ enum class Layout { seat };
 enum class Part {
   requests_of_a,  ///< even before its first ballot, which the first delivery starts
   requests_of_b,
-  ballots,      ///< the latest ones, and what became of them
   ballot_chips  ///< a proposer's chip starts a new ballot
 };
 

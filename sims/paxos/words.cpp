@@ -24,15 +24,31 @@ std::string Paxos::chosen_text() const {
   return names.empty() ? std::string{texts::nobody_yet.view()} : list_of(names);
 }
 
+protocol::Ballot Paxos::abandoned_ballot(NodeId proposer) const {
+  const protocol::Proposer& self = protocol_.proposer(proposer);
+  if (self.phase != Phase::preparing &&
+      (self.phase != Phase::accepting || self.value != self.wanted))
+    return 0;
+  protocol::Ballot ballot = 0;
+  for (const Attempt& each : seat_.attempts) {
+    if (each.proposer == proposer && each.ballot != self.ballot)
+      ballot = each.fate == Attempt::Fate::rejected ? each.ballot : 0;
+  }
+  return ballot;
+}
+
 std::string Paxos::status_of(NodeId proposer) const {
   if (!protocol_.up(proposer)) return texts::is_down;
   const protocol::Proposer& self = protocol_.proposer(proposer);
   const bool is_waiting = self.phase != Phase::idle && self.phase != Phase::succeeded;
   if (is_waiting && !moving() && !has_waiting_request(proposer)) return texts::is_stalled;
+  if (const protocol::Ballot ballot = abandoned_ballot(proposer))
+    return fill(texts::history_rejected, {{"ballot", ballot}});
   const Text statuses[] = {texts::is_idle, texts::is_preparing,
                            self.value == self.wanted ? texts::is_proposing : texts::is_adopting,
                            texts::has_succeeded, texts::is_backing_off};
-  return fill(statuses[static_cast<int>(self.phase)], {{"value", value_name(self.value)}});
+  return fill(statuses[static_cast<int>(self.phase)],
+              {{"value", value_name(self.has_proposed() ? self.value : self.wanted)}});
 }
 
 std::vector<Lane> Paxos::lanes() const {
@@ -79,9 +95,8 @@ std::string Paxos::payload_text(const Message& message) const {
 std::string Paxos::describe() const {
   std::string text = fill(texts::describe_chosen, {{"values", chosen_text()}});
   for (const NodeId node : proposer_ids) {
-    text = joined(text, fill(texts::describe_proposer, {{"node", name(node)},
-                                                        {"value", value_name(node)},
-                                                        {"status", status_of(node)}}));
+    text = joined(
+        text, fill(texts::describe_proposer, {{"node", name(node)}, {"status", status_of(node)}}));
   }
   for (const NodeId node : acceptor_ids) {
     const auto& [promised, accepted] = protocol_.acceptor(node);

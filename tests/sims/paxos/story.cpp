@@ -141,3 +141,13 @@ TEST_CASE("Paxos: the status line names the winner of a duel while the loser is 
   CHECK(session.model().status_line().news ==
         fill(paxos_texts::news_already_chosen, {{"value", paxos_texts::ann}}));
 }
+
+TEST_CASE("Paxos: the Simulation view has envelopes, and says why a ballot's are gone", "[paxos]") {
+  Session session{*find_sim("paxos"), 1};
+  session.play_freely();
+  CHECK(play::scene_shows(session, paxos_texts::prepare));
+  play::moves(session, "deliver-a1 deliver-a2 ... deliver-b1 ... deliver-a1 ...");
+  const std::string reason = fill(paxos_texts::history_rejected, {{"ballot", 1}});
+  CHECK(play::scene_shows(session, reason));
+  CHECK(session.model().describe().find(reason) != std::string::npos);
+}
