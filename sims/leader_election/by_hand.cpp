@@ -9,16 +9,12 @@ namespace microsims {
 
 namespace texts = leader_election_texts;
 
-namespace {
-
 std::string writes_in(const raft_turns::Log& log, Text wording = texts::entry) {
   std::vector<std::string> names;
   for (const auto& [term, write] : log)
     names.push_back(fill(wording, {{"write", write}, {"term", term}}));
   return list_of(names);
 }
-
-}  // namespace
 
 void LeaderElection::declare_moves_by_hand() {
   controls_.toggle("by-hand", texts::by_hand, is_by_hand_);

@@ -51,6 +51,33 @@ Caption caption_of_leader(const LogsByHand& logs) {
 
 }  // namespace
 
+Tally tally_of(const LeaderElection& model, const TermVotes& votes) {
+  const auto& raft = model.nodes().raft();
+  Tally tally{votes};
+  for (const NodeId candidate : votes.candidates()) {
+    if (votes.winner && candidate != votes.winner) continue;
+    const bool is_running = model.votes(candidate) > 0 && !model.is_pre_voting(candidate) &&
+                            raft.term(candidate) == votes.term;
+    tally.voters.push_back(candidate);
+    for (NodeId voter = 0; voter < votes.choices.size(); ++voter) {
+      if (voter != candidate && votes.choices[voter] == candidate &&
+          (!is_running || raft.backers(candidate).has(voter)))
+        tally.voters.push_back(voter);
+    }
+  }
+  const int received = static_cast<int>(tally.voters.size());
+  if (votes.candidates().size() == 1)
+    tally.missing = std::max(0, static_cast<int>(model.nodes().size()) / 2 + 1 - received);
+  // Indexed by TermVotes::Outcome.
+  const Caption outcomes[] = {{fill(tally.missing ? texts::outcome_needs : texts::outcome_voting,
+                                    {{"count", tally.missing}})},
+                              {fill(texts::outcome_won, {{"count", received}}), Tone::good},
+                              {texts::outcome_split, Tone::bad},
+                              {texts::outcome_failed, Tone::bad}};
+  tally.outcome = outcomes[static_cast<int>(votes.outcome)];
+  return tally;
+}
+
 std::optional<Finding> finding_of(const LeaderElection& model) {
   const Electorate& nodes = model.nodes();
   const auto leaders = nodes.leaders();
@@ -75,7 +102,7 @@ std::optional<Finding> finding_of(const LeaderElection& model) {
     return fault(model.last_unseated(), texts::callout_deposed);
   for (NodeId node = 0; node < nodes.size() && leaders.empty(); ++node) {
     if (nodes.up(node) && model.lacks_write(node))
-      return fault(node, fill(texts::callout_stale, {{"write", model.last_saved()}}));
+      return fault(node, fill(texts::callout_stale, {{"write", model.last_committed()}}));
   }
   if (const auto node = model.failed_pre_voter(); node && nodes.cluster().in_flight().empty())
     return Finding{*node, {texts::callout_pre_vote, Tone::good}};
@@ -97,7 +124,7 @@ Caption caption_of(const LeaderElection& model, NodeId node) {
   if (role != Role::follower && timed_out_first(model, node)) return {texts::timed_out_first};
   if (role == Role::leader) return {texts::sends_heartbeats, Tone::good};
   if (role == Role::candidate)
-    return {model.only_asks(node) ? texts::asks_first : texts::voted_for_itself};
+    return {model.is_pre_voting(node) ? texts::asks_first : texts::voted_for_itself};
   if (const auto step = model.last_step_down();
       step && step->node == node && step->term == raft.term(node))
     return {step->saw_higher_term ? texts::saw_higher_term : texts::lost_majority, Tone::bad};
@@ -121,6 +148,10 @@ Caption caption_of(const LogsByHand& logs, std::size_t node) {
                                  : Caption{texts::voted_no, Tone::bad};
   }
   if (!logs.overwritten.empty() && logs.copied_to == node) {
+    for (const raft_turns::Entry& entry : logs.overwritten) {
+      if (has_entry(cluster.erased(), entry))
+        return {fill(texts::stamp_overwritten, {{"write", entry.write}}), Tone::bad, true};
+    }
     const std::uint32_t first = logs.overwritten.front().write;
     return {fill(logs.overwritten.size() > 1 ? texts::deleted_from : texts::deleted,
                  {{"write", first}}),

@@ -11,6 +11,7 @@ namespace microsims::election_scene {
 struct Caption {
   std::string words{};
   Tone tone = Tone::plain;
+  bool is_violation = false;  // a committed entry was overwritten
 };
 
 struct Finding {
@@ -18,6 +19,15 @@ struct Finding {
   Caption caption{};
 };
 
+struct Tally {
+  const TermVotes& votes;
+  std::vector<NodeId> voters{};  // the winner, or else each candidate, followed by its voters
+  int missing = 0;               // the votes that a lone candidate still needs
+  Caption outcome{};
+};
+
+/// While a candidate is still running, only the votes that have reached it count.
+Tally tally_of(const LeaderElection& model, const TermVotes& votes);
 /// The most important thing that has gone wrong, or has been prevented, since the last fault.
 std::optional<Finding> finding_of(const LeaderElection& model);
 /// The node's part in the current election.

@@ -88,7 +88,7 @@ void LeaderElection::declare() {
       });
   declare_nodes();
   declare_moves_by_hand();
-  declare_exploration();
+  declare_experiments();
   declare_links();
   Control& staggered = controls_.button("staggered-crash", texts::staggered_crash, MarkKind::cut,
                                         [this] { crash_with_staggered_timeouts(); });
@@ -124,9 +124,8 @@ void LeaderElection::declare_nodes() {
   heal.when([this] { return !protocol_.is_whole(); }, texts::no_link_cut);
 }
 
-void LeaderElection::declare_exploration() {
+void LeaderElection::declare_experiments() {
   const auto raft_only = [this] { return is_raft(); };
-  const auto no_log = [] { return texts::no_log; };
   controls_.explore(texts::section_see);
   constexpr Named situations[] = {{"split-vote", texts::split_vote},
                                   {"stale-candidate", texts::stale_candidate},
@@ -138,7 +137,7 @@ void LeaderElection::declare_exploration() {
     Control& see = controls_.button(each.id, each.label,
                                     [this, which] { begin(static_cast<Situation>(which)); });
     if (which++ != static_cast<int>(Situation::stale_candidate)) continue;
-    see.when(raft_only, no_log);
+    see.when(raft_only, texts::no_log);
   }
   controls_.explore(texts::section_run);
   Control& pre_votes = controls_.toggle(
@@ -264,7 +263,7 @@ std::optional<NodeId> LeaderElection::working_leader() const {
   return leader && (!is_raft() || reaches_majority(*leader)) ? leader : std::nullopt;
 }
 
-std::uint32_t LeaderElection::last_saved() const {
+std::uint32_t LeaderElection::last_committed() const {
   std::uint32_t last = 0;
   for (const auto& entry : protocol_.raft().promises().applied())
     last = std::max(last, entry.write);

@@ -25,6 +25,9 @@ using distributed::election::Situation;
 
 namespace raft_turns = distributed::raft_turns;
 
+/// "x=1 and x=2", with each entry in this wording.
+std::string writes_in(const raft_turns::Log& log, Text wording);
+
 /// A second cluster, in which the learner makes every move.
 struct LogsByHand {
   raft_turns::Cluster cluster{};
@@ -52,11 +55,14 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
 
   /// Whether an entry of a node's log can never be committed.
   bool is_doomed(NodeId node, std::size_t entry) const;
+  /// The writes in a node's log: good if committed, and bad if they never can be. A new leader's
+  /// no-op is left out, because it would look like a write that survived.
+  std::vector<News> writes_of(NodeId node) const;
   /// How many votes a candidate has received, or 0 for any other node.
   std::size_t votes(NodeId node) const;
 
   /// Whether the node is asking for pre-votes.
-  bool only_asks(NodeId node) const {
+  bool is_pre_voting(NodeId node) const {
     return protocol_.raft().role(node) == distributed::election::RaftRole::pre_candidate;
   }
 
@@ -74,7 +80,7 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   /// The leader that can commit a write. In Raft, it must be able to reach a majority.
   std::optional<NodeId> working_leader() const;
   /// The latest committed write. Writes are numbered, and write 3 is shown as x=3.
-  std::uint32_t last_saved() const;
+  std::uint32_t last_committed() const;
   /// Since the last fault or repair: the writes that were discarded, a node that discarded them,
   /// and how many leaders were deposed even though they could reach a majority.
   const std::vector<std::uint32_t>& discarded() const { return episode_.discarded; }
@@ -128,7 +134,7 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
   /// The message counts of the latest Bully election.
-  std::vector<Metric> price() const;
+  std::vector<Metric> message_counts() const;
   /// Whether each of Raft's safety properties has held so far. Empty for Bully.
   std::vector<Metric> promises() const;
   std::string describe() const override;
@@ -155,7 +161,7 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
            protocol_.raft().log(*protocol_.leader()).size() >= request_limit / 4;
   }
   void declare_nodes();
-  void declare_exploration();
+  void declare_experiments();
   void declare_links();
   void declare_moves_by_hand();
   /// Makes a move by hand, and records what it commits.
@@ -165,14 +171,14 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   /// Call this before a fault or a repair.
   void begin_episode();
   News news_without_leader() const;
-  bool is_missed_for_ever(NodeId leader) const;
+  bool has_disruptive_node(NodeId leader) const;
   /// A Raft leader that has lost its majority and hasn't accepted a write since.
   std::optional<NodeId> cut_off_leader() const;
   /// A Raft node that has restarted and doesn't know yet which entries are committed.
-  std::optional<NodeId> uninformed() const;
-  std::string what_goes_on() const;
-  std::string what_goes_on_without_leader() const;
-  std::string how_it_fares(NodeId candidate) const;
+  std::optional<NodeId> recovering_node() const;
+  std::string progress() const;
+  std::string progress_without_leader() const;
+  std::string candidate_status(NodeId candidate) const;
   std::string finding() const;
   void begin(Situation situation);
   void crash_with_staggered_timeouts();

@@ -1,6 +1,6 @@
 #pragma once
-// Whether each puzzle can still be solved, so that a lost attempt says so at once. Both start in term
-// 1, so the term tells how many elections have been used.
+// Whether each puzzle can still be solved. Both start in term 1, so the term tells how many
+// elections have been used.
 
 #include "internal/raft_turns/raft_turns.hpp"
 

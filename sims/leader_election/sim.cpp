@@ -88,13 +88,13 @@ void draw_failover(const Canvas& canvas, const Box& box, const LeaderElection& m
   draw_line_chart(canvas, box, chart);
 }
 
-void draw_price(const Canvas& canvas, const Box& box, const LeaderElection& model) {
+void draw_bully_cost(const Canvas& canvas, const Box& box, const LeaderElection& model) {
   const Theme& theme = canvas.theme();
   const NodeId nodes = model.nodes().size();
   canvas.answer().lines = {texts::price_words};
   if (!model.is_raft()) {
-    canvas.answer().table =
-        table_of({texts::messages_of_election, model.price(), texts::measured, texts::predicted});
+    canvas.answer().table = table_of(
+        {texts::messages_of_election, model.message_counts(), texts::measured, texts::predicted});
   }
   BarChart chart;
   chart.y_name = texts::price_y;
@@ -123,7 +123,7 @@ constexpr Question questions[] = {
      draw_with_model<compare_partitions>},
     {"failed-elections", texts::ask_elections, "split-vote,stale-candidate",
      draw_with_model<explain_failed_elections>, 0, false},
-    {"price", texts::ask_price, "", draw_with_model<draw_price>, 220, false},
+    {"price", texts::ask_price, "", draw_with_model<draw_bully_cost>, 220, false},
     {"promises", texts::ask_promises, "", draw_with_model<explain_promises>, 0, false}};
 
 constexpr Named moments[] = {{"elected", texts::moment_elected},
@@ -143,7 +143,7 @@ const Sim leader_election = sim_of<LeaderElection, election_scene::SceneView>(
      .texts = leader_election_texts::all_texts,
      .step = 0.5,
      .first = "crash-leader,restart,reset",
-     .first_screen_override = "crash-leader,restart,write,heal,reset",
+     .first_screen_override = "write,heal,reset",
      .questions = questions,
      .tasks = leader_election_story,
      .moments = moments,

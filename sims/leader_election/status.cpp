@@ -16,7 +16,7 @@ std::string called(NodeId node) {
   return node_name(static_cast<int>(node));
 }
 
-std::string said_of(Text sentence, NodeId node) {
+std::string with_node(Text sentence, NodeId node) {
   return fill(sentence, {{"node", called(node)}});
 }
 
@@ -32,7 +32,7 @@ std::optional<NodeId> LeaderElection::cut_off_leader() const {
   return std::nullopt;
 }
 
-std::optional<NodeId> LeaderElection::uninformed() const {
+std::optional<NodeId> LeaderElection::recovering_node() const {
   const auto leader = protocol_.leader();
   for (NodeId node = 0; node < protocol_.size() && is_raft() && leader; ++node) {
     const bool hears = protocol_.up(node) && protocol_.linked(node, *leader);
@@ -44,7 +44,7 @@ std::optional<NodeId> LeaderElection::uninformed() const {
 bool LeaderElection::lacks_write(NodeId node) const {
   const auto& log = protocol_.raft().log(node);
   return std::none_of(log.begin(), log.end(),
-                      [last = last_saved()](const auto& entry) { return entry.write == last; });
+                      [last = last_committed()](const auto& entry) { return entry.write == last; });
 }
 
 bool LeaderElection::has_doomed_write(NodeId node) const {
@@ -72,10 +72,10 @@ double LeaderElection::time_scale() const {
     if (packet.kind > Kind::refusal && packet.kind < Kind::election) continue;
     if (!is_raft()) return 0.5;
     const bool asks = packet.kind == Kind::pre_vote_request || packet.kind == Kind::vote_request;
-    if (reaches_majority(asks ? packet.from : packet.to)) return 0.25;
+    if (reaches_majority(asks ? packet.from : packet.to)) return 0.45;
   }
-  if (!working_leader()) return 2;
-  return is_idling_ ? 0.5 : 1;
+  if (!working_leader()) return 3;
+  return is_idling_ ? 0.5 : 1.5;
 }
 
 StatusLine LeaderElection::status_line() const {
@@ -89,13 +89,13 @@ StatusLine LeaderElection::status_line() const {
     return phrase({before, before.empty() ? "" : " ", news});
   };
   if (const auto leader = cut_off_leader())
-    return {.news = with_context(said_of(texts::cut_off_leads, *leader)), .control = "write"};
-  if (!protocol_.rests()) return {.news = what_goes_on()};
+    return {.news = with_context(with_node(texts::cut_off_leads, *leader)), .control = "write"};
+  if (!protocol_.rests()) return {.news = progress()};
   std::string news = finding();
   if (news.empty()) {
     const auto leader = working_leader();
     news = !leader ? texts::not_decided
-                   : said_of(is_raft() ? texts::saves_orders : texts::highest_leads, *leader);
+                   : with_node(is_raft() ? texts::saves_orders : texts::highest_leads, *leader);
   }
   return {.news = with_context(news),
           .control = !protocol_.is_whole() ? "heal"
@@ -104,32 +104,32 @@ StatusLine LeaderElection::status_line() const {
                                            : "go-on"};
 }
 
-std::string LeaderElection::what_goes_on() const {
+std::string LeaderElection::progress() const {
   if (episode_.is_new) {
     return !protocol_.all_up()    ? texts::new_without_leader
            : protocol_.is_whole() ? texts::new_cluster
                                   : texts::new_and_cut;
   }
   const auto leader = working_leader();
-  if (!leader) return what_goes_on_without_leader();
+  if (!leader) return progress_without_leader();
   if (!is_raft()) {
-    if (protocol_.leaders().size() == 1) return said_of(texts::bully_calls, *leader);
+    if (protocol_.leaders().size() == 1) return with_node(texts::bully_calls, *leader);
     return protocol_.is_whole() ? texts::leaders_meet : texts::several_take_orders;
   }
-  if (const auto back = uninformed()) return said_of(texts::kept_its_log, *back);
+  if (const auto back = recovering_node()) return with_node(texts::kept_its_log, *back);
   for (NodeId node = 0; node < protocol_.size() && protocol_.is_whole(); ++node) {
     const bool doomed = protocol_.up(node) && has_doomed_write(node);
     if (doomed || !discarded().empty()) return texts::orders_replaced;
   }
-  if (protocol_.raft().log(*leader).back().write > last_saved()) return texts::being_saved;
+  if (protocol_.raft().log(*leader).back().write > last_committed()) return texts::being_saved;
   for (NodeId node = 0; node < protocol_.size(); ++node) {
     if (!protocol_.up(node) || !reaches_majority(node) || protocol_.linked(node, *leader)) continue;
-    return said_of(only_asks(node) ? texts::only_asks : texts::cannot_hear, node);
+    return with_node(is_pre_voting(node) ? texts::only_asks : texts::cannot_hear, node);
   }
-  return said_of(texts::heartbeats_empty, *leader);
+  return with_node(texts::heartbeats_empty, *leader);
 }
 
-std::string LeaderElection::what_goes_on_without_leader() const {
+std::string LeaderElection::progress_without_leader() const {
   if (!is_electable()) return texts::too_few_voters;
   NodeId standing = 0;
   for (NodeId node = 0; node < protocol_.size(); ++node) {
@@ -139,30 +139,30 @@ std::string LeaderElection::what_goes_on_without_leader() const {
   if (standing == 0) return protocol_.leader() ? texts::others_wait : texts::rings_fill;
   if (!is_raft()) return texts::bully_asks;
   const std::vector<int> rivals = contenders();
-  if (rivals.size() == 1) return how_it_fares(*front_runner());
+  if (rivals.size() == 1) return candidate_status(*front_runner());
   // As in the tally, the outcome is settled once no request and no vote is in flight.
-  bool split = !only_asks(*front_runner());
+  bool split = !is_pre_voting(*front_runner());
   for (const auto& packet : protocol_.cluster().in_flight())
     split &= packet.kind >= ElectionMessage::Kind::refusal;
   return split ? texts::votes_split : fill(texts::several_ask, {{"nodes", node_names(rivals)}});
 }
 
 // Explains any rejection that the candidate has received.
-std::string LeaderElection::how_it_fares(NodeId candidate) const {
+std::string LeaderElection::candidate_status(NodeId candidate) const {
   using distributed::election::end_of;
   const auto& raft = protocol_.raft();
-  if (protocol_.is_behind(candidate)) return said_of(texts::knows_less, candidate);
+  if (protocol_.is_behind(candidate)) return with_node(texts::knows_less, candidate);
   const Ballots counted = ballots(candidate);
   for (NodeId other = 0; other < protocol_.size(); ++other) {
     if (!counted.refusers.has(other)) continue;
     if (!at_least_as_up_to_date(end_of(raft.log(candidate)), end_of(raft.log(other)))) {
-      return said_of(texts::voter_knows_more, candidate);
+      return with_node(texts::voter_knows_more, candidate);
     }
-    if (!only_asks(candidate) && raft.vote(other) && raft.vote(other) != candidate) {
-      return said_of(texts::voter_has_voted, candidate);
+    if (!is_pre_voting(candidate) && raft.vote(other) && raft.vote(other) != candidate) {
+      return with_node(texts::voter_has_voted, candidate);
     }
   }
-  if (only_asks(candidate)) return said_of(texts::only_asks, candidate);
+  if (is_pre_voting(candidate)) return with_node(texts::only_asks, candidate);
   return fill(texts::collects, {{"node", called(candidate)}, {"term", raft.term(candidate)}});
 }
 
@@ -184,14 +184,14 @@ std::string LeaderElection::finding() const {
     if (const std::size_t count = protocol_.leaders().size(); count > 1) {
       return fill(texts::bully_has_several, {{"count", count}});
     }
-    return episode_.elected ? said_of(texts::bully_won, *leader) : "";
+    return episode_.elected ? with_node(texts::bully_won, *leader) : "";
   }
   if (!episode_.elected)
-    return episode_.asked ? said_of(texts::leader_stayed, *episode_.asked) : "";
+    return episode_.asked ? with_node(texts::leader_stayed, *episode_.asked) : "";
   if (episode_.outvoted && episode_.outvoted != leader) {
-    return said_of(texts::lost_the_vote, *episode_.outvoted);
+    return with_node(texts::lost_the_vote, *episode_.outvoted);
   }
-  if (!protocol_.is_whole()) return said_of(texts::larger_side_won, *leader);
+  if (!protocol_.is_whole()) return with_node(texts::larger_side_won, *leader);
   const double took = distributed::simulation::to_milliseconds(protocol_.elections().back().took);
   return fill(texts::won, {{"node", called(*leader)}, {"time", ms_text(took)}});
 }

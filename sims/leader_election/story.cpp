@@ -59,7 +59,8 @@ tasks::Status commit_goal(const tasks::Attempt& attempt, const LeaderElection&) 
 }
 
 tasks::Status stale_goal(const tasks::Attempt& attempt, const LeaderElection&) {
-  return attempt.count("election-lost") > 0 ? won(texts::stale_result) : tasks::Status{};
+  if (attempt.count("election-lost") > 0) return won(texts::stale_result);
+  return attempt.count("election-won") > 0 ? miss(texts::stale_won) : tasks::Status{};
 }
 
 tasks::Status repair_goal(const tasks::Attempt& attempt, const LeaderElection&) {
@@ -85,7 +86,8 @@ tasks::Status longest_goal(const tasks::Attempt&, const LeaderElection& model) {
     if (logs->cluster.term() > longest_elections)
       return lost(is_longest ? texts::longest_won : texts::longest_spent, {{"node", name}});
   }
-  return can_beat_longest_log(logs->cluster) ? tasks::Status{} : lost(texts::longest_hopeless);
+  if (can_beat_longest_log(logs->cluster)) return {};
+  return lost(logs->cluster.term() == 1 ? texts::longest_full : texts::longest_hopeless);
 }
 
 tasks::Status erase_goal(const tasks::Attempt&, const LeaderElection& model) {
@@ -130,12 +132,13 @@ const tasks::Story& leader_election_story() {
                 {.texts = texts::tasks::commit(),
                  .settings = by_hand,
                  .controls = "append,copy-*",
+                 .shows_once_won = parts(Part::term_rule),
                  .goal = goal<commit_goal>,
                  .solution = "append +1500 copy-2"},
                 {.texts = texts::tasks::stale(),
                  .settings = by_hand,
                  .start = "append copy-2",
-                 .controls = "elect-3",
+                 .controls = "elect-*",
                  .correct = 1,
                  .goal = goal<stale_goal>,
                  .solution = "elect-3"},

@@ -6,22 +6,21 @@
 namespace microsims::election_scene {
 
 std::string term_label(const cast::Board& board, std::uint32_t term, float width) {
-  const std::string label = fill(leader_election_texts::term, {{"term", term}});
-  return board.measure(label).x <= width
-             ? label
-             : fill(leader_election_texts::short_term, {{"term", term}});
+  const NamedValues values = {{"term", term}};
+  return board.fitting(
+      {fill(leader_election_texts::term, values), fill(leader_election_texts::short_term, values)},
+      width);
 }
 
-cast::Type type_of(const cast::Board& board, const Caption& caption, float width) {
-  if (caption.tone == Tone::plain) return {.width = width, .is_bold = false};
-  const cast::Color color = caption.tone == Tone::good ? cast::Color::good : cast::Color::bad;
-  return {.color = board.hue(color).text, .width = width};
+void draw_caption(cast::Board& board, const cast::Anchor& at, const Caption& caption, float width) {
+  const cast::Type type{.width = width, .is_bold = caption.tone != Tone::plain};
+  const Box box = board.box_at(at, board.measure(caption.words, type));
+  draw_text(board, box.center(), caption.words, cast::tone_color(caption.tone), type);
 }
 
 void SceneView::draw(Canvas& canvas, const Box& area, const LeaderElection& model) {
   cast::Board board{canvas, area, model};
   if (const LogsByHand* logs = model.by_hand()) return draw_logs_by_hand(board, *logs);
-  draw_tallies(board, model);
   draw_cluster(board, model);
 }
 

@@ -13,12 +13,12 @@ class SceneView : public ViewOf<LeaderElection> {
 };
 
 void draw_cluster(cast::Board& board, const LeaderElection& model);
-/// Raft's recent votes, or Bully's message counts.
-void draw_tallies(cast::Board& board, const LeaderElection& model);
+/// Raft's recent votes and downtime, or Bully's message counts. A finding replaces the downtime.
+void draw_panel(cast::Board& board, const LeaderElection& model, const Finding* finding);
 void draw_logs_by_hand(cast::Board& board, const LogsByHand& logs);
 
 /// "term 2", or "t2" if that doesn't fit.
 std::string term_label(const cast::Board& board, std::uint32_t term, float width);
-cast::Type type_of(const cast::Board& board, const Caption& caption, float width);
+void draw_caption(cast::Board& board, const cast::Anchor& at, const Caption& caption, float width);
 
 }  // namespace microsims::election_scene

@@ -1,7 +1,6 @@
 // The ring of nodes, with their links, timers, logs and messages.
 
 #include <algorithm>
-#include <cmath>
 
 #include "leader_election/texts.hpp"
 #include "leader_election/view.hpp"
@@ -15,110 +14,138 @@ using namespace cast;
 using Role = Electorate::Role;
 using Kind = ElectionMessage::Kind;
 
-// A node's place, and those of its caption and its log, all measured from the ring's axis.
+// `at` is measured from the top of the ring's axis, and the caption and the log from the node.
 struct Seat {
-  Point at, caption, log;
+  Point at, caption{140, -46}, log{130, 50};
   Side chip = Side::right;
 };
 
 // The left half mirrors the right. An even ring has no top seat, so it moves up by `lift`.
 struct Ring {
-  float radius, lift;
+  float radius, lift = 0;
   Seat top, right[3];
 };
 
-// For 3, for 4 or 5, and for 6 or 7 nodes.
-constexpr Ring wide_rings[] = {
-    {64, 0, {{0, 100}, {170, 38}, {150, 98}}, {{{150, 436}, {312, 366}, {308, 500}}}},
-    {64,
-     50,
-     {{0, 100}, {170, 38}, {150, 92}},
-     {{{216, 238}, {308, 118}, {306, 330}}, {{138, 468}, {306, 408}, {290, 528}}}},
-    {44,
-     40,
-     {{0, 74}, {140, 28}, {128, 74}},
-     {{{150, 166}, {290, 120}, {280, 216}},
-      {{172, 326}, {310, 280}, {300, 376}},
-      {{85, 486}, {225, 440}, {215, 536}}}}};
-// A node here has room for either a caption or a log.
-constexpr Ring narrow_rings[] = {
-    {33, 0, {{0, 60}, {100, 50}, {90, 60}}, {{{105, 250}, {145, 172}, {150, 182}, Side::below}}},
-    {33,
-     34,
-     {{0, 54}, {104, 24}, {88, 40}},
-     {{{135, 154}, {151, 220}, {149, 212}, Side::above}, {{62, 278}, {146, 321}, {140, 316}}}},
-    {29,
-     26,
-     {{0, 48}, {88, 30}, {80, 40}},
-     {{{73, 104}, {150, 141}, {150, 139}},
-      {{90, 195}, {150, 238}, {154, 232}},
-      {{43, 286}, {122, 323}, {116, 321}}}}};
+struct ClusterPlan {
+  float axis, caption_width, log_width;
+  bool log_hides_caption = false;
+  Ring rings[3];  // for 3, for 4 or 5, and for 6 or 7 nodes
+};
+constexpr ClusterPlan wide_cluster{
+    .axis = 388,
+    .caption_width = 154,
+    .log_width = 153,
+    .rings = {{.radius = 64,
+               .top = {.at = {0, 100}, .caption = {174, -62}, .log = {150, -2}},
+               .right = {{.at = {138, 436}, .caption = {174, -70}, .log = {158, 64}}}},
+              {.radius = 64,
+               .lift = 50,
+               .top = {.at = {0, 100}, .caption = {174, -62}, .log = {150, -8}},
+               .right = {{.at = {216, 238}, .caption = {92, -120}, .log = {90, 92}},
+                         {.at = {138, 468}, .caption = {174, -60}, .log = {152, 60}}}},
+              {.radius = 44,
+               .lift = 40,
+               .top = {.at = {0, 74}, .log = {128, 0}},
+               .right = {{.at = {150, 166}}, {.at = {170, 326}}, {.at = {85, 486}}}}}};
+constexpr ClusterPlan narrow_cluster{
+    .axis = 195,
+    .caption_width = 90,
+    .log_width = 80,
+    .log_hides_caption = true,
+    .rings = {
+        {.radius = 33,
+         .top = {.at = {0, 60}, .caption = {100, -10}, .log = {90, 0}},
+         .right =
+             {{.at = {105, 250}, .caption = {40, -78}, .log = {45, -68}, .chip = Side::below}}},
+        {.radius = 33,
+         .lift = 34,
+         .top = {.at = {0, 54}, .caption = {104, -30}, .log = {88, -14}},
+         .right = {{.at = {135, 154}, .caption = {16, 66}, .log = {14, 58}, .chip = Side::above},
+                   {.at = {62, 278}, .caption = {84, 43}, .log = {78, 38}}}},
+        {.radius = 29,
+         .lift = 26,
+         .top = {.at = {0, 48}, .caption = {88, -18}, .log = {80, -8}},
+         .right = {{.at = {73, 104}, .caption = {77, 37}, .log = {77, 35}},
+                   {.at = {90, 195}, .caption = {60, 43}, .log = {64, 37}},
+                   {.at = {43, 286}, .caption = {79, 37}, .log = {73, 35}}}}}};
 
-struct Cargo {
+struct EnvelopeStyle {
   Text label;
   Color color;
 };
 // Indexed by Kind.
-constexpr Cargo cargoes[] = {{texts::pill_pre_vote_request, Color::read},
-                             {texts::pill_yes, Color::good},
-                             {texts::pill_vote_request, Color::read},
-                             {texts::pill_yes, Color::good},
-                             {texts::pill_no, Color::bad},
-                             {{}, Color::good},
-                             {texts::message_append, Color::write},
-                             {{}, Color::idle},
-                             {texts::message_election, Color::read},
-                             {texts::message_ok, Color::good},
-                             {texts::message_coordinator, Color::lead}};
+constexpr EnvelopeStyle envelope_styles[] = {{texts::pill_pre_vote_request, Color::read},
+                                             {texts::pill_yes, Color::good},
+                                             {texts::pill_vote_request, Color::read},
+                                             {texts::pill_yes, Color::good},
+                                             {texts::pill_no, Color::bad},
+                                             {{}, Color::good},
+                                             {texts::message_append, Color::write},
+                                             {{}, Color::idle},
+                                             {texts::message_election, Color::read},
+                                             {texts::message_ok, Color::good},
+                                             {texts::message_coordinator, Color::lead}};
 
 struct ClusterPicture {
   Board& board;
   const LeaderElection& model;
   const Electorate& nodes = model.nodes();
-  const Ring& plan = (board.is_wide() ? wide_rings : narrow_rings)[nodes.size() / 2 - 1];
-  const float axis = board.pick(388.f, 195.f), em = board.em();
+  const ClusterPlan& plan = board.pick(wide_cluster, narrow_cluster);
+  const Ring& ring = plan.rings[nodes.size() / 2 - 1];
+  const float em = board.em();
   const bool has_logs = board.has_layout(Layout::with_logs) && model.is_raft();
   const std::optional<Finding> finding =
       board.has_layout(Layout::with_logs) ? finding_of(model) : std::nullopt;
 
   void draw() const {
-    for (int link = 1; link <= model.links(); ++link) draw_link_number(link);
+    const bool has_captions = !has_logs || !plan.log_hides_caption;
+    draw_panel(board, model, finding && !has_captions ? &*finding : nullptr);
+    for (int link = 1; link <= model.links(); ++link) draw_network_link(link);
     for (NodeId node = 0; node < nodes.size(); ++node) draw_node(node);
     for (NodeId node = 0; node < nodes.size(); ++node) {
       if (has_logs) draw_writes(node);
-      if (!has_logs || board.is_wide()) draw_caption(node);
+      if (!has_captions) continue;
+      draw_caption(board, beside_node(node, seat_of(node).caption),
+                   finding && finding->node == node ? finding->caption : caption_of(model, node),
+                   plan.caption_width);
     }
-    if (has_logs) draw_downtime();
-    const bool is_crowded = nodes.cluster().in_flight().size() > board.pick(8U, 6U);
+    const bool is_crowded = nodes.cluster().in_flight().size() > 6;
     draw_traffic(board, [&](const Message& message) -> std::optional<Flight> {
       // Time stops when the cluster is at rest, so a lost message would never fade.
       if (nodes.rests()) return {};
       const bool is_heartbeat = !has_logs && static_cast<Kind>(message.kind) == Kind::append;
-      const Cargo& cargo = cargoes[is_heartbeat ? static_cast<int>(Kind::heartbeat) : message.kind];
+      const EnvelopeStyle& style =
+          envelope_styles[is_heartbeat ? static_cast<int>(Kind::heartbeat) : message.kind];
       const auto from = static_cast<NodeId>(message.from), to = static_cast<NodeId>(message.to);
       // The cut mark already shows where such a message was lost.
       if (!message.is_in_flight() && !nodes.linked(from, to)) return {};
       // Envelopes keep clear of the words on the tokens.
       return Flight{route(from, to).trimmed(1.8f * em, 1.8f * em),
-                    is_crowded || !message.is_in_flight() ? Text{} : cargo.label, cargo.color};
+                    is_crowded || !message.is_in_flight() ? Text{} : style.label, style.color};
     });
   }
 
+  bool is_left(NodeId node) const { return 2 * node >= nodes.size(); }
+  Point mirrored(NodeId node, Point offset) const { return Mirror{{}, is_left(node)}(offset); }
+
+  // Here, `at` is a point on the board.
   Seat seat_of(NodeId node) const {
-    const NodeId tops = nodes.size() % 2;
-    const bool is_top = node < tops, is_left = node >= tops + nodes.size() / 2;
-    Seat seat = is_top ? plan.top : plan.right[is_left ? nodes.size() - 1 - node : node - tops];
-    for (Point* point : {&seat.at, &seat.caption, &seat.log})
-      *point = {axis + (is_left ? -point->x : point->x), point->y - (tops == 0 ? plan.lift : 0)};
-    if ((is_top || is_left) && seat.chip == Side::right) seat.chip = Side::left;
+    const NodeId tops = nodes.size() % 2,
+                 level = is_left(node) ? nodes.size() - 1 - node : node - tops;
+    Seat seat = node < tops ? ring.top : ring.right[level];
+    seat.at = Point{plan.axis, tops == 0 ? -ring.lift : 0} + mirrored(node, seat.at);
+    seat.chip = Mirror{{}, node < tops || is_left(node)}(seat.chip);
     return seat;
+  }
+  Point beside_node(NodeId node, Point offset) const {
+    return seat_of(node).at + mirrored(node, offset);
   }
 
   // An arrow that comes from below stops short, or the token's rim would hide its head.
   Route route(NodeId from, NodeId to) const {
     const Point start = seat_of(from).at, end = seat_of(to).at;
     const float rise = std::max((start - end).unit().y, 0.f);
-    return Route{start, end}.trimmed(plan.radius, plan.radius * (1.04f + 0.26f * rise));
+    return Route{start, end}.trimmed(ring.radius, ring.radius * (1.04f + 0.26f * rise));
   }
 
   // Votes and heartbeats keep their arrows, so that a still picture shows who backs whom.
@@ -132,12 +159,12 @@ struct ClusterPicture {
     if (model.votes(to) > 0 && nodes.raft().backers(to).has(from)) return Color::good;
     for (const auto& packet : nodes.cluster().in_flight()) {
       if (packet.from == from && packet.to == to && packet.kind <= Kind::refusal)
-        return cargoes[static_cast<int>(packet.kind)].color;
+        return envelope_styles[static_cast<int>(packet.kind)].color;
     }
     return Color::idle;
   }
 
-  void draw_link_number(int number) const {
+  void draw_network_link(int number) const {
     auto [from, to] = LeaderElection::link(number);
     const bool is_cut = model.is_cut(number), is_chosen = number == model.chosen_link();
     if (!is_cut && flow(from, to) == Color::idle && flow(to, from) != Color::idle)
@@ -164,20 +191,20 @@ struct ClusterPicture {
     const int index = static_cast<int>(node);
     const std::string name = node_name(index);
     const Chip crash = crash_chip({node_id(index), role == Role::down}, role != Role::down, name);
-    Chips chips{{crash}, seat.chip, seat.chip == Side::above ? 0.5f * plan.radius : 0};
+    Chips chips{{crash}, seat.chip, seat.chip == Side::above ? 0.5f * ring.radius : 0};
     if (role == Role::leader && board.shows(Part::staggered_crash)) {
       chips.all.front().action = {{"staggered-crash", {}}, texts::crash_leader};
       chips.is_owner_tappable = false;
-      const Box token = Box::around(seat.at, 2 * plan.radius, 2 * plan.radius);
-      touch::tap(board.canvas(), model, board.to_canvas(token), crash.action);
+      touch::tap(board.canvas(), model, board.to_canvas(box_around(seat.at, ring.radius)),
+                 crash.action);
     }
     draw_server(
         board,
         {.at = seat.at,
-         .radius = plan.radius,
+         .radius = ring.radius,
          .number = number_text(node + 1),
          .name = name,
-         .value = model.is_raft() ? term_label(board, nodes.allegiance(node), 2 * plan.radius) : "",
+         .value = model.is_raft() ? term_label(board, nodes.allegiance(node), 2 * ring.radius) : "",
          .detail = model.role_words(node),
          .color = role == Role::leader      ? Color::lead
                   : role == Role::candidate ? Color::read
@@ -187,84 +214,27 @@ struct ClusterPicture {
          .chips = chips});
     if (role == Role::leader || role == Role::down) return;
     const auto spent = static_cast<float>(nodes.waited(node));
-    const Point rim = board.pick(Point{0.98f, -0.95f}, Point{1.16f, -0.84f}) * plan.radius;
-    draw_timer(board, seat.at + Point{seat.at.x < axis ? -rim.x : rim.x, rim.y},
-               0.34f * plan.radius, spent, spent > 0.8f ? Color::bad : Color::write);
-  }
-
-  void draw_caption(NodeId node) const {
-    const Caption caption =
-        finding && finding->node == node ? finding->caption : caption_of(model, node);
-    const Type type = type_of(board, caption, board.pick(154.f, 90.f));
-    const Point size = board.measure(caption.words, type);
-    const Seat seat = seat_of(node);
-    Point at = seat.caption;
-    // Without a chip, the lowest nodes have room right beside them.
-    const float reach = plan.radius + 0.6f * em + size.x / 2;
-    if (!board.offers({node_id(static_cast<int>(node)), {}}) && !has_logs &&
-        seat.at.y > 0.6f * board.bounds().height &&
-        std::abs(seat.at.x - axis) + reach + size.x / 2 < axis) {
-      at = seat.at + Point{seat.at.x < axis ? -reach : reach, 0.5f * em};
-    }
-    const Box box = board.kept_inside(Box::around(at, size.x, size.y));
-    board.text(box.center(), caption.words, type);
-  }
-
-  // A new leader's no-op is left out, because it would look like a write that survived.
-  std::vector<std::size_t> writes_of(NodeId node) const {
-    std::vector<std::size_t> indexes;
-    for (std::size_t i = 0; i < nodes.raft().log(node).size(); ++i) {
-      if (nodes.raft().log(node)[i].write > 0) indexes.push_back(i);
-    }
-    return indexes;
+    draw_timer(board, beside_node(node, Point{1.16f, -0.84f} * ring.radius), 0.34f * ring.radius,
+               spent, spent > 0.8f ? Color::bad : Color::write);
   }
 
   // The latest writes. Any earlier ones peek out from behind the first.
   void draw_writes(NodeId node) const {
     // From x=10 on, the entries are wider.
-    const std::size_t slots = board.is_wide() && model.last_saved() < 8 ? 3 : 2;
-    const std::vector<std::size_t> writes = writes_of(node);
+    const std::size_t slots = model.last_committed() < 8 && plan.log_width > 7 * em ? 3 : 2;
+    const std::vector<News> writes = model.writes_of(node);
     const std::size_t first = writes.size() - std::min(writes.size(), slots);
-    const float pitch = board.pick(153.f, 80.f) / static_cast<float>(slots);
-    const Seats seats = row(static_cast<int>(slots), seat_of(node).log, pitch);
+    Box rest = Box::around(beside_node(node, seat_of(node).log), plan.log_width, 1.55f * em + 3);
     const Pen::Scope dimmed = board.fade(nodes.up(node) ? 0 : 0.4f);
-    for (std::size_t slot = 0; slot < slots; ++slot) {
-      const Box box = Box::around(seats[static_cast<int>(slot)], pitch - 3, 1.55f * em);
-      if (first + slot >= writes.size()) {
-        board.box(box, 5, {board.theme().board});
-        continue;
-      }
-      if (slot == 0 && first > 0) {
-        board.box({box.x - 0.45f * em, box.y + 2, 0.33f * em, box.height - 2}, 2,
-                  {board.hue(color_of(node, writes[first - 1])).fill});
-      }
-      const std::size_t i = writes[first + slot];
-      const Color color = color_of(node, i);
-      draw_tile(board, box,
-                {fill(texts::entry, {{"write", nodes.raft().log(node)[i].write}}), color,
-                 color == Color::good});
+    if (first > 0) {
+      board.box(left_of(rest, 0).box_for({0.33f * em, 1.4f * em}, em), 2,
+                {board.hue(tone_color(writes[first - 1].tone, Color::write)).fill});
     }
-  }
-
-  Color color_of(NodeId node, std::size_t entry) const {
-    if (model.is_doomed(node, entry)) return Color::bad;
-    return entry < nodes.raft().promises().applied().size() ? Color::good : Color::write;
-  }
-
-  // The narrow board has no captions beside its logs, so a finding goes here, except in an outage.
-  void draw_downtime() const {
-    const Point at = board.pick(Point{888, 34}, Point{296, 377});
-    if (finding && !board.is_wide() && model.working_leader()) {
-      const std::string words =
-          fill(texts::finding, {{"node", node_name(static_cast<int>(finding->node))},
-                                {"finding", finding->caption.words}});
-      draw_label(board, at, words, finding->caption.tone == Tone::good ? Color::good : Color::bad,
-                 160);
-      return;
+    for (std::size_t i = first; i < writes.size(); ++i) {
+      const Color color = tone_color(writes[i].tone, Color::write);
+      draw_tile(board, cut_left(rest, plan.log_width / static_cast<float>(slots)).inset_by(1.5f),
+                {writes[i].head, color, color == Color::good});
     }
-    draw_note(board, at - Point{0, 0.8f * em}, texts::stat_downtime);
-    board.text(at + Point{0, 0.7f * em}, ms_text(model.downtime_ms()),
-               {Size::heading, model.working_leader() ? 0 : board.hue(Color::bad).text});
   }
 };
 

@@ -119,7 +119,18 @@ std::string LeaderElection::role_words(NodeId node) const {
   if (role == Role::down) return texts::down;
   if (role == Role::leader) return texts::role_leader;
   if (role == Role::follower) return texts::role_follower;
-  return is_raft() && only_asks(node) ? texts::role_pre_candidate : texts::role_candidate;
+  return is_raft() && is_pre_voting(node) ? texts::role_pre_candidate : texts::role_candidate;
+}
+
+std::vector<News> LeaderElection::writes_of(NodeId node) const {
+  const auto& log = protocol_.raft().log(node);
+  const std::size_t committed = protocol_.raft().promises().applied().size();
+  std::vector<News> writes;
+  for (std::size_t i = 0; i < log.size(); ++i) {
+    const Tone tone = is_doomed(node, i) ? Tone::bad : i < committed ? Tone::good : Tone::plain;
+    if (log[i].write > 0) writes.push_back({tone, fill(texts::entry, {{"write", log[i].write}})});
+  }
+  return writes;
 }
 
 NodeId LeaderElection::reached(NodeId node) const {
@@ -156,7 +167,7 @@ News LeaderElection::news() const {
     return {Tone::bad, leads,
             fill(texts::reaches_too_few, {{"reached", reached}, {"nodes", protocol_.size()}})};
   }
-  if (is_missed_for_ever(leader)) {
+  if (has_disruptive_node(leader)) {
     return {Tone::bad, fill(texts::for_the_moment, {{"leader", name(leader)}}),
             texts::stands_again};
   }
@@ -183,17 +194,12 @@ News LeaderElection::news_without_leader() const {
   const NodeId size = protocol_.size();
   const auto needed = majority_of(size);
   const NodeId first = front_runner().value_or(0);
-  NodeId up = 0;
-  bool majority = false;
   std::vector<int> asking;
   for (NodeId node = 0; node < size; ++node) {
-    up += protocol_.up(node);
-    majority |= reaches_majority(node);
-
     if (protocol_.role(node) == Role::candidate) asking.push_back(static_cast<int>(node));
   }
-  if (up == 0) return {Tone::bad, texts::all_down, ""};
-  if (is_raft() && !majority) {
+  if (running() == 0) return {Tone::bad, texts::all_down, ""};
+  if (!is_electable()) {
     return {Tone::bad, texts::nobody_electable,
             fill(texts::no_majority, {{"majority", needed}, {"nodes", size}})};
   }
@@ -210,7 +216,7 @@ News LeaderElection::news_without_leader() const {
 }
 
 // Whether a node that is cut off from the leader can still pass its rising terms to the followers.
-bool LeaderElection::is_missed_for_ever(NodeId leader) const {
+bool LeaderElection::has_disruptive_node(NodeId leader) const {
   if (!is_raft() || settings_.pre_vote) return false;
   for (NodeId node = 0; node < protocol_.size(); ++node) {
     if (!protocol_.up(node) || node == leader || protocol_.linked(node, leader)) continue;
@@ -227,7 +233,7 @@ std::vector<Metric> LeaderElection::metrics() const {
   Metric took{"tookMs", texts::without_leader, {}, {milliseconds_unit.name, 1, 0}};
   if (!elections.empty()) took.value = to_milliseconds(elections.back().took);
   if (!is_raft()) {
-    auto metrics = price();
+    auto metrics = message_counts();
     metrics.push_back(took);
     return metrics;
   }
@@ -237,7 +243,7 @@ std::vector<Metric> LeaderElection::metrics() const {
           kept("promisesKept", texts::five_promises, !promises.broken())};
 }
 
-std::vector<Metric> LeaderElection::price() const {
+std::vector<Metric> LeaderElection::message_counts() const {
   constexpr Named sorts[] = {{"electionMessages", texts::count_election},
                              {"okMessages", texts::count_ok},
                              {"coordinatorMessages", texts::count_coordinator},
@@ -319,41 +325,36 @@ void LeaderElection::state(Json& json) const {
 std::string LeaderElection::describe() const {
   if (is_by_hand_) return describe_logs_by_hand();
   const News now = news();
-  std::string text = phrase({now.head, " ", now.words, now.words.empty() ? "" : " "});
-  const auto standing = [this](const std::vector<int>& nodes) {
+  std::string text = phrase({now.head, now.words.empty() ? "" : " ", now.words});
+  const auto standing = [this](NodeId node, const std::vector<int>& nodes) {
     constexpr Text does[][2] = {{texts::does_lead, texts::does_lead_with_log},
                                 {texts::does_follow, texts::does_follow_with_log},
                                 {texts::does_stand, texts::does_stand_with_log},
                                 {texts::is_down, texts::is_down_with_log}};
-    const auto node = static_cast<NodeId>(nodes.front());
-    const auto& raft = protocol_.raft();
+    const std::vector<News> writes = writes_of(node);
+    int committed = 0;
+    for (const News& write : writes) committed += write.tone == Tone::good;
     return fill(does[static_cast<int>(protocol_.role(node))][is_raft()],
                 {{"nodes", node_names(nodes)},
                  {"count", nodes.size()},
-                 {"term", raft.term(node)},
-                 {"entries", raft.log(node).size()},
-                 {"committed", raft.committed(node)}});
+                 {"term", protocol_.raft().term(node)},
+                 {"entries", writes.size()},
+                 {"committed", committed}});
   };
-  const auto alike = [this](NodeId a, NodeId b) {
-    const auto& raft = protocol_.raft();
-    return protocol_.role(a) == protocol_.role(b) &&
-           (!is_raft() || (raft.term(a) == raft.term(b) && raft.committed(a) == raft.committed(b) &&
-                           raft.log(a).size() == raft.log(b).size()));
-  };
+  // Nodes share a sentence if it would differ only in their names.
+  std::string nameless[most_nodes];
+  for (NodeId node = 0; node < protocol_.size(); ++node) nameless[node] = standing(node, {0});
   for (NodeId node = 0; node < protocol_.size(); ++node) {
     std::vector<int> all;
     for (NodeId other = 0; other < protocol_.size(); ++other) {
-      if (alike(node, other)) all.push_back(static_cast<int>(other));
+      if (nameless[node] == nameless[other]) all.push_back(static_cast<int>(other));
     }
     if (all.front() < static_cast<int>(node)) continue;  // already described with that node
-    append(text, {standing(all), " "});
+    append(text, {" ", standing(node, all)});
   }
   // There are no message counts before the first election.
-  if (!is_raft() && protocol_.elections().empty()) {
-    text.pop_back();
-    return text;
-  }
-  return text + metrics_as_sentences(metrics());
+  if (!is_raft() && protocol_.elections().empty()) return text;
+  return phrase({text, " ", metrics_as_sentences(metrics())});
 }
 
 std::string LeaderElection::describe_experiments() const {

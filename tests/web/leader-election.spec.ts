@@ -1,9 +1,10 @@
 // Leader Election: the main flows in a browser.
 
 import { expect, test } from '@playwright/test';
-import { advance, button, described, middleOf, pressBy, settle, simPage, tabTo } from './sim';
+import { advance, button, described, middleOf, pressBy, settle, simPage } from './sim';
 import { sentence } from '../sentence.mjs';
 import texts from '../../sims/leader_election/texts.json';
+import stage from '../../sims/stage/texts.json';
 
 interface State {
   leader: string | null;
@@ -16,14 +17,17 @@ const { open, state } = simPage<State>('leader-election');
 test('the leader crashes, another is elected, a write is committed, the old one comes back', async ({ page }) => {
   await open(page, '?paused=1');
   const old = (await state(page)).leader!;
-  await button(page, texts.crash_leader).click();
+  await pressBy(page, 'mouse', old);
+  await expect.poll(async () => (await state(page)).leader).toBeNull();
   await advance(page, 60);
   const { elections, leader, nodes } = await state(page);
   expect(elections.at(-1)!.winner).toBe(leader);
   expect(nodes.find(({ id }) => id === old)!.role).toBe('down');
   await button(page, texts.write).click();
   await advance(page, 60);
-  await button(page, texts.restart).click();
+  await settle(page);
+  await pressBy(page, 'mouse', old);
+  await expect.poll(async () => (await state(page)).nodes.find(({ id }) => id === old)!.role).not.toBe('down');
   await advance(page, 60);
   for (const { log, committed } of (await state(page)).nodes) {
     expect(log.map(({ write }) => write)).toEqual([0, 1, 2, 0, 3]);
@@ -35,7 +39,7 @@ test('the sim starts idle, runs after a crash, and stops once every node follows
   await open(page, '?speed=2');
   await settle(page);
   expect(await page.evaluate(() => microsim.now)).toBe(0);
-  await pressBy(page, 'mouse', 'crash-leader');
+  await pressBy(page, 'mouse', (await state(page)).leader!);
   await expect.poll(async () => (await state(page)).elections.length, { timeout: 25_000 }).toBe(1);
   await settle(page);
   const { leader, nodes } = await state(page);
@@ -46,8 +50,8 @@ test('the sim starts idle, runs after a crash, and stops once every node follows
 
 test('the keyboard crashes the leader', async ({ page }) => {
   await open(page, '?paused=1');
-  await tabTo(page, button(page, texts.crash_leader));
-  await page.keyboard.press('Enter');
+  const name = (await state(page)).leader!.replace('node-', 'Node ');
+  await button(page, stage.click_to_stop.replace('{node}', name)).press('Enter');
   await expect.poll(async () => (await state(page)).leader).toBeNull();
 });
 

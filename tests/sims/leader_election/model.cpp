@@ -172,13 +172,13 @@ TEST_CASE("The clock shows network time", "[leader-election]") {
 
 TEST_CASE("Bully's expected message count appears once an election is over", "[leader-election]") {
   LeaderElection model{1};
-  const auto predicted = [&] { return model.price().back().expected; };
+  const auto predicted = [&] { return model.message_counts().back().expected; };
   set(model, "algorithm", "bully");
   CHECK_FALSE(predicted());
   press_and_wait(model, "crash-leader", 4);
   CHECK_FALSE(predicted());
   model.advance(long_enough);
-  CHECK(predicted() == model.price().back().value);
+  CHECK(predicted() == model.message_counts().back().value);
 }
 
 TEST_CASE("A hundred milliseconds of the network take a second", "[leader-election]") {

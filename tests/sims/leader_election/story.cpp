@@ -64,6 +64,8 @@ TEST_CASE("Each task about logs describes what the learner did", "[leader-electi
        {"repair", "append copy-1", texts::repair_result},
        {"longest", "append append elect-2 append elect-1", texts::longest_won},
        {"longest", "append copy-2 elect-3", texts::longest_shorter},
+       {"stale", "elect-2", texts::stale_won},
+       {"longest", "append append append append copy-2 copy-2 copy-2", texts::longest_full},
        {"longest", "elect-2", texts::longest_hopeless},
        {"longest", "append append elect-2 elect-3", texts::longest_spent},
        {"erase", "term-rule=false copy-2 elect-3", texts::erase_refused},
@@ -239,4 +241,15 @@ TEST_CASE("With three nodes running, one cut link doesn't prevent an election",
     CHECK(model.is_electable());
     CHECK((model.nodes().leader() || !model.nodes().elections().empty()));
   }
+}
+
+TEST_CASE("The screen reader counts the writes that are drawn, not the no-ops",
+          "[leader-election]") {
+  const LeaderElection model{1};
+  REQUIRE(model.nodes().raft().log(1).size() == 3);
+  CHECK(model.writes_of(1).size() == 2);
+  const std::string leader =
+      fill(texts::does_lead_with_log,
+           {{"nodes", node_name(1)}, {"count", 1}, {"term", 1}, {"entries", 2}, {"committed", 2}});
+  CHECK(model.describe().find(leader) != std::string::npos);
 }
