@@ -214,7 +214,7 @@ struct ClusterPicture {
          .chips = chips});
     if (role == Role::leader || role == Role::down) return;
     const auto spent = static_cast<float>(nodes.waited(node));
-    draw_timer(board, beside_node(node, Point{1.16f, -0.84f} * ring.radius), 0.34f * ring.radius,
+    draw_timer(board, beside_node(node, Point{1.07f, -0.9f} * ring.radius), 0.34f * ring.radius,
                spent, spent > 0.8f ? Color::bad : Color::write);
   }
 
