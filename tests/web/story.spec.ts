@@ -182,7 +182,7 @@ test('a program can be edited and run in a step, which stays on screen', async (
   await page.evaluate(() => microsim.program('solution'));
   await button(page, node.run).click();
   await page.evaluate(() => microsim.advance(60));
-  await expect(page.locator('#sentence')).toContainText(plain(node.own_passed));
+  await expect(page.locator('#sentence')).toContainText(plain(node.restart_fixed));
   expect(await story(page)).toMatchObject({ current: 0 });
 });
 
