@@ -25,11 +25,11 @@ using distributed::simulation::seconds;
 namespace {
 
 constexpr double slow_speed = 0.4;
-constexpr double seconds_of_burst = 0.02;  // the mean length of a burst, and of a pause
-constexpr std::uint32_t requests_at_once = 2000;
+constexpr double burst_seconds = 0.02;  // the mean length of a burst, and of a pause
+constexpr std::uint32_t spike_requests = 2000;
 constexpr Retries retry_policy{
     .timeout = milliseconds(50), .attempts = 4, .pause = milliseconds(25)};
-constexpr double requests_of_trial = 40'000;
+constexpr double requests_per_trial = 40'000;
 // The load test may discard its counts when a second ends, so each reading is taken just before.
 constexpr auto reading_period = milliseconds(250), reading_lead = milliseconds(1);
 
@@ -86,7 +86,7 @@ void ReadReplicaLoad::declare() {
   declare_exploration();
 }
 
-// The buttons in the scene, each of which also starts the load.
+// Each of these also starts the load. Only saved links and scripts use more-traffic.
 void ReadReplicaLoad::declare_moves() {
   const std::size_t first = controls_.all().size();
   controls_
@@ -141,7 +141,7 @@ void ReadReplicaLoad::declare_exploration() {
   controls_.button("burst", texts::at_once, MarkKind::conflict, [this] {
     seconds_before_burst_ = test_.under_load() ? 5 : 0;
     if (!test_.under_load()) start();
-    test_.burst(requests_at_once);
+    test_.burst(spike_requests);
     had_burst_ = true;
   });
   controls_.explore();
@@ -155,8 +155,8 @@ void ReadReplicaLoad::declare_exploration() {
 
 // Applies the controls to the load test, which restarts its measurement.
 void ReadReplicaLoad::apply() {
-  options_.traffic.seconds_on = seconds_of_burst;
-  options_.traffic.seconds_off = bursts_ ? seconds_of_burst : 0;
+  options_.traffic.seconds_on = burst_seconds;
+  options_.traffic.seconds_off = bursts_ ? burst_seconds : 0;
   options_.read_share = read_percent_ / 100;
   options_.first_replica_speed = slow_ ? slow_speed : 1;
   options_.retries = retries_ ? retry_policy : Retries{};
@@ -170,11 +170,11 @@ void ReadReplicaLoad::simulate(Milliseconds time) {
   for (Milliseconds passed = 0ms; passed < time;) {
     const Trouble before = test_.trouble();
     const auto until_reading = reading_period - (test_.elapsed() + reading_lead) % reading_period;
-    const Microseconds went_on{
+    const Microseconds advanced{
         test_.advance(std::min<std::int64_t>(Microseconds{time - passed}.count(), until_reading))};
-    if (went_on.count() == until_reading) take_readings();
-    passed += std::chrono::floor<Milliseconds>(went_on);
-    notice(before, now() + passed);
+    if (advanced.count() == until_reading) take_readings();
+    passed += std::chrono::floor<Milliseconds>(advanced);
+    record_events(before, now() + passed);
   }
 }
 
@@ -196,7 +196,7 @@ double ReadReplicaLoad::retry_rate() const {
   return 100 * std::round(std::max(0.0, extra) / 100);
 }
 
-void ReadReplicaLoad::notice(Trouble before, Milliseconds at) {
+void ReadReplicaLoad::record_events(Trouble before, Milliseconds at) {
   const Trouble trouble = test_.trouble();
   if (trouble != before && trouble == Trouble::storm) {
     record_.mark(at, MarkKind::conflict, "storm", texts::event_storm);
@@ -235,14 +235,29 @@ std::span<const distributed::queueing::LoadTest::Second> ReadReplicaLoad::recent
   return history.last(std::min(history.size(), elapsed + (had_burst_ ? seconds_before_burst_ : 0)));
 }
 
-bool ReadReplicaLoad::rejects(bool writers) const {
-  if (nothing_measured() || test_.trouble() == Trouble::none) return false;
-  for (std::uint32_t node = 0; node <= options_.replicas; ++node) {
-    const auto load = load_of(options_, node);
-    const bool serves = writers ? node == 0 && load.writes > 0 : load.reads > 0;
-    if (serves && is_saturated(node)) return true;
-  }
-  return writers && throttles_writes();
+std::size_t ReadReplicaLoad::served_in_time(std::uint32_t node) const {
+  if (!retries_) return queue_limit;
+  const double rate = service_rate * (node == 1 ? options_.first_replica_speed : 1);
+  return static_cast<std::size_t>(rate * distributed::simulation::to_seconds(retry_policy.timeout));
+}
+
+double ReadReplicaLoad::accepted_writes() const {
+  return load_of(options_, 0).writes / std::max(1.0, utilisation_law(options_, 0));
+}
+
+ReadReplicaLoad::Demand ReadReplicaLoad::busiest_node() const {
+  const auto demand = [this](Text heading, double writes, double reads, double speed) {
+    return Demand{heading, writes, reads, reads > 0 ? retry_rate() / readers_of(options_) : 0,
+                  speed * service_rate};
+  };
+  const auto [reads, writes] = load_of(options_, 0);
+  const bool are_alike = options_.readers == Readers::all && accepted_writes() == writes;
+  const Demand leader =
+      demand(are_alike ? texts::load_of_all : texts::load_of_leader, writes, reads, 1);
+  const Demand replica =
+      demand(slow_ ? texts::load_of_slow : texts::load_of_each, accepted_writes(),
+             load_of(options_, 1).reads, options_.first_replica_speed);
+  return options_.replicas > 0 && replica.utilization() > leader.utilization() ? replica : leader;
 }
 
 // The leader rejects writes while any replica's backlog is full.
@@ -269,7 +284,7 @@ void ReadReplicaLoad::compare_routings() {
   trials_.clear();
   Options options = options_;
   std::vector<std::string> means;
-  const auto measured = seconds(requests_of_trial / options.traffic.mean_rate);
+  const auto measured = seconds(requests_per_trial / options.traffic.mean_rate);
   for (int routing = 0; routing < routings; ++routing) {
     options.routing = static_cast<Routing>(routing);
     const Tally tally = try_out(options, Generator{seed_}, measured / 8, measured);

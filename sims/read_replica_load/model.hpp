@@ -54,14 +54,28 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   /// The retries per second during a storm, rounded to hundreds, and otherwise 0.
   double retry_rate() const;
 
+  /// The writes per second that the leader has time for. Only these reach the replicas.
+  double accepted_writes() const;
+  /// What a node is asked to do and what it can do, in requests per second.
+  struct Demand {
+    Text heading;  // names the node
+    double writes, reads, retries, limit;
+    double total() const { return writes + reads + retries; }
+    /// Without retries. Above 1, the node can't keep up.
+    double utilization() const { return (writes + reads) / limit; }
+  };
+  Demand busiest_node() const;
+
+  /// How many queued requests the node can serve before their clients time out.
+  std::size_t served_in_time(std::uint32_t node) const;
   /// Whether the node's queue is at least half full.
   bool is_saturated(std::uint32_t node) const { return 2 * queue(node).requests >= queue_limit; }
   /// Whether the load has this trouble under the current settings.
   bool troubled_by(Trouble trouble) const;
   /// The seconds since the settings last changed, or since shortly before the latest spike.
   std::span<const distributed::queueing::LoadTest::Second> recent_seconds() const;
-  /// Whether writes (or else reads) are failing.
-  bool rejects(bool writers) const;
+  /// What is going wrong, in a few words. Empty if nothing is.
+  Text diagnosis() const;
   /// Whether the leader rejects writes because a replica is too far behind (flow control).
   bool throttles_writes() const;
   /// Whether that is why writes fail, rather than the leader's own queue.
@@ -76,6 +90,7 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   double limit() const;
   std::string describe_limit() const;
   std::string describe_guess() const;
+  std::string describe_node(std::uint32_t node) const;
   /// "Leader", "Replica 1"
   static std::string node_name(int node);
 
@@ -99,9 +114,8 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   std::vector<Metric> displayed_metrics() const;
   /// The metrics that can be compared with queueing theory.
   std::vector<Metric> table() const;
-  /// Sentences about the metrics with these ids, and about requests that went wrong.
+  /// Sentences about the metrics with these ids.
   std::string describe_metrics(std::initializer_list<const char*> ids) const;
-  std::string describe_trouble() const;
 
   Milliseconds busy_for() const override {
     return std::chrono::floor<Milliseconds>(Microseconds{test_.left()});
@@ -110,7 +124,7 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   std::string describe() const override;
   std::string describe_experiments() const override;
   StatusLine status_line() const override;
-  double time_scale() const override { return test_.drains() ? 3 : 1; }
+  double time_scale() const override;
 
  protected:
   void declare() override;
@@ -125,7 +139,7 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   void apply();
   void start();
   void take_readings();
-  void notice(Trouble before, Milliseconds at);
+  void record_events(Trouble before, Milliseconds at);
   void record_measurement(const char* id, Text what, Milliseconds at);
   void compare_routings();
   void compare_guess();

@@ -24,8 +24,7 @@ constexpr Named moments[] = {{"refused", texts::moment_overload},
                              {"recovered", texts::moment_recovered}};
 
 std::array<Text, 3> things_to_try() {
-  return {read_replica_load_texts::try_1, read_replica_load_texts::try_2,
-          read_replica_load_texts::try_3};
+  return {texts::try_1, texts::try_2, texts::try_3};
 }
 
 }  // namespace
@@ -33,11 +32,11 @@ std::array<Text, 3> things_to_try() {
 extern const Sim read_replica_load;
 const Sim read_replica_load = sim_of<ReadReplicaLoad, ReadReplicaLoadView>(
     {.id = "read-replica-load",
-     .title = read_replica_load_texts::title,
-     .texts = read_replica_load_texts::all_texts,
+     .title = texts::title,
+     .texts = texts::all_texts,
      .step = 1,
      .first = "replicas,measure",
-     .first_screen_override = "rate,read-share,replicas,reads-go-to,measure",
+     .first_screen_override = "read-share,reads-go-to",
      .questions = questions,
      .tasks = read_replica_load_story,
      .moments = moments,

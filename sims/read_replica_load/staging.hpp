@@ -8,13 +8,11 @@ namespace microsims::replica_scene {
 enum class Layout { cluster };
 
 enum class Part {
-  forecast,       ///< the expected load, until there is a measured one
-  capacity,       ///< of the whole cluster
-  details,        ///< the latency, and a tooltip for each node
-  traffic_chips,  ///< add traffic or send a spike
-  limit_chips,    ///< shed load
-  replica_chip,
-  design  ///< the number of replicas, and which nodes serve reads
+  forecast,   ///< the expected load, until there is a measured one
+  capacity,   ///< of the whole cluster
+  details,    ///< the latency, and a tooltip for each node
+  admission,  ///< the limits for shedding load, instead of the traffic
+  readers     ///< the choice of nodes that serve reads, instead of the traffic
 };
 
 }  // namespace microsims::replica_scene

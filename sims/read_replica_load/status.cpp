@@ -1,4 +1,4 @@
-// The status line of the Simulation view.
+// The diagnosis, the status line, and when playback speeds up.
 
 #include "read_replica_load/model.hpp"
 #include "read_replica_load/texts.hpp"
@@ -10,21 +10,40 @@ using distributed::queueing::Readers;
 
 namespace texts = read_replica_load_texts;
 
+Text ReadReplicaLoad::diagnosis() const {
+  if (troubled_by(Trouble::storm)) return texts::stamp_storm;
+  if (nothing_measured() || test_.drains()) return {};
+  if (test_.trouble() != Trouble::none) {
+    if (is_saturated(0)) return texts::stamp_leader;
+    if (is_lagging()) return texts::stamp_throttled;
+    int full = 0;
+    for (std::uint32_t node = 1; node <= options_.replicas; ++node) full += is_saturated(node);
+    if (full > 0) return full > 1 ? texts::stamp_replicas : texts::stamp_one_replica;
+  }
+  return test_.tally().stale_share() > 0.5 ? texts::stamp_stale : Text{};
+}
+
+// Shortens the wait to see whether a change ends an overload.
+double ReadReplicaLoad::time_scale() const {
+  if (test_.drains()) return 3;
+  return test_.trouble() == Trouble::storm && test_.elapsed() < first_measurement ? 2 : 1;
+}
+
 std::string ReadReplicaLoad::status() const {
-  const bool flows = test_.under_load();
+  const bool is_running = test_.under_load();
   const double rate = options_.traffic.mean_rate, writes = rate * (1 - options_.read_share);
   if (test_.drains()) return texts::old_line_drains;
-  if (troubled_by(Trouble::storm)) return flows ? texts::storm : texts::storm_at_end;
+  if (troubled_by(Trouble::storm)) return is_running ? texts::storm : texts::storm_at_end;
   const bool is_refusing = troubled_by(Trouble::refusing);
   if (is_refusing && writes >= service_rate) {
     const std::string words = fill(texts::writes_fill, {{"writes", number_text(writes, 0)}});
     return is_lagging() ? joined(words, texts::throttled) : words;
   }
-  if (is_refusing && flows && is_lagging()) return texts::throttled;
+  if (is_refusing && is_running && is_lagging()) return texts::throttled;
   if (options_.replicas == 0) return texts::alone;
   if (options_.readers == Readers::leader) return texts::only_leader_reads;
-  if (is_refusing) return flows ? texts::refused : texts::refused_at_end;
-  if (nothing_measured() && !flows) return fill(texts::begin, {{"rate", rate}});
+  if (is_refusing) return is_running ? texts::refused : texts::refused_at_end;
+  if (nothing_measured() && !is_running) return fill(texts::begin, {{"rate", rate}});
   if (is_warming_up()) return texts::every_write;
   return rate > peak_rate(nodes() - 1) ? fill(texts::too_many, {{"rate", rate}}) : texts::keeps_up;
 }

@@ -1,8 +1,5 @@
 // The story: the learner turns up the traffic and adds replicas, until replicas stop helping.
 
-#include <algorithm>
-
-#include "queueing/read_replicas_law.hpp"
 #include "read_replica_load/model.hpp"
 #include "read_replica_load/staging.hpp"
 #include "read_replica_load/texts.hpp"
@@ -24,47 +21,49 @@ bool is_measured(const ReadReplicaLoad& cluster) {
 
 // The expected utilization of the busiest node, so that a lucky second can't meet a goal.
 double busiest(const ReadReplicaLoad& cluster) {
-  double most = 0;
-  for (std::uint32_t node = 0; node <= cluster.options().replicas; ++node)
-    most = std::max(most, utilisation_law(cluster.options(), node));
-  return most;
+  return cluster.busiest_node().utilization();
 }
 
 bool keeps_up(const ReadReplicaLoad& cluster) {
   return is_measured(cluster) && cluster.test().trouble() == Trouble::none;
 }
 
+// The steppers don't start the load, which stops by itself after a minute.
+Status ask_for_load(const Attempt& attempt) {
+  return attempt.count("rate,replicas") > 0 ? note(texts::not_measured) : Status{};
+}
+
 Status limit_goal(const Attempt& attempt, const ReadReplicaLoad& cluster) {
-  const double rate = cluster.options().traffic.mean_rate,
-               writes = rate * (1 - cluster.options().read_share);
-  if (cluster.nothing_measured() && attempt.count("more-traffic") == 0) return {};
   if (busiest(cluster) > 1.001 && cluster.troubled_by(Trouble::refusing)) {
-    return won(texts::limit_result, {{"rate", rate},
-                                     {"writes", number_text(writes, 0)},
-                                     {"reads", number_text((rate - writes) / 3, 0)}});
+    const ReadReplicaLoad::Demand demand = cluster.busiest_node();
+    return won(texts::limit_result, {{"writes", number_text(demand.writes, 0)},
+                                     {"reads", number_text(demand.reads, 0)}});
   }
+  if (!cluster.test().under_load()) return ask_for_load(attempt);
   return note(busiest(cluster) > 0.999 ? texts::limit_full : texts::limit_spare);
 }
 
 Status grow_goal(const Attempt& attempt, const ReadReplicaLoad& cluster) {
-  if (busiest(cluster) < 1)
-    return keeps_up(cluster) ? won(texts::grow_result) : note(texts::grow_draining);
-  if (attempt.count("add-replica") == 0) return {};
+  if (busiest(cluster) < 1 && keeps_up(cluster)) return won(texts::grow_result);
+  if (!cluster.test().under_load()) return ask_for_load(attempt);
+  if (busiest(cluster) < 1) return note(texts::grow_draining);
+  if (attempt.count("replicas,add-replica") == 0) return {};
   return note(texts::grow_short, {{"count", cluster.options().replicas}});
 }
 
-Status bulk_goal(const Attempt&, const ReadReplicaLoad& cluster) {
-  return cluster.nodes() >= 4 && is_measured(cluster)
-             ? won(texts::bulk_result, {{"count", cluster.nodes()}})
-             : Status{};
+Status bulk_goal(const Attempt& attempt, const ReadReplicaLoad& cluster) {
+  if (cluster.nodes() >= 4 && is_measured(cluster))
+    return won(texts::bulk_result, {{"count", cluster.nodes()}});
+  return cluster.test().under_load() ? Status{} : ask_for_load(attempt);
 }
 
 Status spike_goal(const Attempt& attempt, const ReadReplicaLoad& cluster) {
-  const auto& history = cluster.test().seconds();
-  const bool has_lasted =
-      history.size() >= 3 && history.end()[-3].attempts > 2 * history.end()[-3].answers;
-  if (attempt.count("storm") > 0 && has_lasted) return won(texts::spike_result);
-  return attempt.count("burst") > 0 ? note(texts::spike_waiting) : Status{};
+  if (busiest(cluster) > 0.999) return miss(texts::spike_too_busy);
+  if (attempt.count("burst") == 0) return {};
+  if (cluster.troubled_by(Trouble::storm))
+    return cluster.test().elapsed() >= seconds(4) ? won(texts::spike_result)
+                                                  : note(texts::spike_waiting);
+  return keeps_up(cluster) ? miss(texts::spike_recovered) : Status{};
 }
 
 Status fewest_goal(const Attempt&, const ReadReplicaLoad& cluster) {
@@ -79,12 +78,13 @@ Status calm_goal(const Attempt& attempt, const ReadReplicaLoad& cluster) {
   const bool is_calm = keeps_up(cluster), admits_all = cluster.options().traffic.mean_rate >= 8000;
   const bool has_shed = attempt.count("admit-*") > 0;
   if (is_calm && admits_all) return won(has_shed ? texts::calm_result : texts::calm_result_scaled);
+  if (changes >= 2 && !admits_all)
+    return lost(cluster.test().trouble() == Trouble::storm ? texts::calm_limited_storm
+                                                           : texts::calm_limited);
   if (!is_calm && cluster.test().elapsed() < seconds(5)) return note(texts::calm_waiting);
   if (changes < 2)
     return is_calm ? note(texts::calm_over, {{"rate", cluster.shed_rate()}})
                    : miss(texts::calm_goes_on);
-  // A verdict is final, and with less traffic the storm may still end after it.
-  if (!admits_all) return lost(texts::calm_limited);
   // Only the lowest limit ends the storm. At the others, waiting longer wouldn't have helped.
   if (attempt.count("admit-4000,admit-6000") > 0) return lost(texts::calm_too_little);
   return lost(has_shed ? texts::calm_too_soon : texts::calm_goes_on);
@@ -96,41 +96,39 @@ const tasks::Story& read_replica_load_story() {
   using tasks::goal;
   static const tasks::Story story{
       .steps = {{.texts = texts::tasks::limit(),
-                 .controls = "more-traffic",
-                 .shows = show(Layout::cluster, Part::forecast, Part::traffic_chips),
-                 .shows_once_won = parts(Part::capacity),
+                 .controls = "rate,measure",
+                 .shows_once_won = parts(Part::forecast, Part::capacity),
                  .goal = goal<limit_goal>,
-                 .solution = "more-traffic +1500 more-traffic +1500 more-traffic +5000"},
+                 .solution = "measure +1500 rate=9500 +1500 rate=11000 +5000"},
                 {.texts = texts::tasks::grow(),
                  .settings = "rate=15000",
                  .start = "measure +2000",
-                 .controls = "add-replica",
-                 .shows = show(Layout::cluster, Part::forecast, Part::capacity, Part::replica_chip),
+                 .controls = "replicas,measure",
+                 .shows = show(Layout::cluster, Part::forecast, Part::capacity),
                  .correct = 2,
                  .goal = goal<grow_goal>,
-                 .solution = "add-replica +1000 add-replica +1000 add-replica +9000"},
+                 .solution = "replicas=4 +1000 replicas=5 +1000 replicas=6 +9000"},
                 {.texts = texts::tasks::bulk(),
                  .settings = "rate=8000&read-share=0&replicas=0",
                  .start = "measure +2000",
-                 .controls = "add-replica",
-                 .shows = show(Layout::cluster, Part::forecast, Part::replica_chip),
+                 .controls = "replicas,measure",
+                 .shows = show(Layout::cluster, Part::forecast),
                  .shows_once_won = parts(Part::capacity),
                  .correct = 1,
                  .goal = goal<bulk_goal>,
-                 .solution = "add-replica +1000 add-replica +1000 add-replica +2200"},
+                 .solution = "replicas=1 +1000 replicas=2 +1000 replicas=3 +2200"},
                 {.texts = texts::tasks::spike(),
                  .settings = "retries=true",
                  .start = "measure +2000",
-                 .controls = "burst",
-                 .shows =
-                     show(Layout::cluster, Part::forecast, Part::capacity, Part::traffic_chips),
+                 .controls = "rate,burst",
+                 .shows = show(Layout::cluster, Part::forecast, Part::capacity),
                  .correct = 2,
                  .goal = goal<spike_goal>,
                  .solution = "burst +5000"}},
       .puzzles = {{.texts = texts::tasks::fewest(),
                    .settings = "rate=10000&read-share=80&replicas=2",
                    .controls = "replicas,reads-go-to",
-                   .shows = show(Layout::cluster, Part::design),
+                   .shows = show(Layout::cluster, Part::readers),
                    .goal = goal<fewest_goal>,
                    .solution = "replicas=4 +600 reads-go-to=all",
                    .attack = [](const ReadReplicaLoad&) { return std::string{"measure +3000"}; },
@@ -140,8 +138,7 @@ const tasks::Story& read_replica_load_story() {
                    .settings = "retries=true",
                    .start = "burst +3000",
                    .controls = "admit-*,add-replica",
-                   .shows = show(Layout::cluster, Part::forecast, Part::capacity, Part::limit_chips,
-                                 Part::replica_chip),
+                   .shows = show(Layout::cluster, Part::forecast, Part::capacity, Part::admission),
                    .goal = goal<calm_goal>,
                    .solution = "admit-2000 +5000 admit-8000 +2200",
                    .budget = {"admit-*,add-replica", 2},
@@ -150,7 +147,7 @@ const tasks::Story& read_replica_load_story() {
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .unrelated_controls = "guess,compare-routings",
-      .drawn_controls = "replicas,reads-go-to"};
+      .drawn_controls = "rate,measure,replicas,reads-go-to"};
   return story;
 }
 

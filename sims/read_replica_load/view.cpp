@@ -17,25 +17,41 @@ using namespace cast;
 namespace texts = read_replica_load_texts;
 
 struct ReplicaPlan {
-  float leader, replicas, replicas_width;  // across
-  float heading, bus, tray, token, trunk;  // down
-  float tray_height, radius;
-  float rate_per_unit;  // of a flow's thickness
-  Point clients, spill, add;
-  Seats limits, readers;
+  Point leader, replicas_center;
+  float replicas_width, radius;
+  float queue_height, inflow_height;  // above the nodes
+  float rate_per_unit;                // of a flow's thickness
+  float ann_height;
+  FooterPlan footer;
 };
-// clang-format off
 constexpr ReplicaPlan wide_replicas{
-    .leader = 306, .replicas = 704, .replicas_width = 580, .heading = 22, .bus = 76, .tray = 118,
-    .token = 280, .trunk = 404, .tray_height = 64, .radius = 60, .rate_per_unit = 280,
-    .clients = {96, 38}, .spill = {96, 230}, .add = {130, 404},
-    .limits = {{96, 108}, {0, 46}}, .readers = {{96, 138}, {0, 46}}};
+    .leader = {250, 292},
+    .replicas_center = {680, 292},
+    .replicas_width = 620,
+    .radius = 58,
+    .queue_height = 58,
+    .inflow_height = 62,
+    .rate_per_unit = 280,
+    .ann_height = 140,
+    .footer = {.height = 99,
+               .bar = {.x = 20, .y = 36, .width = 440, .height = 30},
+               .readings = {.first = {548, 32}, .step = {160, 0}},
+               .reading_size = Size::subhead}};
 constexpr ReplicaPlan narrow_replicas{
-    .leader = 88, .replicas = 258, .replicas_width = 260, .heading = 50, .bus = 78, .tray = 104,
-    .token = 192, .trunk = 254, .tray_height = 40, .radius = 27, .rate_per_unit = 520,
-    .clients = {0, 0}, .spill = {24, 152}, .add = {44, 275},
-    .limits = {{150, 17}, {66, 0}}, .readers = {{148, 17}, {100, 0}}};
-// clang-format on
+    .leader = {88, 192},
+    .replicas_center = {258, 192},
+    .replicas_width = 260,
+    .radius = 27,
+    .queue_height = 44,
+    .inflow_height = 42,
+    .rate_per_unit = 520,
+    .ann_height = 54,
+    .footer = {.height = 108,
+               .bar = {.x = 8, .y = 25, .width = 362, .height = 20},
+               .readings = {.first = {56, 77}, .step = {119, 0}},
+               .reading_size = Size::label}};
+
+constexpr float ring_scale = 1.33f;  // of a node's radius
 
 struct ReplicaScene {
   Board& board;
@@ -48,37 +64,28 @@ struct ReplicaScene {
   const float pitch = std::min(3.1f * plan.radius,
                                plan.replicas_width / static_cast<float>(std::max(1U, replicas)));
   const double writes = load_of(options, 0).writes, reads = options.traffic.mean_rate - writes;
-  // What the leader gets but can't handle. The chips of a design take the place of its flow.
-  const double spilled = model.is_saturated(0) &&
-                                 model.troubled_by(ReadReplicaLoad::Trouble::refusing) &&
-                                 !board.shows(Part::design)
-                             ? load_of(options, 0).all() - model.service_rate
-                             : 0;
+  const Text diagnosis = model.diagnosis();
+  const bool is_running = model.test().under_load();
+  const Box toolbar{0, 0, board.bounds().width, 2.2f * em};
 
-  const bool is_storm = model.troubled_by(ReadReplicaLoad::Trouble::storm);
-  const bool is_steady = !is_storm && !model.test().drains();
-  const bool is_leader_full =
-      is_steady && model.is_saturated(0) && (model.rejects(true) || model.rejects(false));
-  const bool is_lagging = is_steady && model.is_lagging();
-
-  float x_of(std::uint32_t node) const {
-    return node == 0 ? plan.leader
-                     : row(static_cast<int>(replicas), {plan.replicas, 0},
-                           pitch)[static_cast<int>(node) - 1]
-                           .x;
+  Point seat(std::uint32_t node) const {
+    const Seats seats = row(static_cast<int>(replicas), plan.replicas_center, pitch);
+    return node == 0 ? plan.leader : seats[static_cast<int>(node) - 1];
   }
   float radius_of(std::uint32_t node) const {
     return node == 0 ? plan.radius : std::min(plan.radius, 0.36f * pitch);
   }
-  Box tray_of(std::uint32_t node) const {
-    const float width = std::min(1.5f * radius_of(node), 4 * em);
-    return {x_of(node) - width / 2, plan.tray, width, plan.tray_height};
+  Box ring_of(std::uint32_t node) const {
+    return box_around(seat(node) + Point{0, 0.12f * radius_of(node)}, ring_scale * radius_of(node));
   }
-  static std::string rate_text(Text words, double rate) {
-    return fill(words, {{"rate", number_text(rate, 0)}});
+  // Leaves room for the crown.
+  Box queue_above(Point at, float width) const {
+    return above(box_around(at, 1.5f * plan.radius), 0.2f).box_for({width, plan.queue_height}, em);
   }
+  Box queue_of(std::uint32_t node) const { return queue_above(seat(node), 1.4f * radius_of(node)); }
+  Box replica_queues() const { return queue_above(plan.replicas_center, plan.replicas_width); }
 
-  // The sim's one prop: a wire as thick as its traffic. It is pale until the load runs, and then a dot
+  // A wire as thick as its traffic. It is pale until the load runs, and then a dot
   // travels along it.
   void draw_flow(const Route& route, double rate, Color color) const {
     const float width =
@@ -86,7 +93,6 @@ struct ReplicaScene {
     const float half = width / 2 + 0.4f * em;
     const Route shaft = route.trimmed(0, half);
     const Point tip = route.at(1), base = shaft.at(1), across = (tip - base).unit().normal() * half;
-    const bool is_running = model.test().under_load();
     const Pen::Scope noun = board.as_noun(color);
     const Pen::Scope pale = board.fade(is_running ? 0 : 0.35f);
     const Route line = shaft.trimmed(width / 2, width / 4).rounded(em);
@@ -99,101 +105,83 @@ struct ReplicaScene {
     board.disc(line.at(share), 0.2f * em, {white, board.hue(color).fill});
   }
 
-  void draw_rate(float x, const std::string& words, Color color) const {
-    const Pen::Scope noun = board.as_noun(color);
-    Type type{board.pick(Size::heading, Size::subhead), board.hue(color).text};
-    if (board.measure(words, type).x > board.pick(color == Color::write ? 216.f : 520.f, 164.f))
-      type.size = Size::label;
-    board.text({x, plan.heading}, words, type);
+  // Writes a rate above the queues that it flows into, and returns where its flow starts.
+  Point draw_source(const Box& queues, const std::string& words, Color color) const {
+    const Point source = Point{queues.top_middle()} - Point{0, plan.inflow_height};
+    draw_text(board, above(box_around(source), 0.15f), words, color,
+              board.shrunk_to_fit(words, 0.55f * plan.replicas_width, {Size::subhead}));
+    return source;
   }
 
   void draw_reads() const {
-    if (replicas == 0 && reads <= 0) return;
-    if (replicas == 0 && options.readers == distributed::queueing::Readers::replicas)
-      draw_note(board, {plan.replicas, plan.token}, texts::alone, Align::center, 15 * em);
-    const Point source{plan.replicas, plan.heading + 1.1f * em};
+    if (reads <= 0) return;
     const double retries = model.retry_rate();
-    draw_rate(
-        plan.replicas + board.pick(0.f, 20.f),
-        rate_text(retries > 0 ? texts::reads_and_retries : texts::reads_rate, reads + retries),
-        Color::read);
-    for (const bool is_used : {false, true}) {
-      for (std::uint32_t node = 0; node <= replicas; ++node) {
-        const double rate = load_of(options, node).reads;
-        const float x = x_of(node) + (node == 0 && writes > 0 ? 0.3f * tray_of(0).width : 0);
-        const Route route = via_height(source, {x, plan.tray - 2}, plan.bus);
-        if (is_used && rate > 0)
-          draw_flow(route, rate + retries / readers_of(options), Color::read);
-        if (!is_used && rate <= 0 && node > 0) draw_idle_wire(board, route.trimmed(0, 4));
-      }
+    const Text words = retries > 0 ? texts::reads_and_retries : texts::reads_rate;
+    const Point source =
+        draw_source(replica_queues(), rate_text(words, reads + retries), Color::read);
+    for (std::uint32_t node = 0; node <= replicas; ++node) {
+      const double rate = load_of(options, node).reads;
+      if (rate <= 0) continue;
+      // The leader's reads enter beside its writes.
+      const Point end = Point{queue_of(node).top_middle()} + Point{node == 0 ? 1.1f * em : 0, -2};
+      draw_flow(via_height(source, end, between(source, end, 0.35f).y),
+                rate + retries / readers_of(options), Color::read);
     }
   }
 
   void draw_writes() const {
-    const float x = plan.leader - (load_of(options, 0).reads > 0 ? 0.25f * tray_of(0).width : 0);
-    draw_rate(plan.leader, rate_text(texts::writes_rate, writes), Color::write);
-    if (writes > 0)
-      draw_flow({{x, plan.heading + 1.1f * em}, {x, plan.tray - 2}}, writes, Color::write);
-    // The replicas get only the writes that the leader has accepted.
-    const double accepted = writes / std::max(1.0, utilisation_law(options, 0));
-    for (std::uint32_t node = 1; node <= replicas; ++node) {
-      const Route route =
-          via_height({plan.leader, plan.token}, {x_of(node), plan.token + 1.46f * radius_of(node)},
-                     plan.trunk);
-      writes > 0 ? draw_flow(route, accepted, Color::write) : draw_idle_wire(board, route);
-    }
-    if (replicas == 0 || writes <= 0 || is_lagging) return;
-    const Pen::Scope noun = board.as_noun(Color::write);
-    const bool is_exact =
-        !model.throttles_writes() && (accepted == writes || load_of(options, 0).reads <= 0);
-    board.text({plan.replicas, plan.trunk + board.pick(28.f, 22.f)},
-               rate_text(is_exact ? texts::repeats_all : texts::repeats_every, accepted),
-               {.color = board.hue(Color::write).text, .width = plan.replicas_width - 10});
+    const Point source =
+        draw_source(queue_of(0), rate_text(texts::writes_rate, writes), Color::write);
+    if (writes <= 0) return;
+    draw_flow({source, queue_of(0).top_middle()}, writes, Color::write);
+    const double accepted = model.accepted_writes();
+    const Point trunk{plan.replicas_center.x, ring_of(0).bottom() + 1.6f * em};
+    for (std::uint32_t node = 1; node <= replicas; ++node)
+      draw_flow(via_height(plan.leader, ring_of(node).bottom_middle(), trunk.y), accepted,
+                Color::write);
+    if (replicas == 0) return;
+    const bool is_exact = board.shows(Part::forecast) && !model.throttles_writes() &&
+                          (accepted == writes || load_of(options, 0).reads <= 0);
+    draw_text(board, below(box_around(trunk), 0.5f),
+              rate_text(is_exact ? texts::repeats_all : texts::repeats_every, accepted),
+              Color::write, {.width = plan.replicas_width - em});
   }
 
-  void draw_spill() const {
-    const Box tray = tray_of(0);
-    const float rim = tray.y + 0.3f * em;
-    draw_flow({{tray.x, rim}, {plan.spill.x, rim}, plan.spill - Point{0, 1.6f * em}}, spilled,
-              Color::bad);
-    draw_dropped_envelope(board, plan.spill, "");
-    board.text(plan.spill + Point{board.pick(0.f, 3.f), 2.1f * em},
-               rate_text(texts::spill, spilled),
-               {.color = board.hue(Color::bad).text, .width = board.pick(180.f, 50.f)});
-  }
-
-  // A tray with five places, which fills from the bottom with requests and then with replicated writes.
+  // A tray that fills from the bottom with requests and then with replicated writes. If clients have
+  // a timeout, a line marks how far back a request can be and still get its reply in time.
   void draw_queue(std::uint32_t node) const {
     constexpr std::size_t places = 5;
     const auto places_for = [](std::size_t count, std::size_t limit) {
       return (places * count + 3 * limit / 4) / limit;
     };
-    const Box tray = tray_of(node);
+    const Box tray = queue_of(node);
     const std::size_t requests = places_for(model.queue(node).requests, model.queue_limit),
-                      waiting = requests + places_for(model.queue(node).log, options.log_limit);
-    const Color color = load_of(options, node).reads > 0 ? Color::read : Color::write;
-    draw_idle_wire(board, {tray.bottom_middle(), {x_of(node), plan.token}});
+                      waiting = requests + places_for(model.queue(node).log, options.log_limit),
+                      in_time = places_for(model.served_in_time(node), model.queue_limit);
+    const ImU32 red = board.hue(Color::bad).text;
+    draw_idle_wire(board, {tray.bottom_middle(), seat(node)});
     board.box(tray, 0, {board.theme().region});
     board.line(
         {tray.top_left(), {tray.x, tray.bottom()}, tray.bottom_right(), {tray.right(), tray.y}},
-        requests >= places ? board.hue(Color::bad).text : board.theme().text_soft, 0.15f * em);
+        requests >= places ? red : board.theme().text_soft, 0.15f * em);
     Box rest = tray.inset_by(0.2f * em);
     for (std::size_t place = 0; place < places; ++place) {
-      const Color tone = place < requests ? color : Color::write;
-      const Pen::Scope noun = board.as_noun(
-          requests >= places && board.canvas().spotlight() == "bad" ? Color::bad : tone);
+      const bool is_read = place < requests && load_of(options, node).reads > 0;
+      const Color color = place >= in_time ? Color::bad : is_read ? Color::read : Color::write;
+      const Pen::Scope noun = board.as_noun(color);
+      if (place == in_time)
+        board.line({{tray.x - 0.5f * em, rest.bottom()}, {tray.right() + 0.5f * em, rest.bottom()}},
+                   red, 2);
       board.box(cut_bottom(rest, (tray.height - 0.2f * em) / places).inset_by(0.07f * em), 2,
-                {place < waiting ? board.hue(tone).fill : board.theme().board});
+                {place < waiting ? board.hue(color).fill : board.theme().board});
     }
-    if (node == 0 && (board.is_wide() ? !is_leader_full : spilled <= 0)) {
-      draw_note(
-          board,
-          board.pick(Point{tray.right() + 8, tray.center().y}, Point{tray.x - 5, tray.center().y}),
-          texts::queue, board.pick(Align::left, Align::right));
-    }
+    if (node > 0) return;
+    in_time < places
+        ? draw_text(board, left_of(tray, 0.7f), texts::timeout, Color::bad, {.width = tray.x})
+        : draw_note(board, left_of(tray), texts::queue);
   }
 
-  // The ring around a token is its time: orange for writes, and blue for reads.
+  // The ring around a token shows where its time goes: orange for writes, and blue for reads.
   void draw_node(std::uint32_t node) const {
     const auto& measured = model.recent().nodes;
     const auto load = load_of(options, node);
@@ -205,24 +193,22 @@ struct ReplicaScene {
                            : busy > 0  ? busy * load.writes / load.all()
                                        : 0;
     const float radius = radius_of(node);
-    const Point at{x_of(node), plan.token}, center = at + Point{0, 0.12f * radius};
-    board.disc(center, 1.33f * radius, {board.theme().rail});
+    const Point at = seat(node), center = ring_of(node).center();
+    board.disc(center, ring_scale * radius, {board.theme().rail});
     for (const Color color : {Color::read, Color::write}) {
       const float share = board.canvas().tween(
           phrase({"ring ", node, " ", static_cast<int>(color)}),
           static_cast<float>(std::min(color == Color::read ? busy : writing, 0.999)), 0.4f);
       if (share < 0.004f) continue;
-      Route sector = arc(center, 1.33f * radius, -full_turn / 4, full_turn * (share - 0.25f));
-      sector.add(center);
       const Pen::Scope noun = board.as_noun(color);
-      board.polygon(sector, {board.hue(color).fill});
+      board.polygon(pie_slice(center, ring_scale * radius, share), {board.hue(color).fill});
     }
-    // A token that is too small for its figure leaves more room for its ring, and has the figure above.
+    // A small token has its percentage above it, and shrinks to keep its ring visible.
     const bool is_small = radius < 1.5f * em, is_full = model.is_saturated(node);
     const float face = is_small ? 0.87f * radius : radius;
     const std::string value = is_known ? percent_text(busy, 0) : "?";
     board.disc(center, 1.15f * face, {board.theme().region});
-    if (is_small) draw_if_free(board, center - Point{0, 1.33f * radius + 0.55f * em}, value, {});
+    if (is_small) draw_if_free(board, above(ring_of(node), 0), value, {});
     const Box token =
         draw_server(board, {.at = at,
                             .radius = face,
@@ -235,125 +221,101 @@ struct ReplicaScene {
                                                  : Color::idle,
                             .has_crown = node == 0});
     if (is_full && !is_small)
-      draw_badge(board, Icon::alert, at + Point{0.9f, -0.9f} * radius,
-                 std::max(8.f, 0.27f * radius), Color::bad);
-    if (!board.shows(Part::details) || !is_measured ||
-        !board.canvas().is_hovered(board.to_canvas(token)))
-      return;
-    board.canvas().tooltip(fill(expected ? texts::node_tip_with_law : texts::node_tip,
-                                {{"node", model.node_name(static_cast<int>(node))},
-                                 {"busy", percent_text(busy)},
-                                 {"predicted", percent_text(expected.value_or(0))},
-                                 {"reads", percent_text(busy - writing)},
-                                 {"writes", percent_text(writing)},
-                                 {"line", model.queue(node).all()}}));
+      draw_badge(board, Icon::alert, at + Point{0.9f, -0.9f} * radius, 0.3f * radius, Color::bad);
+    if (board.shows(Part::details) && is_measured &&
+        board.canvas().is_hovered(board.to_canvas(token)))
+      board.canvas().tooltip(model.describe_node(node));
   }
 
-  // The chosen option is a label, and the others are chips while they are offered.
-  void draw_option(Point at, const Chip& chip, bool is_chosen) const {
-    !is_chosen&& board.offers(chip.action.command)
-        ? draw_chip(board, at, chip)
-        : draw_label(board, at, chip.text, is_chosen ? Color::read : Color::idle);
+  // Continues a row of options. The chosen one is a tag, and the others are chips while offered.
+  Box draw_option(const Box& previous, const Chip& chip, bool is_chosen) const {
+    const Box box = board.box_at(right_of(previous), chip_size(board, chip.text));
+    if (!is_chosen && board.offers(chip.action.command))
+      return draw_chip(board, box.center(), chip);
+    draw_tag(board, box.center(), chip.text, is_chosen ? Color::read : Color::idle);
+    return box;
   }
 
-  void draw_clients() const {
-    const bool limits = board.shows(Part::limit_chips), designs = board.shows(Part::design);
-    const std::string rate = rate_text(texts::requests_rate, options.traffic.mean_rate);
-    const Box clients =
-        board.is_wide()
-            ? draw_client(board, plan.clients, limits ? texts::admitted : texts::clients,
-                          rate_text(texts::rate_value, options.traffic.mean_rate))
-        : designs ? Box{}
-                  : draw_client(board, plan.clients, limits ? std::string{texts::admitted} : rate);
-    if (board.shows(Part::traffic_chips)) {
-      hang_chips(
-          board, clients,
-          {{{texts::more_traffic_short, {{"more-traffic", {}}, texts::more_traffic}, Color::read},
-            {texts::at_once, {{"burst", {}}}, Color::bad}},
-           board.pick(Side::below, Side::right)});
+  void draw_admission() const {
+    Box last = draw_note(board, inside(toolbar, Side::left), texts::admitted);
+    for (const int limit : model.admitted_rates) {
+      last = draw_option(last,
+                         {number_text(limit, 0), board.action_for({phrase({"admit-", limit}), {}})},
+                         options.traffic.mean_rate == limit);
     }
-    int seat = 0;
-    if (limits) {
-      board.line({board.pick(Point{clients.bottom_middle()}, Point{clients.right_middle()}),
-                  plan.limits[3]},
-                 board.theme().text, 2);
-      for (const int limit : model.admitted_rates) {
-        draw_option(plan.limits[seat++],
-                    {number_text(limit, 0),
-                     {{phrase({"admit-", limit}), {}}, rate_text(texts::admit, limit)}},
-                    options.traffic.mean_rate == limit);
-      }
-    }
-    if (limits && board.is_wide() && model.shed_rate() > 0) {
-      board.text(plan.limits[4] + Point{0, em}, rate_text(texts::shed, model.shed_rate()),
-                 {.color = board.hue(Color::bad).text, .width = 150});
-    }
-    if (!designs) return;
+    if (model.shed_rate() > 0)
+      draw_if_free(board, right_of(last), rate_text(texts::shed, model.shed_rate()),
+                   {.color = board.hue(Color::bad).text});
+  }
+
+  void draw_readers() const {
     const Control& readers = *model.controls().find("reads-go-to");
-    draw_note(board, board.pick(Point{plan.clients.x, 98}, Point{48, 17}), readers.label);
+    Box last = draw_note(board, inside(toolbar, Side::left), readers.label);
     for (const Option& option : readers.options) {
-      draw_option(plan.readers[seat++],
-                  {option.label, {{readers.id, option.id}, labeled(readers.label, option.label)}},
-                  readers.chosen() == option.id);
+      last = draw_option(
+          last, {option.label, {{readers.id, option.id}, labeled(readers.label, option.label)}},
+          readers.chosen() == option.id);
     }
   }
 
-  void draw_growth() const {
-    if (board.shows(Part::design)) {
-      draw_note(board, plan.add - Point{0, 1.8f * em}, texts::replicas);
-      draw_stepper(board, plan.add, "replicas", Color::idle, 1.3f * em);
-      board.text(plan.add, phrase({replicas}), {Size::subhead});
-    }
-    const Chip add{texts::add_replica, {{"add-replica", {}}}};
-    if (!board.shows(Part::replica_chip) || !board.offers(add.action.command)) return;
-    const Point knot = polar({plan.leader, plan.token + 0.12f * plan.radius}, 1.33f * plan.radius,
-                             0.35f * full_turn);
-    board.line({knot, plan.add}, board.theme().text, 2);
-    board.disc(knot, 0.17f * em, {board.theme().text});
-    draw_chip(board, plan.add, add);
+  void draw_traffic_controls() const {
+    // Sized for the highest rate, so that the stepper doesn't move under the pointer.
+    const Point size = board.measure(rate_text(texts::requests_rate, 20'000));
+    const Box rate = board.box_at(inside(toolbar, Side::left, 2.4f), size);
+    board.text(rate.center(), rate_text(texts::requests_rate, options.traffic.mean_rate));
+    draw_stepper(board, rate.center(), "rate", Color::idle, rate.width);
+    const Chip start{texts::measure, {{"measure", {}}}, Color::read},
+        spike{texts::at_once, {{"burst", {}}}, Color::bad};
+    draw_chip(board, right_of(rate, 4.6f), board.allows(start.action.command) ? start : spike);
+    const auto& second = model.recent().second;
+    if (!board.shows(Part::details) || !second || second->throughput <= 0) return;
+    const std::string time = number_text(second->mean_ms, second->mean_ms < 10 ? 1 : 0);
+    draw_if_free(board, inside(toolbar, Side::right),
+                 labeled(texts::recent_latency, fill(texts::ms_value, {{"time", time}})),
+                 {.is_bold = false});
   }
 
-  void draw_verdict() const {
-    if (model.nothing_measured()) return;
-    // Low on the queues, so that the flows into them stay in view.
-    const auto stamp = [&](Text words) {
-      draw_stamp(board, {plan.replicas, plan.tray + 0.85f * plan.tray_height}, words);
-    };
-    if (is_storm) return stamp(texts::stamp_storm);
-    if (!is_steady) return;
-    if (is_leader_full) {
-      draw_stamp(board, {plan.leader, board.pick(160.f, plan.bus + 2)}, texts::stamp_leader);
-    } else if (is_lagging) {
-      draw_stamp(board, {plan.replicas, plan.trunk + board.pick(24.f, 22.f)},
-                 texts::stamp_throttled);
-    } else if (model.rejects(false)) {
-      stamp(model.is_saturated(replicas) ? texts::stamp_replicas : texts::stamp_one_replica);
-    } else if (model.test().tally().stale_share() > 0.5) {
-      stamp(texts::stamp_stale);
+  // Ann, who owns the site, and below her the number of replicas.
+  void draw_owner() const {
+    const Box leader = ring_of(0);
+    const Point feet{0.45f * leader.x, leader.bottom() - 0.5f * em};
+    draw_person(board, {.feet = feet,
+                        .height = plan.ann_height,
+                        .mood = diagnosis.empty() ? Mood::calm : Mood::wronged,
+                        .is_bust = true});
+    const Box count = board.box_at(below(box_around(feet), 2.15f), {6 * em, 2 * em});
+    if (draw_stepper(board, count.center(), "replicas", Color::idle, 1.3f * em)) {
+      board.text(count.center(), phrase({replicas}), {Size::subhead});
+      draw_note(board, above(count, 0), texts::replicas);
+    } else {
+      draw_chip(board, count.center(), {texts::add_replica, {{"add-replica", {}}}});
     }
   }
 
   void draw() const {
     draw_reads();
     draw_writes();
-    if (spilled >= 1) draw_spill();
-    for (std::uint32_t node = 0; node <= replicas; ++node) draw_queue(node);
-    draw_verdict();
-    for (std::uint32_t node = 0; node <= replicas; ++node) draw_node(node);
-    draw_clients();
-    draw_growth();
-    draw_capacity(board, model);
+    for (std::uint32_t node = 0; node <= replicas; ++node) {
+      draw_queue(node);
+      draw_node(node);
+    }
+    if (!diagnosis.empty()) {
+      const bool is_at_leader = diagnosis.view() == texts::stamp_leader.view();
+      draw_stamp(board, above(is_at_leader ? queue_of(0) : replica_queues(), 0.6f), diagnosis);
+    }
+    board.shows(Part::admission) ? draw_admission()
+    : board.shows(Part::readers) ? draw_readers()
+                                 : draw_traffic_controls();
+    draw_owner();
+    draw_capacity(board, model, plan.footer);
   }
 };
 
 }  // namespace
 }  // namespace microsims::replica_scene
 
-namespace microsims {
-
-void ReadReplicaLoadView::draw(Canvas& canvas, const Box& area, const ReadReplicaLoad& model) {
+void microsims::ReadReplicaLoadView::draw(Canvas& canvas, const Box& area,
+                                          const ReadReplicaLoad& model) {
   cast::Board board{canvas, area, model};
   replica_scene::ReplicaScene{board, model}.draw();
 }
-
-}  // namespace microsims

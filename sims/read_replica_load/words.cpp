@@ -7,6 +7,7 @@
 #include "read_replica_load/model.hpp"
 #include "read_replica_load/texts.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -52,9 +53,9 @@ std::vector<Metric> ReadReplicaLoad::metrics() const {
   const double capacity = read_capacity(options_);
   const auto answers = throughput_law(options_);
   // Too many reads at the replicas don't affect the leader's writes.
-  const bool crowded = !test_.database().reads(0) && answers;
+  const bool writes_unaffected = !test_.database().reads(0) && answers;
   const double writes = rate - reads;
-  const bool all_written = reads <= capacity || crowded;
+  const bool all_written = reads <= capacity || writes_unaffected;
   const std::string capacity_label =
       writes >= service_rate || !all_written ? texts::capacity_if
       : has_slow_replica()                   ? texts::capacity_slow
@@ -63,7 +64,7 @@ std::vector<Metric> ReadReplicaLoad::metrics() const {
                                                     {"writes", number_text(writes, 0)}});
   // The latency formulas assume that no queue is ever full.
   const bool analytic_applies = analytic_model_applies(),
-             all_in = analytic_applies && tally.refused == 0;
+             none_rejected = analytic_applies && tally.refused == 0;
   const auto if_holds = [](bool holds, std::optional<double> analytic) {
     return holds ? analytic : std::nullopt;
   };
@@ -73,11 +74,11 @@ std::vector<Metric> ReadReplicaLoad::metrics() const {
   add("readThroughput", texts::read_throughput, if_known(tally.read_throughput()), per_second,
       if_holds(analytic_applies && answers && all_written, std::min(reads, capacity)));
   add("meanLatencyMs", texts::mean_latency, if_known(tally.mean_ms()), milliseconds_unit,
-      if_holds(all_in, in_ms(mean_time_law(options_))));
+      if_holds(none_rejected, in_ms(mean_time_law(options_))));
   add("p99LatencyMs", texts::p99_latency, if_known(tally.latencies.quantile(0.99)),
-      milliseconds_unit, if_holds(all_in, in_ms(time_quantile_law(options_, 0.99))));
+      milliseconds_unit, if_holds(none_rejected, in_ms(time_quantile_law(options_, 0.99))));
   add("staleReads", texts::stale_reads, if_known(tally.stale_share()), percent_unit,
-      if_holds(all_in, stale_share_law(options_)));
+      if_holds(none_rejected, stale_share_law(options_)));
   add("capacity", capacity_label, capacity, per_second);
   add("ceiling", has_slow_replica() ? texts::ceiling_if_not_slow : texts::ceiling,
       peak_rate(nodes() - 1), per_second);
@@ -119,10 +120,6 @@ std::vector<Metric> ReadReplicaLoad::table() const {
 
 std::string ReadReplicaLoad::describe_metrics(std::initializer_list<const char*> ids) const {
   return metrics_as_sentences(pick(displayed_metrics(), ids));
-}
-
-std::string ReadReplicaLoad::describe_trouble() const {
-  return describe_metrics({"failedShare", "refusedShare", "wastedShare", "attemptsPerRequest"});
 }
 
 void ReadReplicaLoad::state(Json& json) const {
@@ -175,36 +172,40 @@ std::optional<double> ReadReplicaLoad::predicted_busy(int node) const {
   return std::min(1.0, utilisation_law(options_, static_cast<std::uint32_t>(node)));
 }
 
+std::string ReadReplicaLoad::describe_node(std::uint32_t node) const {
+  const auto figures = test_.figures(node);
+  return fill(node == 0 ? texts::leader_is_busy : texts::is_busy,
+              {{"node", node_name(static_cast<int>(node))},
+               {"share", percent(figures.busy())},
+               {"writing", percent(figures.writing)},
+               {"line", test_.waiting(node).all()}});
+}
+
 std::string ReadReplicaLoad::describe() const {
   std::string text = fill(texts::situation, {{"rate", options_.traffic.mean_rate},
                                              {"share", percent(options_.read_share)},
                                              {"count", options_.replicas}});
-  const bool flows = test_.under_load();
+  const bool is_running = test_.under_load();
   const auto add = [&text](std::string_view sentence) { append(text, {" ", sentence}); };
   add(nothing_measured()
           ? std::string{analytic_model_applies() ? texts::no_load : texts::no_load_no_law}
-          : fill(flows ? texts::measured_so_far : texts::measured_all,
+          : fill(is_running ? texts::measured_so_far : texts::measured_all,
                  {{"time",
                    seconds_text(distributed::simulation::to_seconds(test_.measured()), 0)}}));
   for (std::uint32_t node = 0; node < test_.database().nodes(); ++node) {
-    const std::string name = node_name(static_cast<int>(node));
-    if (nothing_measured()) {
-      const auto busy = predicted_busy(static_cast<int>(node));
-      if (busy)
-        add(fill(node == 0 ? texts::leader_will_be_busy : texts::will_be_busy,
-                 {{"node", name}, {"share", percent(*busy)}}));
-      continue;
+    if (!nothing_measured()) {
+      add(describe_node(node));
+    } else if (const auto busy = predicted_busy(static_cast<int>(node))) {
+      add(fill(node == 0 ? texts::leader_will_be_busy : texts::will_be_busy,
+               {{"node", node_name(static_cast<int>(node))}, {"share", percent(*busy)}}));
     }
-    const auto at = test_.figures(node);
-    add(fill(node == 0 ? texts::leader_is_busy : texts::is_busy,
-             {{"node", name},
-              {"share", percent(at.busy())},
-              {"writing", percent(at.writing)},
-              {"line", test_.waiting(node).all()}}));
   }
   append(text, {" ", metrics_as_sentences(table()), " ", describe_metrics({"ceiling"})});
-  if (troubled_by(Trouble::storm)) add(flows ? texts::in_a_storm : texts::was_in_a_storm);
-  if (troubled_by(Trouble::refusing)) add(flows ? texts::lines_full : texts::lines_were_full);
+  const Demand demand = busiest_node();
+  add(as_sentence(fill(demand.heading, {{"rate", number_text(demand.total(), 0)}})));
+  if (!diagnosis().empty()) add(as_sentence(diagnosis()));
+  if (troubled_by(Trouble::storm)) add(is_running ? texts::in_a_storm : texts::was_in_a_storm);
+  if (troubled_by(Trouble::refusing)) add(is_running ? texts::lines_full : texts::lines_were_full);
   return text;
 }
 
@@ -222,8 +223,10 @@ std::string ReadReplicaLoad::describe_guess() const {
 }
 
 std::string ReadReplicaLoad::describe_experiments() const {
-  std::string text = phrase({describe_metrics({"capacity", "ceiling", "speedup"}), " ",
-                             describe_trouble(), nothing_measured() ? "" : " ", describe_limit()});
+  std::string text = phrase(
+      {describe_metrics({"capacity", "ceiling", "speedup"}), " ",
+       describe_metrics({"failedShare", "refusedShare", "wastedShare", "attemptsPerRequest"}),
+       nothing_measured() ? "" : " ", describe_limit()});
   if (guess_) append(text, {" ", describe_guess()});
   int routing = 0;
   for (const Trial& trial : trials_) {

@@ -1,7 +1,7 @@
 // Read Replicas in the browser. The native tests cover the model and the story's claims.
 
 import { expect, test } from '@playwright/test';
-import { advance, button, described, pressAndAdvance, simPage } from './sim';
+import { advance, button, described, pressAndAdvance, simPage, target } from './sim';
 import texts from '../../sims/read_replica_load/texts.json';
 
 interface LoadState {
@@ -17,7 +17,8 @@ const { open, state } = simPage<LoadState>('read-replica-load');
 test('under load, every node applies the writes and only the replicas serve reads', async ({ page }) => {
   await open(page, '?paused=1&rate=6000&read-share=80');
   expect(await state(page)).toMatchObject({ underLoad: false, throughput: null });
-  await button(page, texts.measure).click();
+  await target(page, 'measure').press('Enter');
+  await expect.poll(() => state(page)).toMatchObject({ underLoad: true });
   await advance(page, 5);
   const { nodes } = await state(page);
   for (const node of nodes) expect(node.utilisationByWrites).toBeCloseTo(0.3, 1);

@@ -25,7 +25,7 @@ TEST_CASE("The hint blames writes only when they saturate a node, and throttling
   play::set(sim, "replicas", "1");
   play::press(sim, "measure");
   sim.advance(10);
-  REQUIRE(sim.rejects(true));
+  REQUIRE(sim.diagnosis().view() == read_replica_load_texts::stamp_throttled.view());
   REQUIRE(sim.test().figures(0).busy() < 0.9);
   CHECK(sim.throttles_writes());
 }

@@ -31,6 +31,12 @@ TEST_CASE("Read Replicas: each task describes what the learner did", "[read-repl
              texts::bulk_result,
              {fill(texts::repeats_all, {{"rate", 4000}}), texts::stamp_leader}},
             {"spike", "burst +5000", texts::spike_result, {texts::stamp_storm}},
+            {"limit", "rate=11000", texts::not_measured},
+            {"limit", "rate=10500 measure +9000", texts::limit_result},
+            {"grow", "+70000 replicas=6", texts::not_measured, {texts::measure}},
+            {"spike", "rate=2000 burst +5000", texts::spike_recovered},
+            {"spike", "rate=11000 burst +5000", texts::spike_too_busy},
+            {"calm", "admit-4000 +100 admit-6000", texts::calm_limited_storm},
             {"calm", "add-replica +6000", texts::calm_goes_on},
             {"calm", "admit-4000 +6000", texts::calm_goes_on},
             {"calm", "admit-4000 +60000", texts::calm_goes_on},
@@ -51,14 +57,43 @@ TEST_CASE("Read Replicas: each task describes what the learner did", "[read-repl
   CHECK_THAT(cluster.peak_rate(6), WithinRel(1.6 * cluster.peak_rate(3)));
 }
 
-TEST_CASE("Before a load runs, a node shows its expected load, unless that is the puzzle",
+TEST_CASE("Before a load runs, a node shows its expected load, unless a task asks for it",
           "[read-replica-load]") {
   Session session{*find_sim("read-replica-load"), 1};
   play::open_task(session, "limit");
+  CHECK_FALSE(play::scene_shows(session, "%"));
+  session.play_freely();
   CHECK(play::scene_shows(session, percent_text(0.8, 0)));
   play::open_task(session, "fewest");
   CHECK(play::scene_shows(session, texts::load_unknown));
   CHECK_FALSE(play::scene_shows(session, "%"));
+}
+
+TEST_CASE("Replicas aren't charged with writes that the leader rejects", "[read-replica-load]") {
+  Session session{*find_sim("read-replica-load"), 1};
+  session.play_freely();
+  const auto check_after = [&](std::string_view script, Text heading, int rate) {
+    play::moves(session, script);
+    const auto& model = play::model_of<ReadReplicaLoad>(session);
+    REQUIRE_FALSE(model.diagnosis().empty());
+    for (const std::string& words :
+         {fill(heading, {{"rate", rate}}), std::string{model.diagnosis()}}) {
+      INFO(words);
+      CHECK(play::scene_shows(session, words));
+      CHECK(model.describe().find(words) != std::string::npos);
+    }
+  };
+  check_after("rate=18500 read-share=25 measure +2000", texts::load_of_leader, 13'875);
+  check_after("rate=20000 read-share=75 +2000", texts::load_of_each, 4000 + 5000);
+  check_after("reads-go-to=all +2000", texts::load_of_leader, 5000 + 3750);
+}
+
+TEST_CASE("The queues show the timeout only if clients have one", "[read-replica-load]") {
+  Session session{*find_sim("read-replica-load"), 1};
+  CHECK_FALSE(play::scene_shows(session, texts::timeout, {1000, 560}));
+  play::open_task(session, "spike");
+  CHECK(play::scene_shows(session, texts::timeout, {1000, 560}));
+  CHECK(play::model_of<ReadReplicaLoad>(session).served_in_time(1) == 200);
 }
 
 TEST_CASE("A failed design shows its capacity", "[read-replica-load]") {
