@@ -60,6 +60,17 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
     Shown status = Shown::there;
   };
   Page page() const;
+  /// A few words on the state of a request or a node.
+  struct Caption {
+    std::string words{};
+    Tone tone = Tone::plain;
+    Text complaint{};  // what the user says
+  };
+  /// The outcome that the phone shows. Without `checks_monotonic`, an older page is just stale.
+  Caption phone_caption(bool checks_monotonic = true) const;
+  Caption node_caption(NodeId node) const;
+  /// The ACKs that the leader has for the user's latest write. Empty if it doesn't wait for any.
+  Caption ack_count() const;
   /// Whether only other visitors have been active, in which case the phone shows their view.
   bool shows_visitors() const;
 
@@ -80,8 +91,6 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   static const char* id(NodeId node);
   std::string name(NodeId node) const;
   std::string lag_words(NodeId node) const;
-  /// What the leader waits for before it acknowledges a write: "semi-synchronous".
-  std::string leader_words() const;
   /// Lists the writes that were lost or dropped from the logs. Empty if there are none.
   std::string losses() const;
   /// Whether the message is the response to a stale or non-monotonic read.
@@ -91,14 +100,14 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   /// Whether the current leader inherited this write from an earlier leader.
   bool survived_failover(const distributed::replication::WriteRecord& write) const;
   /// Whether the write never reached a leader and is no longer on its way to one.
-  bool went_astray(const distributed::replication::WriteRecord& write) const;
+  bool never_reached_leader(const distributed::replication::WriteRecord& write) const;
   /// Whether the read saw the user's latest write while the leader was still waiting for ACKs.
   bool saw_unacknowledged(const distributed::replication::NodeRead& read) const;
   /// A node that is down, and without whose ACK a synchronous write can't finish.
   std::optional<NodeId> blocker_of(const distributed::replication::WriteRecord& write) const;
   /// The number of live nodes that have the write.
-  int holders(const distributed::replication::WriteRecord& write) const;
-  int live_nodes() const;
+  int live_copies(const distributed::replication::WriteRecord& write) const;
+  int live_nodes() const { return static_cast<int>(protocol_.cluster().live()); }
   distributed::replication::Remedy remedy() const { return remedy_; }
 
   void state(Json& json) const override;
@@ -143,17 +152,17 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   /// Whether the latest page has the write and the previous one lacked it.
   bool is_back(const distributed::replication::WriteRecord& own) const;
   /// How many replicas the leader currently waits for.
-  int awaited() const;
+  int acks_needed() const;
   std::string status_without_write() const;
   std::string status_before_ack(const distributed::replication::WriteRecord& own) const;
   std::string status_after_loss(const distributed::replication::WriteRecord& own) const;
   std::string status_after_write(const distributed::replication::WriteRecord& own) const;
   std::string status_after_read(const distributed::replication::WriteRecord& own) const;
   /// The outcome of a read sent now, or nullopt if it would take more than 10 ms.
-  std::optional<ReplicaSet::Outcome> forecast() const;
+  std::optional<ReplicaSet::Outcome> predict_read() const;
   bool would_miss() const;
   /// Whether a read was sent since the latest write was acknowledged.
-  bool has_asked() const;
+  bool has_read_since_ack() const;
   /// Whether a response can still arrive.
   bool is_pending(const distributed::replication::NodeRead& read) const;
   bool only_leader_has(const distributed::replication::WriteRecord& write) const;

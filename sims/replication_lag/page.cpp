@@ -3,11 +3,13 @@
 #include <algorithm>
 
 #include "replication_lag/model.hpp"
+#include "replication_lag/texts.hpp"
 
 namespace microsims {
 
 using namespace distributed::replication;
 using distributed::simulation::never;
+namespace texts = replication_lag_texts;
 
 void ReplicationLag::load_page(const NodeRead& read) {
   loaded_ = read.number;
@@ -75,6 +77,40 @@ ReplicationLag::Page ReplicationLag::page() const {
     page.status = Shown::loading;
   }
   return page;
+}
+
+ReplicationLag::Caption ReplicationLag::phone_caption(bool checks_monotonic) const {
+  const Shown status = page().status;
+  const WriteRecord* own = protocol_.last_own();
+  const NodeRead* read = current_read();
+  const std::size_t lost = protocol_.lost().size();
+  const bool is_saved = own && own->acknowledged_at != never;
+  const auto outcome =
+      read && read->answered_at != never ? protocol_.outcome(*read) : ReplicaSet::Outcome{};
+  const bool went_back = outcome.backwards && checks_monotonic;
+  if (status == Shown::loading) return {texts::phone_loading};
+  if (status == Shown::lost) {
+    if (lost > 1) return {fill(texts::phone_lost_count, {{"count", lost}}), Tone::bad};
+    if (!own || own->confirmed)
+      return {texts::phone_lost, Tone::bad, is_saved ? texts::say_promised : Text{}};
+    // No promise was broken, unless a page had shown the comment.
+    if (went_back) return {texts::phone_unsaved, Tone::bad, texts::say_went_back};
+    return {texts::phone_unsaved};
+  }
+  if (went_back) return {texts::phone_went_back, Tone::bad, texts::say_went_back};
+  if (own && !is_saved) {
+    if (never_reached_leader(*own)) return {texts::phone_unsaved};
+    if (own->had(protocol_.leader()) && !moving() && (!is_holding() || blocker_of(*own)))
+      return {texts::phone_blocked, Tone::bad, texts::say_blocked};
+    return {texts::phone_saving};
+  }
+  if (outcome.early && !outcome.stale) return {texts::phone_early};
+  if (status == Shown::gone) return {texts::phone_gone, Tone::bad, texts::say_stale};
+  if (status == Shown::back) return {texts::phone_back, Tone::good};
+  if (!own && protocol_.failovers() > 0 && lost == 0) return {texts::phone_safe, Tone::good};
+  if (!own) return {};
+  if (is_holding()) return {texts::phone_saved, Tone::good};
+  return {fill(texts::phone_saved_in, {{"time", duration_text(own->latency())}}), Tone::good};
 }
 
 bool ReplicationLag::is_back(const WriteRecord& own) const {

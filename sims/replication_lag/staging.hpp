@@ -5,10 +5,9 @@ namespace microsims::replication_lag_sim {
 
 enum class Layout { site };
 enum class Part {
-  requests,    ///< the Post chip, and a Read chip on each node
   positions,   ///< the number of each log entry
   stale_only,  ///< no verdict on monotonic reads, which the story hasn't named yet
-  timings      ///< the latency of each link and of the latest write
+  timings      ///< the latency of each link
 };
 
 }  // namespace microsims::replication_lag_sim

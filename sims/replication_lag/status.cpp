@@ -1,4 +1,4 @@
-// The status line of the Simulation view, and when playback pauses or hurries.
+// The status line, and when playback pauses or speeds up.
 
 #include <algorithm>
 
@@ -13,7 +13,7 @@ using distributed::simulation::milliseconds, distributed::simulation::never;
 
 namespace texts = replication_lag_texts;
 
-std::optional<ReplicaSet::Outcome> ReplicationLag::forecast() const {
+std::optional<ReplicaSet::Outcome> ReplicationLag::predict_read() const {
   ReplicaSet next = protocol_;
   next.read(read_from());
   next.advance_to(next.now() + milliseconds(10));
@@ -26,11 +26,11 @@ bool ReplicationLag::would_miss() const {
   if (!own || own->lost || own->acknowledged_at == never || full()) return false;
   const std::optional<NodeId> from = read_from();
   if (from && protocol_.cluster().unseen(*from) == 0) return false;
-  const auto outcome = forecast();
+  const auto outcome = predict_read();
   return outcome && outcome->stale;
 }
 
-bool ReplicationLag::has_asked() const {
+bool ReplicationLag::has_read_since_ack() const {
   const auto& reads = protocol_.cluster().reads();
   const WriteRecord* own = protocol_.last_own();
   return own && !reads.empty() && protocol_.outcome(reads.back()).own == own->number;
@@ -60,10 +60,8 @@ std::string_view ReplicationLag::moment() const {
     return "only-leader-has-it";
   }
   const bool waited = settings_.mode == ReplicationMode::semi_synchronous;
-  const int copies = holders(*own);
-  return waited && copies > 1 && copies < static_cast<int>(protocol_.cluster().live())
-             ? "some-have-it"
-             : "";
+  const int copies = live_copies(*own);
+  return waited && copies > 1 && copies < live_nodes() ? "some-have-it" : "";
 }
 
 double ReplicationLag::time_scale() const {
@@ -72,17 +70,17 @@ double ReplicationLag::time_scale() const {
   const bool only_acks = std::all_of(in_flight.begin(), in_flight.end(), [](const auto& packet) {
     return packet.kind == DatabaseMessageKind::ack || packet.arrives_at == never;
   });
-  if (awaited() == 0 && only_acks && !in_flight.empty() && protocol_.furthest_behind() == 0 &&
+  if (acks_needed() == 0 && only_acks && !in_flight.empty() && protocol_.furthest_behind() == 0 &&
       !protocol_.others_are_writing()) {
     return 2;
   }
-  if (is_holding()) return awaited() > 0 && only_acks ? 3 : 1;
+  if (is_holding()) return acks_needed() > 0 && only_acks ? 3 : 1;
   // Waiting for the farthest replica would otherwise take more than six seconds.
   const WriteRecord* own = protocol_.last_own();
-  return own && !own->confirmed && !own->lost && awaited() > 0 ? 1.5 : 1;
+  return own && !own->confirmed && !own->lost && acks_needed() > 0 ? 1.5 : 1;
 }
 
-int ReplicationLag::awaited() const {
+int ReplicationLag::acks_needed() const {
   if (settings_.mode == ReplicationMode::synchronous) return nodes - 1;
   const bool waits = settings_.mode == ReplicationMode::semi_synchronous;
   return waits && !protocol_.cluster().degraded() ? settings_.acks : 0;
@@ -95,7 +93,7 @@ bool ReplicationLag::survived_failover(const WriteRecord& write) const {
   return false;
 }
 
-bool ReplicationLag::went_astray(const WriteRecord& write) const {
+bool ReplicationLag::never_reached_leader(const WriteRecord& write) const {
   for (const auto& packet : protocol_.cluster().in_flight()) {
     if (packet.kind == DatabaseMessageKind::write && packet.to == protocol_.leader() &&
         packet.sent_at == write.sent_at)
@@ -130,7 +128,7 @@ std::string ReplicationLag::status_without_write() const {
 std::string ReplicationLag::status_before_ack(const WriteRecord& own) const {
   // The leader may have sent an acknowledgment that hasn't arrived yet.
   if (own.lost) return own.confirmed ? status_after_loss(own) : texts::lost_untold;
-  if (went_astray(own)) return texts::write_vanished;
+  if (never_reached_leader(own)) return texts::write_vanished;
   if (const auto node = blocker_of(own)) {
     if (*node == 0) return texts::no_write_without_old_leader;
     return fill(texts::no_write_without, {{"node", name(*node)}});
@@ -138,10 +136,10 @@ std::string ReplicationLag::status_before_ack(const WriteRecord& own) const {
   if (settings_.mode == ReplicationMode::synchronous && protocol_.cut_off())
     return texts::no_write_while_cut;
   if (!moving() && !waits_for_delivery()) return texts::write_vanished;
-  if (awaited() == 0) return texts::write_goes;
+  if (acks_needed() == 0) return texts::write_goes;
   const bool can_time_out = settings_.mode == ReplicationMode::semi_synchronous;
   return fill(can_time_out ? texts::write_waits_for_a_while : texts::write_waits,
-              {{"count", awaited()}});
+              {{"count", acks_needed()}});
 }
 
 // The old leader's log can still reach a replica after the failover.
@@ -160,7 +158,7 @@ std::string ReplicationLag::status_after_write(const WriteRecord& own) const {
   if (survived_failover(own)) return texts::outlived;
   if (protocol_.cluster().degraded()) return texts::saved_after_timeout;
   if (only_leader_has(own)) return texts::only_leader_has;
-  return holders(own) < live_nodes() ? texts::another_has : texts::is_saved;
+  return live_copies(own) < live_nodes() ? texts::another_has : texts::is_saved;
 }
 
 std::string ReplicationLag::status_after_read(const WriteRecord& own) const {
@@ -192,7 +190,7 @@ StatusLine ReplicationLag::status_line() const {
   if (own->lost) return {.news = status_after_loss(*own), .control = "write"};
   if (read && read->number == loaded_ && protocol_.outcome(*read).early)
     return {.news = fill(texts::read_too_soon, {{"node", name(read->node)}}), .control = "read"};
-  if (has_asked()) return {.news = status_after_read(*own), .control = "write"};
+  if (has_read_since_ack()) return {.news = status_after_read(*own), .control = "write"};
   const bool could_crash = !moment().empty() && moment() != "written-not-copied";
   return {.news = status_after_write(*own), .control = could_crash ? "crash-leader" : "read"};
 }

@@ -30,7 +30,7 @@ const NodeRead* read_that(const ReplicationLag& site, bool ReplicaSet::Outcome::
 }
 
 bool is_everywhere(const ReplicationLag& site) {
-  return is_saved(site) && site.holders(*site.set().last_own()) == ReplicationLag::nodes;
+  return is_saved(site) && site.live_copies(*site.set().last_own()) == ReplicationLag::nodes;
 }
 
 Status vanish_goal(const Attempt&, const ReplicationLag& site) {
@@ -126,7 +126,7 @@ Status unsaved_goal(const Attempt& attempt, const ReplicationLag& site) {
                     : texts::unsaved_spent);
   }
   // Every copy has to go down, a replica's among them, and then that replica has to come back.
-  const int copies = site.holders(own) + (was_seen || can_be_seen ? 0 : 1);
+  const int copies = site.live_copies(own) + (was_seen || can_be_seen ? 0 : 1);
   if (copies + 1 > left) return lost(copies > 2 ? texts::unsaved_copied : texts::unsaved_spent);
   if (!was_seen) return {};
   if (site.set().outcome(*site.set().answered_reads().back()).backwards)
@@ -138,17 +138,15 @@ Status unsaved_goal(const Attempt& attempt, const ReplicationLag& site) {
 
 const tasks::Story& replication_lag_story() {
   using replication_lag_sim::Layout, replication_lag_sim::Part, tasks::goal;
-  constexpr Staging requests = show(Layout::site, Part::requests);
   static const tasks::Story story{
       .steps = {{.texts = texts::tasks::vanish(),
                  .controls = "post,deliver-*,read-0,read-1,read-2,read-3",
-                 .shows = show(Layout::site, Part::requests, Part::stale_only),
+                 .shows = show(Layout::site, Part::stale_only),
                  .goal = goal<vanish_goal>,
                  .solution = "post ... +1500 read-2 ..."},
                 {.texts = texts::tasks::backward(),
                  .start = "post ...",
                  .controls = "deliver-*,read-1,read-2,read-3",
-                 .shows = requests,
                  .hides_hand = true,
                  .goal = goal<backward_goal>,
                  .solution = "deliver-1 ... read-1 ... +1500 read-3 ..."},
@@ -156,7 +154,7 @@ const tasks::Story& replication_lag_story() {
                  .settings = "remedy=wait-for-position",
                  .start = "post ...",
                  .controls = "deliver-2,read-2",
-                 .shows = show(Layout::site, Part::requests, Part::positions),
+                 .shows = show(Layout::site, Part::positions),
                  .correct = 2,
                  .goal = goal<position_goal>,
                  .solution = "read-2 ... +1500 deliver-2 ..."},
@@ -193,7 +191,6 @@ const tasks::Story& replication_lag_story() {
                    .former_settings = "mode=semi-synchronous",
                    .start = "post ...",
                    .controls = "deliver-*,leader-1,replica-*,read-1,read-2,read-3",
-                   .shows = requests,
                    .goal = goal<unsaved_goal>,
                    .solution = "deliver-2 ... read-2 ... +900 replica-2=false +900 leader-1=false "
                                "... +900 replica-2=true ... read-2 ...",

@@ -13,6 +13,7 @@ constexpr Text remedy_names[] = {remedy_none, remedy_leader, remedy_after_write,
 constexpr Text your_comments[] = {comment_cute, comment_wow, comment_nice, comment_haha};
 constexpr Text their_comments[] = {comment_fluffy, comment_love, comment_aww, comment_meow,
                                    comment_mine};
+constexpr Text mode_captions[] = {confirms_at_once, waits_for_some, waits_for_all};
 constexpr Text mode_descriptions[] = {told_asynchronous, told_semi_synchronous, told_synchronous};
 
 }  // namespace microsims::replication_lag_texts

@@ -17,7 +17,7 @@ namespace {
 using namespace distributed::replication;
 namespace texts = replication_lag_texts;
 
-void draw_course(const Canvas& canvas, const Box& box, const ReplicationLag& model) {
+void draw_lag_over_time(const Canvas& canvas, const Box& box, const ReplicationLag& model) {
   const Theme& theme = canvas.theme();
   canvas.answer().lines = {texts::course_words};
   constexpr int steps = 120;
@@ -123,7 +123,7 @@ constexpr std::array<Question, 5> replication_lag_questions{
      {"losses", texts::ask_losses, "link", draw_with_model<draw_losses>, 220},
      {"load", texts::ask_load, "rate,apply", draw_with_model<draw_lag_by_load>, 220},
      {"course", texts::ask_course, "others-write,burst,long-transaction",
-      draw_with_model<draw_course>, 220, false},
+      draw_with_model<draw_lag_over_time>, 220, false},
      {"waits", texts::ask_waits, "", draw_with_model<explain_waits>, 0, false}}};
 
 }  // namespace microsims

@@ -2,28 +2,29 @@
 // The user's side of the scene: a phone with a photo and its comments, and the outcome of the latest
 // request.
 
-#include <span>
-
 #include "replication_lag/model.hpp"
 #include "stage/cast/cast.hpp"
 
 namespace microsims::replication_lag_sim {
 
-/// A comment on the phone or in a log. If `tile` has no words, it shows the comment's.
-struct Entry {
-  std::uint32_t write;
-  cast::Tile tile;
+/// Places for comments, on the phone or in a log. With several columns, each comment is just a letter.
+struct CommentGrid {
+  Box first_row;
+  std::size_t columns;
 };
+/// Draws a comment in the place with this index. If `tile` has no words, it shows the comment's.
+void draw_comment(cast::Board& board, const ReplicationLag& model, const CommentGrid& grid,
+                  std::size_t index, std::uint32_t write, cast::Tile tile);
 
-/// Whether a node needs both a Read and a Crash chip. The second takes the place of the oldest entry.
-bool has_two_chips(const cast::Board& board);
-/// How many comments the phone and each log have room for. Once other visitors post, each is just a letter.
-std::size_t capacity(const cast::Board& board, const ReplicationLag& model);
-/// Fills rows from the one at `first_row` downward, in reading order.
-void draw_entries(cast::Board& board, const ReplicationLag& model, const Box& first_row,
-                  std::span<const Entry> entries);
-
-Box phone_bounds(const cast::Board& board);
-void draw_phone(cast::Board& board, const ReplicationLag& model);
+struct PhonePlan {
+  Box body;
+  Box photo, first_row;  // relative to the body's top left corner, like `ann`
+  cast::Point ann;
+  float ann_height;
+  cast::Placement outcome;
+  float bubble_width = 0;  // 0 if there is no room for one
+};
+void draw_phone(cast::Board& board, const ReplicationLag& model, const PhonePlan& plan,
+                std::size_t columns);
 
 }  // namespace microsims::replication_lag_sim

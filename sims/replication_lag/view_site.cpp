@@ -17,35 +17,49 @@ using distributed::simulation::never;
 using Kind = distributed::replication::DatabaseMessageKind;
 
 struct SitePlan {
-  Point first_node;
-  float pitch, radius, chip_reach;
-  Box plate, first_row;  // under each node; x is relative to the node's
-  float status;
-  Point shoulder;  // where a request's wire bends, relative to the node
-  float request_lane, held, log_lane;
+  Seats nodes;
+  float radius, chip_reach;
+  Box plate, first_row;  // relative to each node, like `request_bend`
+  Point request_bend;
+  Point request_port;  // relative to the phone's top left corner
+  float request_wire_y, log_wire_y;
+  std::size_t letters_per_row;
+  PhonePlan phone;
 };
-constexpr SitePlan wide_site{.first_node = {402, 178},
-                             .pitch = 168,
+constexpr SitePlan wide_site{.nodes = {.first = {402, 178}, .step = {168, 0}},
                              .radius = 56,
                              .chip_reach = 28,
-                             .plate = {-76, 140, 152, 274},
-                             .first_row = {-65, 280, 130, 36},
-                             .status = 263,
-                             .shoulder = {-68, -68},
-                             .request_lane = 20,
-                             .held = 466,
-                             .log_lane = 540};
-constexpr SitePlan narrow_site{.first_node = {49.5f, 187},
-                               .pitch = 97,
-                               .radius = 23,
-                               .chip_reach = 5,
-                               .plate = {-46, 170, 92, 150},
-                               .first_row = {-41, 237, 82, 22},
-                               .status = 224,
-                               .shoulder = {-40, -34},
-                               .request_lane = 116,
-                               .held = 354,
-                               .log_lane = 400};
+                             .plate = {.x = -76, .y = -38, .width = 152, .height = 274},
+                             .first_row = {.x = -65, .y = 104, .width = 130, .height = 36},
+                             .request_bend = {-68, -68},
+                             .request_port = {96, -4},
+                             .request_wire_y = 20,
+                             .log_wire_y = 540,
+                             .letters_per_row = 4,
+                             .phone = {.body = {.x = 16, .y = 88, .width = 192, .height = 342},
+                                       .photo = {.x = 18, .y = 22, .width = 156, .height = 156},
+                                       .first_row = {.x = 18, .y = 194, .width = 156, .height = 36},
+                                       .ann = {264, 462},
+                                       .ann_height = 150,
+                                       .outcome = {.side = Side::below, .gap = -0.85f},
+                                       .bubble_width = 185}};
+constexpr SitePlan narrow_site{
+    .nodes = {.first = {49.5f, 188}, .step = {97, 0}},
+    .radius = 20,
+    .chip_reach = 7,
+    .plate = {.x = -46, .y = -17, .width = 92, .height = 149},
+    .first_row = {.x = -41, .y = 49, .width = 82, .height = 22},
+    .request_bend = {-40, -34},
+    .request_port = {102.5f, 98},
+    .request_wire_y = 116,
+    .log_wire_y = 400,
+    .letters_per_row = 3,
+    .phone = {.body = {.x = 4, .y = 3, .width = 224, .height = 96},
+              .photo = {.x = 16, .y = 10, .width = 76, .height = 76},
+              .first_row = {.x = 100, .y = 10, .width = 112, .height = 22},
+              .ann = {358, 61},
+              .ann_height = 60,
+              .outcome = {.side = Side::right, .flush = Flush::end}}};
 
 struct SiteScene {
   Board& board;
@@ -55,70 +69,48 @@ struct SiteScene {
   const ReplicaSet& set = model.set();
   const distributed::replication::SingleLeader& cluster = set.cluster();
   const distributed::replication::NodeRead* read = model.current_read();
-  Box phone = phone_bounds(board);
-  NodeId leader = set.leader();
-  bool shows_timings = board.shows(Part::timings) && !model.is_holding();
+  const NodeId leader = set.leader();
+  const float em = board.em();
+  const bool shows_timings = board.shows(Part::timings) && !model.is_holding();
+  const std::size_t columns = model.has_visitor_writes() ? plan.letters_per_row : 1;
+  // If nodes have both Read and Crash chips, Crash takes the place of each log's first row.
+  const bool offers_reads = board.offers({"read-2", {}});
+  const bool has_two_chips = offers_reads && board.offers({"leader-1", false});
 
-  Point seat(NodeId node) const {
-    return plan.first_node + Point{plan.pitch * static_cast<float>(node), 0};
-  }
-  Point foot(NodeId node) const { return {seat(node).x, plan.plate.bottom() + 0.5f * board.em()}; }
+  Point seat(NodeId node) const { return plan.nodes[static_cast<int>(node)]; }
+  Box plate(NodeId node) const { return moved(plan.plate, seat(node)); }
+  Point log_port(NodeId node) const { return {seat(node).x, plate(node).bottom() + 0.5f * em}; }
+  Point envelope_seat(NodeId node) const { return log_port(node) + Point{0, 2 * em}; }
   Route log_route(NodeId from, NodeId to) const {
-    return via_height(foot(from), foot(to), plan.log_lane);
+    return via_height(log_port(from), log_port(to), plan.log_wire_y);
   }
 
   // From the phone to a node, past the chip that hangs above it.
-  Route request_route(NodeId node) const {
-    const bool is_at_edge = node == 0 && !board.is_wide();
-    const Point way{is_at_edge ? -plan.shoulder.x : plan.shoulder.x, plan.shoulder.y};
-    const Point bend = seat(node) + way;
-    const Point port = board.is_wide()
-                           ? Point{phone.center().x, phone.y - 4}
-                           : Point{std::min(bend.x, phone.right() - 24), phone.bottom() + 2};
-    Route route = via_height(port, bend, plan.request_lane);
-    route.add(seat(node) + way.unit() * (plan.radius + 3));
-    return route;
-  }
-
-  // On the wide board, the first leader is next to the phone, and has a wire in each direction.
-  bool is_next_door(NodeId node) const { return node == 0 && board.is_wide(); }
-  Route write_route(NodeId node, bool is_reply) const {
-    if (!is_next_door(node)) return is_reply ? request_route(node).reversed() : request_route(node);
-    const float y = seat(0).y + (is_reply ? 18.f : -16.f);
-    const Route route{{phone.right() + 4, y}, {seat(0).x - plan.radius - 2, y}};
+  Route request_route(NodeId node, bool is_reply) const {
+    Route route = via_height(plan.request_port + plan.phone.body.top_left(),
+                             seat(node) + plan.request_bend, plan.request_wire_y);
+    route.add(seat(node) + plan.request_bend.unit() * (plan.radius + 3));
     return is_reply ? route.reversed() : route;
   }
 
-  void draw_request(const Route& route, Point label, Text words, Color color) const {
-    draw_wire(board, route, color);
-    const Pen::Scope noun = board.as_noun(color);
-    board.text(label, words, {.color = board.hue(color).text});
+  void draw_request(NodeId node, bool is_reply, Text words, Color color) const {
+    Microseconds sent{};
+    for (const Message& message : model.record().messages()) {
+      if (message.from == 0 || message.to == 0) sent = message.sent;
+    }
+    draw_wire(board, request_route(node, is_reply), color, board.is_past(sent));
+    const Point corner = request_route(node, false).points()[1];
+    draw_if_free(board, right_of(box_around(corner), 1), words, {.color = board.hue(color).text});
   }
 
-  void draw_requests() const {
-    const auto label_for = [&](NodeId node, Text words) {
-      const Point port = request_route(node).at(0);
-      const float aside = board.measure(words).x / 2 + 1.1f * board.em();
-      return port + board.pick(Point{aside, -26}, Point{node == 0 ? aside : -aside, 9});
-    };
+  void draw_latest_request() const {
+    if (read) return draw_request(read->node, read->served_at != never, texts::read, Color::read);
     const auto* own = set.last_own();
-    const bool is_posted_here =
-        own && !own->lost && !model.survived_failover(*own) && !model.went_astray(*own);
-    if ((is_posted_here || model.shows_visitors()) && (is_next_door(leader) || !read)) {
-      const Route route = write_route(leader, false);
-      draw_request(route,
-                   is_next_door(leader) ? route.at(0.45f) - Point{0, 24}
-                                        : label_for(leader, texts::post_short),
-                   texts::post_short, Color::write);
-    }
-    if (is_posted_here && is_next_door(leader) && own->confirmed) {
-      const Route route = write_route(leader, true);
-      draw_request(route, route.at(0.55f) + Point{0, 26}, texts::phone_saved, Color::good);
-    }
-    if (!read) return;
-    const Route route = request_route(read->node);
-    draw_request(read->served_at == never ? route : route.reversed(),
-                 label_for(read->node, texts::read), texts::read, Color::read);
+    if (own ? own->lost || model.survived_failover(*own) || model.never_reached_leader(*own)
+            : !model.shows_visitors())
+      return;
+    if (own && own->confirmed) return draw_request(leader, true, texts::phone_saved, Color::good);
+    draw_request(leader, false, texts::group_write, Color::write);
   }
 
   std::optional<float> delivery_to(NodeId node) const {
@@ -134,100 +126,76 @@ struct SiteScene {
     for (NodeId node = 0; node < ReplicationLag::nodes; ++node) {
       if (node == leader || carries(node)) continue;
       // The link below draws its own part of the way.
-      const float stem = plan.log_lane - foot(node).y - board.em();
+      const float stem = plan.log_wire_y - log_port(node).y - em;
       draw_idle_wire(board,
                      log_route(leader, node)
                          .trimmed(cuttable == leader ? stem : 0, cuttable == node ? stem : 0),
                      !cluster.up(node));
     }
-    draw_link(board, {{foot(cuttable), {seat(cuttable).x, plan.log_lane - board.em()}},
+    draw_link(board, {{log_port(cuttable), {seat(cuttable).x, plan.log_wire_y - em}},
                       set.cut_off().has_value(),
                       {{"cut-leader", !set.cut_off()},
                        set.cut_off() ? texts::tip_heal : texts::tip_partition}});
     for (NodeId node = 0; node < ReplicationLag::nodes; ++node) {
       if (node == leader) continue;
-      const float undelivered = plan.held - foot(node).y + 1.35f * board.em();
+      const float undelivered = envelope_seat(node).y - log_port(node).y + 1.35f * em;
       const bool waits = delivery_to(node) == 0.f;
-      if (waits) draw_idle_wire(board, {foot(node), {seat(node).x, plan.held}}, true);
+      if (waits) draw_idle_wire(board, {log_port(node), envelope_seat(node)}, true);
       if (carries(node))
         draw_wire(board, log_route(leader, node).trimmed(0, waits ? undelivered : 0), Color::write);
-      if (shows_timings) {
-        draw_note(board, {seat(node).x - 1.1f * board.em(), plan.log_lane - 1.4f * board.em()},
-                  node == 0 ? "" : ms_text(1000 * set.settings().way(leader, node)), Align::right);
+      if (shows_timings && node > 0) {
+        draw_note(board, left_of(box_around({seat(node).x, plan.log_wire_y - 1.4f * em}, em), 0),
+                  ms_text(1000 * set.settings().way(leader, node)));
       }
     }
-    // Envelopes pass beside the label.
-    const float aside = (shows_timings ? 1.1f : 1.8f) * board.em();
-    const bool is_last = leader + 1 == ReplicationLag::nodes;
-    if (!set.cut_off())
-      draw_note(board, {seat(leader).x + (is_last ? -aside : aside), plan.held}, texts::label_log,
-                is_last ? Align::right : Align::left);
-  }
-
-  std::pair<std::string, Color> status_of(NodeId node) const {
-    if (!cluster.up(node)) return {texts::is_off, Color::bad};
-    if (set.cut_off() == node) return {texts::is_cut_off, Color::bad};
-    if (model.holds_read(node)) return {texts::holds_read, Color::read};
-    if (node == leader) {
-      if (set.failovers() > 0 && !cluster.degraded()) return {texts::new_leader, Color::lead};
-      return {model.leader_words(), Color::idle};
-    }
-    const auto& log = cluster.log(node);
-    if (!log.empty() && cluster.writes()[log.back().write - 1].lost)
-      return {texts::has_diverged, Color::bad};
-    if (cluster.unseen(node) == 0) return {texts::in_step, Color::idle};
-    // Under heavy traffic, this label would flicker.
-    if (cluster.lag(node) == 0 && !model.has_visitor_writes())
-      return {texts::is_applying, Color::write};
-    // The clock stops for a held log, so a lag in milliseconds would mean nothing.
-    if (model.is_holding()) return {texts::is_behind, Color::write};
-    return {fill(texts::lag, {{"time", ReplicationLag::duration_text(cluster.lag_time(node))}}),
-            Color::write};
+    if (set.cut_off()) return;
+    draw_note(board, right_of(box_around(envelope_seat(leader), em), 0), texts::label_log);
+    if (const auto acks = model.ack_count(); !acks.words.empty())
+      draw_tag(board, below(plate(leader), 0), acks.words, tone_color(acks.tone, Color::lead));
   }
 
   // The same positions are in view on every node, and they follow the longest log.
-  void draw_log_of(NodeId node) const {
+  void draw_log_of(NodeId node, const CommentGrid& grid) const {
     const auto& log = cluster.log(node);
     const auto& wanted = cluster.log(leader);
-    const std::size_t room = capacity(board, model), end = set.longest_log();
-    std::vector<Entry> entries;
+    std::size_t place = has_two_chips ? columns : 0;
+    const std::size_t room = 3 * columns - place, end = set.longest_log();
     for (std::size_t i = end - std::min(end, room); i < std::max(log.size(), wanted.size()); ++i) {
       if (i >= log.size()) {
-        entries.push_back({wanted[i].write, {texts::not_yet, Color::idle, false}});
+        draw_comment(board, model, grid, place++, wanted[i].write,
+                     {texts::not_yet, Color::idle, false});
         continue;
       }
       const std::uint32_t write = log[i].write;
       const Color color = cluster.writes()[write - 1].lost    ? Color::bad
                           : write > ReplicaSet::writes_before ? Color::write
                                                               : Color::idle;
-      entries.push_back({write, {"", color, color == Color::bad || i < cluster.applied(node)}});
+      draw_comment(board, model, grid, place++, write,
+                   {"", color, color == Color::bad || i < cluster.applied(node)});
     }
-    const float room_for_chip = has_two_chips(board) ? 4 : 0;
-    draw_entries(board, model, moved(plan.first_row, {seat(node).x, room_for_chip}), entries);
   }
 
   void draw_node(NodeId node) const {
     const bool is_up = cluster.up(node);
-    const std::string name = model.name(node), number = number_text(static_cast<int>(node));
+    const std::string name = model.name(node),
+                      number = node == 0 ? texts::leader_letter : phrase({node});
     const Chip crash = crash_chip({ReplicationLag::id(node), !is_up}, is_up, name);
     const Chip reload{texts::read_short,
-                      {{"read-" + number, {}}, fill(texts::read_node, {{"node", name}})},
+                      {{phrase({"read-", node}), {}}, fill(texts::read_node, {{"node", name}})},
                       Color::read};
-    const bool offers_reads = board.shows(Part::requests) && board.offers({"read-2", {}});
-    const bool has_two_rows = has_two_chips(board);
-    Chips above{.side = Side::above, .reach = plan.chip_reach, .is_owner_tappable = !has_two_rows};
-    if (!offers_reads) above.all = {crash};
-    if (offers_reads && is_up && set.last_own()) above.all = {reload};
+    Chips chips{.side = Side::above, .reach = plan.chip_reach, .is_owner_tappable = !has_two_chips};
+    if (!offers_reads) chips.all = {crash};
+    // Where the user gets only one post, it comes before any read.
+    if (offers_reads && is_up && (set.last_own() || board.offers({"write", {}})))
+      chips.all = {reload};
 
     const bool is_behind = node != leader && cluster.unseen(node) > 0;
     const Box token =
         draw_server(board, {.at = seat(node),
                             .radius = plan.radius,
-                            .number = node == 0 ? std::string{texts::leader_letter} : number,
-                            .name = node == 0 ? texts::leader : texts::replica_word,
-                            .value = !board.is_wide() || (node == 0 && leader != 0) ? ""
-                                     : node == 0 ? std::string{texts::leader_letter}
-                                                 : number,
+                            .number = number,
+                            .name = node == leader ? texts::leader : texts::replica_word,
+                            .value = number,
                             .color = node == leader               ? Color::lead
                                      : read && read->node == node ? Color::read
                                                                   : Color::idle,
@@ -235,29 +203,26 @@ struct SiteScene {
                                       : is_behind ? Health::behind
                                                   : Health::up,
                             .has_crown = node == leader,
-                            .chips = std::move(above)});
-    draw_log_of(node);
-    if (has_two_rows) {
-      draw_chip(board, {seat(node).x, plan.first_row.center().y}, crash);
+                            .chips = std::move(chips)});
+    const Box first_row = moved(plan.first_row, seat(node));
+    draw_log_of(node, {first_row, columns});
+    if (has_two_chips) {
+      draw_chip(board, inside(first_row, Side::below, 0), crash);
       touch::explain(board.canvas(), board.to_canvas(token), stage_texts::choose_action);
     }
-    // The narrow board has room for one line, and usually gives it to the name.
-    auto [words, color] = status_of(node);
-    const bool is_routine = color == Color::idle || (color == Color::write && model.is_holding());
-    if ((is_routine && !board.is_wide()) || board.measure(words).x > plan.pitch) {
-      words = board.is_wide() || board.measure(name).x > plan.pitch ? "" : name;
-      color = Color::idle;
-    }
-    board.text({seat(node).x, plan.status}, words,
-               {.color = color == Color::idle ? board.theme().text_soft : board.hue(color).text,
-                .is_bold = false});
+    const ReplicationLag::Caption caption = model.node_caption(node);
+    const Type light{.color = board.theme().text_soft, .is_bold = false};
+    draw_text(board, below(token, 0.05f),
+              board.fitting({caption.words, ""}, plan.nodes.step.x - 3, light),
+              tone_color(caption.tone, is_behind ? Color::write : Color::idle), light);
   }
 
   void draw_held_log(NodeId node) const {
     const std::optional<float> progress = delivery_to(node);
     if (!progress) return;
-    const Point at{seat(node).x, plan.held}, end{at.x, plan.plate.bottom() - board.em()};
-    const std::string words = label_of(cluster.log(leader).back().write);
+    const Point at = envelope_seat(node), end{at.x, plate(node).bottom() - em};
+    const std::uint32_t write = cluster.log(leader).back().write;
+    const std::string words = columns > 1 ? model.initial_of(write) : model.comment_words(write);
     if (*progress > 0) {
       draw_flying_envelope(board, between(at, end, *progress), words, Color::write);
       return;
@@ -271,43 +236,38 @@ struct SiteScene {
                            .drop_side = std::nullopt});
   }
 
-  std::string label_of(std::uint32_t write) const {
-    return model.has_visitor_writes() ? ReplicationLag::initial_of(write)
-                                      : std::string{model.comment_words(write)};
-  }
-
   // Lane 0 is the phone, and lane n + 1 is node n. The wires have labels, so envelopes can stay small.
   std::optional<Flight> flight_of(const Message& message) const {
     const auto kind = static_cast<Kind>(message.kind);
     const auto node = static_cast<NodeId>(std::max(message.from, message.to) - 1);
     // The clock may stop before the cross for a lost entry has faded.
     if (model.is_held(message) || (model.is_holding() && !message.is_in_flight())) return {};
-    if (kind == Kind::read) return Flight{request_route(node), "", Color::read};
+    if (kind == Kind::read) return Flight{request_route(node, false), "", Color::read};
     if (kind == Kind::reply)
-      return Flight{request_route(node).reversed(), "",
+      return Flight{request_route(node, true), "",
                     model.is_bad_answer(message) ? Color::bad : Color::read};
-    if (kind == Kind::write) return Flight{write_route(node, false)};
-    if (kind == Kind::answer) return Flight{write_route(node, true), "", Color::good};
+    if (kind == Kind::write) return Flight{request_route(node, false)};
+    if (kind == Kind::answer) return Flight{request_route(node, true), "", Color::good};
     const Route route =
         log_route(static_cast<NodeId>(message.from - 1), static_cast<NodeId>(message.to - 1));
     // The copies leave together, so the faster ones get a head start to keep them apart.
     const auto lead = static_cast<float>(3 - std::abs(message.to - message.from));
-    if (kind != Kind::ack) return Flight{route.trimmed(1.5f * lead * board.em(), 0)};
+    if (kind != Kind::ack) return Flight{route.trimmed(1.5f * lead * em, 0)};
     if (set.settings().mode == distributed::replication::ReplicationMode::asynchronous) return {};
     return Flight{route, shows_timings ? Text{} : texts::label_ack, Color::good};
   }
 
   void draw() const {
     for (NodeId node = 0; node < ReplicationLag::nodes; ++node)
-      draw_ground(board, moved(plan.plate, {seat(node).x, 0}), 0.9f * board.em());
+      draw_ground(board, plate(node), 0.9f * em);
     draw_log_wires();
-    draw_requests();
+    draw_latest_request();
     for (NodeId node = 0; node < ReplicationLag::nodes; ++node) draw_node(node);
     for (NodeId node = 0; node < ReplicationLag::nodes; ++node) draw_held_log(node);
-    draw_phone(board, model);
+    draw_phone(board, model, plan.phone, columns);
     if (read && model.holds_read(read->node) && board.shows(Part::positions)) {
-      const Point at{seat(read->node).x + plan.shoulder.x - 2 * board.em(),
-                     plan.request_lane + board.pick(4.f, 24.f)};
+      const Anchor at =
+          left_of(box_around(seat(read->node) + plan.request_bend), usual_gap, Flush::end);
       draw_flying_envelope(board, at, fill(texts::label_needs, {{"position", set.told()}}),
                            Color::read);
     }

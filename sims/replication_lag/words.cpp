@@ -124,12 +124,46 @@ std::string ReplicationLag::lag_words(NodeId node) const {
   return fill(words, {{"time", duration_text(cluster.lag_time(node))}, {"count", unseen}});
 }
 
-std::string ReplicationLag::leader_words() const {
-  if (!protocol_.cluster().up(protocol_.leader())) return texts::is_off;
-  if (protocol_.cluster().degraded()) return texts::gave_up_waiting;
-  if (settings_.mode == ReplicationMode::asynchronous) return texts::confirms_at_once;
-  if (settings_.mode == ReplicationMode::synchronous) return texts::waits_for_all;
-  return texts::waits_for_some;
+ReplicationLag::Caption ReplicationLag::node_caption(NodeId node) const {
+  const SingleLeader& cluster = protocol_.cluster();
+  if (!cluster.up(node)) return {texts::is_off, Tone::bad};
+  if (protocol_.cut_off() == node) return {texts::is_cut_off, Tone::bad};
+  if (holds_read(node)) return {texts::holds_read};
+  if (node == protocol_.leader()) {
+    if (cluster.degraded()) return {texts::gave_up_waiting};
+    if (protocol_.failovers() > 0) return {texts::new_leader};
+    return {texts::mode_captions[static_cast<int>(settings_.mode)]};
+  }
+  const auto& log = cluster.log(node);
+  if (!log.empty() && cluster.writes()[log.back().write - 1].lost)
+    return {texts::has_diverged, Tone::bad};
+  if (cluster.unseen(node) == 0) return {texts::in_step};
+  // Under heavy traffic, this caption would flicker.
+  if (cluster.lag(node) == 0 && !has_visitor_writes()) return {texts::is_applying};
+  // The clock stops for a held log, so a lag in milliseconds would mean nothing.
+  if (is_holding()) return {texts::is_behind};
+  return {fill(texts::lag, {{"time", duration_text(cluster.lag_time(node))}})};
+}
+
+// A replica's latest ACK is for the user's write only if no other visitor is writing.
+ReplicationLag::Caption ReplicationLag::ack_count() const {
+  const WriteRecord* own = protocol_.last_own();
+  const NodeId leader = protocol_.leader();
+  if (!own || own->lost || !own->had(leader) || acks_needed() == 0 || has_visitor_writes())
+    return {};
+  bool has_acked[nodes]{};
+  for (const Message& message : record_.messages()) {
+    if (message.kind != static_cast<int>(DatabaseMessageKind::ack)) continue;
+    const auto node = static_cast<NodeId>(message.from - 1);
+    has_acked[node] =
+        own->had(node) && message.to == lane_of(leader, node) && message.fate == Delivery::arrived;
+  }
+  const int count =
+      std::min(acks_needed(), static_cast<int>(std::count(has_acked, has_acked + nodes, true)));
+  if (own->confirmed && count < acks_needed())
+    return {};  // by an earlier leader, or in another mode
+  return {fill(texts::ack_count, {{"count", count}, {"needed", acks_needed()}}),
+          own->confirmed ? Tone::good : Tone::plain};
 }
 
 bool ReplicationLag::is_in_a_log(std::uint32_t write) const {
@@ -143,18 +177,18 @@ bool ReplicationLag::is_in_a_log(std::uint32_t write) const {
 
 std::string ReplicationLag::losses() const {
   const auto& lost = protocol_.lost();
-  auto back = protocol_.diverged();
+  auto dropped = protocol_.diverged();
   // One node may have dropped what another still has.
-  std::erase_if(back, [this](std::uint32_t write) { return is_in_a_log(write); });
-  if (lost.empty() && back.empty()) return {};
+  std::erase_if(dropped, [this](std::uint32_t write) { return is_in_a_log(write); });
+  if (lost.empty() && dropped.empty()) return {};
   const auto describe_with = [this](Text words, const std::vector<std::uint32_t>& writes) {
     return fill(words, {{"comments", comment_names(writes)}});
   };
-  if (lost == back) return describe_with(texts::lost_and_diverged, lost);
-  if (back.empty()) return describe_with(texts::confirmed_but_lost, lost);
-  if (lost.empty()) return describe_with(texts::diverged, back);
+  if (lost == dropped) return describe_with(texts::lost_and_diverged, lost);
+  if (dropped.empty()) return describe_with(texts::confirmed_but_lost, lost);
+  if (lost.empty()) return describe_with(texts::diverged, dropped);
   return fill(texts::two_losses, {{"lost", describe_with(texts::confirmed_but_lost, lost)},
-                                  {"dropped", describe_with(texts::diverged, back)}});
+                                  {"dropped", describe_with(texts::diverged, dropped)}});
 }
 
 std::vector<Metric> ReplicationLag::metrics() const {
@@ -228,18 +262,12 @@ News ReplicationLag::news() const {
   return news_of(reads.back());
 }
 
-int ReplicationLag::holders(const WriteRecord& write) const {
+int ReplicationLag::live_copies(const WriteRecord& write) const {
   int holders = 0;
   for (NodeId node = 0; node < nodes; ++node) {
     holders += protocol_.cluster().up(node) && write.had(node);
   }
   return holders;
-}
-
-int ReplicationLag::live_nodes() const {
-  int live = 0;
-  for (NodeId node = 0; node < nodes; ++node) live += protocol_.cluster().up(node);
-  return live;
 }
 
 News ReplicationLag::news_of(const WriteRecord& write) const {
@@ -248,7 +276,7 @@ News ReplicationLag::news_of(const WriteRecord& write) const {
     return fill(sentence, {{"comment", comment_name(write.number)},
                            {"sent", ms_text(ms(write.sent_at))},
                            {"time", known == never ? "" : ms_text(ms(known))},
-                           {"copies", holders(write)},
+                           {"copies", live_copies(write)},
                            {"all", live_nodes()}});
   };
   if (known == never) {
@@ -313,7 +341,9 @@ std::string ReplicationLag::describe() const {
   }
   if (const auto cut = protocol_.cut_off())
     append(text, {fill(texts::told_cut_off, {{"node", name(*cut)}}), " "});
-  if (const std::string lost = losses(); !lost.empty()) append(text, {as_sentence(lost), " "});
+  for (const std::string& words : {phone_caption().words, ack_count().words, losses()}) {
+    if (!words.empty()) append(text, {as_sentence(words), " "});
+  }
   std::vector<Metric> metrics = this->metrics();
   if (protocol_.failovers() == 0) {
     std::erase_if(metrics, [](const Metric& metric) { return metric.id == "lostWrites"; });

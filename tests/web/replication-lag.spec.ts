@@ -1,7 +1,7 @@
 // Replication Lag: stale reads, replication modes and failover on its page.
 
 import { expect, test } from '@playwright/test';
-import { advance, button, described, LIGHT, paint, pressAndAdvance, simPage, toggleBy } from './sim';
+import { advance, described, LIGHT, paint, pressAndAdvance, settle, simPage, target, toggleBy } from './sim';
 import { fill } from '../sentence.mjs';
 import texts from '../../sims/replication_lag/texts.json';
 
@@ -18,14 +18,15 @@ interface State {
 const { open, state } = simPage<State>('replication-lag');
 const FIRST_COMMENT = fill(texts.your_comment, { words: texts.comment_cute });
 
-test('the buttons produce a stale read and a lost write', async ({ page }) => {
+test('the chips produce a stale read and a lost write', async ({ page }) => {
   await open(page, '?paused=1');
-  for (const name of [texts.write, texts.read]) {
-    await button(page, name).click();
+  for (const id of ['write', 'read-2']) {
+    await target(page, id).press('Enter');
+    await settle(page);
     await advance(page, 0.5);
   }
   expect((await state(page)).reads).toMatchObject([{ from: 'replica-2', stale: true }]);
-  await button(page, texts.crash_leader).click();
+  await toggleBy(page, 'mouse', 'leader-1');
   await expect.poll(() => state(page)).toMatchObject({ leader: 'replica-1', lost: [3] });
 });
 

@@ -77,7 +77,7 @@ TEST_CASE("A write that was sent to a crashed leader isn't shown going to the ne
   Session session{*find_sim("replication-lag"), 1};
   session.play_freely();
   play::press(session, "write");
-  CHECK(play::scene_shows(session, texts::post_short));
+  CHECK(play::scene_shows(session, texts::group_write));
   CHECK(play::scene_shows(session, texts::phone_saving));
   play::press(session, "crash-leader");
   for (const double seconds : {0.05, 10.0}) {
@@ -85,7 +85,7 @@ TEST_CASE("A write that was sent to a crashed leader isn't shown going to the ne
     CHECK(play::model_of<ReplicationLag>(session).status_line().news ==
           std::string{texts::write_vanished});
     for (const ImVec2 size : play::scene_sizes) {
-      CHECK_FALSE(play::scene_shows(session, texts::post_short, size));
+      CHECK_FALSE(play::scene_shows(session, texts::group_write, size));
       CHECK(play::scene_shows(session, texts::phone_unsaved, size));
     }
   }

@@ -96,11 +96,36 @@ TEST_CASE("Replication Lag: the leader is labeled with its mode", "[replication-
   CHECK(play::scene_shows(session, replication_lag_texts::waits_for_some, {1000, 560}));
 }
 
+TEST_CASE("Replication Lag: the leader counts the ACKs that have arrived", "[replication-lag]") {
+  namespace texts = replication_lag_texts;
+  Session session{*find_sim("replication-lag"), 1};
+  play::open_task(session, "all");
+  const auto check_after = [&](std::string_view script, int count, Text outcome) {
+    play::moves(session, script);
+    const auto& site = play::model_of<ReplicationLag>(session);
+    CHECK(site.phone_caption().words == outcome.view());
+    for (const std::string& words :
+         {fill(texts::ack_count, {{"count", count}, {"needed", 3}}), std::string{outcome}}) {
+      INFO(script << ": " << words);
+      CHECK(play::scene_shows(session, words));
+      CHECK(site.describe().find(words) != std::string::npos);
+    }
+  };
+  check_after("deliver-2 +700", 0, texts::phone_saving);
+  check_after("...", 1, texts::phone_saving);
+  check_after("deliver-1 ... replica-3=false ...", 2, texts::phone_blocked);
+}
+
+TEST_CASE("Replication Lag: a promoted replica is called the leader", "[replication-lag]") {
+  const auto session = play::open(*find_sim("replication-lag"), "?story=0&do=crash-leader@0&at=5");
+  CHECK(play::scene_shows(*session, replication_lag_texts::leader, {1000, 560}));
+}
+
 TEST_CASE("Replication Lag: ending the hold delivers the log", "[replication-lag]") {
   Session session{*find_sim("replication-lag"), 1};
   play::moves(session, "post ... hold=false ...");
   const auto& site = play::model_of<ReplicationLag>(session);
-  CHECK(site.holders(*site.set().last_own()) == 4);
+  CHECK(site.live_copies(*site.set().last_own()) == 4);
 }
 
 TEST_CASE("The GitHub scenario ends by showing every lost write, and its fix shows none",
