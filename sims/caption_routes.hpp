@@ -50,6 +50,18 @@ inline std::vector<Moves> routes_to_captions(const TaskPlayer& player) {
     const Moves route = queue[i];
     for (const Command& move : visit(route)) queue.emplace_back(route).push_back(move);
   }
+  // Random play rarely gets far, so also follow the solution and try every way of leaving it.
+  Moves solved;
+  for (std::string_view rest = task.solution; !rest.empty();) {
+    const auto intended = command_in(take_until(rest, ' '), player.model());
+    const Moves before = solved;
+    for (const Command& move : intended ? visit(before) : Moves{}) {
+      Moves route = before;
+      route.push_back(move);
+      visit(route);
+      if (move == intended) solved = route;
+    }
+  }
   distributed::Generator rng{1};
   for (int i = 0; i < random_routes && queue.size() > routes_in_order; ++i) {
     for (Moves route, next = visit(route); !next.empty(); next = visit(route))
