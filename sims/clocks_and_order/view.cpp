@@ -161,11 +161,11 @@ struct TracksScene {
     const bool is_wronged = std::any_of(
         lost.begin(), lost.end(), [&](std::size_t write) { return events[write].node == node; });
     const Box clock = box_around(along(seat(node), 0) + plan.clock_from_start, plan.clock_radius);
-    const Figure editor = draw_person(board, {.who = static_cast<Who>(node),
-                                              .feet = board.center_at(plan.person(clock), {}),
-                                              .height = plan.person_height,
-                                              .mood = is_wronged ? Mood::wronged : Mood::calm,
-                                              .is_bust = true});
+    const DrawnPerson editor = draw_person(board, {.who = static_cast<Who>(node),
+                                                   .feet = board.center_at(plan.person(clock), {}),
+                                                   .height = plan.person_height,
+                                                   .mood = is_wronged ? Mood::wronged : Mood::calm,
+                                                   .is_bust = true});
     board.text(below(editor.bounds), model.editor(node));
     if (model.is_logical()) {
       draw_tag(board, clock.center(), model.stamp() == Stamp::lamport ? "0" : "[0,0,0]",

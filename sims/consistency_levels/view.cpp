@@ -101,7 +101,7 @@ struct FeedScene {
   }
 
   Box draw_owner(NodeId client) const {
-    const Figure owner =
+    const DrawnPerson owner =
         draw_person(board, {.who = static_cast<Who>(client),
                             .feet = plan.feet_from_phone + plan.phone(client).top_middle(),
                             .height = plan.person_height,

@@ -261,7 +261,7 @@ void ConsistentHashRing::start_demo(Demo demo) {
   demo_left_ = duration_of(demo);
 }
 
-float ConsistentHashRing::progress_of(Demo demo) const {
+float ConsistentHashRing::demo_progress(Demo demo) const {
   return demo == demo_
              ? static_cast<float>(1 - seconds_of(demo_left_) / seconds_of(duration_of(demo)))
              : 1;

@@ -151,7 +151,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   bool is_overloaded(NodeId node, int limit) const;
 
   /// From 0 to 1 while this demo plays, and 1 at any other time.
-  float progress_of(Demo demo) const;
+  float demo_progress(Demo demo) const;
   /// The index of the key that the user has selected.
   std::optional<std::size_t> followed() const;
   /// The key that is farthest from its owner, and so shows the clockwise rule best. Only a ring

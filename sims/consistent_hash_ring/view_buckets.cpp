@@ -24,7 +24,7 @@ constexpr BucketsPlan narrow_buckets{
 // How far the keys are from their old piles to their new ones, from 0 to 1.
 float rehash_progress(const ConsistentHashRing& ring) {
   if (!ring.has_changed_nodes()) return 0;
-  if (!ring.is_migrating()) return ring.progress_of(ConsistentHashRing::Demo::hash_mod);
+  if (!ring.is_migrating()) return ring.demo_progress(ConsistentHashRing::Demo::hash_mod);
   return progress_between(ring.clock(), 0ms, ring.clock() + ring.busy_for());
 }
 

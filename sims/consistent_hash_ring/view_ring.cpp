@@ -29,7 +29,7 @@ RingPicture::RingPicture(Board& board, const ConsistentHashRing& ring, const Dia
       labels_keys_(!shows_sample_ && ring.keys().size() <= ConsistentHashRing::max_named_keys) {
   if (board.shows(Part::lookup)) {
     // A key stays until its walk has ended, and the second one stays for good.
-    probe_ = ring.probe(ring.found() - (ring.progress_of(Demo::pick) < 1));
+    probe_ = ring.probe(ring.found() - (ring.demo_progress(Demo::pick) < 1));
   }
   place_tokens();
   place_keys();
@@ -177,10 +177,10 @@ void RingPicture::draw_band() const {
     const Hash way = ring_.ring().next(probe_->point).point - probe_->point;
     draw_glow(angle_of(probe_->point), angle_of(way), Color::read);
   }
-  const bool is_looking_up = ring_.progress_of(Demo::lookup) < 1;
+  const bool is_looking_up = ring_.demo_progress(Demo::lookup) < 1;
   if (const auto index = is_looking_up ? ring_.example() : ring_.followed()) {
     const Key& key = ring_.keys()[*index];
-    const float walked = ease_in_out(ring_.progress_of(Demo::lookup) / 0.8f);
+    const float walked = ease_in_out(ring_.demo_progress(Demo::lookup) / 0.8f);
     draw_glow(angle_of(key.point), angle_of(key.distance()) * walked, Color::read);
   }
   const Pen::Scope noun = board_.as_noun(Color::idle);
@@ -271,8 +271,8 @@ void RingPicture::draw_keys() const {
 // Once its owner is picked, an arrow runs from the key to that node, and the key takes its color.
 [[gnu::noinline]] void RingPicture::draw_probe() const {
   const Theme& theme = board_.theme();
-  const float walked = ease_in_out(ring_.progress_of(Demo::pick) / 0.6f);
-  const bool is_found = ring_.progress_of(Demo::pick) < 1 || ring_.found() >= 2;
+  const float walked = ease_in_out(ring_.demo_progress(Demo::pick) / 0.6f);
+  const bool is_found = ring_.demo_progress(Demo::pick) < 1 || ring_.found() >= 2;
   const auto [token, owner] = ring_.ring().next(probe_->point);
   const Hue hue = owner_hue(theme, owner);
   if (is_found && !board_.shows(Part::rule))

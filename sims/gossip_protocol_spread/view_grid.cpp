@@ -45,7 +45,7 @@ void Grid::lay_out(const Box& field, float radius, const GossipProtocolSpread& m
   }
   field_ = field;
   down_ = model.down();
-  // The fixed links assume four columns.
+  // Small clusters keep four columns, because the puzzles' fixed links are laid out for that grid.
   const std::uint32_t columns = count <= 12 ? 4 : count <= 20 ? 5 : 6;
   const std::uint32_t rows = (count + columns - 1) / columns;
   const float column_pitch = field.width / static_cast<float>(columns);

@@ -177,7 +177,7 @@ void GrowADatabase::grow() {
   end_event();
   demand_.requests *= 2;
   demand_.rows *= 2;
-  has_grown_ = true;
+  has_demand_doubled_ = true;
   event_is_due_ =
       has_random_events_ && challenge_ == Challenge::none && demand_.requests >= incident_threshold;
   has_tried_remedy_ = false;
@@ -187,14 +187,15 @@ void GrowADatabase::grow() {
 }
 
 Text GrowADatabase::replacement_warning() const {
-  return has_grown_ || !(setup_ == spec_of(challenge_).setup) ? texts::replaces_shop : Text{};
+  return has_demand_doubled_ || !(setup_ == spec_of(challenge_).setup) ? texts::replaces_shop
+                                                                       : Text{};
 }
 
 void GrowADatabase::start_challenge() {
   const ChallengeSpec& spec = spec_of(challenge_);
   demand_ = spec.demand;
   setup_ = spec.setup;
-  has_grown_ = event_is_due_ = has_seen_event_ = has_tried_remedy_ = false;
+  has_demand_doubled_ = event_is_due_ = has_seen_event_ = has_tried_remedy_ = false;
   event_.reset();
   record_.mark(now(), MarkKind::act, "challenge",
                texts::challenges[static_cast<int>(challenge_)].label);

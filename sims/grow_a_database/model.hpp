@@ -197,7 +197,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   double lost_seconds_ = 0;                      // of writes, in the ongoing incident
   unsigned solved_ = 0;                          // one bit per challenge
   std::optional<Event> event_;
-  bool has_grown_ = false, event_is_due_ = false, has_seen_event_ = false;
+  bool has_demand_doubled_ = false, event_is_due_ = false, has_seen_event_ = false;
   bool needs_backup_ = false;      // at some point, the incident left no server to copy from
   bool was_repaired_ = false;      // the last change doubled traffic and ended an incident
   bool has_tried_remedy_ = false;  // a remedy was changed since the current problem began

@@ -122,7 +122,7 @@ StatusLine GrowADatabase::on_target_status() const {
     return {.news = joined(texts::all_served, texts::remedy_words[static_cast<int>(remedy_)]),
             .control = "grow"};
   }
-  return {.news = !has_grown_ && setup_ == Setup{} ? texts::shop_opens : texts::all_served,
+  return {.news = !has_demand_doubled_ && setup_ == Setup{} ? texts::shop_opens : texts::all_served,
           .control = "grow"};
 }
 

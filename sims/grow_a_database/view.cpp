@@ -173,10 +173,10 @@ struct Storefront {
     if (!board.shows(Part::customer) || plan.customer_height == 0) return;
     const Box spot =
         board.box_at(below(queue_box, usual_gap, Flush::end), {4 * em, plan.customer_height});
-    const Figure ann = draw_person(board, {.feet = spot.bottom_middle(),
-                                           .height = spot.height,
-                                           .mood = Mood::angry,
-                                           .is_bust = true});
+    const DrawnPerson ann = draw_person(board, {.feet = spot.bottom_middle(),
+                                                .height = spot.height,
+                                                .mood = Mood::angry,
+                                                .is_bust = true});
     draw_bubble(board, right_of(spot, 0), texts::elsewhere, ann.mouth, 6.5f * em);
   }
 

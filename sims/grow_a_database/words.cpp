@@ -209,7 +209,7 @@ News GrowADatabase::news() const {
     if (event_) return {Tone::plain, event_words(), texts::by_chance};
     return {Tone::plain, texts::measuring, was_repaired_ ? texts::was_repaired : ""};
   }
-  if (!has_grown_ && !in_challenge && setup_ == Setup{} && !event_) {
+  if (!has_demand_doubled_ && !in_challenge && setup_ == Setup{} && !event_) {
     return {Tone::plain, texts::one_server, texts::promises};
   }
   if (meets_targets()) {

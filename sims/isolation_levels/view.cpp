@@ -150,10 +150,10 @@ struct ScheduleScene {
   // The depositor, and the stale balance that the other transaction added to.
   void draw_lost_deposit(int loser) const {
     const Box seat = tile_at(loser, slot_count - 1);
-    const Figure ann = draw_person(board, {.feet = {seat.x + 0.4f * pitch, seat.bottom()},
-                                           .height = pitch,
-                                           .mood = Mood::wronged,
-                                           .is_bust = true});
+    const DrawnPerson ann = draw_person(board, {.feet = {seat.x + 0.4f * pitch, seat.bottom()},
+                                                .height = pitch,
+                                                .mood = Mood::wronged,
+                                                .is_bust = true});
     const NamedValues amount = {{"amount", schedule.scenario().scripts[loser][1].statement.value}};
     draw_bubble(board, right_of(ann.bounds),
                 board.fitting({fill(texts::where_is, amount), fill(texts::where_is_short, amount)},

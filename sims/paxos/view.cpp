@@ -73,7 +73,6 @@ bool includes(protocol::AcceptorSet set, NodeId acceptor) {
   return (set & protocol::only(acceptor - acceptor_ids[0])) != 0;
 }
 
-// The sim's one prop.
 void draw_seat(Board& board, Point at) {
   const ImU32 steel = board.hue(Color::idle).edge;
   const Pen::Scope placed = board.place(at, 0.62f);

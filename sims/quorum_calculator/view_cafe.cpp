@@ -102,7 +102,7 @@ Box draw_office(Board& board, const QuorumCalculator& model, const CafePlan& pla
                   {{"simulate-write", {}}},
                   Color::write};
   const bool can_send = complaint.empty() && !model.store().busy();
-  const Figure dev = draw_person(
+  const DrawnPerson dev = draw_person(
       board, {.who = Who::dev,
               .feet = {ticket.x - 0.43f * plan.dev_height, top + plan.dev_height},
               .height = plan.dev_height,
@@ -118,7 +118,6 @@ Box draw_office(Board& board, const QuorumCalculator& model, const CafePlan& pla
   return ticket;
 }
 
-// The sim's one prop.
 void draw_coffee(Board& board, Point at, float scale) {
   const Pen::Scope placed = board.place(at, scale);
   board.path("M-12 -26L12 -26L9 4L-9 4Z", {white, ink, 1.6f});
@@ -156,7 +155,7 @@ void draw_checkout(Board& board, const QuorumCalculator& model, const CafePlan& 
   }
 
   if (has_two && !plan.is_roomy) return;
-  const Figure figure =
+  const DrawnPerson person =
       draw_person(board, {.who = static_cast<Who>(customer),
                           .feet = {x + plan.receipt_width / 2 + 0.325f * plan.customer_height,
                                    plan.receipts_top + 6 * board.em()},
@@ -165,7 +164,7 @@ void draw_checkout(Board& board, const QuorumCalculator& model, const CafePlan& 
                                   : model.has_failed(false) ? Mood::wronged
                                                             : Mood::calm,
                           .faces_left = true});
-  if (sale) draw_coffee(board, figure.hand, plan.customer_height / 230);
+  if (sale) draw_coffee(board, person.hand, plan.customer_height / 230);
 }
 
 // The receipts. Returns the x of the one that the next read is for, or the last read was.

@@ -1,5 +1,5 @@
 #pragma once
-// The sim's prop: a photo, which stands for one row of a table.
+// Draws a photo, which stands for one row of a table.
 
 #include "replica_repair/model.hpp"
 #include "stage/cast/cast.hpp"

@@ -81,14 +81,14 @@ void draw_phone(Board& board, const ReplicationLag& model, const PhonePlan& plan
   if (model.shows_visitors()) {
     draw_note(board, above(box_around(corner + plan.ann), 2), texts::visitors);
   } else {
-    const Figure ann = draw_person(board, {.feet = corner + plan.ann,
-                                           .height = plan.ann_height,
-                                           .mood = tone == Tone::bad    ? Mood::wronged
-                                                   : tone == Tone::good ? Mood::pleased
-                                                   : words.empty()      ? Mood::calm
-                                                                        : Mood::waiting,
-                                           .faces_left = true,
-                                           .is_bust = true});
+    const DrawnPerson ann = draw_person(board, {.feet = corner + plan.ann,
+                                                .height = plan.ann_height,
+                                                .mood = tone == Tone::bad    ? Mood::wronged
+                                                        : tone == Tone::good ? Mood::pleased
+                                                        : words.empty()      ? Mood::calm
+                                                                             : Mood::waiting,
+                                                .faces_left = true,
+                                                .is_bust = true});
     if (plan.bubble_width > 0 && !complaint.empty())
       draw_bubble(board, below(plan.body, 2.4f), complaint, ann.mouth, plan.bubble_width);
   }

@@ -184,7 +184,7 @@ Status ghost_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
   return tasks::won(texts::ghost_result, {{"first", first}, {"second", second}});
 }
 
-// Ann's side is the smaller one, and node 1 is the first to get her deposit.
+// The attack partitions the cluster with Ann on the smaller side, and sends her deposit to node 1.
 std::string cut_and_crash(const ReplicationTopologyComparison& banks) {
   const std::string start = "cable-cut=true +900 ann-to-1 ... +400 ";
   if (banks.topology() == Topology::single_leader) return start + "ben-to-1 +600";

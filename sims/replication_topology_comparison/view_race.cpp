@@ -13,7 +13,7 @@ struct RacePlan {
   Box panels;
   float people_height, people_pitch;
   float witness_height;  // Ann's, beside the ledgers
-  bool is_roomy;         // for names, and for a balance on each node
+  bool shows_details;    // for names, and for a balance on each node
 };
 constexpr RacePlan wide_race{.panel = {.gap = 12,
                                        .margin = 13,
@@ -26,7 +26,7 @@ constexpr RacePlan wide_race{.panel = {.gap = 12,
                              .people_height = 135,
                              .people_pitch = 460,
                              .witness_height = 125,
-                             .is_roomy = true};
+                             .shows_details = true};
 constexpr RacePlan narrow_race{.panel = {.gap = 3,
                                          .margin = 6,
                                          .radius = 14,
@@ -38,21 +38,21 @@ constexpr RacePlan narrow_race{.panel = {.gap = 3,
                                .people_height = 95,
                                .people_pitch = 300,
                                .witness_height = 62,
-                               .is_roomy = false};
+                               .shows_details = false};
 
 class RacingPanel : Panel {
  public:
   using Panel::Panel;
 
-  void draw(bool is_roomy) {
+  void draw(bool shows_details) {
     // A race has too many wires to put the W label on them.
-    const Box title = draw_frame(is_roomy && topology_ == Topology::leaderless
+    const Box title = draw_frame(shows_details && topology_ == Topology::leaderless
                                      ? fill(texts::title_with_w, {{"w", model_.rules().w}})
                                      : std::string{title_of(topology_)});
     const Seats clients =
         row(2, {box_.center().x, title.bottom() + 1.5f * em_}, 0.47f * box_.width);
     for (const int client : {0, 1}) outlets_[client] = clients[client] + Point{0, 0.8f * em_};
-    lay_out(outlets_[0].y, box_.bottom() - (is_roomy ? 0.4f : 2) * em_);
+    lay_out(outlets_[0].y, box_.bottom() - (shows_details ? 0.4f : 2) * em_);
     draw_copy_wires(false);
     draw_write_wires();
     draw_messages();
@@ -60,11 +60,12 @@ class RacingPanel : Panel {
     for (const std::size_t client : {0U, 1U}) {
       const std::int64_t amount = Clusters::carried_amounts[client];
       draw_flying_envelope(board_, clients[static_cast<int>(client)],
-                           is_roomy ? phrase({name_of_client(client), " ", deposit_text(amount)})
-                                    : dollars_text(amount),
+                           shows_details
+                               ? phrase({name_of_client(client), " ", deposit_text(amount)})
+                               : dollars_text(amount),
                            color_of(client));
     }
-    if (!is_roomy)
+    if (!shows_details)
       board_.text(inside(box_, Side::below, 0.45f), balances_text(clusters_, topology_));
   }
 };
@@ -95,7 +96,8 @@ void draw_ledgers(Board& board, const ReplicationTopologyComparison& model, cons
            receipt.is_gone ? Color::bad : client_colors[client],
            receipt.is_gone ? Icon::cross : Icon::none});
     };
-    add(ordered, Topology::single_leader, plan.is_roomy ? texts::entry_named : texts::entry_bare);
+    add(ordered, Topology::single_leader,
+        plan.shows_details ? texts::entry_named : texts::entry_bare);
     add(concurrent, Topology::leaderless,
         receipt_of(model.clusters(), Topology::leaderless, client).entry);
   }
@@ -113,7 +115,7 @@ void draw_ledgers(Board& board, const ReplicationTopologyComparison& model, cons
 void draw_race(Board& board, const ReplicationTopologyComparison& model) {
   const RacePlan& plan = board.pick(wide_race, narrow_race);
   for (const Topology topology : all_topologies)
-    RacingPanel{board, model, topology, plan.panel, plan.panels, true}.draw(plan.is_roomy);
+    RacingPanel{board, model, topology, plan.panel, plan.panels, true}.draw(plan.shows_details);
   if (model.has_finished_race()) return draw_ledgers(board, model, plan);
 
   const bool has_started = !model.clusters().single().writes().empty();

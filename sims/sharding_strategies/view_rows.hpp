@@ -1,5 +1,5 @@
 #pragma once
-// The sim's one prop: rows, as tiles stacked on their shards and labeled with their shard key if there
+// Draws rows as tiles stacked on their shards and labeled with their shard key if there
 // is room. Rows that move or are new are orange, and rows that match a query are blue.
 
 #include <optional>

@@ -300,15 +300,15 @@ struct Picture {
       draw_wire(board, client_route(client), Color::write, !is_figure && model.over());
     if (!is_sent && !is_figure) draw_idle_wire(board, client_route(client), true);
     const bool is_wronged = model.is_wronged(client) || (shows_damage && model.has_diverged());
-    const Figure person = draw_person(board, {.who = client == 0 ? Who::ann : Who::ben,
-                                              .feet = side(at(plan.client.feet)),
-                                              .height = board.stretch(plan.client.height),
-                                              .mood = is_wronged                ? Mood::wronged
-                                                      : fate == Fate::confirmed ? Mood::pleased
-                                                      : is_sent                 ? Mood::waiting
-                                                                                : Mood::calm,
-                                              .faces_left = client == 1,
-                                              .is_bust = plan.client.is_bust});
+    const DrawnPerson person = draw_person(board, {.who = client == 0 ? Who::ann : Who::ben,
+                                                   .feet = side(at(plan.client.feet)),
+                                                   .height = board.stretch(plan.client.height),
+                                                   .mood = is_wronged                ? Mood::wronged
+                                                           : fate == Fate::confirmed ? Mood::pleased
+                                                           : is_sent                 ? Mood::waiting
+                                                                                     : Mood::calm,
+                                                   .faces_left = client == 1,
+                                                   .is_bust = plan.client.is_bust});
     if (is_figure) board.text(below(person.bounds, 0.35f), texts::people[client]);
     if (is_sent) return draw_write(client, person);
     if (!model.setup().writes_by_hand()) return;
@@ -317,7 +317,7 @@ struct Picture {
   }
 
   // What a client says about its write, and the reply that it got.
-  [[gnu::noinline]] void draw_write(int client, const Figure& person) const {
+  [[gnu::noinline]] void draw_write(int client, const DrawnPerson& person) const {
     const Mirror side = side_of(client);
     const Fate fate = model.fate_seen_by(client);
     if (!is_figure && fate == Fate::under_way) return;

@@ -276,15 +276,15 @@ struct CommitScene {
   }
 
   void draw_victim(NodeId shard) const {
-    const Figure figure = draw_person(board, {.who = static_cast<Who>((shard - 1) % 4),
-                                              .feet = plan.victim_feet,
-                                              .height = plan.victim_height,
-                                              .mood = Mood::wronged,
-                                              .faces_left = plan.bubble_side == Side::left,
-                                              .is_bust = true});
+    const DrawnPerson person = draw_person(board, {.who = static_cast<Who>((shard - 1) % 4),
+                                                   .feet = plan.victim_feet,
+                                                   .height = plan.victim_height,
+                                                   .mood = Mood::wronged,
+                                                   .faces_left = plan.bubble_side == Side::left,
+                                                   .is_bust = true});
     const std::string words = fill(bank.is_locked(shard) ? texts::cannot_pay : texts::where_is,
                                    {{"amount", TwoPhaseCommit::dollars(TwoPhaseCommit::payment)}});
-    draw_bubble(board, beside(figure.bounds, plan.bubble_side), words, figure.mouth,
+    draw_bubble(board, beside(person.bounds, plan.bubble_side), words, person.mouth,
                 plan.bubble_width);
   }
 

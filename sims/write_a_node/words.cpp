@@ -88,7 +88,7 @@ bool shows_verdict(const WriteANode& model) {
          (model.fails_at() && model.setup().has_schedule() && model.example() == Example::none);
 }
 
-std::string progress_of(const Search& search) {
+std::string progress_text(const Search& search) {
   if (search.is_shrinking()) return texts::shortening;
   return fill(texts::progress, {{"tried", search.tried()}, {"all", search.planned()}});
 }
@@ -184,7 +184,7 @@ std::string WriteANode::describe() const {
   if (setup_.lose) add(texts::will_lose);
   if (setup_.cut) add(texts::will_cut);
   if (setup_.restart) add(texts::will_restart);
-  if (search()) add(progress_of(*search()));
+  if (search()) add(progress_text(*search()));
   if (!recorded_) {
     add(task());
   } else if (!shows_verdict(*this)) {

@@ -22,7 +22,7 @@ const LEGACY_ENCODINGS = /** @type {Record<string, string>} */ ({
  * @param {string} [language] the tag of the file's language, which improves the guess
  * @returns {{ text: string, problem?: string }}
  */
-export function decode(bytes, language = '') {
+export function decodeText(bytes, language = '') {
   const [a, b, c, d] = bytes;
   if ((a === 0 && b === 0) || (c === 0 && d === 0)) throw new Error('it is in UTF-32 or is not text; save it as UTF-8');
   // Our files start with an ASCII character, which has a zero byte in UTF-16.

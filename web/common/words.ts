@@ -5,7 +5,7 @@
 //   const say = createTranslator('controls', english);
 //   say('of', { up: 1, all: 5 });
 
-import { decode } from './decode.mjs';
+import { decodeText } from './decode.mjs';
 import { fill } from './fill.mjs';
 import { parseTranslation } from './json.mjs';
 import { fallbacks, locale } from './language';
@@ -72,7 +72,7 @@ export function loadTable(name: string): Promise<Table> {
  */
 export const fetchTable = (name: string): Promise<Table | undefined> =>
   fetchLanguageFile(name, async (response, report) => {
-    const { text, problem } = decode(new Uint8Array(await response.arrayBuffer()), name);
+    const { text, problem } = decodeText(new Uint8Array(await response.arrayBuffer()), name);
     if (problem) report(`it ${problem}; save it as UTF-8`);
     const { table, conflicts } = parseTranslation(text);
     conflicts.forEach(report);

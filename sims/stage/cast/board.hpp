@@ -65,7 +65,6 @@ class Board : public Pen {
   const Plan& pick(const Plan& wide, const Plan& narrow) const {
     return is_wide_ ? wide : narrow;
   }
-  bool is_wide() const { return is_wide_; }
   const Box& bounds() const { return bounds_; }
   /// From `least` on a board of the usual height to `most` on the tallest.
   float stretch(Stretch length) const;

@@ -14,7 +14,7 @@
 //   paper.hpp      receipts, tickets, invoices, tiles and logs
 //   gauges.hpp     padlocks, timers and meters
 //   signs.hpp      the ground, text, notes, labels, tags, stamps, clients and bubbles
-//   pen.hpp        plain shapes, for a sim's one prop
+//   pen.hpp        plain shapes, for a sim's own drawings
 
 #include "stage/cast/envelope.hpp"
 #include "stage/cast/gauges.hpp"

@@ -110,7 +110,7 @@ void draw_arm(Board& board, const Looks& look, Point shoulder, Point elbow, Poin
 
 }  // namespace
 
-Figure draw_person(Board& board, const Person& person) {
+DrawnPerson draw_person(Board& board, const Person& person) {
   const auto index = static_cast<std::size_t>(person.who);
   const Looks& look = looks[index];
   const Pose &pose = poses[static_cast<std::size_t>(person.mood)], &rest = poses[0];

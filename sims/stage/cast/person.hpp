@@ -19,12 +19,12 @@ struct Person {
 };
 
 /// Where a person's parts ended up.
-struct Figure {
+struct DrawnPerson {
   Box bounds;
   Point mouth;  // for a bubble's tail, just in front of the face
   Point hand;   // the forward one, for a prop
 };
 
-Figure draw_person(Board& board, const Person& person);
+DrawnPerson draw_person(Board& board, const Person& person);
 
 }  // namespace microsims::cast

@@ -1,5 +1,5 @@
 #pragma once
-// A rectangle in CSS pixels.
+// A rectangle, in CSS pixels on a canvas or in units on a board.
 
 #include <imgui.h>
 

@@ -6,7 +6,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writ
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { decode } from '../../../web/common/decode.mjs';
+import { decodeText } from '../../../web/common/decode.mjs';
 import { parseJson, parseTranslation, repeatedKeys } from '../../../web/common/json.mjs';
 import { root } from '../../../web/generator/common/files.mjs';
 import { compare } from '../../../web/generator/i18n/translations.mjs';
@@ -16,26 +16,26 @@ const utf16 = (text) => Buffer.from(text, 'utf16le');
 
 test('UTF-8 and UTF-16 are read with or without a byte order mark', () => {
   for (const text of [TEXT, `\ufeff${TEXT}`]) {
-    for (const bytes of [Buffer.from(text), utf16(text), utf16(text).swap16()]) assert.deepEqual(decode(bytes), { text: TEXT });
+    for (const bytes of [Buffer.from(text), utf16(text), utf16(text).swap16()]) assert.deepEqual(decodeText(bytes), { text: TEXT });
   }
 });
 
 test('a legacy encoding is guessed from the language, and reported with its line', () => {
-  const western = decode(Buffer.from(TEXT, 'latin1'), 'de');
+  const western = decodeText(Buffer.from(TEXT, 'latin1'), 'de');
   assert.equal(western.text, TEXT);
   assert.match(western.problem, /line 2.*windows-1252/);
-  assert.equal(decode(Buffer.from('22bddab5e322', 'hex'), 'zh').text, '"节点"');
-  assert.equal(decode(Buffer.from('22f3e7e5eb22', 'hex'), 'ru').text, '"узел"');
+  assert.equal(decodeText(Buffer.from('22bddab5e322', 'hex'), 'zh').text, '"节点"');
+  assert.equal(decodeText(Buffer.from('22f3e7e5eb22', 'hex'), 'ru').text, '"узел"');
 });
 
 test('one stray byte does not garble the rest of a UTF-8 file', () => {
-  const { text, problem } = decode(Buffer.concat([Buffer.from('"Fünf Größen für Bären\n'), Buffer.from('ü"', 'latin1')]));
+  const { text, problem } = decodeText(Buffer.concat([Buffer.from('"Fünf Größen für Bären\n'), Buffer.from('ü"', 'latin1')]));
   assert.ok(text.startsWith('"Fünf Größen'));
   assert.match(problem, /line 2/);
 });
 
 test('UTF-32 is named', () => {
-  for (const hex of ['fffe00007b000000', '0000feff0000007b']) assert.throws(() => decode(Buffer.from(hex, 'hex')), /UTF-32/);
+  for (const hex of ['fffe00007b000000', '0000feff0000007b']) assert.throws(() => decodeText(Buffer.from(hex, 'hex')), /UTF-32/);
 });
 
 test('a common mistake in JSON is named with its line', () => {

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { threadId } from 'node:worker_threads';
-import { decode } from '../../common/decode.mjs';
+import { decodeText } from '../../common/decode.mjs';
 import { withPolicy } from './policy.mjs';
 
 /** The repository's root. */
@@ -14,14 +14,14 @@ export const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 export const text = (path) => decodeFile(path, readFileSync(join(root, path)));
 
 /**
- * Decodes UTF-8 or UTF-16. Throws for any other encoding. decode() can guess one, as it does in the browser, but here a
+ * Decodes UTF-8 or UTF-16. Throws for any other encoding. decodeText() can guess one, as it does in the browser, but here a
  * wrong guess would end up in a release, or be written back over the file.
  * @type {(path: string, bytes: Uint8Array) => string}
  */
 export function decodeFile(path, bytes) {
   let result;
   try {
-    result = decode(bytes, /^languages\/([\w-]+)\//.exec(path)?.[1]);
+    result = decodeText(bytes, /^languages\/([\w-]+)\//.exec(path)?.[1]);
   } catch (error) {
     throw new Error(`${path}: ${error.message}`);
   }

@@ -15,7 +15,7 @@ import { translationError, withoutOutdated } from './translations.mjs';
 export const LANGUAGES = parseFile('languages/languages.json', parseJson);
 
 const exists = (path) => existsSync(join(root, path));
-const folderOf = (id) => `sims/${id.replaceAll('-', '_')}`;
+const simFolder = (id) => `sims/${id.replaceAll('-', '_')}`;
 
 export const SIM_IDS = readdirSync(join(root, 'sims'))
   .filter((folder) => exists(`sims/${folder}/about.json`))
@@ -54,8 +54,8 @@ export const englishTable = cached((table) => {
   if (table === 'site') return siteTable();
   if (table === 'chapter') return chapterTable();
   if (table.startsWith('lessons/'))
-    return Object.fromEntries(translatableSentences(json(`${folderOf(table.slice(8))}/about.json`)));
-  return json(`${folderOf(table)}/texts.json`);
+    return Object.fromEntries(translatableSentences(json(`${simFolder(table.slice(8))}/about.json`)));
+  return json(`${simFolder(table)}/texts.json`);
 });
 
 const prefixed = (prefix, table) => Object.entries(table).map(([key, sentence]) => [`${prefix}.${key}`, sentence]);

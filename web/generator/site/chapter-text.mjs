@@ -38,7 +38,7 @@ export const chapterBlocks = () =>
 function parseBlocks(remaining, keyPrefix) {
   const blocks = [];
   let count = 0;
-  const nextPiece = (words) => piece(`${keyPrefix}.${++count}`, words);
+  const withNextKey = (words) => piece(`${keyPrefix}.${++count}`, words);
   for (let block = remaining.shift(); block && block !== '</details>'; block = remaining.shift()) {
     const [, hashes, heading] = /^(#+) (.*)/.exec(block) ?? [];
     if (heading) {
@@ -57,7 +57,7 @@ function parseBlocks(remaining, keyPrefix) {
     } else if (block.startsWith('<micro-sim')) {
       blocks.push({ kind: 'sim', sim: parseFrame(block) });
     } else if (block.startsWith('- ')) {
-      blocks.push({ kind: 'list', items: block.split(/^- /m).slice(1).map(nextPiece) });
+      blocks.push({ kind: 'list', items: block.split(/^- /m).slice(1).map(withNextKey) });
     } else if (block.startsWith('|')) {
       const lines = block.split('\n').filter((line) => !line.startsWith('| ---'));
       const row = (line, i) =>
@@ -71,7 +71,7 @@ function parseBlocks(remaining, keyPrefix) {
         `${FILE} has “${block.slice(0, 40)}”; the chapter supports only headings, paragraphs, lists with “-”, tables, sims, puzzles and answers`,
       );
     } else {
-      blocks.push({ kind: 'paragraph', words: nextPiece(block) });
+      blocks.push({ kind: 'paragraph', words: withNextKey(block) });
     }
   }
   return blocks;

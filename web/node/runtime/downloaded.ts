@@ -27,7 +27,7 @@ function closingBrace(text: string): number {
   return hasErrors ? text.lastIndexOf('\n}') + 1 : tree.topNode.firstChild!.to - 1;
 }
 
-/** Returns any other text as it is. Code that was added outside the wrapper is kept, and runs first. */
+/** Extracts the program if the text is a downloaded file. Code that the user added around it is kept, and runs first. */
 export function unwrapDownload(file: string): Unwrapped {
   const head = HEAD.exec(file);
   const adapterAt = [...file.matchAll(ADAPTER_START)].at(-1)?.index ?? -1;

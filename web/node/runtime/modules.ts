@@ -48,7 +48,7 @@ function withoutExport(node: SyntaxNode): Edit | undefined {
   return [node.from, third.from, third.name.endsWith('Declaration') ? '' : 'module.exports = '];
 }
 
-/** A script comes back unchanged, and so does whatever this can't rewrite. */
+/** Rewrites an ES module as a plain script. Scripts and code that can't be rewritten are left unchanged. */
 export function asScript(program: string): string {
   const textOf = ({ from, to }: SyntaxNode) => program.slice(from, to);
   const edits: Edit[] = [];

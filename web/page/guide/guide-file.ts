@@ -1,6 +1,6 @@
 // The format of a guide file, and the validation of an author's guide against its sim.
 
-import { decode } from '../../common/decode.mjs';
+import { decodeText } from '../../common/decode.mjs';
 import { parseJson, repeatedKeys } from '../../common/json.mjs';
 import { lintStep } from './lint';
 import type { Control, MicroSim, OwnGuide } from '../../microsim';
@@ -46,7 +46,7 @@ export function readGuide(
   try {
     // Decode the raw bytes, using the guide's language to guess the encoding. The `lang` member is ASCII, so it can be
     // read from `text` even if that was decoded wrongly.
-    const source = bytes ? decode(bytes, /"lang"\s*:\s*"(\w+)/.exec(text ?? '')?.[1]) : { text, problem: '' };
+    const source = bytes ? decodeText(bytes, /"lang"\s*:\s*"(\w+)/.exec(text ?? '')?.[1]) : { text, problem: '' };
     if (source.text === undefined) throw new Error(`it couldn’t be fetched (${error})`);
     const parsed = parseJson(source.text);
     const guide = (Array.isArray(parsed) ? { steps: parsed } : parsed) as GuideFile;

@@ -216,9 +216,9 @@ function languageMenu(content: HelpContent): HTMLElement {
 
 /** A link that switches between the graphical and the text-only view. */
 function textViewToggle(content: HelpContent): HTMLElement {
-  const isText = content.parameters.renderer === 'none';
-  const href = reopenUrl(content, { renderer: isText ? 'auto' : 'none' });
-  return element('a', { href }, say(isText ? 'with_picture' : 'without_picture'));
+  const isTextView = content.parameters.renderer === 'none';
+  const href = reopenUrl(content, { renderer: isTextView ? 'auto' : 'none' });
+  return element('a', { href }, say(isTextView ? 'with_picture' : 'without_picture'));
 }
 
 /** The version and a link to the licenses. The offline page contains them, so there the link is an anchor. */

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { RECORD, recordOf } from './select.mjs';
 
 /** The folders that lead to a path: ['a', 'a/b'] for "a/b/c". */
-const foldersOf = (path) => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
+const parentFolders = (path) => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
 
 /**
  * Throws before it writes anything if a file would replace one of the author's.
@@ -24,14 +24,14 @@ export function writeCopy(target, choices, files, earlierFiles) {
       `the copy would overwrite what it didn't write: ${at(clashes[0])}${others}. Rename what is yours, or leave that sim out with --sims`,
     );
   };
-  const folders = new Set(['', ...[...files.keys()].flatMap(foldersOf)]);
+  const folders = new Set(['', ...[...files.keys()].flatMap(parentFolders)]);
   // In this order, a file is reported before the paths below it are looked up.
   for (const folder of folders) if (find(folder, lstatSync) && !find(folder)?.isDirectory()) refuse([folder]);
   const ours = new Set(earlierFiles);
   refuse([...files.keys()].filter((path) => find(path, lstatSync) && !(ours.has(path) && find(path)?.isFile())));
 
   // An early release copied the permissions of the installed package, which may be read-only.
-  for (const path of new Set(['', ...folders, ...earlierFiles.flatMap(foldersOf), ...earlierFiles, RECORD])) {
+  for (const path of new Set(['', ...folders, ...earlierFiles.flatMap(parentFolders), ...earlierFiles, RECORD])) {
     const mode = find(path)?.mode;
     if (mode && !(mode & 0o200)) chmodSync(at(path), mode | 0o200);
   }
@@ -44,7 +44,7 @@ export function writeCopy(target, choices, files, earlierFiles) {
   for (const [path, content] of files) write(path, content);
   const outdated = earlierFiles.filter((path) => !files.has(path) && find(path)?.isFile());
   for (const path of outdated) rmSync(at(path));
-  for (const folder of [...new Set(outdated.flatMap(foldersOf))].sort().reverse()) {
+  for (const folder of [...new Set(outdated.flatMap(parentFolders))].sort().reverse()) {
     if (find(folder, lstatSync).isDirectory() && !readdirSync(at(folder)).length) rmdirSync(at(folder));
   }
   write(RECORD, recordOf(choices, files.keys()));

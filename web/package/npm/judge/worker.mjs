@@ -67,7 +67,7 @@ function isJavaScript(text) {
   }
 }
 
-/** Neither the wrapper of a download nor the comments count toward the size limit. */
+/** Reads a program without the code that downloading it added. Strips its comments if it is over the size limit. */
 function readProgram() {
   const problem = problemWithName(file);
   if (problem && problem !== TYPESCRIPT) throw new Error(problem);
