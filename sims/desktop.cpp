@@ -1,6 +1,5 @@
 // Runs a sim without a browser, in a window or as a picture. See `usage` below. In a picture,
 // set=explore:1 opens Experiments, set=question:ID one of its questions, and set=diagram:1 Messages.
-// paper=1 leaves out the words that invite a click.
 
 #include <cstdio>
 #include <cstdlib>
@@ -79,14 +78,15 @@ std::optional<Error> act(Session& session, const std::string& action, const std:
 constexpr const char* usage =
     "microsims [SIM-ID] [LINK] [CONTROL=VALUE]... [seed=NUMBER]\n"
     "          [press=CONTROL]... [set=CONTROL:VALUE]... [advance=SECONDS]... [seek=SECONDS]...\n"
-    "          [width=PIXELS] [theme=dark] [paused=1]\n"
-    "          [picture=FILE.png [ratio=2] [paper=1] [chips=1] [height=PIXELS-OF-THE-SCENE]]\n"
+    "          [width=PIXELS] [height=PIXELS-OF-THE-SCENE] [theme=dark] [paused=1]\n"
+    "          [picture=FILE.png [ratio=2] [paper=1] [chips=1]]\n"
     "          [storyboard=FILE.png]   draws the whole story on one sheet, and prints its text\n"
     "          [captions=TASK]         makes the storyboard show each caption of one step or "
     "puzzle\n"
     "Opens a sim in a window, or draws it into a picture. LINK is the query string of a URL,\n"
     "such as '?n=5&do=simulate-write@0&at=2'. CONTROL=VALUE sets an initial value, and set=\n"
-    "changes a value at that point in the run.\n";
+    "changes a value at that point in the run. paper=1 draws for print, and chips=1 shows\n"
+    "the chips that a figure hides at first.\n";
 
 }  // namespace
 

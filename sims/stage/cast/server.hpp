@@ -30,7 +30,7 @@ struct Server {
   std::string group{};  // tells apart servers that have the same number
 };
 
-/// Returns the bounds of the token, including its lower edge.
+/// Returns the bounds of the token, including its lower edge but not its crown or chips.
 Box draw_server(Board& board, const Server& server);
 
 /// Hundreds of servers, as a grid of dots that fills `box`. Dots that are `Color::down` are hollow.

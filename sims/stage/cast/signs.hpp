@@ -33,7 +33,7 @@ Box draw_note(Board& board, const Anchor& at, std::string_view words, Align alig
 /// Text that is left out if other text or a piece is in the way, so draw it last. It covers the wires
 /// that pass behind it. Returns whether it was drawn.
 bool draw_if_free(Board& board, const Anchor& at, std::string_view words, const Type& type);
-/// A flat tag on the thing that it describes. Use it to say why something happened.
+/// A flat sign on the thing that it describes. Use it to say why something happened.
 Box draw_label(Board& board, const Anchor& at, std::string_view words, Color color,
                float width = 0);
 /// Looks like a label, but is only a name or a value, so a picture can have any number of them.
