@@ -17,23 +17,27 @@ struct LogsPlan {
   float radius;
   Point cell_size;
   float wire_reach;  // the wires run this far to the right of the logs
-  Person ann;
+  Point ann_feet;
+  float ann_height;
+  bool ann_faces_left = false;
   Side speech_side;
   float speech_width;
 };
-constexpr LogsPlan wide_logs{
-    .nodes = {.first = {240, 164}, .step = {0, 162}},
-    .radius = 52,
-    .cell_size = {90, 72},
-    .wire_reach = 64,
-    .ann = {.feet = {900, 400}, .height = 145, .faces_left = true, .is_bust = true},
-    .speech_side = Side::above,
-    .speech_width = 165};
+constexpr LogsPlan wide_logs{.nodes = {.first = {240, 164}, .step = {0, 162}},
+                             .radius = 52,
+                             .cell_size = {90, 72},
+                             .wire_reach = 64,
+                             .ann_feet = {900, 400},
+                             .ann_height = 145,
+                             .ann_faces_left = true,
+                             .speech_side = Side::above,
+                             .speech_width = 165};
 constexpr LogsPlan narrow_logs{.nodes = {.first = {97, 104}, .step = {0, 98}},
                                .radius = 27,
                                .cell_size = {48, 42},
                                .wire_reach = 29,
-                               .ann = {.feet = {40, 402}, .height = 56, .is_bust = true},
+                               .ann_feet = {40, 402},
+                               .ann_height = 56,
                                .speech_side = Side::right,
                                .speech_width = 280};
 
@@ -130,7 +134,10 @@ struct LogsPicture {
 
   void draw_ann() const {
     const raft_turns::Log &committed = cluster.committed(), &erased = cluster.erased();
-    Person person = plan.ann;
+    Person person{.feet = plan.ann_feet,
+                  .height = plan.ann_height,
+                  .faces_left = plan.ann_faces_left,
+                  .is_bust = true};
     person.mood = !erased.empty()     ? Mood::wronged
                   : committed.empty() ? Mood::waiting
                                       : Mood::pleased;
