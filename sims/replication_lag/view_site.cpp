@@ -126,7 +126,7 @@ struct SiteScene {
     for (NodeId node = 0; node < ReplicationLag::nodes; ++node) {
       if (node == leader || carries(node)) continue;
       // The link below draws its own part of the way.
-      const float stem = plan.log_wire_y - log_port(node).y - em;
+      const float stem = plan.log_wire_y - log_port(cuttable == leader ? leader : node).y - em;
       draw_idle_wire(board,
                      log_route(leader, node)
                          .trimmed(cuttable == leader ? stem : 0, cuttable == node ? stem : 0),
