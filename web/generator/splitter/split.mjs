@@ -277,7 +277,7 @@ export function splitModule(wat, objects, parts) {
 
   // `own` is the original text of a part's functions, and `text` is the same with guarded calls.
   const rewritten = [...parts].map(([part, indices]) => {
-    const own = sortByType([...indices].map((index) => functions[index]));
+    const own = sortByShape([...indices].map((index) => functions[index]));
     const imported = new Set(); // JavaScript imports and functions in the first part
     const text = own.map((each) =>
       guardCalls(each.text, (name) => {
@@ -402,8 +402,17 @@ function guardCalls(text, findRemote) {
   return lines.flatMap((line, at) => [...(insertions.get(at) ?? []), line]).join('\n');
 }
 
-/** Sorts functions by signature, which makes the module compress better. */
-const sortByType = (functions) => [...functions].sort((a, b) => (a.type === b.type ? 0 : a.type < b.type ? -1 : 1));
+const sortBy = (items, key) => [...items].sort((a, b) => (key(a) === key(b) ? 0 : key(a) < key(b) ? -1 : 1));
+
+/** Sorts imports by signature, which makes them compress better. */
+const sortByType = (functions) => sortBy(functions, ({ type }) => type);
+
+/** Puts functions that begin alike next to each other, and drawing code apart. That saves about 1% after compression. */
+function sortByShape(functions) {
+  const shapeOf = ({ text }) => text.includes('f32.') + text.slice(0, 4000).replace(/\$\S+|\s|\d{3,}/g, '');
+  const shapes = new Map(functions.map((each) => [each, shapeOf(each)]));
+  return sortBy(functions, (each) => shapes.get(each));
+}
 
 /** The name of the function in each table slot. Slot 0 is the null pointer. */
 function parseTableEntries(head) {
