@@ -186,7 +186,8 @@ const tasks::Story& quorum_calculator_story() {
                  .solution = "r=2 +900 simulate-worst-read ..."},
                 {.texts = texts::tasks::crash(),
                  .settings = "w=4&r=2&write-anyway=true",
-                 .controls = "node-*,simulate-write",
+                 .controls =
+                     "node-1-down,node-2-down,node-3-down,node-4-down,node-5-down,simulate-write",
                  // Without prices, the failed write doesn't give the next step away.
                  .shows = show(Layout::office),
                  .correct = 2,

@@ -52,11 +52,12 @@ struct Replicas {
   // Labels the replicas that explain what the last read returned.
   void draw_reason() const {
     const Sale* sale = model.current_sale();
+    const bool is_from_failed_write = sale && sale->is_unacknowledged && model.has_failed(true);
     int labels_left = board.has_layout(Layout::calculator) ? count : 1;
     for (int node = 0; sale && node < count; ++node) {
       const bool is_shared = color_of(node) == Color::good;
       const Text reason = is_shared ? texts::in_both
-                          : model.has_failed(true) && model.is_asked(node) && has_write(node)
+                          : is_from_failed_write && model.is_asked(node) && has_write(node)
                               ? texts::not_rolled_back
                           : sale->went_back && !sale->is_stale && has_write(node) ? texts::not_read
                                                                                   : Text{};

@@ -239,3 +239,14 @@ TEST_CASE("A sloppy quorum reads stale data after an outage, and a strict one fa
   CHECK_FALSE(strict[1].is_stale);
   CHECK(strict[2].version == strict[0].version);
 }
+
+TEST_CASE("Quorum Calculator: a write that was never sent leaves nothing to roll back",
+          "[quorum-calculator]") {
+  Session session{*find_sim("quorum-calculator"), 1};
+  session.show_simulation();
+  play::moves(session,
+              "w=4 r=2 simulate-write ... node-2-down=true node-5-down=true simulate-read ... "
+              "simulate-write");
+  CHECK(play::scene_shows(session, quorum_calculator_texts::failed));
+  CHECK_FALSE(play::scene_shows(session, quorum_calculator_texts::not_rolled_back));
+}
