@@ -87,6 +87,19 @@ for (const [name, viewport] of Object.entries(SIZES)) {
       await expect(hints(page)).toBeVisible();
     });
 
+    test('after a loss, the learner plays on and can still read the reason', async ({ page }) => {
+      await openStory(page, '?task=race', '/sims/cap-theorem/main.html');
+      await play(page, 'read-a', 'write-a');
+      await expect(page.locator('.verdict')).toHaveText(texts.story_lost);
+      const reason = (await page.locator('.reason').textContent())!;
+      await page.locator('[data-target=read-b]').click();
+      await expect(page.locator('.verdict')).toHaveText(texts.story_free_play);
+      await expect(page.locator('.reason')).not.toHaveText(reason);
+      await expect(button(page, texts.story_try_again)).toBeInViewport({ ratio: 1 });
+      await page.locator('.why summary').click();
+      await expect(page.locator('.why p')).toContainText(reason);
+    });
+
     test('a puzzle counts its moves in pips, and solving it earns a star', async ({ page }) => {
       await openStory(page, '?task=resize');
       await expect(page.locator('.budget')).toBeInViewport({ ratio: 1 });

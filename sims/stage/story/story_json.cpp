@@ -132,6 +132,23 @@ std::string task_action(const TaskPlayer& player) {
   return {};
 }
 
+// A quick learner may have played on without reading the verdict, so it stays within reach here.
+void write_why(Json& json, const TaskPlayer& player) {
+  const tasks::Sentences texts = player.task().sentences();
+  const bool is_won = player.screen() == TaskPlayer::Screen::result;
+  Text question = texts.why_question;
+  std::string_view answer = is_won ? texts.why.view() : "";
+  if (player.has_played_on()) {
+    question = stage_texts::task_earlier_result;
+    answer = player.status().sentence;
+  }
+  if (answer.empty()) return;
+  json.key("why").object([&] {
+    json.member("question", question.view());
+    json.member("answer", answer);
+  });
+}
+
 void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& words) {
   // Indexed by tasks::Status::Kind.
   constexpr const char* tones[] = {"", "", "miss", "lost", ""};
@@ -158,18 +175,11 @@ void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& w
     json.member("budgetUsed", used);
     json.member("budgetMost", task.budget.most);
   }
+  write_why(json, player);
   if (screen != TaskPlayer::Screen::result) return;
   json.member("isSolved", player.story()->is_scored(player.index()) && player.place().is_own);
   if (player.answer()) json.member("correct", *player.answer() + 1 == task.correct);
   json.member("explanation", words.explanation.view());
-  // A quick learner may have played on without reading the result, so it stays within reach.
-  const bool is_past = player.has_played_on();
-  if (texts.why.empty() && !is_past) return;
-  json.key("why").object([&] {
-    json.member("question",
-                (is_past ? stage_texts::task_earlier_result : texts.why_question).view());
-    json.member("answer", is_past ? player.status().sentence : texts.why.view());
-  });
 }
 
 void write_members(Json& json, const TaskPlayer& player) {
@@ -190,6 +200,7 @@ void write_members(Json& json, const TaskPlayer& player) {
   }
   add_terms(terms, words.sentence);
   add_terms(terms, words.note);
+  add_terms(terms, player.status().sentence);
   add_terms(terms, words.explanation);
   if (player.is_in_task()) {
     for (const Text hint : player.hints()) add_terms(terms, hint);

@@ -118,7 +118,7 @@ export class StoryNarrator {
   }
 
   private narrateTask(page: Page, story: StoryState): Omit<Narration, 'kind' | 'isAnnounced'> {
-    const { screen, current, steps, puzzles, tone, budget, budgetUsed = 0, budgetMost = 0 } = story;
+    const { screen, current, steps, puzzles, budget, budgetUsed = 0, budgetMost = 0 } = story;
     const hasLostPoint = screen === 'result' && this.pointOf(story) === 'lost';
     const state = hasLostPoint ? 'won' : stateOf(story);
     const stars = { solved: puzzles.filter((puzzle) => this.hasStar(puzzle)).length, count: puzzles.length };
@@ -141,16 +141,11 @@ export class StoryNarrator {
       stars: hasStar ? say('story_stars', stars) : undefined,
       sentence: story.sentence || statusOf(page),
       question: story.question || story.goal,
-      note: story.note
-        ? {
-            text: story.note,
-            lead: tone ? say(tone === 'lost' && !story.canAttack ? 'story_lost' : 'story_not_yet') : '',
-          }
-        : undefined,
+      note: story.note ? { text: story.note, lead: leadOf(story) } : undefined,
       // The student page asks for this puzzle's reason in writing.
       why: task?.id === frameElement?.getAttribute('data-explained') ? undefined : story.why,
       budget: budget ? { text: budget, used: budgetUsed, most: budgetMost } : undefined,
-      hints: current >= steps.length && screen !== 'result' ? this.hintsOf(story) : undefined,
+      hints: current >= steps.length && screen !== 'result' && !story.hasPlayedOn ? this.hintsOf(story) : undefined,
       actions: this.actionsOf(story),
       history: state !== 'predict' ? this.historyOf(story) : [],
     };
@@ -198,7 +193,7 @@ export class StoryNarrator {
     if (tone === 'lost')
       return [
         { label: say('story_try_again'), kind: 'primary', isMove: true, isRetry: true, run: () => this.act('restart') },
-        help,
+        ...(story.hasPlayedOn ? [] : [help]), // the reason for the loss takes its place
       ];
     return [help];
   }
@@ -279,6 +274,12 @@ function stateOf({ screen, answers, isSolved, tone }: StoryState): NonNullable<N
   return tone === 'lost' ? 'lost' : 'open';
 }
 
+function leadOf({ tone, canAttack, hasPlayedOn }: StoryState): string {
+  if (!tone) return '';
+  // Free play can still meet the goal, and a design can be changed and tested again.
+  return say(hasPlayedOn ? 'story_free_play' : tone === 'lost' && !canAttack ? 'story_lost' : 'story_not_yet');
+}
+
 const noCredit = (explanation: string): Narration['verdict'] => ({
   text: say('story_no_point'),
   correct: false,
@@ -289,7 +290,7 @@ function verdictOf(story: StoryState, scoresPredictions: boolean): Narration['ve
   const { correct, predicted, isSolved, steps, current } = story;
   if (isSolved)
     return { text: say('story_solved'), correct: true, explanation: hasUnsavedWork() ? say('story_unsaved') : '' };
-  if (correct === undefined) return undefined;
+  if (correct === undefined || story.hasPlayedOn) return undefined;
   const differsFromScore = scoresPredictions && steps[current]?.correct === !correct;
   const explanation = [differsFromScore && say('story_first_try'), story.explanation].filter(Boolean).join(' ');
   // The learner has also just done something, which "Not quite" would seem to be about.
