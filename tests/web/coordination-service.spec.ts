@@ -59,7 +59,8 @@ test('the sim is idle at first, and again once the worker has released the lock'
 test('the keyboard can crash servers and request the lock', async ({ page }) => {
   await open(page, '?paused=1');
   const crash = (server: number) => page.getByRole('button', { name: fill(stage.click_to_stop, { node: fill(texts.server_name, { server }) }), exact: true });
-  await tabTo(page, crash(1));
+  await tabTo(page, page.locator('[data-target=lock-a]'));
+  await page.keyboard.press('ArrowRight');
   for (const server of [1, 2]) {
     await expect(crash(server)).toBeFocused();
     await page.keyboard.press('Space');
