@@ -11,7 +11,11 @@ export const DATA_SIMS_ADVICE = 'Name the folder “sims” in an attribute data
 const MESSAGE_TIMEOUT_MS = 4000;
 
 /** Explains what went wrong and how to fix it. `frameDocument` is the document in the iframe, if it is accessible. */
-export async function diagnoseMissingSim(url: string, frameDocument: Document | null): Promise<(string | Node)[]> {
+export async function diagnoseMissingSim(
+  url: string,
+  frameDocument: Document | null,
+  isMissing: () => boolean,
+): Promise<(string | Node)[]> {
   const href = url.split('#')[0]!;
   const link = element('a', { href: url }, href);
   // Scripts can't read the headers of a cross-origin response.
@@ -48,6 +52,7 @@ export async function diagnoseMissingSim(url: string, frameDocument: Document | 
     );
   }
   await new Promise((resolve) => setTimeout(resolve, MESSAGE_TIMEOUT_MS));
+  if (!isMissing()) return []; // creating the picture would download it
   const causes = href.startsWith('file:')
     ? 'A page on a disk needs that file, which the option --offline adds to a copy.'
     : 'Scripts cannot see why. If the link works, look for X-Frame-Options or frame-ancestors in its headers, and for frame-src in the policy of this page.';

@@ -198,8 +198,9 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
     const page = this.#frame.contentDocument; // null if it is cross-origin or was blocked
     const isBlank = page?.URL === 'about:blank';
     if (!attempt || (isBlank && !timedOut) || page?.querySelector('[name=microsim]')) return;
-    const content = await diagnoseMissingSim(frameUrl(this.#frame), isBlank ? null : page);
-    if (attempt !== this.#loadAttempt) return;
+    const isMissing = () => attempt === this.#loadAttempt;
+    const content = await diagnoseMissingSim(frameUrl(this.#frame), isBlank ? null : page, isMissing);
+    if (!isMissing()) return;
     connectedFrames.delete(this.#frame);
     this.#showError(...content);
   }
