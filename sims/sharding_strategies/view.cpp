@@ -36,7 +36,7 @@ constexpr ShardingPlan wide_sharding{
     .shard_radius = 56,
     .option_spacing = {230, 44},
     .single = {.router = {500, 58}, .strip_height = 34, .stacks = {10, 208, 980, 200}},
-    .compared = {.router = {500, 49}, .strip_height = 52, .stacks = {8, 210, 476, 208}},
+    .compared = {.router = {500, 49}, .strip_height = 58, .stacks = {8, 210, 476, 208}},
     .design = {.router = {500, 134}, .strip_height = 32, .stacks = {10, 316, 980, 94}},
     .countries = {.stacks = {110, 20, 780, 388}}};
 constexpr ShardingPlan narrow_sharding{
@@ -44,7 +44,7 @@ constexpr ShardingPlan narrow_sharding{
     .shard_radius = 27,
     .option_spacing = {120, 34},
     .single = {.router = {195, 36}, .strip_height = 25, .stacks = {2, 146, 386, 168}},
-    .compared = {.router = {195, 35}, .strip_height = 41, .stacks = {2, 156, 188, 160}},
+    .compared = {.router = {195, 35}, .strip_height = 45, .stacks = {2, 156, 188, 160}},
     .design = {.router = {195, 106}, .strip_height = 24, .stacks = {2, 248, 386, 66}},
     .countries = {.stacks = {27, 14, 336, 300}}};
 
