@@ -224,6 +224,9 @@ function playerBy(page: Page, way: 'mouse' | 'touch' | 'keyboard'): Player {
     }
   };
   const useWidget = async ({ id, value }: Move) => {
+    const list = widget(page, id).locator('select');
+    // The browser opens a list of options outside the page, where a test can't point.
+    if (await list.count()) return list.selectOption(`${value}`);
     if (typeof value !== 'number') {
       const input = widget(page, id).locator(typeof value === 'string' ? `input[value="${value}"]` : 'button, input');
       if (way !== 'keyboard' || value === undefined) return press(input);

@@ -245,7 +245,8 @@ TEST_CASE("Quorum Calculator: a write that was never sent leaves nothing to roll
   Session session{*find_sim("quorum-calculator"), 1};
   session.show_simulation();
   play::moves(session,
-              "w=4 r=2 simulate-write ... node-2-down=true node-5-down=true simulate-read ... "
+              "write-anyway=false w=4 r=2 simulate-write ... node-2-down=true node-5-down=true "
+              "simulate-read ... "
               "simulate-write");
   CHECK(play::scene_shows(session, quorum_calculator_texts::failed));
   CHECK_FALSE(play::scene_shows(session, quorum_calculator_texts::not_rolled_back));
