@@ -247,7 +247,8 @@ export class Column {
       if (card.classList.toggle('folded', !this.hints.element.hidden && overflows())) fitType();
     }
     if (this.hasNewSentence) words.scrollTop = 0;
-    else if (this.needsFit && this.narration?.hints?.shown.length) words.scrollTop = words.scrollHeight;
+    const hasOpenHints = this.narration?.hints?.shown.length && !card.classList.contains('folded');
+    if (this.needsFit && hasOpenHints) words.scrollTop = words.scrollHeight;
     this.hasNewSentence = this.needsFit = false;
     this.fitTitle();
     this.fitLabel();
