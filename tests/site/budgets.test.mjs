@@ -31,9 +31,9 @@ const TOPOLOGY = 'replication-topology-comparison';
 
 fits('a whole page', 288, OTHER_SIMS.filter((id) => id !== TOPOLOGY).map(wholePage));
 
-fits("Topology's page, which has three kinds of cluster", 307, [wholePage(TOPOLOGY)]);
+fits("Topology's page, which has three kinds of cluster", 301, [wholePage(TOPOLOGY)]);
 
-fits("Write a Node's page, which includes the search for failing runs", 336, [wholePage('write-a-node')]);
+fits("Write a Node's page, which includes the search for failing runs", 332, [wholePage('write-a-node')]);
 
 fits('the editor and the interpreter of Write a Node', 450, [['all', ['quickjs.wasm', 'workbench.js', 'workbench.css'].map(sharedFile)]]);
 
