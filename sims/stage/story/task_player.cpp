@@ -47,8 +47,14 @@ bool TaskPlayer::hides_loss() const {
     return false;
   if (has_played_on() || !hints().empty() || is_budget_spent()) return false;
   int moves = 0;
+  const Control* previous = nullptr;
   for (const Mark& mark : attempt().moves) {
-    if (mark.command && (locks(mark.id) || ++moves > task().depth)) return false;
+    if (!mark.command || is_listed(mark.id, story_->unrelated_controls)) continue;
+    const Control* control = model().controls().find(mark.id);
+    const bool is_same_drag =
+        control && control == previous && control->kind == ControlKind::slider;
+    if (locks(mark.id) || (!is_same_drag && ++moves > task().depth)) return false;
+    previous = control;
   }
   for (const Control& control : model().controls().all()) {
     if (task().uses(control.id) && control.is_enabled()) return true;
@@ -224,7 +230,7 @@ bool TaskPlayer::resume() {
 bool TaskPlayer::intercept(const Command& command) {
   left_at_.reset();
   if (story() && screen() == Screen::finished) leave(false);
-  forget_later_gestures();
+  prepare_to_fork();
   if (!is_in_task() || is_listed(command.id, story_->unrelated_controls)) return false;
   std::string_view pointable = screen() == Screen::question ? task().answer_controls : "";
   for (std::size_t answer = 0; !pointable.empty(); ++answer) {
@@ -265,8 +271,10 @@ void TaskPlayer::check() {
   } else if (state_.status.kind == lost && is_puzzle() && !task().attack && !has_played_on()) {
     // The loss stands, but the learner may hear of it many moves later, so its reason must keep up.
     state_.status = story_->judge(index_, attempt(), timeline_.model());
-    if (state_.status.kind != lost) state_.status = {lost};
   }
+  const bool has_lost = state_.lost_at && !is_before(position, *state_.lost_at);
+  if (has_lost && state_.status.kind != lost) state_.status = {lost};
+  if (!has_lost && state_.status.kind == lost) state_.lost_at = position;
   if (screen() == Screen::result) record_win();
 }
 
@@ -317,6 +325,7 @@ void TaskPlayer::show_solution() {
 void TaskPlayer::attack() {
   if (!task().attack || state_.script) return;
   if (state_.attack_start) rewind(*state_.attack_start);
+  prepare_to_fork();
   timeline_.wait_until(timeline_.now());  // forks the run if it has been rewound
   state_.attack_start = marked_position(timeline_);
   perform(task().attack(timeline_.model()));
@@ -327,8 +336,9 @@ void TaskPlayer::end_gesture(std::size_t first) {
   if (is_in_task() && first < end) state_.gestures.push_back({first, end});
 }
 
-// Call this before the run forks, since other commands will take the place of those after this position.
-void TaskPlayer::forget_later_gestures() {
+// Forgets what came after this position, since other commands will take its place.
+void TaskPlayer::prepare_to_fork() {
+  if (state_.lost_at && is_before(timeline_.position(), *state_.lost_at)) state_.lost_at.reset();
   const std::size_t applied = timeline_.position().applied;
   while (!state_.gestures.empty() && state_.gestures.back().first >= applied)
     state_.gestures.pop_back();
@@ -386,9 +396,12 @@ void TaskPlayer::rewind(Timeline::Position position) {
   state_.script.reset();
   state_.attack_start.reset();
   state_.attack_end.reset();
-  if (position.applied <= state_.start.applied) state_.status = {};
+  if (position.applied <= state_.start.applied) {
+    state_.status = {};
+    state_.lost_at.reset();
+  }
   if (position != timeline_.position()) timeline_.go_to(position);
-  forget_later_gestures();
+  prepare_to_fork();
   timeline_.wait_until(timeline_.now());
   playback_.continue_story();
   check();

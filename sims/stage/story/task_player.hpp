@@ -48,6 +48,8 @@ class TaskPlayer {
     tasks::Status status{};
     Timeline::Position checked_at{};  // a final status stands until the run is rewound past this
     std::optional<std::size_t> first_free_move{};  // its index in the log
+    std::optional<Timeline::Position>
+        lost_at{};  // kept until the run forks, so a seek can't skip it
     std::vector<Gesture> gestures{};
 
     std::optional<TaskScript> script{};
@@ -55,7 +57,8 @@ class TaskPlayer {
     std::optional<MarkedPosition> attack_start{};
     std::optional<Timeline::Position> attack_end{};
 
-    /// Makes the next check word the status again. After further moves, that could change the verdict.
+    /// Clears the status, so that check() writes it in the new language. It stays if the learner has
+    /// moved since, because judging the run again could change the verdict.
     void forget_wording(const Timeline& run) {
       if (checked_at.applied == run.position().applied || attack_start) status = {};
     }
@@ -103,7 +106,7 @@ class TaskPlayer {
   /// Puts a task on screen if the run is an attempt at it. `initial` is the model that the task starts
   /// from. The attempt earns no credit if it has any moves yet.
   void join(std::size_t index, const Model& initial);
-  /// Replays an attempt that was joined, so that its first verdict stands as it did for its author.
+  /// Replays a link's moves one at a time, because free play at its end must not change the verdict.
   void find_first_verdict(const Model& initial);
   /// Puts an earlier attempt back on screen, once the timeline has its run again.
   void restore(std::size_t index, State state);
@@ -132,7 +135,8 @@ class TaskPlayer {
   bool is_puzzle() const { return story_->is_puzzle(index_); }
   const tasks::Status& status() const { return state_.status; }
   /// Whether a puzzle can no longer be won, but the learner isn't told yet. They are told once they have
-  /// opened a hint, spent the budget, run out of moves or made more than any solution needs.
+  /// opened a hint, spent the budget, run out of moves or made more than any solution needs, or a script
+  /// has used a locked control.
   bool hides_loss() const;
   tasks::Attempt attempt() const;
   /// The index of the answer given in this attempt.
@@ -172,7 +176,7 @@ class TaskPlayer {
   bool find_attack(const Model& initial);
   bool is_only_watched() const { return task().asks() && task().controls.empty(); }
   std::size_t start_of_last_move() const;
-  void forget_later_gestures();
+  void prepare_to_fork();
   void rewind(Timeline::Position position);
   void perform(std::string_view script);
   void record_win();

@@ -407,7 +407,7 @@ const sortBy = (items, key) => [...items].sort((a, b) => (key(a) === key(b) ? 0 
 /** Sorts imports by signature, which makes them compress better. */
 const sortByType = (functions) => sortBy(functions, ({ type }) => type);
 
-/** Puts functions that begin alike next to each other, and drawing code apart. That saves about 1% after compression. */
+/** Puts functions that begin alike next to each other, and drawing code apart. That saves about 0.6% after compression. */
 function sortByShape(functions) {
   const shapeOf = ({ text }) => text.includes('f32.') + text.slice(0, 4000).replace(/\$\S+|\s|\d{3,}/g, '');
   const shapes = new Map(functions.map((each) => [each, shapeOf(each)]));

@@ -32,7 +32,8 @@ TEST_CASE("A puzzle keeps quiet about a loss until a hint or the end of the budg
   CHECK_FALSE(player.is_unaffordable("node-1"));
 }
 
-TEST_CASE("Meeting the goal in free play earns nothing, even after Undo", "[task-player]") {
+TEST_CASE("Meeting the goal in free play earns nothing, even after Undo or a seek",
+          "[task-player]") {
   Sim sim = safe_sim;
   sim.tasks = []() -> const tasks::Story& {
     static tasks::Story story = safe_story();
@@ -48,6 +49,11 @@ TEST_CASE("Meeting the goal in free play earns nothing, even after Undo", "[task
   session.act_in_task(&TaskPlayer::undo);
   REQUIRE(player.task().goal(player.attempt(), session.model()).kind == tasks::Status::Kind::won);
   session.retranslate();
+  const Timeline::Position end = session.timeline().position();
+  for (const auto position : {Timeline::Position{}, end}) {
+    session.timeline().go_to(position);
+    REQUIRE_FALSE(session.advance(0));
+  }
   CHECK(player.status().kind == tasks::Status::Kind::lost);
   CHECK_FALSE(session.record().has("open", StoryRecord::Flag::done));
 }
