@@ -71,12 +71,16 @@ for (const id of SIMS) {
 test('at 320 px a board keeps its smallest size, and only the board scrolls sideways', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await openSim(page);
+  await settle(page);
   const overflow = (selector: string) => page.locator(selector).evaluate((each) => each.scrollWidth - each.clientWidth);
   expect((await page.locator('#canvas').boundingBox())!.width).toBe(335);
   expect([await overflow('.page'), await overflow('html')]).toEqual([0, 0]);
   await page.locator('.stage').hover();
-  await page.mouse.wheel(50, 0);
-  await expect.poll(async () => (await page.locator('#canvas').boundingBox())!.x).toBeLessThanOrEqual(-15);
+  // The compositor routes the wheel by its last frame, so keep turning it, as a reader would.
+  await expect(async () => {
+    await page.mouse.wheel(50, 0);
+    expect((await page.locator('#canvas').boundingBox())!.x).toBeLessThanOrEqual(-15);
+  }).toPass();
 });
 
 test('in a low frame the scene gives way, not the sentence or the buttons', async ({ page }) => {
