@@ -14,6 +14,9 @@ Status miss(Text sentence, NamedValues values) {
 Status lost(Text sentence, NamedValues values) {
   return {Status::Kind::lost, sentence, fill(sentence, values)};
 }
+Status doomed(Text sentence, NamedValues values) {
+  return {Status::Kind::lost, sentence, fill(sentence, values), true};
+}
 Status won(Text sentence, NamedValues values) {
   return {Status::Kind::won, sentence, fill(sentence, values)};
 }

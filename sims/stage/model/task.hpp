@@ -80,12 +80,15 @@ struct Status {
   Kind kind = Kind::none;
   Text key{};
   std::string sentence{};
+  bool is_foreseen = false;  // see doomed()
 
   bool is_final() const { return kind == Kind::lost || kind == Kind::won; }
 };
 Status note(Text sentence, NamedValues values = {});
 Status miss(Text sentence, NamedValues values = {});
 Status lost(Text sentence, NamedValues values = {});
+/// A loss that takes foresight to see. A puzzle keeps it quiet, so that the learner can find out.
+Status doomed(Text sentence, NamedValues values = {});
 Status won(Text sentence, NamedValues values = {});
 
 /// What has happened since the task's starting state.

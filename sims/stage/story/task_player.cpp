@@ -43,8 +43,7 @@ bool TaskPlayer::is_budget_spent() const {
 }
 
 bool TaskPlayer::hides_loss() const {
-  if (state_.status.kind != tasks::Status::Kind::lost || !is_puzzle() || task().attack)
-    return false;
+  if (!state_.status.is_foreseen || !is_puzzle()) return false;
   if (has_played_on() || !hints().empty() || is_budget_spent()) return false;
   int moves = 0;
   const Control* previous = nullptr;
@@ -53,7 +52,7 @@ bool TaskPlayer::hides_loss() const {
     const Control* control = model().controls().find(mark.id);
     const bool is_same_drag =
         control && control == previous && control->kind == ControlKind::slider;
-    if (locks(mark.id) || (!is_same_drag && ++moves > task().depth)) return false;
+    if (!is_same_drag && ++moves > task().depth) return false;
     previous = control;
   }
   for (const Control& control : model().controls().all()) {
@@ -265,6 +264,7 @@ void TaskPlayer::check() {
   }
   if (screen() == Screen::question) return;
   if (state_.first_free_move >= position.applied) state_.first_free_move.reset();
+  const bool was_foreseen = state_.status.is_foreseen;
   if (!state_.status.is_final() || is_before(position, state_.checked_at)) {
     state_.status = story_->judge(index_, attempt(), timeline_.model());
     state_.checked_at = position;
@@ -273,7 +273,7 @@ void TaskPlayer::check() {
     state_.status = story_->judge(index_, attempt(), timeline_.model());
   }
   const bool has_lost = state_.lost_at && !is_before(position, *state_.lost_at);
-  if (has_lost && state_.status.kind != lost) state_.status = {lost};
+  if (has_lost && state_.status.kind != lost) state_.status = {.kind = lost, .is_foreseen = was_foreseen};
   if (!has_lost && state_.status.kind == lost) state_.lost_at = position;
   if (screen() == Screen::result) record_win();
 }

@@ -134,9 +134,8 @@ class TaskPlayer {
   const tasks::Task& task() const { return (*story_)[index_]; }
   bool is_puzzle() const { return story_->is_puzzle(index_); }
   const tasks::Status& status() const { return state_.status; }
-  /// Whether a puzzle can no longer be won, but the learner isn't told yet. They are told once they have
-  /// opened a hint, spent the budget, run out of moves or made more than any solution needs, or a script
-  /// has used a locked control.
+  /// Whether a puzzle is doomed(), but the learner isn't told yet. They are told once they have opened
+  /// a hint, spent the budget, run out of moves or made more than any solution needs.
   bool hides_loss() const;
   tasks::Attempt attempt() const;
   /// The index of the answer given in this attempt.
