@@ -81,11 +81,10 @@ void CapTheorem::declare() {
   cut_network.when([this] { return !is_cut(); }, t::is_cut);
   Control& heal = controls_.button("heal", t::heal, MarkKind::heal, [this] {
     act([this] {
-      set_network(Cut::none);
+      set_network(Cut::none, t::healed_head);
       const bool alike = protocol_.value(0) == protocol_.value(1);
-      begin_to_measure(
-          {Tone::plain, t::healed_head,
-           alike ? fill(t::all_hold, {{"value", money(protocol_.value(0))}}) : t::healed_apart});
+      news_.words =
+          alike ? fill(t::all_hold, {{"value", money(protocol_.value(0))}}) : t::healed_apart;
     });
   });
   heal.when([this] { return is_cut(); }, t::is_whole);
@@ -140,12 +139,11 @@ void CapTheorem::change_rules() {
 }
 
 void CapTheorem::cut() {
-  set_network(static_cast<Cut>(static_cast<int>(cut_kind_) + 1));
-  begin_to_measure({Tone::plain, t::cut_head, reach_summary()});
+  set_network(static_cast<Cut>(static_cast<int>(cut_kind_) + 1), t::cut_head);
 }
 
 // TwoSites judges reachability by links alone, so a crashed replica also has its links cut.
-void CapTheorem::set_network(Cut cut) {
+void CapTheorem::set_network(Cut cut, std::string headline) {
   protocol_.cut(cut);
   for (NodeId node = 0; node < TwoSites::nodes; ++node) {
     if (is_up(node)) continue;
@@ -155,16 +153,17 @@ void CapTheorem::set_network(Cut cut) {
       protocol_.cluster().network().cut_one_way(other, node);
     }
   }
+  begin_to_measure(
+      {Tone::plain, std::move(headline),
+       fill(t::cut_words, {{"a", protocol_.reached(0)}, {"b", protocol_.reached(1)}})});
 }
 
 void CapTheorem::set_up(NodeId node, bool up) {
   if (up == is_up(node)) return;
   is_down_[node] = !up;
   up ? protocol_.cluster().restart(node) : protocol_.cluster().crash(node);
-  set_network(protocol_.cut());
-  begin_to_measure({Tone::plain,
-                    fill(up ? t::node_restarted : t::node_crashed, {{"node", replica_name(node)}}),
-                    reach_summary()});
+  set_network(protocol_.cut(),
+              fill(up ? t::node_restarted : t::node_crashed, {{"node", replica_name(node)}}));
 }
 
 bool CapTheorem::is_last_up_at_site(NodeId node) const {
@@ -177,10 +176,6 @@ bool CapTheorem::is_last_up_at_site(NodeId node) const {
 
 std::string CapTheorem::node_control(NodeId node) {
   return phrase({"node-", node + 1});
-}
-
-std::string CapTheorem::reach_summary() const {
-  return fill(t::cut_words, {{"a", protocol_.reached(0)}, {"b", protocol_.reached(1)}});
 }
 
 int CapTheorem::cash_paid() const {
@@ -214,7 +209,9 @@ void CapTheorem::begin_to_measure(News news) {
   outcome_.clear();
   has_lost_write_ = false;
   for (std::uint32_t client = 0; client < 2; ++client) {
-    if (!receipts_[client]) replies_[client] = {};
+    const SiteRequest* shown = shown_at(client);
+    const bool has_paid = shown && shown->writes && shown->outcome == SiteRequest::ok;
+    if (!has_paid || replies_[client].tone == Tone::bad) replies_[client] = {};
   }
 }
 

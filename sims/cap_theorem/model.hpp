@@ -13,6 +13,7 @@
 #include "cap_theorem/account.hpp"
 #include "replication/pacelc.hpp"
 #include "stage/model/news.hpp"
+#include "stage/model/task.hpp"
 #include "stage/protocol/database_messages.hpp"
 #include "stage/protocol/protocol_model.hpp"
 #include "stage/protocol/requests.hpp"
@@ -81,6 +82,7 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
     bool was_written = false;  // before the ATM paid, by the write that this request made or read
     bool conflicts = false, is_behind = false;
     Text remark{};  // "new", "old" or "conflict"
+    bool is_in_both() const { return was_read && was_written; }
   };
   Replica replica(NodeId node) const;
   NodeId replicas_needed(std::uint32_t client) const;
@@ -142,10 +144,9 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   void request(const char* id, Text label, std::uint32_t client, bool writes);
   void change_rules();
   void cut();
-  void set_network(distributed::replication::Cut cut);
+  void set_network(distributed::replication::Cut cut, std::string headline);
   void set_up(NodeId node, bool up);
   bool is_last_up_at_site(NodeId node) const;
-  std::string reach_summary() const;
   bool can_withdraw(std::uint32_t client) const;
   void begin_to_measure(News news);
   News news_of_rules() const;
@@ -174,9 +175,10 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   } meters_;
   std::string outcome_;  // how the latest conflict was resolved
   News news_, replies_[2];
-  bool receipts_[2] = {};  // whether each reply is for a withdrawal
   distributed::replication::SiteEvent::Kind last_{};
   std::string witness_;  // the responses that prove the history isn't linearizable
 };
+
+const tasks::Story& cap_theorem_story();
 
 }  // namespace microsims

@@ -1,5 +1,4 @@
 #include "cap_theorem/staging.hpp"
-#include "cap_theorem/story.hpp"
 #include "cap_theorem/texts.hpp"
 #include "cap_theorem/view_bank.hpp"
 #include "cap_theorem/view_experiments.hpp"

@@ -30,7 +30,10 @@ std::vector<News> CapTheorem::books() const {
     if (write.writes && write.outcome == SiteRequest::ok && write.version > newest.version)
       newest = write;
   }
-  const int paid = cash_paid(), debited = opening_balance() - balance(newest.value);
+  // Until a conflict is resolved, each withdrawal is still on record at its own site.
+  const int paid = cash_paid(), debited = has_conflict() && diverged()
+                                              ? paid
+                                              : opening_balance() - balance(newest.value);
   News deduction{Tone::plain, dollars(debited), t::debited};
   if (paid > debited && !is_cut() && (reads_then_writes() || !moving())) {
     deduction = {Tone::bad, fill(t::unaccounted, {{"amount", dollars(paid - debited)}}),
@@ -144,6 +147,7 @@ std::string CapTheorem::result_of(const SiteRequest& request) const {
   }
   if (is_cut() && diverged() && available()) return t::two_values;
   if (request.writes) {
+    if (balance(request.value) < 0) return t::told_overdrawn;
     return fill(t::written,
                 {{"client", client}, {"amount", dollars(Account::withdrawal[request.client])}});
   }

@@ -1,7 +1,5 @@
 // The story: the learner is a customer at both ATMs, and can cut the link between them.
 
-#include "cap_theorem/story.hpp"
-
 #include <algorithm>
 
 #include "cap_theorem/model.hpp"
@@ -27,11 +25,16 @@ const SiteRequest* balance_shown_at_b(const CapTheorem& bank) {
   return last && !last->writes && last->outcome == SiteRequest::ok ? last : nullptr;
 }
 
+// Explains an overdraft in a step that isn't about one.
+tasks::Status unless_overdrawn(const CapTheorem& bank, const tasks::Status& usual = {}) {
+  return bank.newest_balance() < 0 ? note(texts::told_overdrawn) : usual;
+}
+
 tasks::Status majority_goal(const tasks::Attempt&, const CapTheorem& bank) {
   const SiteRequest* read = balance_shown_at_b(bank);
   if (read && read->value != 0 && !read->missed && !read->alone)
     return won(texts::majority_result, {{"balance", bank.money(read->value)}});
-  if (bank.cash_paid() > 0) return note(texts::majority_paid);
+  if (bank.cash_paid() > 0) return unless_overdrawn(bank, note(texts::majority_paid));
   return read ? miss(texts::withdraw_first) : tasks::Status{};
 }
 
@@ -44,7 +47,8 @@ tasks::Status partition_goal(const tasks::Attempt&, const CapTheorem& bank) {
   const SiteRequest *write = bank.last_request_at(0), *read = bank.last_request_at(1);
   const bool has_refused = read && read->outcome == SiteRequest::error;
   if (write && write->outcome == SiteRequest::ok && bank.sites().value(1) != write->value)
-    return has_refused ? won(texts::partition_result) : note(texts::partition_paid);
+    return has_refused ? won(texts::partition_result)
+                       : unless_overdrawn(bank, note(texts::partition_paid));
   return has_refused ? miss(texts::partition_unsure) : note(texts::partition_down);
 }
 
@@ -53,7 +57,7 @@ tasks::Status available_goal(const tasks::Attempt&, const CapTheorem& bank) {
     if (read.missed) return won(texts::available_result, {{"old", bank.money(read.value)}});
   }
   return balance_shown_at_b(bank) && bank.cash_paid() == 0 ? miss(texts::withdraw_first)
-                                                           : tasks::Status{};
+                                                           : unless_overdrawn(bank);
 }
 
 tasks::Status heal_goal(const tasks::Attempt& attempt, const CapTheorem& bank) {
@@ -64,7 +68,7 @@ tasks::Status heal_goal(const tasks::Attempt& attempt, const CapTheorem& bank) {
                {{"cash", cash(bank)}, {"balance", CapTheorem::dollars(bank.newest_balance())}});
   }
   if (attempt.count("agreed") > 0) return lost(texts::heal_no_conflict);
-  return bank.diverged() ? note(texts::heal_diverged) : tasks::Status{};
+  return bank.diverged() ? unless_overdrawn(bank, note(texts::heal_diverged)) : tasks::Status{};
 }
 
 tasks::Status fast_goal(const tasks::Attempt& attempt, const CapTheorem&) {
@@ -151,47 +155,47 @@ const tasks::Story& cap_theorem_story() {
   using cap_scene::Layout, cap_scene::Part, tasks::goal;
   namespace texts = cap_theorem_texts;
   static const tasks::Story story{
-      .steps =
-          {{.texts = texts::tasks::majority(),
-            .controls = "write-a,read-b",
-            .shows = show(Layout::bank, Part::overlap),
-            .goal = goal<majority_goal>,
-            .solution = "write-a ... read-b ..."},
-           {.texts = texts::tasks::partition(),
-            .controls = "cut,write-a,read-b",
-            .correct = 3,
-            .goal = goal<partition_goal>,
-            .solution = "cut +900 write-a ... read-b ..."},
-           {.texts = texts::tasks::available(),
-            .settings = "choice=ap",
-            .start = "cut",
-            .controls = "write-a,read-b",
-            .goal = goal<available_goal>,
-            .solution = "write-a ... +900 read-b ..."},
-           {.texts = texts::tasks::heal(),
-            .settings = "choice=ap",
-            .start = "cut write-a ...",
-            .controls = "write-b,heal",
-            .shows = show(Layout::bank, Part::books),
-            .correct = 3,
-            .goal = goal<heal_goal>,
-            .solution = "write-b ... +1500 heal ..."},
-           {.texts = texts::tasks::fast(),
-            .settings = "choice=ap",
-            .shows = show(Layout::bank, Part::reads),
-            .correct = 1,
-            .goal = goal<fast_goal>,
-            .solution =
-                "write-a @written read-b ... +2500 choice=cp +600 write-a @written read-b ..."},
-           {.texts = texts::tasks::race(),
-            .settings = "withdrawal=read-then-write&opening=100",
-            .controls = "read-*,write-*",
-            .shows = show(Layout::bank, Part::books),
-            .hides_hand = true,
-            .goal = goal<race_goal>,
-            .solution = "read-a ... read-b ... write-a ... write-b ..."}},
+      .steps = {{.texts = texts::tasks::majority(),
+                 .controls = "write-a,read-b",
+                 .shows = show(Layout::bank, Part::overlap),
+                 .goal = goal<majority_goal>,
+                 .solution = "write-a ... read-b ..."},
+                {.texts = texts::tasks::partition(),
+                 .controls = "cut,write-a,read-b",
+                 .correct = 3,
+                 .goal = goal<partition_goal>,
+                 .solution = "cut +900 write-a ... read-b ..."},
+                {.texts = texts::tasks::available(),
+                 .settings = "choice=ap",
+                 .start = "cut",
+                 .controls = "write-a,read-b",
+                 .goal = goal<available_goal>,
+                 .solution = "write-a ... +900 read-b ..."},
+                {.texts = texts::tasks::heal(),
+                 .settings = "choice=ap",
+                 .start = "cut write-a ...",
+                 .controls = "write-b,heal",
+                 .shows = show(Layout::bank, Part::books),
+                 .correct = 3,
+                 .goal = goal<heal_goal>,
+                 .solution = "write-b ... +1500 heal ..."},
+                {.texts = texts::tasks::fast(),
+                 .settings = "choice=ap",
+                 .shows = show(Layout::bank, Part::reads),
+                 .correct = 1,
+                 .goal = goal<fast_goal>,
+                 .solution = "+900 write-a @written read-b ... +4500 choice=cp +1200 write-a "
+                             "@written read-b ..."},
+                {.texts = texts::tasks::race(),
+                 .settings = "withdrawal=read-then-write&opening=100",
+                 .controls = "read-*,write-*",
+                 .shows = show(Layout::bank, Part::books),
+                 .hides_hand = true,
+                 .goal = goal<race_goal>,
+                 .solution = "read-a ... read-b ... write-a ... write-b ..."}},
       .puzzles = {{.texts = texts::tasks::outage(),
                    .controls = "cut,node-*,read-*",
+                   .shows = show(Layout::bank, Part::no_restart),
                    .goal = goal<outage_goal>,
                    .solution = "cut +900 node-1=false +900 read-a ... read-b ...",
                    .budget = {"cut,node-*", most_faults},

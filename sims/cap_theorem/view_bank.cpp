@@ -115,7 +115,7 @@ struct BankScene {
     } else {
       draw_idle_wire(board, route_to(node), !is_up);
     }
-    const bool is_in_both = shows_overlap && replica.was_read && replica.was_written;
+    const bool is_in_both = shows_overlap && replica.is_in_both();
     const Color color = is_in_both                                 ? Color::good
                         : replica.was_read                         ? Color::read
                         : replica.conflicts                        ? Color::conflict
@@ -123,20 +123,20 @@ struct BankScene {
                                                                    : Color::idle;
     const std::string name = CapTheorem::replica_name(node);
     const bool is_tight = node == 1 && stagger(board, plan.replica_pitch, 1) > 0;
-    const Server server{
-        .at = token_of(node).center(),
-        .radius = plan.replica_radius,
-        .number = phrase({node + 1}),
-        .name = name,
-        .value = bank.money(replica.value),
-        .detail = replica.remark,
-        .color = color,
-        .health = !is_up              ? Health::down
-                  : replica.is_behind ? Health::behind
-                                      : Health::up,
-        .chips = {{crash_chip({CapTheorem::node_control(node), !is_up}, is_up, name)},
-                  is_tight ? Side::above : Side::below,
-                  is_tight ? -4.f : 0.f}};
+    Server server{.at = token_of(node).center(),
+                  .radius = plan.replica_radius,
+                  .number = phrase({node + 1}),
+                  .name = name,
+                  .value = bank.money(replica.value),
+                  .detail = replica.remark,
+                  .color = color,
+                  .health = !is_up              ? Health::down
+                            : replica.is_behind ? Health::behind
+                                                : Health::up,
+                  .chips = {{crash_chip({CapTheorem::node_control(node), !is_up}, is_up, name)},
+                            is_tight ? Side::above : Side::below,
+                            is_tight ? -4.f : 0.f}};
+    if (!is_up && board.shows(Part::no_restart)) server.chips.all.clear();
     const Box token = draw_server(board, server);
     if (!shows_overlap || !(replica.was_read || replica.was_written)) return;
     const Text quorum = is_in_both ? t::in_both : replica.was_read ? t::pill_read : t::pill_write;
@@ -274,7 +274,7 @@ struct BankScene {
           previous->kind == message.kind && previous->due == message.due &&
           previous->fate == message.fate)
         return std::nullopt;
-      return Flight{link_from(site), kind.label, color};
+      return Flight{link_from(site).trimmed(2.5f * em, 2.5f * em), kind.label, color};
     }
     const auto from = static_cast<NodeId>(message.from - 1),
                to = static_cast<NodeId>(message.to - 1);

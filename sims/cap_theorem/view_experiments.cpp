@@ -85,7 +85,6 @@ void draw_triangle(const Canvas& canvas, const Box& box, const CapTheorem& model
                              "C",
                              t::consistency,
                              !model.consistent() ? t::given_up
-                             : model.has_read()  ? t::answers_agree
                              : judged            ? t::no_contradiction
                              : model.measured()  ? t::nobody_read
                                                  : t::not_measured,

@@ -12,7 +12,7 @@
 namespace microsims {
 
 using namespace distributed::replication;
-using distributed::simulation::never, distributed::simulation::to_milliseconds;
+using distributed::simulation::to_milliseconds;
 
 namespace t = cap_theorem_texts;
 
@@ -137,11 +137,9 @@ void CapTheorem::record_event(const SiteEvent& event) {
       }
       outcome_ = fill(t::forgot, {{"amount", dollars(missing)}});
       for (const SiteRequest& write : protocol_.requests()) {
-        if (write.writes && write.value == event.value) has_lost_write_ = true;
-        News& reply = replies_[write.client];
-        if (!write.writes || write.value != event.value || reply.head != value) continue;
-        reply = {Tone::bad, value, ""};
-        receipts_[write.client] = false;
+        if (!write.writes || write.value != event.value) continue;
+        has_lost_write_ = true;
+        if (replies_[write.client].head == value) replies_[write.client] = {Tone::bad, value, ""};
       }
       break;
     }
@@ -159,12 +157,9 @@ void CapTheorem::record_event(const SiteEvent& event) {
   const bool decided = last_ == SiteEvent::lost || last_ == SiteEvent::merged;
   if (event.kind != SiteEvent::agreed || !decided) news_ = {report.tone, report.head, report.words};
   last_ = event.kind;
-  const bool of_client = event.kind == SiteEvent::answered || event.kind == SiteEvent::refused ||
-                         event.kind == SiteEvent::overdue;
-  if (!report.large.empty()) {
+  const bool of_client = !report.large.empty();
+  if (of_client)
     replies_[request.client] = {report.tone, std::move(report.large), std::move(report.small)};
-    receipts_[request.client] = event.kind == SiteEvent::answered && request.writes;
-  }
   record_.mark(to_run_time(event.at), report.mark, report.id, std::move(report.words),
                of_client ? client_lanes[request.client] : nobody);
 }
@@ -257,6 +252,11 @@ std::string CapTheorem::describe() const {
   append(text, {" ", fill(t::answered_of,
                           {{"answered", measured.answered}, {"asked", measured.requests}})});
   if (!consistent()) return phrase({text, " ", t::no_register, witness_});
+  std::vector<std::string> overlap;
+  for (NodeId node = 0; node < TwoSites::nodes; ++node) {
+    if (replica(node).is_in_both()) overlap.push_back(replica_name(node));
+  }
+  if (!overlap.empty()) append(text, {" ", fill(t::told_overlap, {{"nodes", list_of(overlap)}})});
   return has_read() ? phrase({text, " ", t::one_register}) : text;
 }
 

@@ -56,6 +56,9 @@ TEST_CASE("Each CAP task describes what the learner did", "[cap][stories]") {
         key::available_result,
         {pair(atm_b, "$500"), key::old_value, key::not_consistent, key::why_missed,
          key::is_available}},
+       {"available", "write-a ... write-a ... write-a ... write-a ... write-a ... write-a ...",
+        key::told_overdrawn},
+       {"heal", "write-b ...", key::heal_diverged, {pair("$150", key::debited)}},
        {"heal", "heal ...", key::heal_no_conflict},
        {"heal",
         "write-b ... heal ...",
@@ -199,6 +202,9 @@ TEST_CASE("The majorities of a write at A and a read at B share one replica", "[
     CHECK(cap.replica(node).was_written == (node < 3));
     CHECK(cap.replica(node).was_read == (node == 0 || node >= 3));
   }
+  const std::string overlap =
+      fill(cap_theorem_texts::told_overlap, {{"nodes", CapTheorem::replica_name(0)}});
+  CHECK(cap.describe().find(overlap) != std::string::npos);
 }
 
 TEST_CASE("A refused request stays on the meter after the partition heals", "[cap]") {
