@@ -181,12 +181,11 @@ bool ClocksAndOrder::replicas_agree() const {
          (participants() == 2 || first == protocol_.values(2, stamp_));
 }
 
-ClocksAndOrder::Writes ClocksAndOrder::lost_writes() const {
-  Writes lost = protocol_.events().lost_writes(stamp_);
+ClocksAndOrder::Writes ClocksAndOrder::kept_nowhere(Writes writes, Stamp stamp) const {
   for (NodeId node = 0; node < nodes; ++node) {
-    for (const std::size_t kept : protocol_.values(node, stamp_)) std::erase(lost, kept);
+    for (const std::size_t kept : protocol_.values(node, stamp)) std::erase(writes, kept);
   }
-  return lost;
+  return writes;
 }
 
 ClocksAndOrder::Writes ClocksAndOrder::ever_lost(Stamp stamp) const {
@@ -197,10 +196,7 @@ ClocksAndOrder::Writes ClocksAndOrder::ever_lost(Stamp stamp) const {
     if (events.done(stamp, events.kept(stamp, so_far).back()) < event(write).at)
       lost.push_back(write);
   }
-  for (NodeId node = 0; node < nodes; ++node) {
-    for (const std::size_t kept : protocol_.values(node, stamp)) std::erase(lost, kept);
-  }
-  return lost;
+  return kept_nowhere(std::move(lost), stamp);
 }
 
 std::size_t ClocksAndOrder::stored_after(std::size_t of) const {

@@ -67,7 +67,7 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   /// Whether the selected clock reports two writes as concurrent.
   bool sees_concurrent(std::size_t a, std::size_t b) const;
   /// The writes that came after the current value but that no node has kept.
-  Writes lost_writes() const;
+  Writes lost_writes() const { return kept_nowhere(copies().events().lost_writes(stamp_), stamp_); }
   /// Every write that has lost to an earlier one, even if the value has changed since.
   Writes ever_lost(Stamp stamp) const;
   /// The write that an event's node stored after it, or the newest of its siblings.
@@ -112,6 +112,7 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
 
   std::vector<NodeId> receivers() const;
   bool is_full() const { return protocol_.events().writes().size() >= max_writes; }
+  Writes kept_nowhere(Writes writes, Stamp stamp) const;
   void clear();
   void declare_moves();
   void act_and_track_send(Callback<void()> action);

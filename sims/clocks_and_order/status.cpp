@@ -26,7 +26,8 @@ std::optional<ClocksAndOrder::Decision> ClocksAndOrder::latest_decision() const 
   const Writes kept = protocol_.values(node, stamp_), lost = ever_lost(stamp_);
   Writes rivals = kept.size() > 1 ? kept : protocol_.known(node);
   std::erase(rivals, kept[0]);
-  if (rivals.empty()) return std::nullopt;
+  // Before its first event, a node has no headline to compare with.
+  if (rivals.empty() || (kept.size() == 1 && event(last).vector.at(node) == 1)) return std::nullopt;
   const std::string high = timestamp(kept[0]), low = timestamp(rivals.back());
   const std::string_view sign = kept.size() > 1 ? texts::unordered.view() : high == low ? "=" : ">";
   const Text words = kept.size() > 2   ? texts::choice_all

@@ -72,30 +72,27 @@ Status concurrent_goal(const Attempt&, const ClocksAndOrder& editors) {
   return race(editors, texts::concurrent_result, texts::concurrent_in_order);
 }
 
-// Ben's first write, if any.
-std::optional<std::size_t> correction(const ClocksAndOrder& editors) {
+// The verdict on Ben's first write, or `so_far` until he makes one.
+Status correction(const ClocksAndOrder& editors, Text result, Status so_far = {}) {
   for (const std::size_t write : editors.copies().events().writes()) {
-    if (editors.event(write).node == ben) return write;
+    if (editors.event(write).node != ben) continue;
+    if (!editors.copies().events().happened_before(0, write)) return lost(texts::lamport_unseen);
+    return won(result, {{"stamp", editors.timestamp(write)}});
   }
-  return std::nullopt;
+  return so_far;
 }
 
 Status lamport_goal(const Attempt&, const ClocksAndOrder& editors) {
-  const auto write = correction(editors);
-  if (!write) {
-    Status status;
-    std::uint64_t own = 0;
-    for (const auto& event : editors.copies().events().events()) {
-      if (!event.sent) continue;
-      status = note(
-          texts::lamport_received,
-          {{"own", own}, {"sent", editors.event(*event.sent).lamport}, {"stamp", event.lamport}});
-      own = event.lamport;
-    }
-    return status;
+  Status status;
+  std::uint64_t own = 0;
+  for (const auto& event : editors.copies().events().events()) {
+    if (!event.sent) continue;
+    status = note(
+        texts::lamport_received,
+        {{"own", own}, {"sent", editors.event(*event.sent).lamport}, {"stamp", event.lamport}});
+    own = event.lamport;
   }
-  if (!editors.copies().events().happened_before(0, *write)) return lost(texts::lamport_unseen);
-  return won(texts::lamport_result, {{"stamp", editors.timestamp(*write)}});
+  return correction(editors, texts::lamport_result, std::move(status));
 }
 
 Status vector_goal(const Attempt&, const ClocksAndOrder& editors) {
@@ -104,7 +101,7 @@ Status vector_goal(const Attempt&, const ClocksAndOrder& editors) {
 }
 
 Status hybrid_goal(const Attempt&, const ClocksAndOrder& editors) {
-  return correction(editors) ? won(texts::hybrid_result) : Status{};
+  return correction(editors, texts::hybrid_result);
 }
 
 Status cause_goal(const Attempt& attempt, const ClocksAndOrder& editors) {
@@ -117,21 +114,18 @@ Status cause_goal(const Attempt& attempt, const ClocksAndOrder& editors) {
 }
 
 Status target_goal(const Attempt& attempt, const ClocksAndOrder& editors) {
-  for (const std::size_t write : editors.copies().events().writes()) {
-    if (editors.event(write).node != cleo) continue;
-    const std::string stamp = editors.timestamp(write);
-    return stamp == "[4,3,2]" ? won(texts::target_result)
-                              : lost(texts::target_other, {{"stamp", stamp}});
+  Status status = attempt.count("save-*,send-*") >= 6 ? lost(texts::target_unsaved) : Status{};
+  for (std::size_t i = 0; i < editors.copies().events().events().size(); ++i) {
+    if (editors.event(i).node != cleo) continue;
+    const std::string stamp = editors.timestamp(i);
+    if (editors.event(i).kind == StampedEvents::Event::write) {
+      return stamp == "[4,3,2]" ? won(texts::target_result)
+                                : lost(texts::target_other, {{"stamp", stamp}});
+    }
+    // No entry ever goes down, and Cleo has room for only one event before her save.
+    if (stamp != "[4,3,1]") status = lost(texts::target_spoiled, {{"stamp", stamp}});
   }
-  // No entry ever goes down, and Cleo has room for only one event before her save.
-  const auto& events = editors.copies().events().events();
-  for (std::size_t i = events.size(); i-- > 0;) {
-    if (events[i].node != cleo) continue;
-    const auto& vector = events[i].vector;
-    if (vector.at(0) != 4 || vector.at(1) != 3 || vector.at(2) != 1)
-      return lost(texts::target_spoiled, {{"stamp", editors.timestamp(i)}});
-  }
-  return attempt.count("save-*,send-*") >= 6 ? lost(texts::target_unsaved) : Status{};
+  return status;
 }
 
 }  // namespace
@@ -168,11 +162,11 @@ const tasks::Story& clocks_and_order_story() {
                  .solution = "send-1-2 ..."},
                 {.texts = texts::tasks::hybrid(),
                  .settings = "stamp=hybrid&skew=100",
-                 .start = "save-1 ... send-1-2 ...",
-                 .controls = "save-2",
+                 .start = "save-1 ...",
+                 .controls = "send-1-2,save-2",
                  .correct = 1,
                  .goal = goal<hybrid_goal>,
-                 .solution = "save-2 ..."}},
+                 .solution = "send-1-2 ... +1800 save-2 ..."}},
       .puzzles = {{.texts = texts::tasks::cause(),
                    .settings = "skew=100",
                    .controls = "save-*,send-*",

@@ -27,7 +27,7 @@ struct TracksPlan {
   Placement person, clock_caption;  // by the clock
   Placement decision;               // by the node
   Point axis_tip;
-  Text axis_title;
+  Text axis_title, loss;
 };
 constexpr TracksPlan wide_tracks{.two_nodes = {.first = {850, 116}, .step = {0, 234}},
                                  .three_nodes = {.first = {850, 70}, .step = {0, 170}},
@@ -48,7 +48,8 @@ constexpr TracksPlan wide_tracks{.two_nodes = {.first = {850, 116}, .step = {0, 
                                  .clock_caption = {.side = Side::below},
                                  .decision = {.side = Side::below, .gap = 0.6f},
                                  .axis_tip = {850, 520},
-                                 .axis_title = texts::time_axis};
+                                 .axis_title = texts::time_axis,
+                                 .loss = texts::later_but_lost};
 constexpr TracksPlan narrow_tracks{
     .two_nodes = {.first = {134, 340}, .step = {150, 0}},
     .three_nodes = {.first = {88, 340}, .step = {118, 0}},
@@ -69,7 +70,8 @@ constexpr TracksPlan narrow_tracks{
     .clock_caption = {.side = Side::below, .gap = 1.5f, .flush = Flush::end},
     .decision = {.side = Side::above, .gap = 0.25f},
     .axis_tip = {10, 340},
-    .axis_title = texts::time_axis_short};
+    .axis_title = texts::time_axis_short,
+    .loss = texts::lost_short};
 
 // A headline has its editor's color wherever it goes.
 constexpr Color editor_colors[] = {Color::write, Color::conflict, Color::peer};
@@ -168,9 +170,16 @@ struct TracksScene {
                                                    .is_bust = true});
     board.text(below(editor.bounds), model.editor(node));
     if (model.is_logical()) {
-      draw_tag(board, clock.center(), model.stamp() == Stamp::lamport ? "0" : "[0,0,0]",
-               Color::down);
-      draw_note(board, plan.clock_caption(clock), texts::at_start);
+      // The counter sums up the events that have scrolled off the track.
+      std::string counter = model.stamp() == Stamp::lamport ? "0" : "[0,0,0]",
+                  caption = texts::at_start;
+      for (std::size_t i = 0; i < events.size(); ++i) {
+        if (events[i].node != node || is_visible(i)) continue;
+        counter = model.timestamp(i);
+        caption = fill(texts::after_events, {{"count", events[i].vector.at(node)}});
+      }
+      draw_tag(board, clock.center(), counter, Color::down);
+      draw_note(board, plan.clock_caption(clock), caption);
       return;
     }
     const double ahead = to_milliseconds(model.offset(node));
@@ -290,7 +299,7 @@ struct TracksScene {
   void draw_loss() const {
     if (lost.empty() || !is_visible(lost.back())) return;
     const Point padding = Point{2.6f, 1.1f} * em;  // what a stamp adds to its words
-    for (const Text words : {texts::later_but_lost, texts::lost_short}) {
+    for (const Text words : {plan.loss, texts::lost_short}) {
       if (const auto at = free_place_by(lost.back(), board.measure(words) + padding))
         return void(draw_stamp(board, *at, words));
     }

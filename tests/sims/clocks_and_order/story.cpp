@@ -50,6 +50,8 @@ TEST_CASE("Clocks and Ordering: each task describes what the learner did", "[clo
        {"concurrent", "save-1 ... save-1 ... save-2 ... send-1-2 ...", texts::concurrent_result},
        {"vector", "send-1-2 ...", texts::vector_result, {"[2,0,0]", "[0,1,0]"}},
        {"vector", "send-1-3 ... send-3-2 ...", texts::vector_result},
+       {"hybrid", "save-2 ...", texts::lamport_unseen},
+       {"hybrid", "send-1-2 ... send-1-2 ... save-2 ...", texts::hybrid_result, {ms_text(180)}},
        {"cause", "save-1 ... send-1-3 ... save-3 ...", texts::cause_won},
        {"cause", "save-3 ... send-3-2 ... save-2 ...", texts::cause_won},
        {"cause", "save-1 ... save-2 ... send-1-2 ...", texts::cause_missed},
@@ -71,7 +73,7 @@ TEST_CASE("Clocks and Ordering: a hybrid clock keeps a correction that a wall cl
           "[clocks-and-order]") {
   Session session{*find_sim("clocks-and-order"), 1};
   play::open_task(session, "hybrid");
-  play::moves(session, "save-2 ...");
+  play::moves(session, "send-1-2 ... save-2 ...");
   const auto& model = play::model_of<ClocksAndOrder>(session);
   const auto writes = model.copies().events().writes();
   CHECK(model.event(writes[0]).wall == distributed::simulation::milliseconds(100));
@@ -171,4 +173,14 @@ TEST_CASE("A write that loses on its own node is reported before any message is 
   play::moves(session, "skew=100 save-1 ... skew=0 save-1 ...");
   CHECK_THAT(session.model().status_line().news, HasSentence(clock_texts::clock_set_back));
   CHECK_THAT(session.model().describe(), HasSentence(clock_texts::describe_lost));
+}
+
+TEST_CASE("A counter accounts for the events that have scrolled off", "[clocks-and-order]") {
+  Session session{*find_sim("clocks-and-order"), 1};
+  play::open_task(session, "target");
+  play::moves(session, "save-1 ... save-1 ... save-1 ... send-1-2 ... save-2 ... send-2-3 ...");
+  CHECK(play::scene_shows(session, "[1,0,0]", {390, 410}));
+  CHECK(play::scene_shows(session, fill(clock_texts::after_events, {{"count", 1}}), {390, 410}));
+  // Cleo had nothing to compare the headline with.
+  CHECK_FALSE(play::model_of<ClocksAndOrder>(session).latest_decision());
 }
