@@ -137,8 +137,7 @@ bool read_before_replying(const ConsistencyLevels& feed) {
   return false;
 }
 
-Status phone_goal(const Attempt& attempt, const ConsistencyLevels& feed) {
-  if (attempt.count("read-c-3") > 1) return lost(t::phone_again);
+Status phone_goal(const Attempt&, const ConsistencyLevels& feed) {
   if (read_before_replying(feed)) return lost(t::phone_held);
   if (has_reloaded(feed, cleo) && !saw(feed, cleo, post))
     return saw(feed, cleo, reply) ? won(t::phone_result) : lost(t::early_nothing);
@@ -210,6 +209,7 @@ const tasks::Story& consistency_levels_story() {
             .shows = levels_scene::all_guarantees,
             .goal = goal<phone_goal>,
             .solution = "reply ... +900 deliver-2-3 ... read-c-3 ...",
+            .budget = {"read-c-3", 1},
             .depth = 5},
            {.texts = t::tasks::first(),
             .settings = "level=causal&second-register=true",

@@ -186,12 +186,11 @@ struct FeedScene {
         draw_stamp(board, inside(plan.phone(verdict.at), Side::above, 0, Flush::start),
                    verdict.words, tone_color(verdict.tone));
     const Text words = complaint_of(model, verdict.at);
-    if (words.empty()) return stamp;
-    // Cleo has no room on her right. A stamp that is wider than her phone pushes her bubble aside.
-    const Placement place = Mirror{reader, verdict.at == 2}(plan.bubble);
+    if (words.empty() || !plan.has_room_for_bubble) return stamp;
+    // A stamp that is wider than the phone pushes the bubble aside.
     const Point push{stamp.x - plan.phone(verdict.at).x - 0.4f * em, 0};
-    const Point mouth = Point{reader.top_middle()} + (outward(place.side) + Point{0, 1}) * em;
-    draw_bubble(board, place(reader) + push, words, mouth, 0.65f * board.measure(words).x);
+    draw_bubble(board, above(reader) + push, words, reader.top_middle(),
+                0.65f * board.measure(words).x);
     return stamp;
   }
 

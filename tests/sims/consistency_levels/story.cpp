@@ -61,8 +61,10 @@ TEST_CASE("Consistency Levels: each task describes what the learner did", "[cons
         "reply ... deliver-2-3 ... read-c-3 ...",
         texts::phone_result,
         {texts::reason_concurrent}},
-       {"phone", "reply ... read-c-3 ... deliver-2-3 ... read-c-3 ...", texts::phone_again},
+       {"phone", "reply ... read-c-3 ... deliver-2-3 ... read-c-3 ...", texts::early_nothing},
        {"phone", "read-b-1 ...", texts::phone_held},
+       {"first", "post ... reply ... deliver-1-3 ... read-a-3 ... read-b-1 ... deliver-2-1 ...",
+        texts::first_saw_other},
        {"first", "post ... read-b-1 ...", texts::first_saw_other},
        {"first", "post ... reply ...", texts::first_one_node},
        {"first", "post ... deliver-1-3 ...", texts::first_no_node},
@@ -245,4 +247,11 @@ TEST_CASE("The story's moves work in the Simulation view, and screen readers get
   CHECK_FALSE(play::scene_shows(session, texts::wire_earlier));
   play::moves(session, "deliver-1-3 ...");
   CHECK(play::scene_shows(session, texts::wire_earlier));
+}
+
+TEST_CASE("Wasting Cleo's only reload is reported at once", "[consistency-levels]") {
+  Session session{*find_sim("consistency-levels"), 1};
+  play::open_task(session, "phone");
+  CHECK(play::moves(session, "read-c-3 ...") == texts::early_nothing);
+  CHECK_FALSE(session.tasks().hides_loss());
 }
