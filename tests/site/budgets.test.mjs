@@ -15,8 +15,8 @@ function fits(what, budget, filesByCase) {
   });
 }
 
-const movesFiles = (id) => ['moves.wasm', `${id}-moves.wasm`, 'around.js'].map(sharedFile);
-const laterFiles = (id) => [...movesFiles(id), ...['more.wasm', `${id}-more.wasm`].map(sharedFile)];
+const movesFiles = (id) => ['moves.wasm', `${id}-moves.wasm`, 'around.js'].map((name) => sharedFile(name));
+const laterFiles = (id) => [...movesFiles(id), ...['more.wasm', `${id}-more.wasm`].map((name) => sharedFile(name))];
 
 fits('before the first picture', 126, SIM_IDS.map((id) => [id, firstFiles('dist', id)]));
 
@@ -35,7 +35,7 @@ fits("Topology's page, which has three kinds of cluster", 301, [wholePage(TOPOLO
 
 fits("Write a Node's page, which includes the search for failing runs", 332, [wholePage('write-a-node')]);
 
-fits('the editor and the interpreter of Write a Node', 450, [['all', ['quickjs.wasm', 'workbench.js', 'workbench.css'].map(sharedFile)]]);
+fits('the editor and the interpreter of Write a Node', 450, [['all', ['quickjs.wasm', 'workbench.js', 'workbench.css'].map((name) => sharedFile(name))]]);
 
 fits(
   'what a translation adds before the first picture',

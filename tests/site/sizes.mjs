@@ -20,22 +20,23 @@ function sizeOf(file) {
 }
 
 /**
- * The page and every file that it names: all that is loaded before the first picture.
+ * The page, the files that it names and two parts of the module: all that is loaded before the first picture.
  * @param {string} dist
  * @param {string} id
  */
 export function firstFiles(dist, id) {
   const page = join(dist, 'sims', id, 'main.html');
-  const named = readFileSync(page, 'utf8').matchAll(/(?:src|href)="(\.\.\/shared\/[^"]+\.(?:js|css|wasm))"/g);
-  return [page, ...[...named].map(([, file]) => join(page, '..', file))];
+  const named = readFileSync(page, 'utf8').matchAll(/(?:src|href)="(\.\.\/shared\/[^"]+\.(?:js|css))"/g);
+  const parts = ['microsims', id].map((part) => sharedFile(`${part}.wasm`, dist));
+  return [page, ...[...named].map(([, file]) => join(page, '..', file)), ...parts];
 }
 
 /**
  * The path of a shared file, given its name without the hash.
  * @param {string} name
  */
-export function sharedFile(name) {
-  const found = readdirSync('dist/sims/shared').find((file) => file.replace(/\.[0-9a-f]{8}\./, '.') === name);
-  if (!found) throw new Error(`dist/sims/shared has no ${name}`);
-  return join('dist/sims/shared', found);
+export function sharedFile(name, dist = 'dist') {
+  const found = readdirSync(join(dist, 'sims/shared')).find((file) => file.replace(/\.[0-9a-f]{8}\./, '.') === name);
+  if (!found) throw new Error(`${dist}/sims/shared has no ${name}`);
+  return join(dist, 'sims/shared', found);
 }

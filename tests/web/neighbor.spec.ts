@@ -39,6 +39,18 @@ test('a sim below the fold waits for the one in view, and then starts without be
   await expect(lastTimeline).toHaveCount(1);
 });
 
+test('from a distant server, a sim below the fold downloads no code of its own while it waits', async ({ page }) => {
+  await page.addInitScript(() => (performance.getEntriesByType = () => [{ requestStart: 1, responseEnd: 200 } as never]));
+  const requests: string[] = [];
+  page.on('request', (request) => /quorum.*\.wasm/.test(request.url()) && requests.push(request.url()));
+  const { release, lastTimeline } = await openBookWithWaitingSim(page);
+  await page.clock.runFor(3000);
+  expect(requests).toEqual([]);
+  release();
+  await expect(lastTimeline).toHaveCount(1);
+  expect(requests).not.toEqual([]);
+});
+
 test('a sim below the fold stops waiting when it is scrolled into view', async ({ page }) => {
   const { lastTimeline } = await openBookWithWaitingSim(page);
   await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
@@ -47,7 +59,7 @@ test('a sim below the fold stops waiting when it is scrolled into view', async (
 
 test('a sim below the fold stops waiting if the one in view is stuck', async ({ page }) => {
   const { lastTimeline } = await openBookWithWaitingSim(page);
-  await page.clock.runFor(2500);
+  await page.clock.runFor(5500);
   await expect(lastTimeline).toHaveCount(1);
 });
 

@@ -11,7 +11,9 @@ import { meta } from '../../module/meta';
 import { fetchAndCompilePart, isServerNearby, retryLoad, stagesOf } from '../../module/module';
 
 const stages = stagesOf(meta('microsim'), isTranslated());
-const parts = isServerNearby() && !isOutOfView() ? stages.flat() : stages[0];
+// On a slow network, a frame that is out of view leaves the bandwidth to the visible ones.
+const [inView, outOfView] = isServerNearby() ? [stages.flat(), stages[0]] : [stages[0], []];
+const parts = isOutOfView() ? outOfView : inView;
 if (window.WebAssembly) for (const part of parts) fetchAndCompilePart(part).catch(() => {});
 translateEarly(); // translate the title and first sentence while the style sheet loads
 if (document.readyState === 'loading') document.addEventListener('readystatechange', begin, { once: true });

@@ -1,6 +1,6 @@
-// A host page's iframes share one thread, so a sim outside the viewport lets the ones that the reader can see start first.
+// A host page's iframes share a thread and a network, so a sim outside the viewport lets the visible ones start first.
 
-const MAX_WAIT_MS = 2000;
+const MAX_WAIT_MS = 5000;
 const POLL_MS = 20;
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
