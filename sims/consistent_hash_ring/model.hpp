@@ -262,7 +262,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   std::string describe_change() const;
   std::string describe_evenness() const;
   std::string describe_sample() const;
-  std::string outcome() const;
+  Text outcome() const;
   std::string news() const;
   Idea next_idea() const;
 

@@ -19,6 +19,7 @@ enum class Part {
   movable,      ///< the nodes on the ring can be dragged
   sample,       ///< the 10,000 keys take the place of the labeled ones
   split,        ///< the chip that adds virtual nodes
+  failure,      ///< a removed node has crashed, not retired
   limit_three,  ///< the most keys that a node may store
   limit_four
 };

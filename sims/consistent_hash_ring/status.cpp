@@ -1,6 +1,6 @@
 // The status line of the Simulation view.
 
-#include <algorithm>
+#include <bitset>
 
 #include "consistent_hash_ring/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
@@ -30,41 +30,20 @@ std::string ConsistentHashRing::describe_evenness() const {
               {{"count", vnodes_}, {"most", now}, {"before", before}});
 }
 
-// The result of a finished join or removal.
-std::string ConsistentHashRing::outcome() const {
-  const std::string node = node_label(change_.node);
-  const int moved = change_.moved;
-  if (bound() != 0)
-    return moved == 0 ? texts::limited
-                      : fill(texts::moved_in_limits, {{"count", moved}, {"all", keys_.size()}});
-  if (change_.kind == Kind::joined) {
-    if (vnodes_ > 1) {
-      std::vector<NodeId> givers;
-      for (const Point point : ring_.points_of(change_.node)) {
-        const NodeId giver = compared_.before.next(point).owner;
-        if (std::count(givers.begin(), givers.end(), giver) == 0) givers.push_back(giver);
-      }
-      return fill(
-          texts::many_joined,
-          {{"count", moved}, {"all", keys_.size()}, {"node", node}, {"givers", givers.size()}});
-    }
-    if (moved == 0) return fill(texts::none_joined, {{"node", node}, {"all", keys_.size()}});
-    return fill(texts::few_joined, {{"count", moved},
-                                    {"all", keys_.size()},
-                                    {"node", node},
-                                    {"giver", node_label(neighbor())}});
+// The sentence about a node that has joined, left or moved.
+Text ConsistentHashRing::outcome() const {
+  const bool has_joined = change_.kind == Kind::joined, moves_keys = change_.moved > 0;
+  if (change_.kind == Kind::placed)
+    return is_migrating() && moves_keys ? texts::makes_move : texts::placed;
+  if (is_migrating()) {
+    if (!moves_keys) return has_joined ? texts::node_joins : texts::node_leaves;
+    return bound() != 0 ? texts::makes_move : has_joined ? texts::joins : texts::leaves;
   }
-  if (vnodes_ > 1) {
-    return fill(
-        texts::shared_out,
-        {{"node", node}, {"heirs", compared_.heirs()}, {"count", moved}, {"all", keys_.size()}});
-  }
-  if (moved == 0)
-    return change_.already_leaving
-               ? fill(texts::left_before, {{"node", node}})
-               : fill(texts::none_left, {{"node", node}, {"all", keys_.size()}});
-  return fill(texts::all_left,
-              {{"count", moved}, {"node", node}, {"heir", node_label(neighbor())}});
+  if (bound() != 0) return moves_keys ? texts::moved_in_limits : texts::limited;
+  if (vnodes_ > 1) return has_joined ? texts::many_joined : texts::shared_out;
+  if (has_joined) return moves_keys ? texts::few_joined : texts::none_joined;
+  if (moves_keys) return texts::all_left;
+  return change_.already_leaving ? texts::left_before : texts::none_left;
 }
 
 std::string ConsistentHashRing::news() const {
@@ -79,11 +58,6 @@ std::string ConsistentHashRing::news() const {
       return bound() == 0 ? texts::unlimited : texts::limited;
     case Kind::vnodes:
       return bound() == 0 ? describe_evenness() : texts::limited;
-    case Kind::placed:
-      if (is_migrating() && change_.moved > 0) return texts::makes_move;
-      return fill(
-          texts::placed,
-          {{"node", node_label(change_.node)}, {"count", change_.moved}, {"all", keys_.size()}});
     default:
       break;
   }
@@ -91,15 +65,23 @@ std::string ConsistentHashRing::news() const {
     return fill(texts::versus_hash_mod,
                 {{"count", change_.by_hash_mod}, {"moved", change_.moved}, {"all", keys_.size()}});
   }
-  if (!is_migrating())
-    return replicas() > 1 ? phrase({outcome(), " ", texts::owners_only}) : outcome();
-  if (change_.moved == 0) {
-    return fill(change_.kind == Kind::joined ? texts::node_joins : texts::node_leaves,
-                {{"node", node_label(change_.node)}});
-  }
-  if (bound() != 0) return texts::makes_move;
-  return fill(change_.kind == Kind::joined ? texts::joins : texts::leaves,
-              {{"node", node_label(change_.node)}});
+  // The nodes that gave up or inherited the changed node's arcs.
+  std::bitset<max_nodes + 1> neighbors;
+  const Ring& with = compared_.joined() ? compared_.after : compared_.before;
+  const Ring& without = compared_.joined() ? compared_.before : compared_.after;
+  for (const Point point : with.points_of(compared_.node.id))
+    neighbors[without.next(point).owner] = true;
+  const std::string other = node_label(neighbor());
+  std::string news = fill(outcome(), {{"node", node_label(change_.node)},
+                                      {"count", change_.moved},
+                                      {"all", keys_.size()},
+                                      {"giver", other},
+                                      {"heir", other},
+                                      {"givers", neighbors.count()},
+                                      {"heirs", neighbors.count()}});
+  if (replicas() > 1 && change_.is_membership() && !is_migrating())
+    append(news, {" ", texts::owners_only});
+  return news;
 }
 
 // Leads from one change to hash % N, then to virtual nodes, and to a removal that they soften.

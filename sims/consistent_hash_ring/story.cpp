@@ -244,7 +244,7 @@ const tasks::Story& consistent_hash_ring_story() {
                   {.texts = texts::tasks::survive(),
                    .settings = "vnodes=2&histogram=shown&keys=12&layout=interleaved",
                    .controls = "place-5,place-5b",
-                   .shows = show(Layout::with_load, Part::movable, Part::limit_four),
+                   .shows = show(Layout::with_load, Part::movable, Part::limit_four, Part::failure),
                    .goal = goal<survive_goal>,
                    .solution = "place-5=160 ... place-5b=350 ...",
                    .attack = [](const ConsistentHashRing& ring) { return worst_failure(ring); },

@@ -47,7 +47,7 @@ std::vector<Point> levels_of(std::span<const ConsistentHashRing::Owners> owners)
 std::vector<std::uint64_t> short_hashes(std::size_t keys, std::uint64_t period) {
   std::vector<std::uint64_t> hashes;
   for (const std::string& name : key_names(keys)) {
-    std::uint64_t hash = distributed::xxh64(name) % (3 * period);
+    std::uint64_t hash = distributed::xxh64(name) % period;
     while (std::count(hashes.begin(), hashes.end(), hash) > 0) hash += period;
     hashes.push_back(hash);
   }
@@ -112,7 +112,8 @@ void draw_card(Board& board, const Box& box, std::size_t key, std::uint64_t hash
 
   const auto owners = ring.hash_mod_owners();
   const std::vector<Point> levels = levels_of(owners);
-  const std::vector<std::uint64_t> hashes = short_hashes(owners.size(), before * after);
+  // One period serves four to six nodes, so that a key keeps its number.
+  const auto hashes = short_hashes(owners.size(), count <= 6 ? 60 : before * after);
   float tallest = 5;
   for (const Point level : levels) tallest = std::max({tallest, level.x + 1, level.y + 1});
   const float unit = (piles.height - 0.3f * em) / tallest;

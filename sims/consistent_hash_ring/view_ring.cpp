@@ -287,9 +287,12 @@ void RingPicture::draw_keys() const {
 }
 
 Box RingPicture::draw_node(const Token& token) const {
-  const Hue hue = owner_hue(board_.theme(), token.node);
+  const Theme& theme = board_.theme();
   const bool is_spare = spare_ && &token == &*spare_;
   const bool is_removed = !is_spare && !ring_.nodes().contains(token.node);
+  const bool has_failed = is_removed && board_.shows(Part::failure);
+  const Hue hue = is_removed ? Hue{theme.board, theme.rail, theme.text_soft, theme.rail}
+                             : owner_hue(theme, token.node);
   const bool is_hot = !planned_ && ring_.is_overloaded(token.node, key_limit(board_));
   const Box bounds =
       draw_server(board_, {.at = token.at,
@@ -298,14 +301,14 @@ Box RingPicture::draw_node(const Token& token) const {
                            .color = is_hot                              ? Color::bad
                                     : token.node == ring_.change().node ? Color::write
                                                                         : Color::idle,
-                           .health = is_removed ? Health::down
+                           .health = has_failed ? Health::down
                                      : is_hot   ? Health::overloaded
                                                 : Health::up,
                            .glows = token.is_movable && !is_hot && board_.shows(Part::movable),
                            .chips = {.is_owner_tappable = false},
                            .hue = &hue,
                            .group = is_spare ? "spare" : ""});
-  return bounds.inset_by(is_hot || is_removed ? -0.3f * dial_.token : 0);
+  return bounds.inset_by(is_hot || has_failed ? -0.3f * dial_.token : 0);
 }
 
 void RingPicture::draw() {

@@ -188,6 +188,22 @@ TEST_CASE("Each hash on the board has the remainder of its key's node",
   }
 }
 
+TEST_CASE("A key's hash is the same in comparisons of four to six nodes",
+          "[consistent-hash-ring]") {
+  const auto hashes_after = [](std::string_view change) {
+    Session session{ring_sim(), 1};
+    session.play_freely();
+    play::moves(session, phrase({change, " ... compare-hash-mod ..."}));
+    std::vector<int> hashes;
+    for (const auto& label : taken_in_scene(session, play::scene_sizes[0])) {
+      if (label.words.find(" = ") != std::string::npos) hashes.push_back(std::stoi(label.words));
+    }
+    REQUIRE(hashes.size() == 10);
+    return hashes;
+  };
+  CHECK(hashes_after("add-node") == hashes_after("remove-node"));
+}
+
 TEST_CASE("Virtual nodes even out the bars roughly, and the step says why 5 beat 15",
           "[consistent-hash-ring][tasks]") {
   Session session{ring_sim(), 1};
