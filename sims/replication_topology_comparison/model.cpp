@@ -47,8 +47,7 @@ void ReplicationTopologyComparison::start_over() {
 void ReplicationTopologyComparison::declare() {
   controls_.choice("topology", texts::topology, topology_, texts::topologies);
   declare_writes();
-  declare_rules();
-  declare_network();
+  declare_settings();
   for (const NodeId node : World::all) {
     node_toggle(
         node_id(node), node_name(node), [this, node] { return protocol_.up(node); },
@@ -58,34 +57,37 @@ void ReplicationTopologyComparison::declare() {
 }
 
 void ReplicationTopologyComparison::declare_writes() {
-  const auto button = [this](const char* id, Text label, auto write) -> Control& {
-    return controls_.button(id, label, MarkKind::write, [this, write] { act(write); })
+  using Self = ReplicationTopologyComparison;
+  const auto button = [this](const char* id, Text label, void (*write)(Self&)) -> Control& {
+    return controls_
+        .button(id, label, MarkKind::write, [this, write] { act([&] { write(*this); }); })
         .when([this] { return !full(); }, full_run);
   };
   const auto can_race = [this] { return are_both_leaders_up() && !full(); };
   const auto why_not = [this] { return full() ? full_run : texts::leader_is_down; };
 
-  button("simulate-write", texts::simulate_write, [this] { protocol_.write(topology_); });
-  button("write-all", texts::write_all, [this] {
-    for (const Topology topology : all_topologies) protocol_.write(topology);
+  button("simulate-write", texts::simulate_write,
+         [](Self& self) { self.protocol_.write(self.topology_); });
+  button("write-all", texts::write_all, [](Self& self) {
+    for (const Topology topology : all_topologies) self.protocol_.write(topology);
   });
-  button("concurrent-all", texts::concurrent_all, [this] {
-    for (const Topology topology : all_topologies) protocol_.write_concurrently(topology);
+  button("concurrent-all", texts::concurrent_all, [](Self& self) {
+    for (const Topology topology : all_topologies) self.protocol_.write_concurrently(topology);
   }).when(can_race, why_not);
 
   // Only links and scripts use these.
   const std::size_t first_hidden = controls_.all().size();
-  button("concurrent-writes", texts::concurrent_writes, [this] {
-    topology_ = Topology::multi_leader;
-    protocol_.write_concurrently(topology_);
+  button("concurrent-writes", texts::concurrent_writes, [](Self& self) {
+    self.topology_ = Topology::multi_leader;
+    self.protocol_.write_concurrently(self.topology_);
   }).when(can_race, why_not);
   const auto why_busy = [this] { return full() ? full_run : texts::still_busy; };
-  button("write-quorum-at-node-1", texts::write_quorum_at_first, [this] {
-    protocol_.write_to_first_node(Topology::leaderless);
+  button("write-quorum-at-node-1", texts::write_quorum_at_first, [](Self& self) {
+    self.protocol_.write_to_first_node(Topology::leaderless);
   }).when([this] { return !full() && !protocol_.moving(Topology::leaderless); }, why_busy);
-  button("write-leaders-at-node-1", texts::write_leaders_at_first, [this] {
-    protocol_.write_to_first_node(Topology::single_leader);
-    protocol_.write_to_first_node(Topology::multi_leader);
+  button("write-leaders-at-node-1", texts::write_leaders_at_first, [](Self& self) {
+    self.protocol_.write_to_first_node(Topology::single_leader);
+    self.protocol_.write_to_first_node(Topology::multi_leader);
   }).when([this] { return !full() && !protocol_.moving(Topology::single_leader); }, why_busy);
   controls_.place(ControlPlace::parameter, first_hidden);
 }
@@ -182,7 +184,7 @@ bool ReplicationTopologyComparison::has_finished_race() const {
          !protocol_.conflicts(Topology::leaderless).empty();
 }
 
-void ReplicationTopologyComparison::declare_rules() {
+void ReplicationTopologyComparison::declare_settings() {
   const auto reset = [this] { start_over(); };
   controls_.group(texts::topology_single_leader);
   controls_.choice("replication", texts::replication, rules_.mode, texts::modes).changed = reset;
@@ -203,10 +205,7 @@ void ReplicationTopologyComparison::declare_rules() {
   controls_.slider("w", texts::write_quorum, rules_.w, quorum).changed = reset;
   controls_.slider("r", texts::read_quorum, rules_.r, quorum).changed = reset;
   controls_.toggle("write-to-all", texts::write_to_all, rules_.write_to_all).changed = reset;
-}
 
-void ReplicationTopologyComparison::declare_network() {
-  const auto reset = [this] { start_over(); };
   controls_.group(texts::network);
   controls_.slider("link", texts::link, world_.link_ms, {10, 100, 5}).changed = reset;
   controls_.toggle("hold-copies", texts::hold_copies, rules_.holds_copies).changed = reset;

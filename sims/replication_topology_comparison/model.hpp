@@ -102,8 +102,7 @@ class ReplicationTopologyComparison
   void carry(std::size_t client, NodeId node);
   void declare_hands_on();
   void declare_writes();
-  void declare_rules();
-  void declare_network();
+  void declare_settings();
   void start_over();
   void log_writes(Topology topology, Milliseconds at);
   void log_conflicts(Topology topology, Milliseconds at);

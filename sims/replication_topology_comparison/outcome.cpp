@@ -84,6 +84,12 @@ bool has_latest_write(const Clusters& clusters, Topology topology, NodeId node) 
   return !writes.empty() && !writes.back().lost && clusters.up(node) && writes.back().had(node);
 }
 
+int acknowledged_losses(const Clusters::Database& database) {
+  int losses = 0;
+  for (const WriteRecord& write : database.writes()) losses += write.lost && write.confirmed;
+  return losses;
+}
+
 int live_copies(const Clusters& clusters, Topology topology) {
   int copies = 0;
   for (const NodeId node : World::all) copies += has_latest_write(clusters, topology, node);
@@ -112,11 +118,10 @@ Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t clie
       .is_acknowledged = write.acknowledged_at <= clusters.now(),
       .is_gone = !is_pending && (write.lost || is_stranded),
       .has_won = conflict && conflict->winner == number};
-  const std::vector<BalanceVersion> versions = clusters.undecided(topology);
-  for (const BalanceVersion& version : versions) receipt.is_sibling |= version.write == number;
-  receipt.standing = receipt.is_gone                               ? Receipt::wronged
-                     : receipt.is_acknowledged && versions.empty() ? Receipt::safe
-                                                                   : Receipt::uncertain;
+  const bool is_undecided = !clusters.undecided(topology).empty();
+  receipt.standing = receipt.is_gone                            ? Receipt::wronged
+                     : receipt.is_acknowledged && !is_undecided ? Receipt::safe
+                                                                : Receipt::uncertain;
   receipt.fate = write.lost && conflict    ? texts::ticket_discarded
                  : receipt.is_gone         ? texts::ticket_gone
                  : receipt.has_won         ? texts::ticket_wins
@@ -126,10 +131,10 @@ Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t clie
   receipt.remark = !receipt.is_acknowledged ? texts::says_waiting
                    : receipt.is_gone        ? texts::says_lost
                                             : texts::says_saved;
-  receipt.entry = write.lost           ? texts::entry_lower
-                  : receipt.has_won    ? texts::entry_higher
-                  : receipt.is_sibling ? texts::entry_kept
-                                       : texts::entry_counted;
+  receipt.entry = write.lost        ? texts::entry_lower
+                  : receipt.has_won ? texts::entry_higher
+                  : is_undecided    ? texts::entry_kept
+                                    : texts::entry_counted;
   return receipt;
 }
 
@@ -156,9 +161,11 @@ TopologyOutcome verdict_of(const Clusters& clusters, const Rules& rules, Topolog
     return {TopologyOutcome::lost, Tone::bad,
             fill(texts::fate_lost, {{"amount", dollars_text(missing)}})};
   if (const auto versions = clusters.undecided(topology); !versions.empty()) {
+    const Text question =
+        versions[0].value == versions[1].value ? texts::fate_conflict : texts::either_balance;
     return {TopologyOutcome::conflict, Tone::bad,
-            fill(texts::either_balance, {{"first", dollars_text(versions[0].value)},
-                                         {"second", dollars_text(versions[1].value)}})};
+            fill(question, {{"first", dollars_text(versions[0].value)},
+                            {"second", dollars_text(versions[1].value)}})};
   }
   if (outcome_of(clusters, rules, topology).kind != TopologyOutcome::merged ||
       clusters.moving(topology))

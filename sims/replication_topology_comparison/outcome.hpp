@@ -25,8 +25,6 @@ struct TopologyOutcome {
   } kind = none;
   Tone tone = Tone::plain;
   std::string headline{}, detail{};  // each short enough for a phone's column
-
-  bool has_kept_both() const { return kind == ordered || kind == merged; }
 };
 
 /// A client's last deposit, as that client sees it.
@@ -34,9 +32,8 @@ struct Receipt {
   enum Standing : std::uint8_t { unsent, uncertain, safe, wronged } standing = unsent;
   std::size_t write = 0;  // its number, or 0 if the client has yet to make one
   std::int64_t amount = 0, before = 0, after = 0;
-  std::size_t acks = 0;     // from leaderless nodes
-  bool is_sibling = false;  // it is one of two conflicting versions
-  bool is_in_hand = true;   // the client has more nodes to take it to
+  std::size_t acks = 0;    // from leaderless nodes
+  bool is_in_hand = true;  // the client has more nodes to take it to
   bool is_acknowledged = false, is_gone = false, has_won = false;
   Text fate{}, remark{};  // what has become of it, and what the client says about that
   Text entry{};           // its line in the ledger of a race
@@ -59,6 +56,8 @@ std::string balances_text(const Clusters& clusters, Topology topology);
 std::optional<double> both_leaders_ms(const Clusters& clusters);
 /// Whether the node is up and holds the database's latest write.
 bool has_latest_write(const Clusters& clusters, Topology topology, NodeId node);
+/// How many acknowledged writes the database has lost.
+int acknowledged_losses(const Clusters::Database& database);
 /// How many live nodes have the database's latest write.
 int live_copies(const Clusters& clusters, Topology topology);
 

@@ -55,8 +55,7 @@ StatusLine ReplicationTopologyComparison::status_line() const {
     const {
   const std::vector<Mark>& marks = record_.marks();
   for (const NodeId node : World::all) {
-    if (rejection_by(node) != Clusters::Rejection::none)
-      return {fill(texts::full_stop, {{"sentence", marks.back().words}})};
+    if (rejection_by(node) != Clusters::Rejection::none) return {as_sentence(marks.back().words)};
   }
   if (protocol_.single().live() == 0) return {texts::all_down, restart(protocol_)};
   if (topology_ == Topology::single_leader && protocol_.is_failover_pending())
@@ -166,12 +165,16 @@ ReplicationTopologyComparison::Status ReplicationTopologyComparison::status_of_w
     if (note(topology_) == texts::spreading.view() &&
         live_copies(protocol_, topology_) < static_cast<int>(database.live()) &&
         !rules_.write_to_all)
-      return {fill(texts::full_stop, {{"sentence", texts::spreading}})};
+      return {as_sentence(texts::spreading)};
     const bool is_usual = !rules_.holds_copies && !protocol_.has_had_crash();
     return {fill(is_usual ? texts::flows[index] : texts::write_goes, names)};
   }
   const Idea next = idea_after_write(protocol_);
-  switch (outcome(topology_).kind) {
+  const TopologyOutcome::Kind kind = outcome(topology_).kind;
+  if ((kind == TopologyOutcome::lost || kind == TopologyOutcome::overwritten) &&
+      acknowledged_losses(database) == 0)
+    return {texts::lost_unacknowledged, next};
+  switch (kind) {
     case TopologyOutcome::conflict:
       return {texts::decide};
     case TopologyOutcome::lost:

@@ -40,13 +40,6 @@ std::optional<Status> rejected(const Attempt& attempt, std::string_view id, Text
   return std::nullopt;
 }
 
-bool lost_acknowledged_write(const Clusters::Database& database) {
-  for (const auto& write : database.writes()) {
-    if (write.lost && write.confirmed) return true;
-  }
-  return false;
-}
-
 Status write_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   if (const auto miss = rejected(attempt, "not-leader", texts::write_replica)) return *miss;
   // A URL can start the story in any topology.
@@ -108,10 +101,7 @@ Status quorum_goal(const Attempt& attempt, const ReplicationTopologyComparison& 
 }
 
 bool has_race_ended_in(const ReplicationTopologyComparison& banks, TopologyOutcome::Kind kind) {
-  return !banks.moving() &&
-         banks.outcome(Topology::single_leader).kind == TopologyOutcome::ordered &&
-         banks.outcome(Topology::multi_leader).kind == kind &&
-         banks.outcome(Topology::leaderless).kind == kind;
+  return banks.has_finished_race() && banks.outcome(Topology::leaderless).kind == kind;
 }
 
 Status last_write_wins_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
@@ -119,7 +109,7 @@ Status last_write_wins_goal(const Attempt& attempt, const ReplicationTopologyCom
   if (!banks.has_only_the_race()) return tasks::lost(texts::other_deposits);
   if (banks.moving()) return tasks::note(texts::race_running);
   return has_race_ended_in(banks, TopologyOutcome::overwritten) &&
-                 lost_acknowledged_write(banks.clusters().leaderless())
+                 acknowledged_losses(banks.clusters().leaderless()) > 0
              ? tasks::won(texts::last_write_wins_result)
              : Status{};
 }
@@ -141,8 +131,8 @@ Status crdt_goal(const Attempt& attempt, const ReplicationTopologyComparison& ba
 
 Status outlive_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   const auto& bank = banks.clusters().single();
-  if (lost_acknowledged_write(bank)) return tasks::won(texts::outlive_result);
-  if (bank.writes().front().lost) return tasks::lost(texts::outlive_unacknowledged);
+  if (acknowledged_losses(bank) > 0) return tasks::won(texts::outlive_result);
+  if (bank.writes().front().lost) return tasks::lost(texts::lost_unacknowledged);
   if (banks.moving()) return {};
   const int crashes_left = outlive_crashes - attempt.count("node-*");
   const int copies = live_copies(banks.clusters(), Topology::single_leader);
@@ -259,6 +249,7 @@ const tasks::Story& replication_topology_comparison_story() {
                  .start = "concurrent-all ...",
                  .controls = "conflicts,concurrent-all",
                  .shows = show(Layout::race),
+                 .correct = 2,
                  .goal = goal<crdt_goal>,
                  .solution = "conflicts=merge +900 concurrent-all ..."}},
       .puzzles = {{.texts = texts::tasks::outlive(),

@@ -137,8 +137,8 @@ class Bank : Diagram {
     board_.shows(Part::cable) ? draw_regions() : draw_ground(board_, client_.ground, 1.3f * em_);
     draw_heading();
     draw_copy_wires();
-    // Beside two clients' reads, there is no room for these.
-    const bool has_synced = shape_ != Shape::shared_peers && draw_anti_entropy_wires();
+    // With two clients, these would cross their reads or bypass the cable.
+    const bool has_synced = is_alone_ && draw_anti_entropy_wires();
     draw_write_wires();
     for (const NodeId node : World::all) draw_node(node);
     draw_held_copies();
@@ -293,10 +293,9 @@ class Bank : Diagram {
 
   // The write quorum, anti-entropy, and the nodes that each client read.
   void draw_quorum(bool has_synced) const {
-    const NamedValues names = {
-        {"r", model_.rules().r}, {"w", model_.rules().w}, {"acks", receipts_[0].acks}};
+    const NamedValues names = {{"w", model_.rules().w}, {"acks", receipts_[0].acks}};
     if (shape_ == Shape::regions) {
-      const Point at{plan_.east_x, (nodes_.leader_y + nodes_.row_y) / 2 + 3};
+      const Point at = between(seats_[0], seats_[2], 0.5f);
       draw_stepper(board_, at, "w", Color::peer, 3 * em_);
       return void(board_.text(at, fill(texts::badge_w, names), {Size::subhead}));
     }
@@ -312,9 +311,6 @@ class Bank : Diagram {
                              fill(texts::quorum_count, names),
                              receipts_[0].is_acknowledged ? Color::good : Color::write));
     }
-    if (database_.writes().empty())
-      draw_note(board_, below(bounds_of(2), 1.3f), fill(texts::reads_go_here, names), Align::center,
-                17 * em_);
     float y = bounds_of(0).bottom() + 0.8f * radius_;
     for (const std::size_t write : clusters_.recent_writes(topology_, true)) {
       const Text name = name_of_client(clusters_.deposits(topology_)[write - 1].client);

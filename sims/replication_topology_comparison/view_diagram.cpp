@@ -121,10 +121,7 @@ void Diagram::draw_held_copies(bool can_deliver) const {
     if (style_.is_large) copy.label = server_for(*source).value;
     if (const std::uint32_t write = database_.version(*source))
       copy.color = color_of(clusters_.deposits(topology_)[write - 1].client);
-    if (!clusters_.siblings(topology_, *source).empty()) {
-      copy.color = Color::down;
-      if (style_.is_large) copy.label = texts::both_versions;
-    }
+    if (!clusters_.siblings(topology_, *source).empty()) copy.color = Color::down;
     if (can_deliver)
       copy.deliver = {{phrase({"deliver-", node + 1}), {}},
                       fill(texts::deliver_to, {{"node", node + 1}})};

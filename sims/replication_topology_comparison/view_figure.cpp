@@ -128,6 +128,12 @@ class ComparedPanel : Panel {
       }
     } else if (outcome.kind > TopologyOutcome::replicated && !clusters_.moving(topology_)) {
       draw_label(board_, foot, outcome.headline, tone_color(outcome.tone, Color::down));
+    } else if (const std::size_t count = clusters_.single().writes().size();
+               count != clusters_.multi().writes().size() ||
+               count != clusters_.leaderless().writes().size()) {
+      // Unequal balances would otherwise look like lost deposits.
+      draw_tag(board_, foot, fill(texts::writes_sent, {{"count", database_.writes().size()}}),
+               Color::down);
     }
   }
 };
@@ -171,7 +177,11 @@ void draw_score(Board& board, const FigurePlan& plan, const texts::Score& score,
 
 void draw_comparison(Board& board, const ReplicationTopologyComparison& model) {
   const FigurePlan& plan = board.pick(wide_figure, narrow_figure);
-  const float em = board.em(), row_height = board.stretch(plan.score_height);
+  const bool has_chips = !board.canvas().hides_chips && board.offers({node_id(0), false});
+  // The chips take their room from the scorecards first.
+  const float em = board.em(),
+              row_height = std::max(plan.score_height.least,
+                                    board.stretch(plan.score_height) - (has_chips ? 0.6f * em : 0));
   Box area = board.bounds().inset_by(2);
   Box notes = cut_bottom(area, 2.7f * em).middle(area.width, plan.indent);
   cut_top(notes, 0.3f * em);
@@ -184,8 +194,7 @@ void draw_comparison(Board& board, const ReplicationTopologyComparison& model) {
   Box scores = cut_bottom(area, 4 * row_height);
   for (const texts::Score& score : texts::scores)
     draw_score(board, plan, score, cut_top(scores, row_height));
-  if (!board.canvas().hides_chips && board.offers({node_id(0), false}))
-    draw_crash_chips(board, plan, model.clusters(), cut_bottom(area, 2.4f * em));
+  if (has_chips) draw_crash_chips(board, plan, model.clusters(), cut_bottom(area, 2.4f * em));
   cut_bottom(area, 1.15f * em);
   // The highlighted panel goes last, so that its deposit can be dragged over the others.
   for (const Topology topology : all_topologies) {

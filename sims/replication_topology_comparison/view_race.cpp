@@ -73,11 +73,10 @@ class RacingPanel : Panel {
 // How each kind of bank dealt with the two deposits.
 void draw_ledgers(Board& board, const ReplicationTopologyComparison& model, const RacePlan& plan) {
   const TopologyOutcome outcome = model.outcome(Topology::leaderless);
-  const bool is_merged = outcome.has_kept_both();
+  const bool is_merged = outcome.kind == TopologyOutcome::merged;
   Box rest = moved(plan.panels, {0, plan.panels.height + 2.5f * board.em()});
   const Box left = cut_left(rest, third_of(rest, Topology::single_leader, plan.panel.gap).width);
-  if (model.outcome(Topology::single_leader).has_kept_both())
-    draw_label(board, above(left, 0.5f), texts::no_loss, Color::good);
+  draw_label(board, above(left, 0.5f), texts::no_loss, Color::good);
   draw_stamp(board, above(rest, 0.1f), is_merged ? std::string{texts::no_loss} : outcome.headline,
              tone_color(outcome.tone, Color::down));
   const Box corner = cut_right(rest, 0.9f * plan.witness_height);

@@ -21,40 +21,6 @@ namespace {
 constexpr Unit ms_unit{milliseconds_unit.name, 1, 1};
 constexpr Unit reads_unit{percent_unit.name, 100, 1};
 
-std::string who_leads(const Clusters& clusters, Topology topology, std::size_t w) {
-  const Text title = title_of(topology);
-  if (topology == Topology::leaderless)
-    return fill(texts::all_equal, {{"topology", title}, {"w", w}});
-  std::vector<int> leaders;
-  for (const NodeId node : World::all) {
-    const bool leads = clusters.of(topology).role(node) == distributed::replication::Role::leader &&
-                       clusters.up(node);
-    if (leads) leaders.push_back(static_cast<int>(node) + 1);
-  }
-  if (leaders.empty()) return fill(texts::nobody_leads, {{"topology", title}});
-  return fill(
-      texts::who_leads,
-      {{"topology", title}, {"numbers", list_of_numbers(leaders)}, {"count", leaders.size()}});
-}
-
-// Screen readers announce only the sentences that have changed, so each one names its topology.
-std::string measurements_in_words(Topology topology, const Figures& figures) {
-  std::string text;
-  const auto add = [&](Text sentence, double figure) {
-    text = joined(text, fill(sentence, {{"topology", title_of(topology)},
-                                        {"ms", number_text(figure, 1)},
-                                        {"percent", number_text(figure, 1)}}));
-  };
-  if (figures.latency_ms) add(texts::told_waited, *figures.latency_ms);
-  if (figures.everywhere_ms) add(texts::told_had_after, *figures.everywhere_ms);
-  if (figures.everywhere_ms && figures.stale_share) {
-    add(texts::told_missed, *figures.stale_share * 100);
-  }
-  return figures.latency_ms
-             ? text
-             : joined(fill(texts::told_no_answer_yet, {{"topology", title_of(topology)}}), text);
-}
-
 std::vector<Metric> scorecard_of(Topology topology) {
   std::vector<Metric> metrics;
   for (const auto& score : texts::scores) {
@@ -81,8 +47,7 @@ std::optional<double> ReplicationTopologyComparison::latency_ms(Topology topolog
 
 std::vector<Metric> ReplicationTopologyComparison::metrics() const {
   std::vector<Metric> metrics = measured(topology_);
-  double lost = 0;
-  for (const auto& write : protocol_.of(topology_).writes()) lost += write.lost && write.confirmed;
+  const double lost = acknowledged_losses(protocol_.of(topology_));
   metrics.push_back({"lostWrites", texts::confirmed_lost, lost, {stage_texts::unit_writes, 1, 0}});
   return metrics;
 }
@@ -177,23 +142,44 @@ std::string ReplicationTopologyComparison::describe() const {
     if (!protocol_.up(node)) text = joined(text, fill(texts::is_down, {{"node", node_name(node)}}));
   }
   for (const Topology topology : all_topologies) {
-    text = joined(text, who_leads(protocol_, topology, rules_.w));
+    const Database& database = protocol_.of(topology);
+    const TopologyOutcome result = outcome(topology);
+    std::vector<int> leaders;
+    for (const NodeId node : World::all) {
+      if (database.role(node) == distributed::replication::Role::leader && protocol_.up(node))
+        leaders.push_back(static_cast<int>(node) + 1);
+    }
+    // Screen readers announce only the sentences that have changed, so each one names its topology.
+    const auto add = [&](Text sentence, double figure = 0) {
+      const std::string rounded = number_text(figure, 1);
+      text = joined(text, fill(sentence, {{"topology", title_of(topology)},
+                                          {"w", rules_.w},
+                                          {"numbers", list_of_numbers(leaders)},
+                                          {"headline", result.headline},
+                                          {"detail", result.detail},
+                                          {"count", static_cast<int>(figure)},
+                                          {"ms", rounded},
+                                          {"percent", rounded},
+                                          {"time", ms_text(figure)}}));
+    };
+    const Text leadership = leaders.empty() ? texts::nobody_leads : texts::who_leads;
+    add(topology == Topology::leaderless ? texts::all_equal : leadership,
+        static_cast<double>(leaders.size()));
     text = joined(text, metrics_as_sentences(scorecard_of(topology)));
     if (topology != Topology::single_leader)
-      text = joined(text, texts::footnotes[topology == Topology::leaderless].in_full);
-    const Database& database = protocol_.of(topology);
+      add(texts::footnotes[topology == Topology::leaderless].in_full);
     const auto figures = database.figures();
     if (!figures) continue;
-    text = joined(text, fill(texts::told_write, {{"topology", title_of(topology)},
-                                                 {"count", database.writes().size()}}));
-    if (const TopologyOutcome result = outcome(topology); result.kind != TopologyOutcome::none) {
-      text = joined(text, fill(texts::told_outcome, {{"topology", title_of(topology)},
-                                                     {"headline", result.headline},
-                                                     {"detail", result.detail}}));
+    add(texts::told_write, static_cast<double>(database.writes().size()));
+    if (result.kind != TopologyOutcome::none) add(texts::told_outcome);
+    add(figures->latency_ms ? texts::told_waited : texts::told_no_answer_yet,
+        figures->latency_ms.value_or(0));
+    if (figures->everywhere_ms) {
+      add(texts::told_had_after, *figures->everywhere_ms);
+      if (figures->stale_share) add(texts::told_missed, *figures->stale_share * 100);
     }
-    text = joined(text, measurements_in_words(topology, *figures));
     if (const auto both = both_leaders_ms(protocol_); both && topology == Topology::multi_leader)
-      text = joined(text, fill(texts::told_both_leaders, {{"time", ms_text(*both)}}));
+      add(texts::told_both_leaders, *both);
   }
   return text;
 }

@@ -163,7 +163,7 @@ test('the topologies play as specified, and their status line stays true', async
     if (writes === 0) return [sentence(topologies.opening), sentence(topologies.status_idle, { topology: name, description })];
     return [
       !isSettled && sentence(flow, topology === 'leaderless' ? { w: 3, count: 3 } : {}),
-      !isSettled && topology === 'leaderless' && sentence(topologies.full_stop, { sentence: topologies.spreading }),
+      !isSettled && topology === 'leaderless' && sentence(`${topologies.spreading}.`),
       sentence(waitedFor, { time: `${measured.clientLatencyMs} ms` }),
     ];
   });

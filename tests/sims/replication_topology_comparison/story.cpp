@@ -206,6 +206,37 @@ TEST_CASE("An attempt that can no longer succeed says so at once",
                         {"ghost", "ann-to-1 ... ann-to-2 ...", texts::ghost_too_late}});
 }
 
+TEST_CASE("The status line says when a lost deposit was never acknowledged",
+          "[replication-topology-comparison][tasks]") {
+  for (const auto& [task, moves, news] :
+       {std::tuple{"outlive", "node-1=false ...", texts::lost_unacknowledged},
+        {"ghost", "ann-to-1 ... ben-to-4 ... sync ...", texts::lost_unacknowledged},
+        {"crash", "node-1=false ...", texts::lost_for_good}}) {
+    Session session{topology_sim(), 1};
+    play::open_task(session, task);
+    play::moves(session, moves);
+    CHECK(session.model().status_line().news == news.view());
+  }
+}
+
+TEST_CASE("Equal balances in conflict aren't stamped as a choice",
+          "[replication-topology-comparison][tasks]") {
+  play::check_outcomes(topology_sim().id, {{"conflict",
+                                            "ann-to-1 ... ann-to-3 ... deliver-3 ...",
+                                            texts::conflict_result,
+                                            {texts::fate_conflict}}});
+}
+
+TEST_CASE("Panels count their writes if they were sent different numbers",
+          "[replication-topology-comparison]") {
+  Session session{topology_sim(), 1};
+  session.play_freely();
+  check_labels(session, fill(texts::writes_sent, {{"count", 0}}), 0);
+  play::moves(session, "simulate-write ... write-all ...");
+  check_labels(session, fill(texts::writes_sent, {{"count", 2}}), 1);
+  check_labels(session, fill(texts::writes_sent, {{"count", 1}}), 2);
+}
+
 TEST_CASE("The board shows what decides each puzzle", "[replication-topology-comparison][tasks]") {
   play::check_outcomes(topology_sim().id, {{"ghost",
                                             "ann-to-2 ... ben-to-1 ...",
