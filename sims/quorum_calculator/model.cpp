@@ -176,9 +176,8 @@ bool QuorumCalculator::needs_luck() const {
 }
 
 bool QuorumCalculator::can_read_past() const {
-  const auto up = [](const std::vector<int>& nodes) { return static_cast<int>(nodes.size()); };
-  return !quorum_.consistent() &&
-         (up(store_.live()) >= quorum_.w + quorum_.r || up(store_.missed()) >= quorum_.r);
+  return !quorum_.consistent() && (std::ssize(store_.live()) >= quorum_.w + quorum_.r ||
+                                   std::ssize(store_.missed()) >= quorum_.r);
 }
 
 // Completes the current request instantly.
@@ -186,12 +185,6 @@ void QuorumCalculator::finish() {
   catch_up();
   store_.finish();
   leap({.origin = now(), .slow_motion = 0});
-}
-
-void QuorumCalculator::finish_copies() {
-  if (store_.late() == 0) return;
-  store_.let_arrive();
-  finish();
 }
 
 void QuorumCalculator::leap(const RunMapping& run) {
@@ -218,7 +211,10 @@ void QuorumCalculator::write() {
 }
 
 void QuorumCalculator::begin_write() {
-  finish_copies();
+  if (store_.late() > 0) {
+    store_.let_arrive();
+    finish();
+  }
   sales_.clear();
 }
 

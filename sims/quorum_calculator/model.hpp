@@ -129,7 +129,6 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   void let_arrive();
   void catch_up() { store_.run((now() + ahead_).count()); }
   void finish();
-  void finish_copies();
   void leap(const RunMapping& run);
   void note(const RunMapping& run);
   void note(const Store::News& news, Milliseconds at);

@@ -57,10 +57,11 @@ std::string QuorumCalculator::status() const {
   if (write->needed != quorum_.w)
     return fill(texts::next_write, {{"w", quorum_.w}, {"earlier", write->needed}});
   const int late = store_.late(), missed = static_cast<int>(store_.missed().size());
-  const Text news = missed >= quorum_.r ? texts::written_can_miss
-                    : late > 0          ? texts::written_some
-                    : missed > 0        ? texts::written_not_all
-                                        : texts::written_all;
+  const bool only_quorum_has_it = quorum_.w + missed + down() >= quorum_.n;
+  const Text news = missed >= quorum_.r              ? texts::written_can_miss
+                    : late > 0 && only_quorum_has_it ? texts::written_some
+                    : missed > 0                     ? texts::written_not_all
+                                                     : texts::written_all;
   return fill(
       news,
       {{"w", quorum_.w}, {"r", quorum_.r}, {"price", price}, {"late", late}, {"missed", missed}});
@@ -74,18 +75,15 @@ std::string QuorumCalculator::status_after(const Request& read) const {
     return fill(quorum_.consistent() ? texts::stale_earlier_w : texts::stale,
                 {{"old", price}, {"price", price_of(read.confirmed)}, {"w", read.waited_for}});
   }
-  if (read.version > read.confirmed) {
-    const bool has_failed = store_.last_write()->over;
-    return fill(has_failed ? texts::failed_but_read : texts::unfinished_but_read,
-                {{"price", price}});
-  }
-  if (needs_luck()) return fill(texts::fresh_by_luck, {{"price", price}});
-  if (store_.all_have_latest()) return fill(texts::fresh_everywhere, {{"price", price}});
   const std::vector<int> both = overlap();
-  if (both.empty() || store_.missed().empty())
-    return fill(texts::fresh_among_confirmed, {{"price", price}});
-  return fill(texts::fresh_by_rule,
-              {{"price", price}, {"count", both.size()}, {"numbers", node_numbers(both)}});
+  const bool is_unacknowledged = read.version > read.confirmed;
+  const Text news = is_unacknowledged && store_.last_write()->over ? texts::failed_but_read
+                    : is_unacknowledged                            ? texts::unfinished_but_read
+                    : needs_luck()                                 ? texts::fresh_by_luck
+                    : store_.all_have_latest()                     ? texts::fresh_everywhere
+                    : both.empty() || store_.missed().empty()      ? texts::fresh_among_confirmed
+                                                                   : texts::fresh_by_rule;
+  return fill(news, {{"price", price}, {"count", both.size()}, {"numbers", node_numbers(both)}});
 }
 
 }  // namespace microsims

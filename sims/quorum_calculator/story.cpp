@@ -54,12 +54,10 @@ Status asked_fresh_replica(const QuorumCalculator& model) {
 Status write_goal(const Attempt&, const QuorumCalculator& model) {
   const auto& write = model.store().last_write();
   if (!write || (write->over && !write->succeeded)) return {};
-  if (!write->succeeded) {
-    return note(texts::write_waiting, {{"answers", write->answered.size()}, {"w", write->needed}});
-  }
-  if (write->needed == model.quorum().n)
-    return won(texts::write_result_all, {{"w", write->needed}});
-  return won(texts::write_result, {{"w", write->needed}, {"n", model.quorum().n}});
+  const int w = write->needed, n = model.quorum().n;
+  if (!write->succeeded)
+    return note(texts::write_waiting, {{"answers", write->answered.size()}, {"w", w}});
+  return won(w == n ? texts::write_result_all : texts::write_result, {{"w", w}, {"n", n}});
 }
 
 Status read_goal(const Attempt& attempt, const QuorumCalculator& model) {

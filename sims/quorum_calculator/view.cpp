@@ -88,10 +88,8 @@ Box draw_reader(Board& board, const QuorumCalculator& model, const Box& area) {
   const Sale* sale = model.current_sale();
   const Box client = draw_client(board, inside(area, Side::below, 0.5f),
                                  sale ? with_price(texts::reader, sale->version) : texts::reader);
-  if (model.has_failed(false)) {
-    draw_outcome(board, client, texts::failed, Color::bad);
-  } else if (sale && sale->is_stale) {
-    draw_outcome(board, client, texts::stale_stamp, Color::bad);
+  if (sale ? sale->is_stale : model.has_failed(false)) {
+    draw_outcome(board, client, sale ? texts::stale_stamp : texts::failed, Color::bad);
   } else if (sale) {
     draw_outcome(board, client,
                  fill(texts::consulted, {{"count", model.store().last_read()->needed}}),

@@ -10,6 +10,15 @@ namespace {
 using namespace cast;
 namespace texts = quorum_calculator_texts;
 
+// The bottom of the board, which the quorums share with the receipts.
+struct CheckoutPlan {
+  float quorums_width, first_x, second_x = 0;
+  float customer_height = 0;  // 0 leaves the customers out
+  Size caption = Size::label;
+  Placement stamp{Side::below, -1};
+  float footer_ems = 1;
+};
+
 struct CafePlan {
   // Dev's ticket and the replicas, with customers below them and without.
   struct Office {
@@ -17,39 +26,39 @@ struct CafePlan {
   } above_customers, alone;
   float ticket_width, dev_height, speech_width;
   float receipts_top, receipt_width;
-  float only_receipt_x, first_receipt_x, second_receipt_x;
-  float customer_height;
-  float quorums_top, quorums_width;
-  bool is_roomy;  // with a single receipt, the caption is larger and a stamp goes on the side
+  float quorums_top, caption_ems;
+  CheckoutPlan one_receipt, two_receipts;
 };
-constexpr CafePlan wide_cafe{.above_customers = {.ticket_top = 4, .shelf_y = 256, .radius = 57},
-                             .alone = {.ticket_top = 58, .shelf_y = 364, .radius = 72},
-                             .ticket_width = 150,
-                             .dev_height = 96,
-                             .speech_width = 240,
-                             .receipts_top = 426,
-                             .receipt_width = 144,
-                             .only_receipt_x = 760,
-                             .first_receipt_x = 588,
-                             .second_receipt_x = 826,
-                             .customer_height = 142,
-                             .quorums_top = 402,
-                             .quorums_width = 470,
-                             .is_roomy = true};
-constexpr CafePlan narrow_cafe{.above_customers = {.ticket_top = 4, .shelf_y = 163, .radius = 31},
-                               .alone = {.ticket_top = 69, .shelf_y = 260, .radius = 34},
-                               .ticket_width = 92,
-                               .dev_height = 64,
-                               .speech_width = 76,
-                               .receipts_top = 282,
-                               .receipt_width = 88,
-                               .only_receipt_x = 284,
-                               .first_receipt_x = 222,
-                               .second_receipt_x = 334,
-                               .customer_height = 104,
-                               .quorums_top = 270,
-                               .quorums_width = 218,
-                               .is_roomy = false};
+constexpr CafePlan wide_cafe{
+    .above_customers = {.ticket_top = 4, .shelf_y = 256, .radius = 57},
+    .alone = {.ticket_top = 58, .shelf_y = 364, .radius = 72},
+    .ticket_width = 150,
+    .dev_height = 96,
+    .speech_width = 240,
+    .receipts_top = 426,
+    .receipt_width = 144,
+    .quorums_top = 402,
+    .caption_ems = 1.7f,
+    .one_receipt = {.quorums_width = 470,
+                    .first_x = 760,
+                    .customer_height = 142,
+                    .caption = Size::subhead,
+                    .stamp = {Side::left, -1.3f, Flush::end},
+                    .footer_ems = 0.4f},
+    .two_receipts = {
+        .quorums_width = 479, .first_x = 588, .second_x = 826, .customer_height = 142}};
+constexpr CafePlan narrow_cafe{
+    .above_customers = {.ticket_top = 4, .shelf_y = 163, .radius = 31},
+    .alone = {.ticket_top = 69, .shelf_y = 260, .radius = 34},
+    .ticket_width = 92,
+    .dev_height = 64,
+    .speech_width = 76,
+    .receipts_top = 282,
+    .receipt_width = 88,
+    .quorums_top = 270,
+    .caption_ems = 2.7f,
+    .one_receipt = {.quorums_width = 218, .first_x = 284, .customer_height = 104},
+    .two_receipts = {.quorums_width = 155, .first_x = 222, .second_x = 334}};
 
 // How far Dev's write has come, beside his ticket.
 void draw_progress(Board& board, const QuorumCalculator& model, const Box& ticket) {
@@ -126,10 +135,9 @@ void draw_coffee(Board& board, Point at, float scale) {
 }
 
 // A customer and their receipt, which is blank until `sale` has happened.
-void draw_checkout(Board& board, const QuorumCalculator& model, const CafePlan& plan, float x,
-                   const Sale* sale) {
+void draw_checkout(Board& board, const QuorumCalculator& model, const CafePlan& plan,
+                   const CheckoutPlan& checkout, float x, const Sale* sale) {
   const std::size_t customer = (sale ? sale->customer : model.customers()) % 3;
-  const bool has_two = board.shows(Part::two_receipts), stamps_beside = plan.is_roomy && !has_two;
   const bool is_wrong = sale && (sale->is_stale || sale->went_back);
   const Box receipt = draw_paper(
       board, {.top = {x, plan.receipts_top},
@@ -139,58 +147,56 @@ void draw_checkout(Board& board, const QuorumCalculator& model, const CafePlan& 
               .color = is_wrong ? Color::bad
                        : sale   ? Color::read
                                 : Color::idle,
-              .footer = stamps_beside ? 0.4f * board.em() : board.em()});
+              .footer = checkout.footer_ems * board.em()});
   const Text verdict = !sale            ? (model.has_failed(false) ? texts::failed : Text{})
                        : sale->is_stale ? texts::stale_stamp
                        : is_wrong       ? texts::older_stamp
                                         : Text{};
-  if (!verdict.empty()) {
-    draw_stamp(board, stamps_beside ? left_of(receipt, -1.3f, Flush::end) : below(receipt, -1),
-               verdict);
-  }
+  if (!verdict.empty()) draw_stamp(board, checkout.stamp(receipt), verdict);
   if (!sale && !model.picked().empty()) {
     draw_tag(board, below(receipt, -0.6f),
              fill(texts::count_picked, {{"count", model.picked().size()}, {"r", model.quorum().r}}),
              Color::read);
   }
 
-  if (has_two && !plan.is_roomy) return;
+  if (checkout.customer_height == 0) return;
   const DrawnPerson person =
       draw_person(board, {.who = static_cast<Who>(customer),
-                          .feet = {x + plan.receipt_width / 2 + 0.325f * plan.customer_height,
+                          .feet = {x + plan.receipt_width / 2 + 0.325f * checkout.customer_height,
                                    plan.receipts_top + 6 * board.em()},
-                          .height = plan.customer_height,
+                          .height = checkout.customer_height,
                           .mood = sale                      ? Mood::pleased
                                   : model.has_failed(false) ? Mood::wronged
                                                             : Mood::calm,
                           .faces_left = true});
-  if (sale) draw_coffee(board, person.hand, plan.customer_height / 230);
+  if (sale) draw_coffee(board, person.hand, checkout.customer_height / 230);
 }
 
 // The receipts. Returns the x of the one that the next read is for, or the last read was.
-float draw_checkouts(Board& board, const QuorumCalculator& model, const CafePlan& plan) {
+float draw_checkouts(Board& board, const QuorumCalculator& model, const CafePlan& plan,
+                     const CheckoutPlan& checkout) {
   if (!board.shows(Part::two_receipts)) {
-    draw_checkout(board, model, plan, plan.only_receipt_x, model.current_sale());
-    return plan.only_receipt_x;
+    draw_checkout(board, model, plan, checkout, checkout.first_x, model.current_sale());
+    return checkout.first_x;
   }
-  // Each customer steps up once the one before has paid, and the last two are shown.
+  // The last two receipts stay until the next read begins.
   const std::vector<Sale>& sales = model.sales();
-  const std::size_t current = sales.size() - (model.current_sale() ? 1 : 0);
+  const bool is_reading =
+      !model.current_sale() && (!model.picked().empty() || model.store().last_read());
+  const std::size_t current = sales.size() - (is_reading || sales.empty() ? 0 : 1);
   const std::size_t second = std::max<std::size_t>(current, 1);
   const auto sale = [&](std::size_t i) { return i < sales.size() ? &sales[i] : nullptr; };
-  draw_checkout(board, model, plan, plan.first_receipt_x, sale(second - 1));
-  if (!sales.empty()) draw_checkout(board, model, plan, plan.second_receipt_x, sale(second));
-  return current == 0 ? plan.first_receipt_x : plan.second_receipt_x;
+  draw_checkout(board, model, plan, checkout, checkout.first_x, sale(second - 1));
+  if (!sales.empty()) draw_checkout(board, model, plan, checkout, checkout.second_x, sale(second));
+  return current == 0 ? checkout.first_x : checkout.second_x;
 }
 
 // W, N and R, and what they guarantee.
-void draw_rule(Board& board, const QuorumCalculator& model, const CafePlan& plan) {
-  const float em = board.em(), left = 0.4f * em;
-  const bool has_two = board.shows(Part::two_receipts);
-  Box area{left, plan.quorums_top,
-           has_two ? plan.first_receipt_x - 0.7f * plan.receipt_width - left : plan.quorums_width,
+void draw_rule(Board& board, const QuorumCalculator& model, const CafePlan& plan,
+               const CheckoutPlan& checkout) {
+  Box area{0.4f * board.em(), plan.quorums_top, checkout.quorums_width,
            board.bounds().height - plan.quorums_top};
-  const Box caption = cut_bottom(area, plan.is_roomy ? 1.7f * em : 2.7f * em);
+  const Box caption = cut_bottom(area, plan.caption_ems * board.em());
   draw_quorums(board, model, area, board.shows(Part::bars));
   if (!board.shows(Part::bars)) return;
 
@@ -205,19 +211,22 @@ void draw_rule(Board& board, const QuorumCalculator& model, const CafePlan& plan
           ? texts::no_write_quorum
           : fill(w + r > n ? texts::least_overlap : texts::no_overlap, {{"sum", w + r}});
   draw_text(board, inside(caption, Side::below, 0.2f, Flush::start), words, color,
-            {plan.is_roomy && !has_two ? Size::subhead : Size::label});
+            {checkout.caption});
 }
 
 }  // namespace
 
 void draw_cafe(Board& board, const QuorumCalculator& model) {
   const CafePlan& plan = board.pick(wide_cafe, narrow_cafe);
+  const CheckoutPlan& checkout =
+      board.shows(Part::two_receipts) ? plan.two_receipts : plan.one_receipt;
   const bool has_customers = board.has_layout(Layout::cafe);
   const CafePlan::Office& office = has_customers ? plan.above_customers : plan.alone;
-  if (board.shows(Part::bars) || board.shows(Part::steppers)) draw_rule(board, model, plan);
-  const Point reader = has_customers
-                           ? Point{draw_checkouts(board, model, plan), plan.receipts_top - 2}
-                           : Point{board.bounds().bottom_middle()};
+  if (board.shows(Part::bars) || board.shows(Part::steppers))
+    draw_rule(board, model, plan, checkout);
+  const Point reader =
+      has_customers ? Point{draw_checkouts(board, model, plan, checkout), plan.receipts_top - 2}
+                    : Point{board.bounds().bottom_middle()};
   const Box ticket = draw_office(board, model, plan, office.ticket_top);
   draw_replicas(board, model,
                 {.writer = ticket.bottom_middle(),

@@ -89,7 +89,7 @@ namespace {
 
 cast::Tile outcome_of(const OutageStage& stage, bool is_write) {
   const Text words = !stage.succeeded ? texts::office_failed
-                     : is_write       ? texts::outcome_acknowledged
+                     : is_write       ? texts::acknowledged
                      : stage.is_stale ? texts::outcome_stale
                                       : texts::outcome_fresh;
   const bool is_bad = !stage.succeeded || stage.is_stale;

@@ -153,10 +153,10 @@ std::string QuorumCalculator::freshness() const {
   const Control& latency = *controls_.find("latency");
   const std::string& name = latency.options[static_cast<std::size_t>(latency_)].label;
   const Metric fresh = find_metric(waits(), "freshAfter");
-  return quorum_.consistent() ? fill(texts::fresh_by_counting, {{"latency", name}})
-         : *fresh.value > 0
-             ? fill(texts::fresh_later, {{"latency", name}, {"time", value_text(fresh)}})
-             : fill(texts::fresh_at_once, {{"latency", name}});
+  const Text finding = quorum_.consistent() ? texts::fresh_by_counting
+                       : *fresh.value > 0   ? texts::fresh_later
+                                            : texts::fresh_at_once;
+  return fill(finding, {{"latency", name}, {"time", value_text(fresh)}});
 }
 
 void QuorumCalculator::state(Json& json) const {
@@ -214,7 +214,6 @@ std::string QuorumCalculator::describe() const {
     say(texts::told_picked, {{"count", count(picked_)}, {"numbers", node_numbers(picked_)}});
 
   const auto &write = store_.last_write(), &read = store_.last_read();
-  if (!write && !read) return text;
   if (write && !write->over) {
     say(texts::told_write_goes, {{"price", price_of(write->version)},
                                  {"n", quorum_.n},

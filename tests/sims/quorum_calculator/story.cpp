@@ -251,3 +251,17 @@ TEST_CASE("Quorum Calculator: a write that was never sent leaves nothing to roll
   CHECK(play::scene_shows(session, quorum_calculator_texts::failed));
   CHECK_FALSE(play::scene_shows(session, quorum_calculator_texts::not_rolled_back));
 }
+
+TEST_CASE("Playing on accounts for a late delivery", "[quorum-calculator][tasks]") {
+  Session session{quorum_sim(), 1};
+  play::moves(session, "deliver-1 deliver-3 deliver-5 ... deliver-2 ...");
+  CHECK(session.model().status_line().news ==
+        fill(texts::written_not_all, {{"price", price_of(2)}, {"missed", 1}}));
+
+  play::open_task(session, "rewind");
+  play::do_it_for_me(session);
+  play::moves(session, "deliver-2 ...");
+  CHECK(play::scene_shows(session, fill(texts::paid, {{"name", texts::ann}})));
+  play::moves(session, "ask-1");
+  CHECK(play::scene_shows(session, fill(texts::pays, {{"name", texts::cleo}})));
+}
