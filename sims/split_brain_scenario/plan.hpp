@@ -68,7 +68,7 @@ constexpr Plans wide_plans{
              .label_x = 352, .label_width = 250, .low_label_width = 138, .lowest_label = Side::left,
              .timer = {836, 190}, .legend = {40, 36}, .verdict = {252, 172}},
     .bank = {.node_1 = {360, 180}, .node_3 = {640, 424}, .radius = {64, 64},
-             .label_x = 360, .label_width = 230, .low_label_width = 230,
+             .label_x = 370, .label_width = 230, .low_label_width = 230,
              .timer = {840, 226}, .banner = {500, 40}, .prompt = {360, 286},
              .receipt = {387, 316}, .log = {134, 80},
              .client = {.feet = {104, 530}, .height = {166, 166}, .bubble_width = 120,

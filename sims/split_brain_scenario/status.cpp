@@ -137,11 +137,10 @@ Reason SplitBrainScenario::reason_for(NodeId node, bool as_specified) const {
   if (by_votes) return is_healing() ? Reason{} : reason_under_majority(node);
   if (leads && node == 0)
     return {cluster().leaders().size() == 2 ? texts::why_still_leads : Text{}};
-  if (leads) {
-    return {setup_.promotion == Promotion::bully     ? texts::elected_new_leader
-            : setup_.promotion == Promotion::fencing ? texts::why_fenced_first
-                                                     : texts::why_took_over};
-  }
+  if (leads && setup_.promotion == Promotion::fencing) return {};  // the fenced nodes name it
+  if (leads)
+    return {setup_.promotion == Promotion::bully ? texts::elected_new_leader
+                                                 : texts::why_took_over};
   // Among five nodes, it isn't obvious why a replica that lost Node 1 doesn't take over.
   if (as_specified || setup_.nodes() == 3 || sides().beside[node]) return {};
   for (const NodeId leader : cluster().leaders()) {

@@ -17,7 +17,6 @@ constexpr Text transactions[] = {withdrawal, deposit};
 constexpr Text sends[] = {ann_sends, ben_sends}, amounts[] = {ann_amount, ben_amount};
 constexpr Text claims[] = {ann_claims, ben_claims}, complaints[] = {ann_complains, ben_complains};
 constexpr Text missed[] = {missed_ann, missed_ben};
-constexpr Text missed_briefly[] = {missed_withdrawal, missed_deposit};
 constexpr MessageKind messages[] = {{"write", message_write, MarkKind::write},
                                     {"done", message_done, MarkKind::settled},
                                     {"refused", message_refused, MarkKind::lost},

@@ -65,7 +65,6 @@ struct Picture {
     return {board.canvas().tween(phrase({"x", node}), seat.x),
             board.canvas().tween(phrase({"y", node}), seat.y)};
   }
-  Box face_of(NodeId node) const { return box_around(at(node), radius); }
   bool shows(int client) const {
     return plan.client.feet && board.shows(client == 0 ? Part::client_a : Part::client_b) &&
            !(plan.prompt_covers_clients && model.is_syncing());
@@ -141,7 +140,10 @@ struct Picture {
       if (cluster.connected(a, b)) continue;
       const Text words = model.cut_links() > 1 ? texts::heal_all : texts::heal_here;
       return offer(Box::around(link_route(a, b).at(0.5f), em, 1.7f * em),
-                   {words, {{"heal", {}}, texts::heal}}, b == 1 ? Side::below : Side::above);
+                   {words, {{"heal", {}}, texts::heal}},
+                   b == 1   ? Side::below
+                   : a == 1 ? Side::right
+                            : Side::above);
     }
   }
 
@@ -217,7 +219,10 @@ struct Picture {
     }
     const Box token = draw_server(board, server);
     if (const auto by = model.fencer_of(node)) draw_power_cut(*by, node);
-    const Reason why = model.reason_for(node, is_figure);
+    const int client = node == 0 ? 0 : 1;
+    const Reason why = shows_damage && node == model.target_of(client) && model.has_missed(client)
+                           ? Reason{texts::missed[1 - client], Tone::bad}
+                           : model.reason_for(node, is_figure);
     if (!why.words.empty()) draw_reason(node, token, why);
   }
 
@@ -268,6 +273,8 @@ struct Picture {
   }
 
   void draw_log_of(int client) const {
+    if (!plan.log || (plan.has_low_logs && model.in_conflict())) return;
+    if (!is_figure && has_receipt && model.over()) return;  // the final statement replaces the logs
     const NodeId node = model.target_of(client);
     Log log{.top = side_of(client)(at(plan.log)),
             .width = plan.log_width,
@@ -282,13 +289,7 @@ struct Picture {
                              is_lost ? Icon::cross : Icon::none});
       if (log.entries.size() > plan.log_entries) log.entries.erase(log.entries.begin());
     }
-    // In the story, the final statement replaces the logs.
-    const bool has_log = plan.log && !(plan.has_low_logs && model.in_conflict()) &&
-                         (is_figure || !has_receipt || !model.over());
-    const Box holder = has_log ? draw_log(board, log) : face_of(node);
-    if (!shows_damage || !model.has_missed(client)) return;
-    const Text missed = (has_log ? texts::missed : texts::missed_briefly)[1 - client];
-    draw_label(board, below(holder, has_log ? 0.2f : 0.6f), missed, Color::bad);
+    draw_log(board, log);
   }
 
   void draw_writer(int client) const {
