@@ -120,13 +120,8 @@ void GossipProtocolSpread::start_over() {
 // Starts over, but keeps the last run's curve so that the two styles can be compared.
 void GossipProtocolSpread::switch_style() {
   std::optional<OtherStyle> kept = other_style_;
-  if (run_fanout_ == options_.fanout) {
-    if (started_) {
-      kept = OtherStyle{spread_.history(), run_exchange_};
-    } else if (earlier_) {
-      kept = OtherStyle{earlier_->history, run_exchange_};
-    }
-  }
+  if (run_fanout_ == options_.fanout && (started_ || earlier_))
+    kept = OtherStyle{started_ ? spread_.history() : earlier_->history, run_exchange_};
   start_over();
   other_style_ = std::move(kept);
 }

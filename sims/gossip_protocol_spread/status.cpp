@@ -68,9 +68,9 @@ std::string GossipProtocolSpread::outcome() const {
                                   {"before", earlier_->fanout},
                                   {"earlier", rounds_until(live, earlier_->history)}});
   }
-  if (run_fanout_ && loss_percent_ > 0)
-    return fill(texts::despite_loss, {{"loss", loss_percent_}, {"live", live}, {"rounds", needed}});
-  if (!small()) return fill(texts::multiplied, {{"live", live}, {"rounds", needed}});
+  if (const bool is_lossy = run_fanout_ && loss_percent_ > 0; is_lossy || !small())
+    return fill(is_lossy ? texts::despite_loss : texts::multiplied,
+                {{"loss", loss_percent_}, {"live", live}, {"rounds", needed}});
   if (!is_flood_ && !spread_.contacts().empty() && needed < spread_.round())
     return fill(texts::went_on, {{"live", live}, {"rounds", needed}, {"last", spread_.round()}});
   return fill(texts::all_know,

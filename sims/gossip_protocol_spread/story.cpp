@@ -12,6 +12,7 @@ namespace {
 
 namespace texts = gossip_protocol_spread_texts;
 using namespace tasks;
+using Fate = GossipProtocolSpread::Fate;
 using gossip_scene::guarded_node, gossip_scene::message_budget, gossip_scene::Layout,
     gossip_scene::Part;
 
@@ -40,6 +41,11 @@ std::string same_first_round(const GossipProtocolSpread& cluster) {
                  contacts[1].to + 1, " ..."});
 }
 
+Status picks_left(Text sentence, const GossipProtocolSpread& cluster) {
+  return note(sentence, {{"first", name_of(cluster.first())},
+                         {"count", cluster.options().fanout - cluster.picks().size()}});
+}
+
 Status detect_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) {
   if (!cluster.started()) return {};
   const std::string first = name_of(cluster.first());
@@ -50,10 +56,7 @@ Status detect_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) 
         texts::detect_result_all,
         {{"first", first}, {"live", cluster.spread().live()}, {"rounds", rounds_taken(cluster)}});
   }
-  if (cluster.spread().round() == 0) {
-    return note(texts::detect_picking,
-                {{"first", first}, {"count", cluster.options().fanout - cluster.picks().size()}});
-  }
+  if (cluster.spread().round() == 0) return picks_left(texts::detect_picking, cluster);
   if (!cluster.is_between_rounds()) return {};
   return won(texts::detect_result,
              {{"first", first}, {"count", cluster.spread().history()[1] - 1}});
@@ -65,11 +68,7 @@ Status converge_goal(const Attempt&, const GossipProtocolSpread& cluster) {
     return won(texts::converge_result, {{"messages", all}, {"wasted", wasted}, {"rounds", rounds}});
   }
   if (cluster.ticking() || cluster.converged_in()) return {};
-  if (!cluster.picks().empty()) {
-    return note(texts::converge_picking,
-                {{"first", name_of(cluster.first())},
-                 {"count", cluster.options().fanout - cluster.picks().size()}});
-  }
+  if (!cluster.picks().empty()) return picks_left(texts::converge_picking, cluster);
   if (cluster.spread().round() < 2) return {};
   return note(texts::converge_left,
               {{"count", cluster.spread().live() - cluster.shown_informed()}});
@@ -104,16 +103,11 @@ Status stop_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) {
   if (cluster.drops_left() == 0) return note(texts::stop_out_of_drops);
   if (!cluster.is_waiting() || attempt.marks.empty()) return {};
   if (cluster.held_count() == 0) return note(texts::stop_none_held);
-  if (attempt.marks.back().id == "drop") {
-    const auto& dropped = std::get<std::string>(*attempt.marks.back().value);
-    const auto& contacts = cluster.spread().contacts();
-    for (const Message& message : cluster.record().messages()) {
-      if (phrase({"m", message.number}) != dropped) continue;
-      const auto to = static_cast<std::uint32_t>(message.to);
-      for (std::size_t i = 0; i < contacts.size(); ++i) {
-        if (contacts[i].to == to && cluster.is_held(i))
-          return note(texts::stop_other_sender, {{"node", name_of(to)}});
-      }
+  const auto transfers = cluster.transfers();
+  for (const auto& dropped : transfers) {
+    for (const auto& other : transfers) {
+      if (dropped.fate == Fate::lost && other.fate == Fate::held && other.to == dropped.to)
+        return note(texts::stop_other_sender, {{"node", name_of(other.to)}});
     }
   }
   if (attempt.marks.back().id == "round")
@@ -180,18 +174,32 @@ Status secret_goal(const Attempt&, const GossipProtocolSpread& cluster) {
   return lost(texts::secret_leaked, {{"route", route}});
 }
 
-Status budget_goal(const Attempt&, const GossipProtocolSpread& cluster) {
+// Blames the most expensive round, since the last one may have been a good move.
+Status over_budget(const Attempt& attempt, const GossipRun& run) {
+  Status status;
+  std::uint32_t round = 0, most = 0;
+  for (const Mark& move : attempt.moves) {
+    const bool pulled = move.id == "pull-round";
+    if (!pulled && move.id != "push-round") continue;
+    const std::uint32_t informed = run.history()[round++];
+    const std::uint32_t cost = 2 * (pulled ? run.live() - informed : informed);
+    if (cost <= most) continue;
+    most = cost;
+    status = lost(pulled ? texts::budget_over_pulling : texts::budget_over_pushing,
+                  {{"round", round}, {"cost", cost}});
+  }
+  return status;
+}
+
+Status budget_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) {
   const GossipRun& run = cluster.spread();
   if (run.round() == 0) return {};
   const std::size_t cost = run.contacts().size();
   const std::uint32_t before = run.history()[run.round() - 1], gain = run.informed() - before;
-  const bool pulled = cluster.options().exchange == GossipProtocolSpread::Exchange::pull;
   if (!cluster.is_between_rounds())
     return note(texts::budget_sending, {{"round", run.round()}, {"cost", cost}});
-  if (run.exchanges() > message_budget) {
-    return lost(pulled ? texts::budget_over_pulling : texts::budget_over_pushing, {{"cost", cost}});
-  }
-  if (rounds_taken(cluster)) return won(texts::budget_result, {{"messages", run.exchanges()}});
+  if (run.exchanges() > message_budget) return over_budget(attempt, run);
+  if (rounds_taken(cluster)) return won(texts::budget_result);
   // Each remaining node needs a message of its own, and no round costs less than the cheaper style.
   const std::uint32_t missing = run.live() - run.informed();
   const std::uint64_t left = message_budget - run.exchanges();

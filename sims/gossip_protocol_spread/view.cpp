@@ -210,6 +210,7 @@ void draw_style(const Drawing& drawing, Point at, const Chip& chip, std::string_
   draw_meter(board, plan.budget.meter, plan.budget.meter_width,
              board.canvas().tween("spent", static_cast<float>(used) / message_budget), color,
              texts::fact_messages, fill(texts::spent, {{"used", used}, {"most", message_budget}}));
+  if (used > message_budget) draw_stamp(board, plan.budget.crowd.center(), texts::over_budget);
   draw_style(drawing, plan.budget.push, {texts::push_chip, {{"push-round", {}}}, Color::write},
              fill(texts::pushes_sent, {{"count", used - model.pulls()}}), texts::push_rule);
   draw_style(drawing, plan.budget.pull, {texts::pull_chip, {{"pull-round", {}}}, Color::read},

@@ -102,7 +102,8 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
                                     const std::vector<Curve>& curves) {
   for (const Curve& curve : curves) {
     room.trace(plot.route(curve));
-    if (const auto round = curve.converged_in)
+    // Between fanouts, a label has to cross something, and a dashed line matters least.
+    if (const auto round = curve.converged_in; round && !board.shows(Part::fanouts))
       room.trace({plot.at(*round, 0), plot.at(*round, plot.live)});
   }
   for (const Curve& curve : curves) {
@@ -131,7 +132,7 @@ void draw_growth_chart(Board& board, Box box, const GossipProtocolSpread& model)
   const Box ticks = cut_bottom(box, 1.7f * em);
   const Box most = draw_note(board, inside(box, Side::above, 0, Flush::start) + Point{0.2f * em, 0},
                              number_text(live));
-  const Box unit = draw_note(board, inside(ticks, Side::right, 0), texts::axis_rounds);
+  const Box unit = draw_note(board, inside(ticks, Side::right, 0), texts::fact_round);
   cut_left(box, most.width + 0.7f * em);
   Room room{box.inset_by(-1)};
   cut_top(box, most.height / 2);

@@ -120,7 +120,7 @@ void draw_styles(Canvas& canvas, const Box& box, const GossipProtocolSpread& mod
   }
   LineChart chart{.series = {},
                   .y_max = static_cast<float>(model.options().nodes),
-                  .x_name = texts::axis_rounds,
+                  .x_name = texts::fact_round,
                   .y_name = texts::axis_informed_short,
                   .min_x_step = 1};
   for (const Exchange exchange : all_exchanges) {

@@ -55,11 +55,9 @@ std::vector<Metric> GossipProtocolSpread::silences() const {
 }
 
 std::vector<Metric> GossipProtocolSpread::leftovers() const {
-  const auto left_by = [](const char* id, Text label, const RumorRepair::Rumor& rumor) {
-    return Metric{id, label, rumor.course.back(), share_left, rumor.law};
-  };
-  return {left_by("k1", texts::fact_k1, repair().rumors[0]),
-          left_by("k2", texts::fact_k2, repair().rumors[1])};
+  const auto& rumors = repair().rumors;
+  return {{"k1", texts::fact_k1, rumors[0].course.back(), share_left, rumors[0].law},
+          {"k2", texts::fact_k2, rumors[1].course.back(), share_left, rumors[1].law}};
 }
 
 void GossipProtocolSpread::state(Json& json) const {

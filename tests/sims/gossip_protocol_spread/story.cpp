@@ -229,6 +229,25 @@ TEST_CASE("The budget puzzle ends as soon as it can't be won", "[gossip-protocol
   CHECK(play::moves(session, "...") == texts::budget_short);
 }
 
+TEST_CASE("Going over the budget is blamed on the most expensive round",
+          "[gossip-protocol-spread]") {
+  Session session{story_sim(), 1};
+  play::open_task(session, "budget");
+  play::moves(session, "pull-round ... pull-round ...");
+  CHECK(play::scene_shows(session, texts::over_budget));
+  while (!spread_of(session).complete()) play::moves(session, "pull-round ...");
+  CHECK(session.tasks().status().sentence ==
+        fill(texts::budget_over_pulling, {{"round", 1}, {"cost", 2 * 998}}));
+
+  session.act_in_task(&TaskPlayer::restart);
+  while (spread_of(session).exchanges() <= gossip_scene::message_budget)
+    play::moves(session, "push-round ...");
+  const auto& run = spread_of(session);
+  CHECK(
+      session.tasks().status().sentence ==
+      fill(texts::budget_over_pushing, {{"round", run.round()}, {"cost", run.contacts().size()}}));
+}
+
 TEST_CASE("The solution drops only messages that have an envelope", "[gossip-protocol-spread]") {
   Session session{story_sim(), 1};
   play::open_task(session, "stop");
