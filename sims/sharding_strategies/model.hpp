@@ -158,6 +158,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   bool is_hot(int shard, int side) const;
   /// Whether the last query or insert went to this shard.
   bool was_contacted(int shard, int side) const;
+  int shards_contacted(int side) const;
   /// What the last action cost a side, or how it went wrong.
   struct Outcome {
     std::string words, brief;

@@ -15,6 +15,7 @@ enum class Layout {
 enum class Part {
   empty_slot,  ///< for the next shard
   boundary,    ///< to split a range with
+  keys,        ///< to choose the shard key from, after the first insert
   tooltips     ///< for rows and shards
 };
 

@@ -43,11 +43,9 @@ std::string ShardingStrategies::news() const {
       return fill(texts::new_rows, {{"rows", change.rows}});
     case Kind::moved_by_hand:
       return scheme_.strategy == Strategy::geographic ? texts::country_went : texts::logical_went;
-    case Kind::joined:
-    case Kind::left:
-      break;
+    default:
+      return as_sentence(change_summary());
   }
-  return as_sentence(change_summary());
 }
 
 std::string ShardingStrategies::moving_news() const {
@@ -74,6 +72,7 @@ StatusLine ShardingStrategies::status_line() const {
 
 // Queries are brief, and many rows in flight are hard to follow at full speed.
 double ShardingStrategies::time_scale() const {
+  if (!moving()) return 2;  // the pauses between a design's tests
   if (query_in_flight()) return 0.4;
   return clock_ < departures().end() && departures().count > 20 ? 0.5 : 1;
 }

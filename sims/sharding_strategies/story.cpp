@@ -1,7 +1,5 @@
 // The story: the learner grows, queries and fills one table under each strategy, and then picks a design.
 
-#include <algorithm>
-
 #include "sharding_strategies/model.hpp"
 #include "sharding_strategies/staging.hpp"
 #include "sharding_strategies/texts.hpp"
@@ -13,11 +11,6 @@ namespace texts = sharding_strategies_texts;
 using distributed::Column, distributed::QueryKind, distributed::Strategy;
 using sharding_scene::Layout, sharding_scene::Part;
 using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
-
-std::size_t largest_shard(const ShardingStrategies& table) {
-  const std::vector<std::size_t> counts = table.table().counts();
-  return *std::max_element(counts.begin(), counts.end());
-}
 
 // The result of adding one shard, once its rows have arrived.
 Status added_shard(const Attempt& attempt, const ShardingStrategies& table, Text progress,
@@ -53,8 +46,10 @@ Status scan_goal(const Attempt& attempt, const ShardingStrategies& table) {
   return won(texts::scan_result, {{"asked", table.asked()->shards.size()}});
 }
 
-Status signup_goal(const Attempt& attempt, const ShardingStrategies&) {
-  return attempt.count("inserted") > 0 ? won(texts::signup_result) : Status{};
+Status signup_goal(const Attempt& attempt, const ShardingStrategies& table) {
+  if (attempt.count("inserted") == 0) return {};
+  const bool has_spread = !table.asked() && !table.moving() && table.shards_contacted(0) > 1;
+  return has_spread ? won(texts::signup_result) : note(texts::signup_hot);
 }
 
 Status lookup_goal(const Attempt& attempt, const ShardingStrategies& table) {
@@ -66,7 +61,7 @@ Status lookup_goal(const Attempt& attempt, const ShardingStrategies& table) {
 Status balance_goal(const Attempt& attempt, const ShardingStrategies& table) {
   if (table.has_fair_share(1) && table.has_fair_share(2)) return won(texts::balance_result);
   if (attempt.count("move-*") < 3) return {};
-  return lost(texts::balance_over, {{"rows", largest_shard(table)}});
+  return lost(texts::balance_over);
 }
 
 // An attack plays the tests in order, and stops at the first one that the design fails.
@@ -125,11 +120,11 @@ const tasks::Story& sharding_strategies_story() {
                  .solution = "query=range +600 run-query ..."},
                 {.texts = texts::tasks::signup(),
                  .settings = "strategy=range",
-                 .controls = "insert",
-                 .shows = show(Layout::compared),
+                 .controls = "insert,shard-key",
+                 .shows = show(Layout::compared, Part::keys),
                  .correct = 2,
                  .goal = goal<signup_goal>,
-                 .solution = "insert ..."},
+                 .solution = "insert ... +2000 shard-key=name +1200 insert ..."},
                 {.texts = texts::tasks::lookup(),
                  .settings = "strategy=directory&cache=0",
                  .start = "add-shard ...",

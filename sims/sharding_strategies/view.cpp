@@ -36,7 +36,7 @@ constexpr ShardingPlan wide_sharding{
     .shard_radius = 56,
     .option_spacing = {230, 44},
     .single = {.router = {500, 58}, .strip_height = 34, .stacks = {10, 208, 980, 200}},
-    .compared = {.router = {500, 49}, .strip_height = 58, .stacks = {8, 210, 476, 208}},
+    .compared = {.router = {500, 49}, .strip_height = 56, .stacks = {8, 218, 476, 208}},
     .design = {.router = {500, 134}, .strip_height = 32, .stacks = {10, 316, 980, 94}},
     .countries = {.stacks = {110, 20, 780, 388}}};
 constexpr ShardingPlan narrow_sharding{
@@ -44,9 +44,9 @@ constexpr ShardingPlan narrow_sharding{
     .shard_radius = 27,
     .option_spacing = {120, 34},
     .single = {.router = {195, 36}, .strip_height = 25, .stacks = {2, 146, 386, 168}},
-    .compared = {.router = {195, 35}, .strip_height = 45, .stacks = {2, 156, 188, 160}},
+    .compared = {.router = {195, 35}, .strip_height = 45, .stacks = {2, 162, 188, 154}},
     .design = {.router = {195, 106}, .strip_height = 24, .stacks = {2, 248, 386, 66}},
-    .countries = {.stacks = {27, 14, 336, 300}}};
+    .countries = {.stacks = {44, 14, 318, 300}}};
 
 // The rows to follow until the learner picks one. Adding a fifth shard moves them.
 constexpr std::uint32_t modulo_example = 9, ring_example = 12;
@@ -113,8 +113,8 @@ struct ShardingScene {
         {fill(texts::example_key, {{"key", key_name}, {"value", value}}), value, ""}, width);
   }
 
-  Chip add_shard_chip() const {
-    return {board.fitting({texts::add_shard, texts::add_short}, sides[0].pitch() - 0.2f * em),
+  Chip add_shard_chip(float width) const {
+    return {board.fitting({texts::add_shard, texts::add_short}, width),
             board.action_for({"add-shard", {}}), Color::write};
   }
 
@@ -123,7 +123,7 @@ struct ShardingScene {
     const Stacks& stacks = sides[side];
     const Box& room = stacks.room();
     const float radius =
-        std::min(is_compared ? 1.8f * em : plan.shard_radius, 0.41f * stacks.pitch());
+        std::min(is_compared ? 1.6f * em : plan.shard_radius, 0.41f * stacks.pitch());
     const auto seat = [&](int shard) {
       return Point{stacks.x_of(shard), room.bottom() + 0.3f * em + radius};
     };
@@ -166,7 +166,8 @@ struct ShardingScene {
     if (has_slot) {
       const Point at = seat(model.shown_shards() + 1);
       board.dashes(arc(at, radius, 0, full_turn), board.theme().text_soft, 2.5f, 6, 8);
-      hang_chips(board, box_around(at, radius), {{add_shard_chip()}, Side::above});
+      hang_chips(board, box_around(at, radius),
+                 {{add_shard_chip(stacks.pitch() - em)}, Side::above});
     }
     return tokens;
   }
@@ -214,7 +215,7 @@ struct ShardingScene {
     const auto& owners = table.placement().owners();
     const std::uint32_t wanted = model.asked() ? model.asked()->query.low : 0,
                         first = wanted - wanted % page;
-    Box rest = Box::around(strip.center(), strip.width, 3 * em);
+    Box rest = {strip.x, strip.y - 0.3f * em, strip.width, 3 * em};
     for (std::uint32_t key = first; key < first + page && key < owners.size(); ++key) {
       const Box cell = cut_left(rest, strip.width / page).inset_by(0.2f * em);
       const bool is_wanted = model.asked() && model.asked()->route.lookup && key == wanted;
@@ -270,8 +271,11 @@ struct ShardingScene {
           fill(texts::remainder, {{"hash", hash}, {"shards", shards}, {"rest", hash % shards}}),
           color, {Size::subhead, board.theme().text_soft});
     };
-    draw_division(Side::left, model.shards() - has_joined, has_joined ? Color::idle : Color::read);
-    if (has_joined) draw_division(Side::right, model.shards(), Color::write);
+    const bool went_left = table.owners()[row] < table.before()[row];
+    draw_division(went_left ? Side::right : Side::left, model.shards() - has_joined,
+                  has_joined ? Color::idle : Color::read);
+    if (has_joined)
+      draw_division(went_left ? Side::left : Side::right, model.shards(), Color::write);
     return phrase({hash});
   }
 
@@ -286,6 +290,13 @@ struct ShardingScene {
         draw_flying_envelope(board, left_of(router, gap), key_text(key, 7 * em), Color::read);
     draw_wire(board, Route{envelope.right_middle(), router.left_middle()}.trimmed(0, 0.5f * em),
               Color::read);
+    // One named target steps through the rows, so that a keyboard needn't pass all sixty.
+    if (board.offers({"add-shard", {}})) {
+      const Box box = finger_sized(board.to_canvas(envelope));
+      board.canvas().add_target({"next-row", texts::next_row, box, ""});
+      if (board.canvas().input().reach({"next-row", box}).clicked)
+        picked_row = (row + 1) % table.users().size();
+    }
     const std::string hash = model.uses_modulo(0) ? draw_remainders(row) : draw_ring(key);
     draw_server(board, {.at = places.router,
                         .radius = plan.router_radius,
@@ -328,6 +339,12 @@ struct ShardingScene {
             fill(texts::after_key,
                  {{"key", key_name}, {"value", Users::text(scheme.column(), keys - 1)}})}});
     }
+    // Each half of a range snaps to its tick.
+    boundary.command_at = [&](ImVec2 at) -> std::optional<Command> {
+      const float half = 2 * (at.x - ruler.x) / (x_of(15) - ruler.x);
+      if (half < 0 || half >= 8 || !ruler.inset_by(-em).contains(at)) return std::nullopt;
+      return Command{model.split_id(model.splits[static_cast<std::size_t>(half)]), {}};
+    };
     draw_movable(board, boundary,
                  [&](const touch::Move&) { draw_slab(board, handle, Color::write, true); });
   }
@@ -341,7 +358,7 @@ struct ShardingScene {
                  Color::write);
     const Box second = draw_tag(board, below(first, 0.1f, Flush::end),
                                 fill(texts::tally_stayed, {{"rows", rows - count}}), Color::idle);
-    draw_chip(board, below(second, 0.1f, Flush::end), add_shard_chip());
+    draw_chip(board, below(second, 0.1f, Flush::end), add_shard_chip(5.5f * em));
     // More shards leave no room for a label.
     if (model.moving() || !model.uses_modulo(0) || model.shards() > 5) return;
     draw_label(board, above(box_around(sides[0].top(model.shards()))),
@@ -392,15 +409,17 @@ struct ShardingScene {
     }
   }
 
+  Box draw_key(const Anchor& at, int index) const {
+    return draw_option(at, *model.controls().find("shard-key"), index, texts::key_names[index]);
+  }
+
   void draw_design() const {
     constexpr Text short_names[] = {texts::hash_mod_n, texts::ring_short, texts::logical_short};
     draw_choice("strategy", Side::left);
     if (scheme.strategy == Strategy::hash) draw_choice("hash-by", Side::right, short_names);
     const Box keys = board.box_at(inside(board.bounds(), Side::above, 0), {27.5f * em, 2.2f * em});
     Box last = draw_note(board, inside(keys, Side::left, 0), texts::shard_key);
-    for (int i = 0; i < 4; ++i)
-      last = draw_option(right_of(last, 0.3f), *model.controls().find("shard-key"), i,
-                         texts::key_names[i]);
+    for (int i = 0; i < 4; ++i) last = draw_key(right_of(last, 0.3f), i);
 
     constexpr Text tests[] = {texts::query_join, texts::test_signups, texts::test_outage,
                               texts::test_growth};
@@ -417,7 +436,8 @@ struct ShardingScene {
 
   void draw_anomaly() const {
     const auto outcome = model.outcome(0);
-    if (outcome.tone == Tone::bad) draw_stamp(board, below(strip), outcome.brief);
+    if (outcome.tone == Tone::bad)
+      draw_stamp(board, below(strip, is_single ? 0.8f : usual_gap), outcome.brief);
     if (!is_single || !model.lookup_failed()) return;
     const auto shard = static_cast<int>(table.placement().owner(model.asked()->query.low));
     draw_label(board, above(box_around(sides[0].top(shard)), 0), texts::row_is_here, Color::bad);
@@ -465,6 +485,10 @@ struct ShardingScene {
     if (sides[0].tapped_row()) picked_row = sides[0].tapped_row();
     if (follows_row) draw_hashing(picked_row.value_or(row));
     if (is_design) draw_design();
+    if (board.shows(Part::keys) && table.users().size() > model.fewest_rows) {
+      for (const int i : {0, 2})
+        draw_key(left_of(draw_key(left_of(router) + Point{0, (i ? 1.2f : -1.2f) * em}, i + 1)), i);
+    }
     if (has_joined && (follows_row || has_ranges)) draw_tally();
     if (!is_compared) draw_anomaly();
     draw_queries();

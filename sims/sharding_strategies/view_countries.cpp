@@ -16,7 +16,7 @@ void draw_countries(Board& board, const ShardingStrategies& model, const Box& ro
                     std::span<const Box> tokens) {
   const int shards = model.shards();
   const float em = board.em(), floor = room.bottom(),
-              pitch = room.width / static_cast<float>(shards);
+              pitch = room.width / static_cast<float>(shards), width = 0.54f * pitch;
   const std::vector<std::size_t> counts = model.table().counts(),
                                  rows = model.table().users().rows_of_values(Column::country);
   const std::size_t fair = model.table().users().size() / static_cast<std::size_t>(shards);
@@ -25,8 +25,10 @@ void draw_countries(Board& board, const ShardingStrategies& model, const Box& ro
   const float unit = room.height / board.canvas().tween("most", std::max(most, 30.f));
   const Box goal{0, floor - unit * static_cast<float>(fair), board.bounds().width, 0};
   board.dashes({goal.left_middle(), goal.right_middle()}, board.hue(Color::good).text, 2.5f, 8, 8);
-  draw_text(board, above(goal, usual_gap, Flush::start), fill(texts::fair_share, {{"rows", fair}}),
-            Color::good, {.width = 3.3f * em});
+  draw_text(board, above(goal, usual_gap, Flush::start),
+            board.fitting({fill(texts::fair_share, {{"rows", fair}}), phrase({fair})},
+                          room.x + (pitch - width) / 2),
+            Color::good);
 
   // By shard: the top of its stack, and of the labels beside it for blocks that are too thin.
   std::vector<float> tops(counts.size(), floor), label_tops(counts.size(), floor + em);
@@ -36,7 +38,7 @@ void draw_countries(Board& board, const ShardingStrategies& model, const Box& ro
                       name = Users::text(Column::country, country),
                       label =
                           fill(texts::country_rows, {{"country", name}, {"rows", rows[country]}});
-    const float height = unit * static_cast<float>(rows[country]), width = 0.54f * pitch;
+    const float height = unit * static_cast<float>(rows[country]);
     const Point home{tokens[owner - 1].center().x, (tops[owner] -= height) + height / 2};
     const Point at{board.canvas().tween(id + "x", home.x), board.canvas().tween(id + "y", home.y)};
     const Box block = Box::around(at, width, height - 3);

@@ -31,9 +31,14 @@ std::size_t hottest(const std::vector<std::size_t>& counts) {
 
 // A shard's rows, relative to its fair share.
 double load_factor(const ShardedTable& table, std::size_t shard) {
-  return static_cast<double>(table.counts()[shard]) * table.shards() / table.users().size();
+  return static_cast<double>(table.counts()[shard]) / (1.0 * table.users().size() / table.shards());
 }
-constexpr double hot_load_factor = 1.2;
+
+// Chance alone often puts a small table's shard a third over its share, so that isn't skew.
+bool is_skewed(const ShardedTable& table, int shard) {
+  const Column key = table.scheme().column();
+  return (key == Column::name || key == Column::country) && load_factor(table, shard) >= 1.5;
+}
 
 std::string shard_id(NodeId shard) {
   return phrase({"shard-", shard});
@@ -48,7 +53,6 @@ std::vector<int> all_shards(const ShardingStrategies& model) {
 }  // namespace
 
 std::vector<Metric> ShardingStrategies::metrics() const {
-  const std::vector<std::size_t> counts = table().counts();
   const ShardedTable::Change& change = table().change();
   const std::uint32_t rows = table().users().size();
   const std::vector<std::size_t>& next = table().next_hundred();
@@ -57,8 +61,7 @@ std::vector<Metric> ShardingStrategies::metrics() const {
       {"moved", texts::fact_moved, change.moved, rows_unit, change.expected.law},
       {"leastMoves", texts::fact_least, static_cast<double>(change.expected.least), rows_unit},
       {"totalRows", texts::fact_total, rows, rows_unit},
-      {"fullest", texts::fact_fullest,
-       static_cast<double>(counts[hottest(counts)]) / (static_cast<double>(rows) / shards())},
+      {"fullest", texts::fact_fullest, load_factor(table(), hottest(table().counts()))},
       {"nextOnOne", texts::fact_next, static_cast<double>(next[hottest(next)]) / 100, percent_unit},
       {"requestsPerRead", texts::fact_requests, requests_per_read(rows, in_flight)}};
 }
@@ -241,8 +244,7 @@ ShardingStrategies::KeyAssessment ShardingStrategies::assess_key(int side) const
   const double times = load_factor(placed, full);
   if (column != Column::country && column != Column::name) return {0, texts::good_key};
   const bool names = column == Column::name;
-  if (times <= hot_load_factor)
-    return {0, names ? texts::even_by_luck_name : texts::even_by_luck_country};
+  if (times <= 1.2) return {0, names ? texts::even_by_luck_name : texts::even_by_luck_country};
   return {static_cast<int>(full),
           fill(names ? texts::hot_together_name : texts::hot_together_country,
                {{"shard", display_number(full)}, {"times", number_text(times, 1)}})};
@@ -252,31 +254,29 @@ std::optional<ShardingStrategies::HotSpot> ShardingStrategies::hot_spot(int side
   const ShardedTable& placed = table(side);
   const int shard = assess_key(side).hot;
   if (shard == 0 || asked_ || change_failed_ || moving()) return std::nullopt;
-  const Text by = by_strategy(placed.scheme().strategy);
   const ShardedTable::Change& change = placed.change();
-  if (change.kind == Kind::inserted) {
-    const auto is_on_it = [shard](std::uint8_t owner) { return owner == shard; };
-    if (!std::all_of(placed.owners().end() - change.rows, placed.owners().end(), is_on_it))
-      return std::nullopt;
-    return HotSpot{shard, fill(texts::hot_inserts_label, {{"rows", change.rows}}),
-                   fill(texts::runs_hot,
-                        {{"by", by}, {"shard", display_number(shard)}, {"rows", change.rows}})};
-  }
-  const Column column = placed.scheme().column();
-  const double share = load_factor(placed, shard);
-  if (change.kind != Kind::none || share <= hot_load_factor ||
-      (column != Column::name && column != Column::country))
+  const std::string times = number_text(load_factor(placed, shard), 1);
+  const NamedValues values = {{"by", by_strategy(placed.scheme().strategy)},
+                              {"shard", display_number(shard)},
+                              {"rows", change.rows},
+                              {"times", times}};
+  if (change.kind != Kind::none && change.kind != Kind::inserted) return std::nullopt;
+  if (is_skewed(placed, shard))
+    return HotSpot{shard, fill(texts::hot_skew_label, values), fill(texts::hot_by_skew, values)};
+  if (change.kind == Kind::none || shards_contacted(side) > 1 || !was_contacted(shard, side))
     return std::nullopt;
-  const std::string times = number_text(share, 1);
-  return HotSpot{shard, fill(texts::hot_skew_label, {{"times", times}}),
-                 fill(column == Column::name ? texts::hot_by_name : texts::hot_by_country,
-                      {{"by", by}, {"shard", display_number(shard)}, {"times", times}})};
+  return HotSpot{shard, fill(texts::hot_inserts_label, values), fill(texts::runs_hot, values)};
 }
 
 bool ShardingStrategies::is_hot(int shard, int side) const {
   const auto hot = hot_spot(side);
-  if (!hot || table().change().kind != Kind::none) return hot && hot->shard == shard;
-  return load_factor(table(side), shard) > hot_load_factor;
+  return hot && (hot->shard == shard || is_skewed(table(side), shard));
+}
+
+int ShardingStrategies::shards_contacted(int side) const {
+  int count = 0;
+  for (int shard = 1; shard <= shards(); ++shard) count += was_contacted(shard, side);
+  return count;
 }
 
 bool ShardingStrategies::was_contacted(int shard, int side) const {
@@ -292,12 +292,12 @@ ShardingStrategies::Outcome ShardingStrategies::outcome(int side) const {
                        : design_tests()[0] == Tone::bad ? texts::join_is_remote
                                                         : Text{};
   if (side == 0 && !failure.empty()) return {failure, failure, Tone::bad};
-  if (const auto hot = hot_spot(side)) return {hot->label, texts::hot_spot, Tone::bad};
+  if (const auto hot = hot_spot(side))
+    return {hot->label, is_skewed(table(side), hot->shard) ? texts::skewed_key : texts::hot_spot,
+            Tone::bad};
   if (change_failed_ || (!asked_ && table().change().kind == Kind::none)) return {};
-  int contacted = 0;
-  for (int shard = 1; shard <= shards(); ++shard) contacted += was_contacted(shard, side);
   const bool counts_shards = asked_ || table().change().kind == Kind::inserted;
-  const NamedValues values = {{"part", counts_shards ? contacted : landed(side)},
+  const NamedValues values = {{"part", counts_shards ? shards_contacted(side) : landed(side)},
                               {"whole", counts_shards ? shards() : table().users().size()}};
   const Text words = asked_          ? texts::figure_queried
                      : counts_shards ? texts::figure_written

@@ -28,7 +28,10 @@ TEST_CASE("Sharding Strategies: each prediction comes true", "[sharding-strategi
     CHECK(after("range").table().change().moved < 12);
     const auto asked = after("scan").asked();
     CHECK((asked->shards.size() <= 2 && asked->beside.size() == 4));
-    CHECK(after("signup").hot_spot(0)->shard == 4);
+    play::open_task(session, "signup");
+    play::moves(session, "insert ...");
+    CHECK(play::model_of<ShardingStrategies>(session).hot_spot(0)->shard == 4);
+    CHECK(play::moves(session, "shard-key=name insert ...") == texts::signup_result);
     CHECK(after("lookup").table().change().moved == 12);
   }
   CHECK(play::correct_answer(sim, "ring") == texts::ring_answer_2);
@@ -43,7 +46,9 @@ TEST_CASE("Sharding Strategies: each prediction comes true", "[sharding-strategi
                         {"scan", "run-query ...", texts::scan_one_key},
                         {"scan", "query=country run-query ...", texts::scan_country},
                         {"scan", "query=join run-query ...", texts::scan_join},
-                        {"signup", "insert ...", texts::signup_result, {texts::hot_spot}},
+                        {"signup", "insert ...", texts::signup_hot, {texts::hot_spot}},
+                        {"signup", "insert ... shard-key=signup insert ...", texts::signup_hot},
+                        {"balance", "", {}, {fill(texts::fair_share, {{"rows", 20}})}},
                         {"lookup", "run-query ...", texts::lookup_answered},
                         {"lookup", "run-query ... directory-down=true", texts::lookup_down},
                         {"lookup",
@@ -106,4 +111,33 @@ TEST_CASE("Sharding Strategies: tapping a row follows it, and isn't a move",
   REQUIRE(tile);
   CHECK(watched.click(tile.value_or(ImVec2{})).empty());
   CHECK(place_of(phrase({play::model_of<ShardingStrategies>(session).hash_of(41, 0)})));
+  watched.click(watched.scene.targets().back().box.center());
+  watched.frame(1);
+  CHECK(place_of(phrase({play::model_of<ShardingStrategies>(session).hash_of(42, 0)})));
+}
+
+TEST_CASE("Sharding Strategies: a shard is red for skew only well over its share",
+          "[sharding-strategies]") {
+  Session session{*find_sim("sharding-strategies"), 1};
+  play::moves(session, "strategy=range shard-key=country ...");
+  CHECK_FALSE(play::model_of<ShardingStrategies>(session).hot_spot(0));  // 20 of 60 rows
+  play::moves(session, "add-shard ... strategy=geographic insert ...");
+  CHECK(play::model_of<ShardingStrategies>(session).is_hot(2, 0));  // 45 of 70
+}
+
+TEST_CASE("Sharding Strategies: the boundary can be dropped between ticks",
+          "[sharding-strategies]") {
+  Session session{*find_sim("sharding-strategies"), 1};
+  play::open_task(session, "range");
+  Watched watched{session};
+  watched.options.size = {1000, 560};
+  watched.frame();
+  watched.point(watched.scene.targets().back().box.center());
+  watched.scene.pointer(scene_pane).press();
+  watched.frame();
+  watched.point({302, 135});
+  watched.scene.pointer(scene_pane).release();
+  const std::vector<Command> commands = watched.frame();
+  REQUIRE(commands.size() == 1);
+  CHECK(commands[0].id == "split-after-20");
 }
