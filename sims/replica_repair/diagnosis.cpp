@@ -8,8 +8,7 @@ namespace microsims {
 namespace texts = replica_repair_texts;
 
 bool ReplicaRepair::is_wrong(NodeId node, RowId row) const {
-  const RowState state = row_state(node, row);
-  return state == RowState::stale || state == RowState::revived;
+  return has_newer_copy(node, row) || is_revived(node, row);
 }
 
 bool ReplicaRepair::is_wrong_anywhere(RowId row) const {

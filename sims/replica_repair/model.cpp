@@ -200,31 +200,33 @@ void ReplicaRepair::declare_nodes() {
   }
 }
 
-ReplicaRepair::RowState ReplicaRepair::row_state(NodeId node, RowId row) const {
+bool ReplicaRepair::is_revived(NodeId node, RowId row) const {
   const auto& copy = protocol_.copy(node, row);
-  const std::uint64_t forgotten = protocol_.forgotten(row);
   // A node that is down may still have a tombstone that the others have dropped.
-  if (copy.version > 0 && copy.version <= forgotten)
-    return copy.deleted ? RowState::deleted : RowState::revived;
-  if (has_newer_copy(node, row)) return RowState::stale;
-  return copy.deleted || copy.version == 0 ? RowState::deleted : RowState::newest;
+  return !copy.deleted && copy.version > 0 && copy.version <= protocol_.forgotten(row);
 }
 
 std::uint32_t ReplicaRepair::behind(NodeId node) const {
   std::uint32_t stale = 0;
-  for (RowId row = 0; row < rows; ++row) stale += row_state(node, row) == RowState::stale;
+  for (RowId row = 0; row < rows; ++row) {
+    const std::uint64_t own = protocol_.copy(node, row).version, purged = protocol_.forgotten(row);
+    stale += (own == 0 || own > purged) && newest_copy(row, false).version > std::max(own, purged);
+  }
   return stale;
 }
 
-distributed::RowCopy ReplicaRepair::newest_copy(RowId row) const {
+distributed::RowCopy ReplicaRepair::newest_copy(RowId row, bool counts_hints) const {
   distributed::RowCopy newest;
   for (NodeId node = 0; node < replica_count; ++node) {
     if (protocol_.copy(node, row).version > newest.version) newest = protocol_.copy(node, row);
   }
+  for (const auto& hint : protocol_.hints()) {
+    if (counts_hints && hint.row == row && hint.copy.version > newest.version) newest = hint.copy;
+  }
   return newest;
 }
 
-// Whether another replica has a write that is newer than both this copy and any purged tombstone.
+// Whether another node has a write that is newer than both this copy and any purged tombstone.
 bool ReplicaRepair::has_newer_copy(NodeId node, RowId row) const {
   const std::uint64_t known = std::max(protocol_.copy(node, row).version, protocol_.forgotten(row));
   return newest_copy(row).version > known;
@@ -238,25 +240,9 @@ std::uint32_t ReplicaRepair::missed_writes(NodeId node) const {
 
 bool ReplicaRepair::has_revived(NodeId node) const {
   for (RowId row = 0; row < rows; ++row) {
-    if (row_state(node, row) == RowState::revived && !has_newer_copy(node, row)) return true;
+    if (is_revived(node, row) && !has_newer_copy(node, row)) return true;
   }
   return false;
-}
-
-std::optional<ReplicaRepair::Slot> ReplicaRepair::missed_delete() const {
-  for (RowId row = 0; row < rows; ++row) {
-    std::uint64_t deleted_version = protocol_.forgotten(row);
-    for (NodeId node = 0; node < replica_count; ++node) {
-      const auto& copy = protocol_.copy(node, row);
-      if (copy.deleted) deleted_version = std::max(deleted_version, copy.version);
-    }
-    for (NodeId node = 0; node < replica_count; ++node) {
-      const auto& copy = protocol_.copy(node, row);
-      if (!copy.deleted && copy.version > 0 && copy.version < deleted_version)
-        return Slot{node, row};
-    }
-  }
-  return std::nullopt;
 }
 
 bool ReplicaRepair::is_in_sync() const {
@@ -276,8 +262,7 @@ std::uint32_t ReplicaRepair::revived() const {
 }
 
 void ReplicaRepair::state(Json& json) const {
-  std::vector<NodeId> all(nodes);
-  for (NodeId node = 0; node < nodes; ++node) all[node] = node;
+  constexpr NodeId all[nodes] = {0, 1, 2, 3, 4, 5};
   json.objects("nodes", all, [&](NodeId node) {
     std::optional<double> version;
     for (RowId row = 0; node < replica_count && row < rows; ++row) {

@@ -22,14 +22,7 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   static constexpr std::uint32_t rows = 16;
   using RowId = ReplicatedRows::RowId;
 
-  /// How a replica's copy of a row compares with the newest one anywhere.
-  enum class RowState : std::uint8_t { newest, stale, deleted, revived };
   enum class Mechanism : std::uint8_t { none, handoff, read_repair, anti_entropy };
-  /// One replica's copy of one row.
-  struct Slot {
-    NodeId node;
-    RowId row;
-  };
   struct Repair {
     NodeId node;
     RowId row;
@@ -47,7 +40,6 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   const ReplicatedRows& replicas() const { return protocol_; }
   static std::string node_control_id(NodeId node);
 
-  RowState row_state(NodeId node, RowId row) const;
   /// Whether the copy is stale or should have been deleted.
   bool is_wrong(NodeId node, RowId row) const;
   bool is_wrong_anywhere(RowId row) const;
@@ -59,16 +51,14 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   std::optional<Diagnosis> diagnose(NodeId node) const;
   /// The replica that last brought a deleted row back.
   std::optional<NodeId> reviver() const { return reviver_; }
-  /// The number of stale rows on a replica.
+  /// The number of rows that are newer on another replica.
   std::uint32_t behind(NodeId node) const;
-  /// Like behind(), but also counts revived rows that have since been deleted or edited again.
+  /// Like behind(), but also counts writes that only a hint has, and writes to revived rows.
   std::uint32_t missed_writes(NodeId node) const;
   /// Whether the replica has a row whose tombstones have been purged, with nothing newer to replace it.
   bool has_revived(NodeId node) const;
   /// The number of deleted rows that have come back.
   std::uint32_t revived() const;
-  /// A copy that should have been deleted, if there is one.
-  std::optional<Slot> missed_delete() const;
   /// Whether all replicas are up and identical.
   bool is_in_sync() const;
   std::size_t hints_of(NodeId stand_in) const;
@@ -134,7 +124,8 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   void note_repairs(NodeId node, Mechanism mechanism);
   std::size_t replicas_up() const;
   std::optional<NodeId> first_replica_down() const;
-  distributed::RowCopy newest_copy(RowId row) const;
+  distributed::RowCopy newest_copy(RowId row, bool counts_hints = true) const;
+  bool is_revived(NodeId node, RowId row) const;
   bool has_newer_copy(NodeId node, RowId row) const;
   bool can_check(std::uint32_t index) const;
   std::string status() const;

@@ -19,6 +19,11 @@ std::string about_node(Text text, NodeId node) {
   return fill(text, {{"node", node_name(static_cast<int>(node))}});
 }
 
+std::string about_hint(const ReplicatedRows::Hint& hint) {
+  return fill(texts::keeps_for, {{"keeper", node_name(static_cast<int>(hint.keeper))},
+                                 {"owner", node_name(static_cast<int>(hint.owner))}});
+}
+
 }  // namespace
 
 std::string ReplicaRepair::status_while_down(NodeId node) const {
@@ -26,9 +31,7 @@ std::string ReplicaRepair::status_while_down(NodeId node) const {
   for (NodeId owner = 0; owner < replica_count; ++owner) {
     for (const auto& kept : protocol_.hints()) {
       if (kept.owner != owner || protocol_.up(owner) || !protocol_.up(kept.keeper)) continue;
-      append(held, {held.empty() ? "" : " ",
-                    fill(texts::keeps_for, {{"keeper", node_name(static_cast<int>(kept.keeper))},
-                                            {"owner", node_name(static_cast<int>(owner))}})});
+      append(held, {held.empty() ? "" : " ", about_hint(kept)});
       break;
     }
   }
@@ -52,6 +55,7 @@ std::string ReplicaRepair::status_while_up() const {
     return mechanism_ == Mechanism::read_repair ? texts::others_still_old
                                                 : fill(texts::still_old, {{"count", differing}});
   }
+  if (missed_writes(0) > 0) return about_hint(protocol_.hints().back());
   // In the order of Mechanism.
   const Text synced[] = {written_ ? texts::all_agree : texts::three_copies, texts::hint_helped,
                          texts::read_helped, texts::comparison_helped};

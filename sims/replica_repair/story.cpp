@@ -62,10 +62,11 @@ Status undelete_goal(const Attempt& attempt, const ReplicaRepair& album) {
   if (album.revived() > 0)
     return album.is_in_sync() ? won(texts::undelete_result) : note(texts::undelete_on_one);
   if (attempt.count("delete") == 0 || album.moving()) return {};
-  if (const auto missed = album.missed_delete()) {
-    return note(album.replicas().copy(0, missed->row).deleted ? texts::undelete_remembered
-                                                              : texts::undelete_purged);
-  }
+  const auto copy_on = [&](NodeId node) {
+    return album.replicas().copy(node, album.current_row());
+  };
+  if (copy_on(node_2).version > 0 && !copy_on(node_2).deleted)
+    return note(copy_on(0).deleted ? texts::undelete_remembered : texts::undelete_purged);
   return lost(attempt.count("handed-back") > 0 ? texts::undelete_hinted
               : album.repairs().empty()        ? texts::undelete_everywhere
                                                : texts::undelete_repaired);

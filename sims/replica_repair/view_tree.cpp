@@ -149,8 +149,14 @@ void draw_comparison(Board& board, const ReplicaRepair& album, const ShelfPlan& 
   const MerkleTree tree{board, album, shelves, plan, 0};
   tree.draw_branches();
   for (std::uint32_t index = 1; index <= tree_size; ++index) {
-    if (album.has_compared(index))
+    const Command check{album.check_id(index), {}};
+    if (album.has_compared(index)) {
       tree.draw_hash(index, album.is_known_to_differ(index) ? "≠" : "=");
+    } else if (board.allows(check) && album.replicas().differing() > 0) {
+      touch::tap(board.canvas(), album, board.to_canvas(tree.box_of(index)),
+                 board.action_for(check));
+      draw_tile(board, tree.box_of(index), {"?", Color::read});
+    }
   }
 }
 
@@ -167,12 +173,12 @@ void draw_tree_search(Board& board, const ReplicaRepair& album) {
     lower.draw_hash(index, phrase({diff->short_hash(diff->b, index)}));
   }
   for (std::uint32_t row = 0; row < leaves; ++row) {
-    const Box photo = plan.shelves.photo(1, row);
-    draw_note(board, above(photo, 0.2f), phrase({row + 1}));
     if (album.is_known_to_differ(leaves + row))
-      draw_tag(board, row < leaves / 2 ? right_of(photo) : left_of(photo), texts::stale,
-               Color::bad);
+      draw_tag(board, above(plan.shelves.photo(1, row), 0.2f), texts::stale, Color::bad);
   }
+  for (std::uint32_t row = 0; row < leaves; ++row)
+    draw_if_free(board, above(plan.shelves.photo(1, row), 0.2f), phrase({row + 1}),
+                 {.color = board.theme().text_soft, .is_bold = false});
   if (has_inferred)
     draw_note(board, inside(board.bounds(), Side::below, 0, Flush::start), texts::inferred);
   if (board.shows(Part::count))

@@ -89,9 +89,7 @@ void ReplicaRepair::record_new_events(Milliseconds at) {
     record_.mark(at, MarkKind::conflict, "came-back", texts::came_back);
     for (NodeId node = 0; node < replica_count; ++node) {
       for (RowId row = 0; row < rows; ++row) {
-        if (protocol_.up(node) && protocol_.is_back(row) &&
-            row_state(node, row) == RowState::revived)
-          reviver_ = node;
+        if (protocol_.up(node) && protocol_.is_back(row) && is_revived(node, row)) reviver_ = node;
       }
     }
   }

@@ -19,14 +19,18 @@ std::string broken(const ReplicaRepair& sim) {
       differ |= replicas.copy(node, row).version != replicas.copy(0, row).version;
     }
   }
+  bool has_newer_hint = false;
+  for (const auto& hint : replicas.hints())
+    has_newer_hint |= hint.copy.version > replicas.copy(0, hint.row).version;
   const std::string news = sim.status_line().news;
   for (const Text healed : {key::all_agree, key::has_spread, key::hint_helped, key::read_helped,
                             key::comparison_helped}) {
     if (differ && says(news, healed)) return "replicas that differ are called in sync";
   }
-  if (!differ && (says(news, key::still_old) || says(news, key::others_still_old) ||
-                  says(news, key::has_missed) || says(news, key::hints_expired) ||
-                  says(news, key::missed_late) || says(news, key::read_stale))) {
+  if (!differ &&
+      (says(news, key::still_old) || says(news, key::others_still_old) ||
+       says(news, key::has_missed) || says(news, key::hints_expired) ||
+       says(news, key::missed_late) || (says(news, key::read_stale) && !has_newer_hint))) {
     return "no replica is stale";
   }
   if ((says(news, key::is_back) || says(news, key::forgotten)) && !forgotten)

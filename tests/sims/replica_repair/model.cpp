@@ -123,8 +123,8 @@ TEST_CASE("Replica Repair: Edit, Read and Delete act on the selected photo", "[r
   set(sim, "node-2-down", false);
   play::set(sim, "photo", "3");
   press(sim, "read");
-  CHECK(sim.row_state(1, 2) == ReplicaRepair::RowState::newest);
-  CHECK(sim.row_state(1, 11) == ReplicaRepair::RowState::stale);
+  CHECK((!sim.is_wrong(1, 2) && !sim.replicas().copy(1, 2).deleted));
+  CHECK((sim.is_wrong(1, 11) && !sim.has_revived(1)));
   play::set(sim, "photo", "16");
   press(sim, "delete");
   CHECK(sim.replicas().copy(0, 15).deleted);

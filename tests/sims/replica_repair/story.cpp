@@ -43,6 +43,8 @@ TEST_CASE("Replica Repair: each task describes what the learner did", "[replica-
         texts::fewest_result,
         {texts::stale, texts::inferred}},
        {"undelete", "delete ...", texts::undelete_everywhere},
+       {"undelete", "node-2-down=true delete ... node-2-down=false ... days-later compare ...",
+        texts::undelete_hinted},
        {"undelete", "node-2-down=true days-later delete ...", texts::undelete_remembered},
        {"undelete", "node-2-down=true delete ... days-later", texts::undelete_purged},
        {"undelete", "node-2-down=true days-later delete ... node-2-down=false compare ...",
@@ -192,4 +194,17 @@ TEST_CASE("Replica Repair: an arrow ends nearest to the node that got the messag
       }
     }
   }
+}
+
+TEST_CASE("A replica is behind if only a hint has the latest write", "[replica-repair]") {
+  namespace key = replica_repair_texts;
+  Session session{*find_sim("replica-repair"), 1};
+  play::moves(session,
+              "node-1-down=true node-2-down=true node-3-down=true photo=3 write ... "
+              "node-4-down=true node-1-down=false read ...");
+  CHECK(play::model_of<ReplicaRepair>(session).node_status(0) ==
+        fill(key::has_old, {{"count", 1}}));
+  CHECK(session.model().status_line().news == key::read_stale.view());
+  play::moves(session, "node-4-down=false +100");
+  CHECK_FALSE(play::scene_shows(session, key::up_to_date));
 }
