@@ -35,23 +35,21 @@ const char* ReplicationLag::id(NodeId node) {
   return node == 0 ? "leader-1" : sources[node].id;
 }
 
-Control& ReplicationLag::action(const char* id, Text label, MarkKind kind,
-                                void (ReplicaSet::*what)()) {
-  return controls_.button(id, label, kind, [this, what] { act([&] { (protocol_.*what)(); }); });
+void ReplicationLag::action(const char* id, Text label, void (ReplicaSet::*what)()) {
+  controls_.button(id, label, MarkKind::write, [this, what] { act([&] { (protocol_.*what)(); }); })
+      .when([this] { return !full(); }, texts::run_is_full);
 }
 
 void ReplicationLag::declare() {
   const auto changed = [this] { act([this] { protocol_.change(settings_); }); };
-  const auto room = [this](Control& control) {
-    control.when([this] { return !full(); }, texts::run_is_full);
-  };
   controls_.group(texts::group_write);
   controls_.choice("mode", texts::mode, settings_.mode, modes).changed = changed;
-  room(action("write", texts::write, MarkKind::write, &ReplicaSet::write));
+  action("write", texts::write, &ReplicaSet::write);
   controls_.group(texts::group_read);
   controls_.choice("read-from", texts::read_from, from_, sources);
   const auto read = [this] { act([this] { protocol_.read(read_from()); }); };
-  room(controls_.button("read", texts::read, MarkKind::read, read));
+  controls_.button("read", texts::read, MarkKind::read, read)
+      .when([this] { return !full(); }, texts::run_is_full);
   controls_.group({});
   Control& crash = controls_.button("crash-leader", texts::crash_leader, MarkKind::cut, [this] {
     act([this] { crash_or_restart(protocol_.leader(), false); });
@@ -80,10 +78,9 @@ void ReplicationLag::declare() {
   controls_.explore(texts::section_load);
   controls_.slider("rate", texts::rate, settings_.rate, {10, 120, 10}).changed = changed;
   controls_.slider("apply", texts::apply, settings_.apply_ms, {2, 20, 1}).changed = changed;
-  room(action("others-write", texts::others_write, MarkKind::write, &ReplicaSet::others_write));
-  room(action("burst", texts::burst, MarkKind::write, &ReplicaSet::burst));
-  room(action("long-transaction", texts::long_transaction, MarkKind::write,
-              &ReplicaSet::write_long));
+  action("others-write", texts::others_write, &ReplicaSet::others_write);
+  action("burst", texts::burst, &ReplicaSet::burst);
+  action("long-transaction", texts::long_transaction, &ReplicaSet::write_long);
   controls_.explore(texts::section_network);
   controls_.slider("link", texts::link, settings_.link_ms, {10, 80, 10}).changed = changed;
   controls_.explore(texts::section_client);

@@ -138,7 +138,7 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
 
  private:
   enum class From : std::uint8_t { leader, replica_1, replica_2, replica_3, any };
-  Control& action(const char* id, Text label, MarkKind kind, void (ReplicaSet::*what)());
+  void action(const char* id, Text label, void (ReplicaSet::*what)());
   bool full() const;
   void declare_faults();
   void declare_moves();
@@ -158,19 +158,13 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   std::string status_after_loss(const distributed::replication::WriteRecord& own) const;
   std::string status_after_write(const distributed::replication::WriteRecord& own) const;
   std::string status_after_read(const distributed::replication::WriteRecord& own) const;
-  /// The outcome of a read sent now, or nullopt if it would take more than 10 ms.
-  std::optional<ReplicaSet::Outcome> predict_read() const;
+  /// Whether a read sent now would return a stale page within 10 ms.
   bool would_miss() const;
-  /// Whether a read was sent since the latest write was acknowledged.
-  bool has_read_since_ack() const;
   /// Whether a response can still arrive.
   bool is_pending(const distributed::replication::NodeRead& read) const;
   bool only_leader_has(const distributed::replication::WriteRecord& write) const;
   /// Whether any node, live or not, has the write in its log.
   bool is_in_a_log(std::uint32_t write) const;
-  bool has_missed_write() const {
-    return protocol_.reads_that_are(&ReplicaSet::Outcome::stale) > 0;
-  }
   void record_event(Milliseconds at, const distributed::replication::ReplicaSetEvent& event);
 
   ReplicaSet::Settings settings_;  // bound to the controls, and copied to protocol_

@@ -13,27 +13,16 @@ using distributed::simulation::milliseconds, distributed::simulation::never;
 
 namespace texts = replication_lag_texts;
 
-std::optional<ReplicaSet::Outcome> ReplicationLag::predict_read() const {
-  ReplicaSet next = protocol_;
-  next.read(read_from());
-  next.advance_to(next.now() + milliseconds(10));
-  const NodeRead& read = next.cluster().reads().back();
-  return read.answered_at == never ? std::nullopt : std::optional{next.outcome(read)};
-}
-
 bool ReplicationLag::would_miss() const {
   const WriteRecord* own = protocol_.last_own();
   if (!own || own->lost || own->acknowledged_at == never || full()) return false;
   const std::optional<NodeId> from = read_from();
   if (from && protocol_.cluster().unseen(*from) == 0) return false;
-  const auto outcome = predict_read();
-  return outcome && outcome->stale;
-}
-
-bool ReplicationLag::has_read_since_ack() const {
-  const auto& reads = protocol_.cluster().reads();
-  const WriteRecord* own = protocol_.last_own();
-  return own && !reads.empty() && protocol_.outcome(reads.back()).own == own->number;
+  ReplicaSet next = protocol_;
+  next.read(from);
+  next.advance_to(next.now() + milliseconds(10));
+  const NodeRead& read = next.cluster().reads().back();
+  return read.answered_at != never && next.outcome(read).stale;
 }
 
 bool ReplicationLag::is_pending(const NodeRead& read) const {
@@ -55,10 +44,10 @@ std::string_view ReplicationLag::moment() const {
   const WriteRecord* own = protocol_.last_own();
   if (!own || own->lost || own->acknowledged_at == never || current_read()) return {};
   if (is_holding() || !protocol_.cluster().up(protocol_.leader())) return {};
-  if (!has_missed_write() && would_miss()) return "written-not-copied";
-  if (has_missed_write() && protocol_.failovers() == 0 && only_leader_has(*own)) {
+  const bool has_missed = protocol_.reads_that_are(&ReplicaSet::Outcome::stale) > 0;
+  if (!has_missed && would_miss()) return "written-not-copied";
+  if (has_missed && protocol_.failovers() == 0 && only_leader_has(*own))
     return "only-leader-has-it";
-  }
   const bool waited = settings_.mode == ReplicationMode::semi_synchronous;
   const int copies = live_copies(*own);
   return waited && copies > 1 && copies < live_nodes() ? "some-have-it" : "";
@@ -190,7 +179,8 @@ StatusLine ReplicationLag::status_line() const {
   if (own->lost) return {.news = status_after_loss(*own), .control = "write"};
   if (read && read->number == loaded_ && protocol_.outcome(*read).early)
     return {.news = fill(texts::read_too_soon, {{"node", name(read->node)}}), .control = "read"};
-  if (has_read_since_ack()) return {.news = status_after_read(*own), .control = "write"};
+  if (read && protocol_.outcome(*read).own == own->number)
+    return {.news = status_after_read(*own), .control = "write"};
   const bool could_crash = !moment().empty() && moment() != "written-not-copied";
   return {.news = status_after_write(*own), .control = could_crash ? "crash-leader" : "read"};
 }

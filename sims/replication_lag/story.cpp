@@ -112,7 +112,7 @@ Status unsaved_goal(const Attempt& attempt, const ReplicationLag& site) {
   bool can_be_seen = false;
   for (NodeId node = 1; node < ReplicationLag::nodes; ++node) {
     const auto [showed, withdrew] = showed_and_withdrew(site, node);
-    if (withdrew) return won(texts::unsaved_result, {{"node", site.name(node)}});
+    if (withdrew) return won(texts::unsaved_result, {{"node", node}});
     const bool is_reachable = cluster.up(node) || left > 0;
     if (showed && is_reachable) shown_by = node;
     can_be_seen |= is_reachable && cluster.log(node).back().write == own.number;
@@ -130,8 +130,8 @@ Status unsaved_goal(const Attempt& attempt, const ReplicationLag& site) {
   if (copies + 1 > left) return lost(copies > 2 ? texts::unsaved_copied : texts::unsaved_spent);
   if (!was_seen) return {};
   if (site.set().outcome(*site.set().answered_reads().back()).backwards)
-    return miss(texts::unsaved_other, {{"node", site.name(shown_by)}});
-  return note(texts::unsaved_seen, {{"node", site.name(shown_by)}});
+    return miss(texts::unsaved_other, {{"node", shown_by}});
+  return note(texts::unsaved_seen, {{"node", shown_by}});
 }
 
 }  // namespace
@@ -147,7 +147,6 @@ const tasks::Story& replication_lag_story() {
                 {.texts = texts::tasks::backward(),
                  .start = "post ...",
                  .controls = "deliver-*,read-1,read-2,read-3",
-                 .hides_hand = true,
                  .goal = goal<backward_goal>,
                  .solution = "deliver-1 ... read-1 ... +1500 read-3 ..."},
                 {.texts = texts::tasks::position(),
