@@ -20,18 +20,15 @@ constexpr FaultDelays hold_up{milliseconds(180), 0};
 void Retries::declare_moves_by_hand() {
   // With no order yet, a move starts one and applies to its first request.
   const auto is_request_waiting = [this] {
-    return !status() ||
-           std::any_of(protocol_.attempts().begin(), protocol_.attempts().end(),
-                       [this](const Attempt& attempt) {
-                         return attempt.request != 0 && attempt.request == waiting_message();
-                       });
+    const Message* waiting = waiting_message();
+    return !status() || (waiting && waiting->from == int{retries::client});
   };
   controls_.button("deliver", texts::deliver, [this] { decide(std::nullopt); })
-      .when([this] { return !status() || waiting_message() != 0 || is_write_paused(); },
+      .when([this] { return !status() || waiting_message() || is_write_paused(); },
             texts::nothing_waits)
       .place = ControlPlace::picture;
   controls_.button("discard", texts::discard, MarkKind::lost, [this] { decide(Fault::drop); })
-      .when([this] { return !status() || waiting_message() != 0; }, texts::nothing_waits)
+      .when([this] { return !status() || waiting_message(); }, texts::nothing_waits)
       .place = ControlPlace::picture;
   controls_.button("hold", texts::hold, [this] { decide(Fault::delay); })
       .when(is_request_waiting, texts::no_request_waits)
@@ -93,9 +90,10 @@ Time Retries::next_event_time() const {
                                      : std::min(stop->at, protocol_.next_event());
 }
 
-retries::MessageId Retries::waiting_message() const {
+const Message* Retries::waiting_message() const {
   const Stop* stop = next_stop();
-  return stop && stop->at <= protocol_.now() ? stop->message : 0;
+  return stop && stop->at <= protocol_.now() && stop->message != 0 ? message(stop->message)
+                                                                   : nullptr;
 }
 
 bool Retries::is_write_paused() const {

@@ -184,12 +184,10 @@ void Retries::state(Json& json) const {
 }
 
 std::vector<Metric> Retries::metrics() const {
-  const auto& all = protocol_.attempts();
-  const auto attempts = std::count_if(all.begin(), all.end(), [](const Attempt& attempt) {
-    return attempt.operation == Operation::charge;
-  });
+  int attempts = 0;
+  for (const Attempt& each : protocol_.attempts()) attempts += each.operation == Operation::charge;
   const int charges = count(Operation::charge);
-  return {count_metric("attempts", texts::fact_attempts, static_cast<double>(attempts)),
+  return {count_metric("attempts", texts::fact_attempts, attempts),
           count_metric("charges", texts::charges, charges, charges > 1),
           count_metric("refunds", texts::fact_refunds, count(Operation::refund)),
           count_metric("total", texts::fact_total, total(), is_total_wrong())};
@@ -209,10 +207,10 @@ std::vector<MessageKind> Retries::message_kinds() const {
           {"sold-out", texts::sold_out, MarkKind::lost}};
 }
 
-// Slows down while the server writes, because that is the user's chance to crash it.
+// A write is the user's chance to crash the server, so outside a saga it takes almost 3 s.
 double Retries::time_scale() const {
   if (is_by_hand_) return 2;
-  if (has_write(Write::Progress::running)) return 0.8;
+  if (has_write(Write::Progress::running)) return item_ == Item::none ? 0.35 : 0.8;
   return protocol_.in_flight().empty() ? 1.5 : 0.9;
 }
 

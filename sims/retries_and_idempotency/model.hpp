@@ -69,8 +69,8 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   bool awaits_timeout() const;
   bool has_unique_key() const { return has_unique_key_; }
   /// In an order made by hand, time stops halfway through each message until the learner decides its
-  /// fate. This is that message, or 0.
-  retries::MessageId waiting_message() const;
+  /// fate. This is that message, or null.
+  const Message* waiting_message() const;
   /// Whether time has stopped in the middle of the server's write instead.
   bool is_write_paused() const;
   /// How far a message in an order made by hand has come, from 0 to 1.

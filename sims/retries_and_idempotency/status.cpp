@@ -22,7 +22,7 @@ std::string Retries::finding() const {
 
 // Empty if nothing is in progress.
 Text Retries::progress() const {
-  if (waiting_message() != 0) return texts::message_waits;
+  if (waiting_message()) return texts::message_waits;
   if (is_write_paused())
     return dedupe_ == Dedupe::key_in_transaction ? texts::before_commit : texts::before_reply;
   if (!moving()) return {};

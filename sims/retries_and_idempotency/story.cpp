@@ -34,8 +34,7 @@ tasks::Status key_goal(const tasks::Attempt& attempt, const Retries& shop) {
 
 // While a message waits, the clock stands still, so the server can't restart by itself.
 tasks::Status crash_note(const Retries& shop, Text otherwise) {
-  const bool stays_down =
-      shop.waiting_message() != 0 && !shop.checkout().up(retries::payment_server);
+  const bool stays_down = shop.waiting_message() && !shop.checkout().up(retries::payment_server);
   return note(stays_down ? texts::down_again : otherwise);
 }
 

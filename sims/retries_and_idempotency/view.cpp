@@ -85,8 +85,7 @@ struct CheckoutScene {
   const CheckoutPlan& plan = board.pick(wide_checkout, narrow_checkout);
   const std::vector<Attempt>& attempts = model.checkout().attempts();
   std::vector<Line> lines = lines_of(model);
-  const Message* waiting =
-      model.waiting_message() ? model.message(model.waiting_message()) : nullptr;
+  const Message* waiting = model.waiting_message();
   float em = board.em(), width = wire_width(board);
   bool has_stock = model.item() != Item::none, has_keys = model.dedupe() != Dedupe::none;
   float client = has_stock ? plan.client_x_with_stock : plan.client_x;
@@ -139,9 +138,6 @@ struct CheckoutScene {
                                 Color::bad};
     return colors[kind];
   }
-  Text name_of(int kind) const {
-    return model.message_kinds()[static_cast<std::size_t>(kind)].label;
-  }
 
   static std::string request_text(Operation operation) {
     constexpr Text requests[] = {texts::charge_amount, texts::reserve_item, texts::refund_amount};
@@ -155,7 +151,7 @@ struct CheckoutScene {
                is_late = is_delayed(*line.message);
     const Text name = is_retry  ? texts::retry
                       : is_late ? texts::delayed
-                                : name_of(line.message->kind);
+                                : model.message_kinds()[line.message->kind].label;
     if (!line.is_request) return name;
     const std::string words = is_retry || is_late ? name : request_text(attempt.operation);
     const std::string with_key =
@@ -343,9 +339,12 @@ struct CheckoutScene {
     if (line.from_row >= first_row) board.disc(route.at(0), 1.1f * width, dot);
     const Attempt& attempt = attempts[line.attempt];
     const float y = y_of(line.to_row);
-    if (line.is_request && attempt.was_replayed && attempt.operation != Operation::reserve &&
-        has_room(y))
-      draw_tile(board, ledger_row(y), {texts::key_found_note, Color::good, false});
+    // A request that arrived but left no entry was stopped by the key or by its lock.
+    if (line.is_request && message.fate == Delivery::arrived &&
+        attempt.operation != Operation::reserve && has_room(y))
+      draw_tile(
+          board, ledger_row(y),
+          {attempt.was_replayed ? texts::key_found_note : texts::key_lock, Color::good, false});
   }
 
   void label_line(const Line& line) const {
@@ -356,9 +355,12 @@ struct CheckoutScene {
     if (message.fate == Delivery::arrived) {
       // A slanted line has less room for its label, which would otherwise hide the slant.
       const float room = line.to_row == line.from_row ? route.length() - 2 * width : 0;
-      annotate(above(middle), label_of(line, room), color_of(message.kind));
-    } else if (!message.is_in_flight() && pitch > 2.7f * em) {
-      annotate(above(middle, 1.2f),
+      const Flush downhill = attempt.operation == Operation::reserve ? Flush::end : Flush::start;
+      annotate(room > 0 ? above(middle) : above(middle, 0.2f, downhill), label_of(line, room),
+               color_of(message.kind));
+    } else if (!message.is_in_flight() && (pitch > 2.7f * em || route.length() > 15 * em)) {
+      annotate(pitch > 2.7f * em ? above(middle, 1.2f)
+                                 : beside(middle, line.is_request ? Side::right : Side::left, 1.5f),
                !line.is_dropped() ? texts::server_was_down
                : line.is_request  ? texts::request_lost
                                   : texts::reply_lost,
@@ -421,8 +423,10 @@ struct CheckoutScene {
         const Flight flight{route_of(line), label_of(line, 0), color_of(message.kind)};
         const std::optional<float> share = model.share_by_hand(message);
         if (!share) return flight;
-        if (&message != waiting)
-          draw_flying_envelope(board, flight.route.at(*share), flight.label, flight.color);
+        if (&message == waiting) break;
+        // Where the rows are close, a delayed request rides above its wire to clear its retry.
+        const Point lift{0, is_delayed(message) ? std::max(0.f, 3.1f * em - pitch) : 0};
+        draw_flying_envelope(board, flight.route.at(*share) - lift, flight.label, flight.color);
       }
       return std::nullopt;
     });
@@ -443,8 +447,8 @@ struct CheckoutScene {
       if (line.to_row >= first_row) label_line(line);
     }
     if (hidden > 0)
-      annotate(below(server, 0.5f, Flush::end), fill(texts::hidden, {{"count", hidden}}),
-               Color::idle);
+      annotate(below(server, 0.5f, Flush::end) + Point{-plan.radius - 0.4f * em, 0},
+               fill(texts::hidden, {{"count", hidden}}), Color::idle);
     draw_flights();
   }
 };

@@ -17,7 +17,7 @@ std::string broken(const Retries& sim) {
   if (sim.status() == Status::paid && charges == 0) return "the order is paid without a charge";
   if (refunds > 0 && (charges == 0 || sim.item() != Item::sold_out))
     return "there is a refund with nothing to compensate";
-  const bool waits_for_learner = sim.waiting_message() != 0 || sim.is_write_paused();
+  const bool waits_for_learner = sim.waiting_message() || sim.is_write_paused();
   if (sim.status() == Status::waiting && !sim.moving() && !waits_for_learner)
     return "the client waits forever";
   const std::string news = sim.status_line().news;

@@ -54,6 +54,14 @@ TEST_CASE("Retries: only a unique key stops a retry that overlaps its original",
   }
 }
 
+TEST_CASE("Retries: the ledger shows that the lock stopped a retry", "[retries-and-idempotency]") {
+  Session session{*find_sim("retries-and-idempotency"), 1};
+  play::moves(session, "dedupe=key hold ...");
+  CHECK_FALSE(play::scene_shows(session, texts::key_lock));
+  play::moves(session, "deliver ...");
+  CHECK(play::scene_shows(session, texts::key_lock));
+}
+
 TEST_CASE("Retries: a double charge despite a key is blamed on the right cause",
           "[retries-and-idempotency]") {
   const auto outcome_of = [](std::string_view script) {
