@@ -26,20 +26,16 @@ std::string advice_on_missing(const Run& run, const Verdict& verdict, Time since
   using distributed::simulation::Loss;
   if (!verdict.restarts.empty()) return texts::advice_restart;
   Loss loss = Loss::none;
-  int missed = 0, in_cut = 0;
+  int missed = 0;
   for (const workload::Message& message : run.messages) {
     if (!message.lost()) continue;
     const bool to_it = message.to == verdict.node;
     if (loss == Loss::none || to_it) loss = message.loss;
-    if (!to_it || message.sent_at < since || message.lost_at > verdict.at) continue;
-    ++missed;
-    in_cut += message.loss == Loss::cut;
+    missed += to_it && message.sent_at >= since && message.lost_at <= verdict.at;
   }
   if (loss == Loss::none) return without_faults;
   if (missed == 0) return loss == Loss::cut ? texts::advice_cut : texts::advice_lost;
-  const NodeId node = verdict.node + 1;
-  if (in_cut < missed) return fill(texts::advice_missed, {{"node", node}, {"count", missed}});
-  return fill(texts::advice_missed_in_cut, {{"node", node}, {"count", missed}});
+  return fill(texts::advice_missed, {{"node", verdict.node + 1}, {"count", missed}});
 }
 
 Judgment duplicate_id(const Run& run, const Verdict& verdict) {
@@ -282,16 +278,13 @@ const Operation* culprit_of(const Run& run) {
   const Verdict& finding = highlighted_verdict(run);
   if (finding.operations.empty()) return nullptr;
   if (finding.kind == Verdict::wrong_sum) return &named(run, finding, 0);
-  const auto ends_earlier = [&](std::size_t a, std::size_t b) {
-    // An operation that was still open at the verdict can't have revealed anything.
-    const auto end = [&](std::size_t i) {
-      return run.operations[i].ended_at <= finding.at ? run.operations[i].ended_at : -1;
-    };
-    return end(a) <= end(b);
+  // An operation that was still open at the verdict can't have revealed anything.
+  const auto end = [&](std::size_t i) {
+    return run.operations[i].ended_at <= finding.at ? run.operations[i].ended_at : -1;
   };
   std::size_t latest = finding.operations.front();
   for (const std::size_t each : finding.operations) {
-    if (ends_earlier(latest, each)) latest = each;
+    if (end(latest) <= end(each)) latest = each;
   }
   return &run.operations[latest];
 }

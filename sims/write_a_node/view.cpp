@@ -139,6 +139,7 @@ void draw_messages(Board& board, const SceneLayout& layout, const WriteANode& mo
   const bool has_room = layout.is_row &&
                         layout.cards.width >= 100 * static_cast<float>(run.settings.nodes) &&
                         in_flight <= most_labeled;
+  const float margin = has_room ? layout.radius : 0;  // so that a label doesn't hide its sender
   draw_traffic(board, [&](const Message& message) -> std::optional<Flight> {
     const bool is_unrelated =
         message.kind == static_cast<int>(Traffic::unrelated) || message.kind >= kinds.size();
@@ -146,7 +147,7 @@ void draw_messages(Board& board, const SceneLayout& layout, const WriteANode& mo
         run.is_client(static_cast<NodeId>(message.to)) || message.number % every != 0 ||
         (is_unrelated && !message.is_in_flight()))
       return std::nullopt;
-    const Route route = route_in(layout, message.from, message.to);
+    const Route route = route_in(layout, message.from, message.to).trimmed(margin, margin);
     if (is_unrelated) return Flight{route, "", Color::idle};
     return Flight{route, has_room ? clipped(kinds[message.kind].label, 14) : "",
                   color_of(kinds[message.kind].color)};

@@ -223,15 +223,11 @@ StatusLine WriteANode::solved_status() const {
   // The scene shows the goals, so a warning takes their place here.
   if (!solved()->warnings.empty()) {
     const Warning& warning = solved()->warnings.front();
-    status.news = phrase({texts::solved_with_remark, " ", warning.words});
-    status.words = warning.advice;
-    return status;
+    return {phrase({texts::solved_with_remark, " ", warning.words}), warning.advice};
   }
   if (const Run* run = run_shown(); run && !run->remarks.empty()) {
     Judgment remark = judgment_of(*run, run->remarks.front());
-    status.news = phrase({texts::solved_with_remark, " ", remark.words});
-    status.words = std::move(remark.advice);
-    return status;
+    return {phrase({texts::solved_with_remark, " ", remark.words}), std::move(remark.advice)};
   }
   if (next == std::size(challenges)) return status;
   const std::string onward = fill(met ? texts::next_challenge : texts::or_next_challenge,

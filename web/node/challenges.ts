@@ -48,7 +48,7 @@ export const CHALLENGES: Record<string, Challenge> = {
       ["{ type: 'read' }", "{ type: 'read_ok', value: 12 }"],
     ],
     pieces: [
-      { id: 'deltas', removes: ['on total', 'sums', 'on sums', 'setInterval', 'node.show'] },
+      { id: 'deltas', removes: ['on total', 'sums', 'on sums', 'setInterval'] },
       { id: 'sums', removes: ['total', 'on total', 'on added'] },
       { id: 'repeat', needs: 'sums' },
       { id: 'disk', needs: 'sums' },

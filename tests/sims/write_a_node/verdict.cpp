@@ -120,7 +120,10 @@ TEST_CASE("A node that lacks a number is told what it missed, and why it was rea
     message.sent_at = message.lost_at = 1000 * ms;
     message.loss = Loss::cut;
   }
-  CHECK(judgment_of(run).advice == fill(texts::advice_missed_in_cut, {{"node", 3}, {"count", 2}}));
+  CHECK(judgment_of(run).advice == fill(texts::advice_missed, {{"node", 3}, {"count", 2}}));
+  // Node n1 missed a message too, although it wasn't the one that was cut off.
+  run.verdict.node = 0;
+  CHECK(judgment_of(run).advice == fill(texts::advice_missed, {{"node", 1}, {"count", 1}}));
   CHECK(why_read_then(run) == std::string{texts::read_early});
   run.operations[1].called_at = 7'508'000;
   CHECK(why_read_then(run) == fill(texts::read_late, {{"seconds", 5}}));

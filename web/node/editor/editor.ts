@@ -181,6 +181,7 @@ export class Editor {
     let state = EditorState.create({ doc: first, extensions: this.extensions });
     for (const text of later) state = state.update(replaceAllTransaction(state, text)).state;
     this.view.setState(state);
+    this.view.scrollDOM.scrollTop = 0;
   }
 
   /** Replaces the whole text as a single undo step. */

@@ -174,9 +174,9 @@ export class Workbench implements ProgramEditor {
     setHidden(this.nextChallenge, !canGoOn);
     const line = (this.editor.text === this.engine.program() && verdict?.line) || 0;
     if (line !== this.markedErrorLine) {
-      this.editor.markError(line);
       // During the story's challenge, the sentence above the stage shows the goal instead of the verdict.
       if (line && this.storyPlace.endsWith('challenge')) this.showStatus(verdict!.words);
+      this.editor.markError(line); // The status line shrinks the editor, so scroll afterward.
     }
     this.markedErrorLine = line;
 
