@@ -70,6 +70,7 @@ void Paxos::declare_moves_by_hand() {
         act([&] {
           if (!protocol_.waiting(from, to)) protocol_.propose_by_hand(from);
           protocol_.deliver(from, to);
+          seat_.undelivered[from] = waiting_requests(from);
         });
       };
       controls_
@@ -100,9 +101,8 @@ std::optional<protocol::Message> Paxos::next_request(NodeId proposer, NodeId acc
   return copy.prepare();
 }
 
-bool Paxos::has_waiting_request(NodeId proposer) const {
-  return std::any_of(std::begin(acceptor_ids), std::end(acceptor_ids),
-                     [&](NodeId node) { return protocol_.waiting(proposer, node).has_value(); });
+protocol::AcceptorSet Paxos::waiting_requests(NodeId proposer) const {
+  return acceptors_where([&](NodeId node) { return protocol_.waiting(proposer, node); });
 }
 
 void Paxos::open_seat(protocol::Cluster cluster) {
@@ -155,9 +155,8 @@ void Paxos::record_event(const protocol::Event& event) {
     const protocol::Proposer& self = protocol_.proposer(event.node);
     attempt.has_adopted = proposal.value != self.wanted;
     attempt.has_ignored = self.reported.exists() && proposal.value != self.reported.value;
-    attempt.value = proposal.value;
     if (attempt.has_ignored) {
-      seat_.violation = attempt;
+      seat_.violation = true;
       note(MarkKind::conflict, "ignored", texts::mark_ignored);
     } else if (attempt.has_adopted) {
       note(MarkKind::write, "adopted", texts::mark_adopted);
@@ -201,12 +200,10 @@ bool Paxos::is_livelocked() const {
 }
 
 int Paxos::holders_of(protocol::Value value) const {
-  int count = 0;
-  for (const NodeId node : acceptor_ids) {
+  return std::popcount(acceptors_where([&](NodeId node) {
     const protocol::Proposal& accepted = protocol_.acceptor(node).accepted;
-    count += accepted.exists() && accepted.value == value;
-  }
-  return count;
+    return accepted.exists() && accepted.value == value;
+  }));
 }
 
 // Speeds through a backoff, when there is nothing to watch, and keeps up with the learner's moves.

@@ -24,13 +24,20 @@ constexpr NodeId proposer_a = 0, proposer_b = 1;
 constexpr protocol::Value ann = 0, ben = 1;
 constexpr NodeId proposer_ids[] = {proposer_a, proposer_b}, acceptor_ids[] = {2, 3, 4};
 
+protocol::AcceptorSet acceptors_where(auto matches) {
+  protocol::AcceptorSet set = 0;
+  for (const NodeId node : acceptor_ids) {
+    if (matches(node)) set |= protocol::only(node - acceptor_ids[0]);
+  }
+  return set;
+}
+
 /// One ballot, as an observer sees it.
 struct Attempt {
   enum class Fate { open, rejected, chosen };
   protocol::Ballot ballot = 0;
   NodeId proposer = 0;
   Fate fate = Fate::open;
-  protocol::Value value = 0;
   bool has_adopted = false;  // it gave up its own value for a reported one
   bool has_ignored = false;  // it should have, but the rule was off
   protocol::AcceptorSet accepted_by = 0;
@@ -50,8 +57,9 @@ struct Seat {
   bool is_duel = false;
   bool was_ann_on_majority = false;  // two acceptors held Ann at once, in any ballots
   protocol::AcceptorSet erased = 0;
-  std::array<Choice, 2> choices{};     // by value
-  std::optional<Attempt> violation{};  // the latest ballot that broke the adoption rule
+  std::array<protocol::AcceptorSet, 2> undelivered{};  // by proposer, as of its last delivery
+  std::array<Choice, 2> choices{};                     // by value
+  bool violation = false;                              // a ballot broke the adoption rule
 };
 
 class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
@@ -66,7 +74,7 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
   int holders_of(protocol::Value value) const;
   /// The request that deliver_control() would send. An idle proposer would start a ballot for it.
   std::optional<protocol::Message> next_request(NodeId proposer, NodeId acceptor) const;
-  bool has_waiting_request(NodeId proposer) const;
+  protocol::AcceptorSet waiting_requests(NodeId proposer) const;
 
   /// The settings of the experiment, in milliseconds.
   int max_backoff() const { return max_backoff_; }
@@ -81,10 +89,8 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
   static const char* prepare_control(NodeId proposer);
   static const char* deliver_control(NodeId proposer, NodeId acceptor);
   static const char* erase_control(NodeId acceptor);
-  /// "Ann", "Ann and Ben" or "nobody yet".
-  std::string chosen_text() const;
-  /// Its previous ballot if that was rejected and it hasn't adopted or won since, and otherwise 0.
-  protocol::Ballot abandoned_ballot(NodeId proposer) const;
+  /// The Reject that made a proposer start over, or null once another reply has reached it.
+  const Message* rejection_of(NodeId proposer) const;
   /// What a proposer is doing, in a few words.
   std::string status_of(NodeId proposer) const;
   /// A message's type, ballot and value: "Accept 2: Ann".

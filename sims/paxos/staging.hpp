@@ -9,8 +9,7 @@ enum class Layout { seat };
 
 enum class Part {
   requests_of_a,  ///< even before its first ballot, which the first delivery starts
-  requests_of_b,
-  ballot_chips  ///< a proposer's chip starts a new ballot
+  requests_of_b
 };
 
 }  // namespace microsims::paxos_sim

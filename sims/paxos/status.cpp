@@ -40,14 +40,16 @@ std::string Paxos::finding() const {
   if (chosen.size() > 1) return seat_.violation ? texts::news_conflict : texts::news_forgotten;
   if (seat_.attempts.empty()) return texts::news_start;
   const Attempt& last = seat_.attempts.back();
-  if (last.fate == Attempt::Fate::open && has_waiting_request(last.proposer))
-    return fill(texts::news_waiting, {{"node", name(last.proposer)}});
-  if (chosen.empty())
-    return holders_of(ann) + holders_of(ben) > 0 ? texts::news_not_chosen : texts::news_no_majority;
-  const Text news = last.fate != Attempt::Fate::chosen ? texts::news_still_chosen
-                    : last.has_adopted                 ? texts::news_adopted
-                                                       : texts::news_chosen;
-  return fill(news, {{"node", name(last.proposer)}, {"value", value_name(chosen.front())}});
+  const std::string node = name(last.proposer);
+  if (!chosen.empty()) {
+    return fill(last.has_adopted && last.fate == Attempt::Fate::chosen ? texts::news_adopted
+                                                                       : texts::news_chosen,
+                {{"node", node}, {"value", value_name(chosen.front())}});
+  }
+  if (last.fate == Attempt::Fate::open && waiting_requests(last.proposer) != 0)
+    return fill(rejection_of(last.proposer) ? texts::duel_retried : texts::news_waiting,
+                {{"node", node}});
+  return holders_of(ann) + holders_of(ben) > 0 ? texts::news_not_chosen : texts::news_no_majority;
 }
 
 }  // namespace microsims::paxos_sim

@@ -32,11 +32,8 @@ std::string deliveries_to(protocol::AcceptorSet pair) {
 
 // These two keep the majorities that the learner picked, or an acceptor would seem to forget.
 std::string same_promises(const Paxos& model) {
-  protocol::AcceptorSet promised = 0;
-  for (unsigned i = 0; i < protocol::acceptor_count; ++i) {
-    if (model.cluster().acceptor(acceptor_ids[i]).promised != 0) promised |= protocol::only(i);
-  }
-  return deliveries_to(promised);
+  return deliveries_to(
+      acceptors_where([&](NodeId node) { return model.cluster().acceptor(node).promised != 0; }));
 }
 
 std::string same_choice(const Paxos& model, std::string_view then = "") {
@@ -90,8 +87,9 @@ tasks::Status duel_goal(const tasks::Attempt&, const Paxos& model) {
   if (!model.cluster().chosen().empty())
     return lost(texts::duel_decided, {{"value", first_chosen(model)}});
   if (!has_ballot(model, proposer_a, is_rejected)) return {};
-  return has_ballot(model, proposer_b, is_rejected) ? won(texts::duel_result)
-                                                    : note(texts::duel_retried);
+  return has_ballot(model, proposer_b, is_rejected)
+             ? won(texts::duel_result)
+             : note(texts::duel_retried, {{"node", Paxos::name(proposer_a)}});
 }
 
 // A proposer whose rival has finished, with the acceptors and the requests that wait for them.
@@ -179,15 +177,14 @@ bool is_locked_in(const Paxos& model, protocol::Value value) {
   if (model.moving() || !second.exists() || highest.value != value || second.value != value)
     return false;
   for (const NodeId from : proposer_ids) {
-    const protocol::Proposer& self = cluster.proposer(from);
-    // A promise may be older than what its acceptor now holds.
-    const bool may_differ = self.has_proposed()
-                                ? self.value != value
-                                : self.promised_by != 0 && self.ballot < highest.ballot;
     for (const NodeId to : acceptor_ids) {
-      if (may_differ && self.ballot > second.ballot && cluster.waiting(from, to) &&
-          cluster.acceptor(to).promised <= self.ballot)
-        return false;
+      const auto& request = cluster.waiting(from, to);
+      protocol::Acceptor acceptor = cluster.acceptor(to);
+      if (!request || request->ballot <= second.ballot || request->ballot < acceptor.promised)
+        continue;
+      protocol::Proposer self = cluster.proposer(from);
+      self.receive(to - acceptor_ids[0], acceptor.receive(*request), protocol::Adoption::on);
+      if (self.has_proposed() && self.value != value) return false;
     }
   }
   return true;
@@ -271,8 +268,7 @@ const tasks::Story& paxos_story() {
                   {.texts = texts::tasks::upset(),
                    .start = one_holds_ann,
                    .controls = "deliver-*,prepare-*",
-                   .shows = show(Layout::seat, Part::requests_of_a, Part::requests_of_b,
-                                 Part::ballot_chips),
+                   .shows = show(Layout::seat, Part::requests_of_a, Part::requests_of_b),
                    .goal = goal<upset_goal>,
                    .solution = "deliver-b2 deliver-b3 ... deliver-b2 ... prepare-a +700 deliver-a1 "
                                "deliver-a3 ... deliver-a3 ... prepare-b +700 deliver-b1 deliver-b2 "

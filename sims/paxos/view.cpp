@@ -18,6 +18,8 @@ struct PaxosPlan {
   Side proposer_sides[2];
   float envelope_distance, bend_distance, proposer_distance, proposer_radius;
   Side proposer_chip;
+  Point ballot_chip, dropped;       // from proposer A, and from one of its waiting envelopes
+  Point flip;                       // turns those into offsets for B
   Placement report, status, stamp;  // on a plate and a proposer (both for A), and on the board
   float envelope_width, status_width, stamp_width = 0;
   float passenger_height = 0;  // 0 leaves the passengers out
@@ -33,6 +35,9 @@ constexpr PaxosPlan wide_paxos{.plates = {.first = {500, 70}, .step = {0, 140}},
                                .proposer_distance = 286,
                                .proposer_radius = 40,
                                .proposer_chip = Side::above,
+                               .ballot_chip = {14, 106},
+                               .dropped = {-88, 0},
+                               .flip = {-1, 1},
                                .report = {.side = Side::left, .flush = Flush::start},
                                .status = {.side = Side::below, .gap = 6.5f, .flush = Flush::start},
                                .stamp = {.gap = 4.6f, .is_inside = true},
@@ -51,6 +56,9 @@ constexpr PaxosPlan narrow_paxos{.plates = {.first = {66, 203}, .step = {129, 0}
                                  .proposer_distance = 108,
                                  .proposer_radius = 22,
                                  .proposer_chip = Side::left,
+                                 .ballot_chip = {-66, 31},
+                                 .dropped = {50, -8},
+                                 .flip = {1, -1},
                                  .report = {.is_inside = true},
                                  .status = {.side = Side::right, .gap = 0.8f},
                                  .stamp = {.flush = Flush::start, .is_inside = true},
@@ -102,6 +110,10 @@ struct PaxosScene {
     return way.scaled(plan.plate_size * 0.5f) + way * distance + plate_of(acceptor).center();
   }
 
+  Point flipped(NodeId proposer, Point offset) const {
+    return proposer == proposer_a ? offset : offset.scaled(plan.flip);
+  }
+
   Route route(NodeId proposer, NodeId acceptor) const {
     const Route whole{toward(proposer, acceptor_ids[1], plan.proposer_distance),
                       toward(proposer, acceptor_ids[1], plan.bend_distance),
@@ -116,7 +128,7 @@ struct PaxosScene {
   }
 
   // A promise points back at its proposer, and an accepted value at its acceptor. Both fade once the
-  // acceptor has promised another ballot, or has forgotten this one.
+  // acceptor has promised another ballot, or has forgotten this one. A rejection points back in red.
   void draw_replies(NodeId proposer) const {
     const protocol::Proposer& self = cluster.proposer(proposer);
     Wire wires[protocol::acceptor_count];
@@ -129,7 +141,20 @@ struct PaxosScene {
       wire.color = includes(self.accepted_by, acceptor) ? color_of(self.value) : Color::read;
       if (wire.color == Color::read) wire.route = wire.route.reversed();
     }
+    const Message* rejection = model.rejection_of(proposer);
+    if (rejection) {
+      Wire& wire = wires[static_cast<NodeId>(rejection->from) - acceptor_ids[0]];
+      wire = {wire.route.reversed(), Color::bad};
+    }
     draw_wires(board, wires);
+    for (const NodeId acceptor : acceptor_ids) {
+      if (rejection && cluster.is_by_hand(proposer) &&
+          includes(model.seat().undelivered[proposer], acceptor))
+        draw_dropped_envelope(
+            board,
+            toward(proposer, acceptor, plan.envelope_distance) + flipped(proposer, plan.dropped),
+            "");
+    }
   }
 
   // The plate has all that an acceptor remembers: its promise, and what it has accepted.
@@ -148,49 +173,54 @@ struct PaxosScene {
                                           .color = color,
                                           .health = cluster.up(node) ? Health::up : Health::down,
                                           .chips = {.is_owner_tappable = false}});
-    if (promised != 0) {
+    const Box tile = board.box_at(below(head, 0, Flush::end), {plan.tile_width, 2.8f * em});
+    const Chip erase{texts::erase_chip, board.action_for({Paxos::erase_control(node), {}}),
+                     Color::bad};
+    const bool crashes = board.offers(crash(node).action.command);
+    // A narrow plate has room for a second chip only in place of a crashed acceptor's promise.
+    if (crashes && promised != 0 && (!plan.hangs_chip_on_tile || !cluster.up(node)))
+      draw_chip(board, cut_right(head, chip_size(board, erase.text).x).center(), erase);
+    if (promised != 0 && head.width > 4 * em) {
       draw_text(
           board, head.center(),
           board.fitting({fill(texts::promised_long, values), fill(texts::promised_short, values),
                          fill(texts::promised_shortest, values)},
                         head.width),
           Color::read);
-    } else {
+    } else if (promised == 0) {
       const bool is_erased = includes(model.seat().erased, node);
       draw_text(board, head.center(), is_erased ? texts::disk_erased : texts::no_promise,
                 is_erased ? Color::bad : Color::idle, {.width = head.width});
     }
-    const Box tile = board.box_at(below(head, 0, Flush::end), {plan.tile_width, 2.8f * em});
     Tile held{texts::no_value, color, accepted.exists()};
     if (accepted.exists()) {
       held.words = board.fitting({fill(texts::accepted_name, values), value}, tile.width);
       held.detail = fill(texts::in_ballot, values);
     }
     draw_tile(board, tile, held);
-    const Chip erase{texts::erase_chip, board.action_for({Paxos::erase_control(node), {}}),
-                     Color::bad};
-    const bool crashes = board.offers(crash(node).action.command);
     hang_chips(board, plan.hangs_chip_on_tile ? tile : token, {{crashes ? crash(node) : erase}});
   }
 
   void draw_proposer(NodeId node) const {
     const Chip restart{texts::ballot_chip, board.action_for({Paxos::prepare_control(node), {}}),
                        Color::read};
+    const bool crashes = board.offers(crash(node).action.command);
     const Server server{.at = toward(node, acceptor_ids[1], plan.proposer_distance),
                         .radius = plan.proposer_radius,
                         .number = Paxos::short_name(node),
                         .color = color_of(node),
                         .health = cluster.up(node) ? Health::up : Health::down,
-                        .chips = {{board.shows(Part::ballot_chips) ? restart : crash(node)},
+                        .chips = {{crashes ? crash(node) : restart},
                                   plan.proposer_chip,
                                   plan.proposer_chip == Side::above ? 2 * em : 0}};
     const Mirror side{board.bounds(), plan.proposer_sides[node] == Side::right};
     const Anchor status = side(plan.status)(draw_server(board, server));
+    if (crashes) draw_chip(board, server.at + flipped(node, plan.ballot_chip), restart);
     if (model.is_chosen(node)) return draw_ticket(node, status);
     const protocol::Proposer& self = cluster.proposer(node);
     const Color color = color_of(self.has_proposed() ? self.value : self.wanted);
-    draw_text(board, status, model.status_of(node),
-              model.abandoned_ballot(node) ? Color::bad : color, {.width = plan.status_width});
+    draw_text(board, status, model.status_of(node), model.rejection_of(node) ? Color::bad : color,
+              {.width = plan.status_width});
   }
 
   void draw_requests(NodeId proposer) const {

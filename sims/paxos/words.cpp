@@ -18,32 +18,23 @@ std::string Paxos::name(NodeId node) {
               {{"name", short_name(node)}});
 }
 
-std::string Paxos::chosen_text() const {
-  std::vector<std::string> names;
-  for (const protocol::Value value : protocol_.chosen()) names.emplace_back(value_name(value));
-  return names.empty() ? std::string{texts::nobody_yet.view()} : list_of(names);
-}
-
-protocol::Ballot Paxos::abandoned_ballot(NodeId proposer) const {
-  const protocol::Proposer& self = protocol_.proposer(proposer);
-  if (self.phase != Phase::preparing &&
-      (self.phase != Phase::accepting || self.value != self.wanted))
-    return 0;
-  protocol::Ballot ballot = 0;
-  for (const Attempt& each : seat_.attempts) {
-    if (each.proposer == proposer && each.ballot != self.ballot)
-      ballot = each.fate == Attempt::Fate::rejected ? each.ballot : 0;
+const Message* Paxos::rejection_of(NodeId proposer) const {
+  if (protocol_.proposer(proposer).phase != Phase::preparing) return nullptr;
+  for (auto each = record_.messages().rbegin(); each != record_.messages().rend(); ++each) {
+    if (each->to != static_cast<int>(proposer) || each->fate != Delivery::arrived) continue;
+    const protocol::Message* reply = contents_of(*each);
+    return reply && reply->kind == protocol::Message::Kind::reject ? &*each : nullptr;
   }
-  return ballot;
+  return nullptr;
 }
 
 std::string Paxos::status_of(NodeId proposer) const {
   if (!protocol_.up(proposer)) return texts::is_down;
   const protocol::Proposer& self = protocol_.proposer(proposer);
   const bool is_waiting = self.phase != Phase::idle && self.phase != Phase::succeeded;
-  if (is_waiting && !moving() && !has_waiting_request(proposer)) return texts::is_stalled;
-  if (const protocol::Ballot ballot = abandoned_ballot(proposer))
-    return fill(texts::history_rejected, {{"ballot", ballot}});
+  if (is_waiting && !moving() && waiting_requests(proposer) == 0) return texts::is_stalled;
+  if (const Message* rejection = rejection_of(proposer))
+    return fill(texts::history_rejected, {{"ballot", contents_of(*rejection)->ballot}});
   const Text statuses[] = {texts::is_idle, texts::is_preparing,
                            self.value == self.wanted ? texts::is_proposing : texts::is_adopting,
                            texts::has_succeeded, texts::is_backing_off};
@@ -93,7 +84,10 @@ std::string Paxos::payload_text(const Message& message) const {
 }
 
 std::string Paxos::describe() const {
-  std::string text = fill(texts::describe_chosen, {{"values", chosen_text()}});
+  std::vector<std::string> names;
+  for (const protocol::Value value : protocol_.chosen()) names.emplace_back(value_name(value));
+  if (names.empty()) names.emplace_back(texts::nobody_yet);
+  std::string text = fill(texts::describe_chosen, {{"values", list_of(names)}});
   for (const NodeId node : proposer_ids) {
     text = joined(
         text, fill(texts::describe_proposer, {{"node", name(node)}, {"status", status_of(node)}}));

@@ -60,6 +60,11 @@ TEST_CASE("Paxos: the obvious first try at each puzzle fails, with its reason", 
        {"upset", "deliver-a2 ...", key::upset_ann},
        {"upset", "deliver-b2 deliver-b3 ... deliver-b2 deliver-b3 ...", key::upset_early},
        {"upset", "prepare-a deliver-a2 deliver-a3 ... deliver-a2 ...", key::upset_locked},
+       // B's ballot can still get a second promise, but one of the two reports Ann.
+       {"upset", "prepare-a deliver-a2 ... deliver-b1 ... deliver-a1 ... deliver-a2 ...",
+        key::upset_locked},
+       {"upset", "prepare-a deliver-a2 ... deliver-b3 ... deliver-a3 ... deliver-a2 ...",
+        key::upset_locked},
        // B's Accept can still reach Acceptor 2.
        {"upset", "deliver-b2 deliver-b3 ... prepare-a deliver-a1 deliver-a3 ... deliver-a3 ...",
         key::upset_ahead},
@@ -150,4 +155,35 @@ TEST_CASE("Paxos: the Simulation view has envelopes, and says why a ballot's are
   const std::string reason = fill(paxos_texts::history_rejected, {{"ballot", 1}});
   CHECK(play::scene_shows(session, reason));
   CHECK(session.model().describe().find(reason) != std::string::npos);
+}
+
+TEST_CASE("Paxos: a rejection stays in view until the next reply", "[paxos]") {
+  Session session{*find_sim("paxos"), 1};
+  session.play_freely();
+  play::moves(session, "deliver-a1 deliver-a2 ... deliver-b2 ... deliver-a2 ...");
+  const auto& model = play::model_of<paxos_sim::Paxos>(session);
+  REQUIRE(model.rejection_of(paxos_sim::proposer_a));
+  CHECK(model.rejection_of(paxos_sim::proposer_a)->from == int{paxos_sim::acceptor_ids[1]});
+  CHECK(model.seat().undelivered[paxos_sim::proposer_a] == 0b101);
+  play::moves(session, "deliver-a1 ...");
+  CHECK_FALSE(model.rejection_of(paxos_sim::proposer_a));
+}
+
+TEST_CASE("Paxos: the status line says that a choice is final while requests still wait",
+          "[paxos]") {
+  Session session{*find_sim("paxos"), 1};
+  play::open_task(session, "convert");
+  play::moves(session, "deliver-a2 ... deliver-b1 ...");
+  CHECK(session.model().status_line().news ==
+        fill(paxos_texts::news_chosen, {{"value", paxos_texts::ann}}));
+}
+
+TEST_CASE("Paxos: the Simulation view has the story's chips", "[paxos]") {
+  Session session{*find_sim("paxos"), 1};
+  session.play_freely();
+  play::moves(session, "deliver-a1 ... acceptor-1=false");
+  for (const ImVec2 size : play::scene_sizes) {
+    CHECK(play::scene_shows(session, paxos_texts::erase_chip, size));
+    CHECK(play::scene_shows(session, paxos_texts::ballot_chip, size));
+  }
 }
