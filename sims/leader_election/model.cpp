@@ -198,33 +198,18 @@ std::size_t LeaderElection::votes(NodeId node) const {
   return stands ? protocol_.raft().backers(node).count() : 0;
 }
 
-LeaderElection::Ballots LeaderElection::ballots(NodeId node) const {
-  using Kind = ElectionMessage::Kind;
+distributed::election::Votes LeaderElection::refusers(NodeId candidate) const {
   const auto& raft = protocol_.raft();
-  const bool leads = protocol_.role(node) == Electorate::Role::leader;
-  const Microseconds stood = pace().run_time(raft.waits_since(node));
-  distributed::election::Votes in_flight, refusers;
+  const Microseconds stood = pace().run_time(raft.waits_since(candidate));
+  distributed::election::Votes all;
   for (const Message& message : record_.messages()) {
-    if (message.to != static_cast<int>(node)) continue;
-    const auto kind = static_cast<Kind>(message.kind);
+    if (message.to != static_cast<int>(candidate) || message.fate != Delivery::arrived) continue;
     const auto from = static_cast<NodeId>(message.from);
-    if (kind == Kind::vote && message.is_in_flight()) in_flight.add(from);
-    if (kind == Kind::refusal && message.fate == Delivery::arrived && message.sent >= stood) {
-      refusers.add(from);
-    }
+    if (static_cast<ElectionMessage::Kind>(message.kind) == ElectionMessage::Kind::refusal &&
+        message.sent >= stood && !raft.backers(candidate).has(from))
+      all.add(from);
   }
-  Ballots ballots;
-  for (NodeId other = 0; other < protocol_.size(); ++other) {
-    const bool voted = raft.vote(other) == node && raft.term(other) == raft.term(node);
-    const bool yes = leads ? voted && !in_flight.has(other) : raft.backers(node).has(other);
-    ballots.yes += yes;
-    if (leads || yes || !refusers.has(other)) continue;
-    ++ballots.no;
-    ballots.refusers.add(other);
-  }
-  // A leader's voters may have moved on to a later term.
-  if (leads) ballots.yes = std::max(ballots.yes, protocol_.size() / 2 + 1);
-  return ballots;
+  return all;
 }
 
 std::optional<NodeId> LeaderElection::front_runner() const {
@@ -268,12 +253,6 @@ std::uint32_t LeaderElection::last_committed() const {
   for (const auto& entry : protocol_.raft().promises().applied())
     last = std::max(last, entry.write);
   return last;
-}
-
-NodeId LeaderElection::running() const {
-  NodeId count = 0;
-  for (NodeId node = 0; node < protocol_.size(); ++node) count += protocol_.up(node);
-  return count;
 }
 
 double LeaderElection::downtime_ms() const {

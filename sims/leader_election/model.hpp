@@ -66,12 +66,8 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
     return protocol_.raft().role(node) == distributed::election::RaftRole::pre_candidate;
   }
 
-  /// The replies that a candidate has received, counting its own vote, or a leader's winning votes.
-  struct Ballots {
-    NodeId yes = 0, no = 0;
-    distributed::election::Votes refusers{};
-  };
-  Ballots ballots(NodeId node) const;
+  /// The nodes whose rejections have reached a candidate.
+  distributed::election::Votes refusers(NodeId candidate) const;
   /// The candidate with the most votes, among those that can reach a majority if there are such.
   std::optional<NodeId> front_runner() const;
   /// The Raft candidates in the latest term that can reach a majority, plus any whose requests are
@@ -101,8 +97,6 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   const VoteHistory& history() const { return history_; }
   /// For how long this cluster has had no working leader, in total.
   double downtime_ms() const;
-  /// How many nodes are up.
-  NodeId running() const;
   /// Whether any node could win an election.
   bool is_electable() const;
   /// Whether the node's log is missing the latest committed write.

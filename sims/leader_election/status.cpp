@@ -152,9 +152,9 @@ std::string LeaderElection::candidate_status(NodeId candidate) const {
   using distributed::election::end_of;
   const auto& raft = protocol_.raft();
   if (protocol_.is_behind(candidate)) return with_node(texts::knows_less, candidate);
-  const Ballots counted = ballots(candidate);
+  const auto rejecting = refusers(candidate);
   for (NodeId other = 0; other < protocol_.size(); ++other) {
-    if (!counted.refusers.has(other)) continue;
+    if (!rejecting.has(other)) continue;
     if (!at_least_as_up_to_date(end_of(raft.log(candidate)), end_of(raft.log(other)))) {
       return with_node(texts::voter_knows_more, candidate);
     }

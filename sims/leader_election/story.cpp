@@ -42,9 +42,7 @@ tasks::Status tie_goal(const tasks::Attempt& attempt, const LeaderElection& mode
 tasks::Status depose_goal(const tasks::Attempt&, const LeaderElection& model) {
   if (!model.nodes().all_up()) return miss(texts::depose_crashed);
   for (const Electorate::Election& election : model.nodes().elections()) {
-    if (election.winner != healthy_leader)
-      return won(texts::depose_result,
-                 {{"node", node_name(static_cast<int>(election.winner))}, {"term", election.term}});
+    if (election.winner != healthy_leader) return won(texts::depose_result);
   }
   if (!model.is_electable()) return miss(texts::depose_too_many);
   if (model.nodes().is_whole()) return {};
@@ -55,6 +53,7 @@ tasks::Status depose_goal(const tasks::Attempt&, const LeaderElection& model) {
 
 tasks::Status commit_goal(const tasks::Attempt& attempt, const LeaderElection&) {
   if (attempt.count("entry-committed") > 0) return won(texts::commit_result);
+  if (attempt.count("copy-*") > 0) return note(texts::commit_older);
   return attempt.count("append") > 0 ? note(texts::commit_alone) : tasks::Status{};
 }
 
@@ -131,10 +130,12 @@ const tasks::Story& leader_election_story() {
                      "cut-1-2=true +200 cut-2-3=true +200 cut-2-4=true +200 cut-2-5=true ..."},
                 {.texts = texts::tasks::commit(),
                  .settings = by_hand,
+                 .start = "append elect-2 elect-1",
+                 .former_start = "",
                  .controls = "append,copy-*",
                  .shows_once_won = parts(Part::term_rule),
                  .goal = goal<commit_goal>,
-                 .solution = "append +1500 copy-2"},
+                 .solution = "copy-2 +2500 append +1500 copy-2"},
                 {.texts = texts::tasks::stale(),
                  .settings = by_hand,
                  .start = "append copy-2",

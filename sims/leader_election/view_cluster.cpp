@@ -156,10 +156,10 @@ struct ClusterPicture {
                                            : nodes.allegiance(to) == from + 1;
       return follows ? Color::good : Color::idle;
     }
-    if (model.votes(to) > 0 && nodes.raft().backers(to).has(from)) return Color::good;
+    if (model.votes(to) > 0 && nodes.raft().backers(to).has(from)) return Color::read;
     for (const auto& packet : nodes.cluster().in_flight()) {
       if (packet.from == from && packet.to == to && packet.kind <= Kind::refusal)
-        return envelope_styles[static_cast<int>(packet.kind)].color;
+        return packet.kind == Kind::refusal ? Color::bad : Color::read;
     }
     return Color::idle;
   }

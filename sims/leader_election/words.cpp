@@ -198,7 +198,9 @@ News LeaderElection::news_without_leader() const {
   for (NodeId node = 0; node < size; ++node) {
     if (protocol_.role(node) == Role::candidate) asking.push_back(static_cast<int>(node));
   }
-  if (running() == 0) return {Tone::bad, texts::all_down, ""};
+  bool is_any_up = false;
+  for (NodeId node = 0; node < protocol_.size(); ++node) is_any_up |= protocol_.up(node);
+  if (!is_any_up) return {Tone::bad, texts::all_down, ""};
   if (!is_electable()) {
     return {Tone::bad, texts::nobody_electable,
             fill(texts::no_majority, {{"majority", needed}, {"nodes", size}})};

@@ -121,10 +121,10 @@ TEST_CASE("Timeouts play fast, and votes play slowly and are counted on arrival"
   model.advance(1.05);
   REQUIRE(model.front_runner() == 2);
   CHECK(model.time_scale() < 0.5);
-  CHECK(model.ballots(2).no == 0);
+  CHECK(model.refusers(2).count() == 0);
   model.advance(0.4);
-  CHECK(model.ballots(2).yes == 1);
-  CHECK(model.ballots(2).no == 3);
+  CHECK(model.votes(2) == 1);
+  CHECK(model.refusers(2).count() == 3);
 }
 
 TEST_CASE("An election that nobody can win says why", "[leader-election]") {

@@ -36,8 +36,9 @@ std::string other_candidate(const LeaderElection& sim) {
     }
   }
   const auto first = sim.front_runner();
-  return says(news, key::collects) && sim.ballots(*first).no > 0 ? "a rejection isn't explained"
-                                                                 : "";
+  return says(news, key::collects) && sim.refusers(*first).count() > 0
+             ? "a rejection isn't explained"
+             : "";
 }
 
 // The text about leaders, heartbeats and elections must match the state of the nodes.
@@ -93,8 +94,8 @@ std::string untrue(const LeaderElection& sim) {
   }
   for (NodeId node = 0; node < nodes.size(); ++node) {
     if (sim.votes(node) == 0) continue;
-    const auto [yes, no, refusers] = sim.ballots(node);
-    if (yes != sim.votes(node) || yes + no > nodes.size()) return "ballots are miscounted";
+    if (sim.votes(node) + sim.refusers(node).count() > nodes.size())
+      return "ballots are miscounted";
   }
   if (const std::string violation = other_candidate(sim); !violation.empty()) return violation;
   if (sim.promises().empty() == sim.is_raft()) return "promises are judged that nobody gave";
