@@ -90,7 +90,8 @@ void CoordinationService::track(const LockService::Event& event) {
   } else if (event.kind == Event::ended && !grants_.empty() &&
              grants_.back().worker == event.worker) {
     grants_.back().has_expired = latest_grants_[event.worker].has_expired = true;
-  } else if (event.kind == Event::written && is_fencing_ && is_superseded(event.token)) {
+  } else if (event.kind == Event::written && is_fencing_ && !grants_.empty() &&
+             event.token < grants_.back().token) {
     late_token_ = event.token;
   }
 }

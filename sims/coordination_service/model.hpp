@@ -83,14 +83,10 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   /// What the holder of this token writes, which is the total that it read plus its own item: "$120".
   std::string total(std::uint64_t token) const { return dollars(total_of(grant_of(token))); }
   /// The total in storage.
-  std::string invoice() const { return stored() ? total(stored()->token) : dollars(first_total); }
+  std::string invoice() const { return dollars(stored_total_); }
 
   /// Oldest first.
   const std::vector<Grant>& grants() const { return grants_; }
-  /// Whether a higher token has been granted.
-  bool is_superseded(std::uint64_t token) const {
-    return !grants_.empty() && token < grants_.back().token;
-  }
   /// The latest superseded token that storage accepted while fencing was on, or 0.
   std::uint64_t late_token() const { return late_token_; }
   /// The seconds until the holder's lease expires, or nullopt if there is no lease to renew.

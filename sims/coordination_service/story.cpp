@@ -37,15 +37,12 @@ Status overwrite_goal(const Attempt& attempt, const CoordinationService& locks) 
   return locks.has_written(b) ? note(texts::overwrite_written) : Status{};
 }
 
-Status fence_goal(const Attempt&, const CoordinationService& locks) {
-  const auto& writes = locks.service().writes();
-  for (std::size_t i = 0; i < writes.size(); ++i) {
-    const auto* newer = writes[i].accepted ? nullptr : locks.stored_before(i);
-    if (!newer) continue;
-    if (!locks.has_written(a)) return note(texts::fence_rejected);
-    return won(texts::fence_result, {{"newer", newer->token}, {"old", writes[i].token}});
-  }
-  return {};
+Status fence_goal(const Attempt& attempt, const CoordinationService& locks) {
+  if (locks.lost_updates() > 0) return lost(texts::fence_unchecked);
+  if (attempt.count("refused") == 0 || locks.grants().size() < 2) return {};
+  if (!locks.has_written(a)) return note(texts::fence_rejected);
+  return won(texts::fence_result,
+             {{"newer", locks.grants()[1].token}, {"old", locks.grants()[0].token}});
 }
 
 Status servers_goal(const Attempt& attempt, const CoordinationService& locks) {
@@ -106,13 +103,13 @@ const tasks::Story& coordination_service_story() {
                  .goal = goal<overwrite_goal>,
                  .solution = "write-b ... +900 resume-a ..."},
                 {.texts = texts::tasks::fence(),
-                 .settings = "check-token=true",
+                 .former_settings = "check-token=true",
                  .start = "lock-a ... lock-b ... pause-a ... write-b ...",
-                 .controls = "resume-a,write-a",
-                 .shows = show(Layout::two_workers, Part::lease),
+                 .controls = "check-token,resume-a,write-a",
+                 .shows = show(Layout::two_workers, Part::lease, Part::tokens),
                  .correct = 3,
                  .goal = goal<fence_goal>,
-                 .solution = "resume-a ... +1500 write-a ..."},
+                 .solution = "check-token=true +900 resume-a ... +1500 write-a ..."},
                 {.texts = texts::tasks::servers(),
                  .controls = "server-*,lock-a",
                  .shows = show(Layout::two_workers),
