@@ -11,7 +11,7 @@ namespace cap_story {
 namespace {
 
 namespace texts = cap_theorem_texts;
-using tasks::lost, tasks::miss, tasks::note, tasks::won;
+using tasks::doomed, tasks::lost, tasks::miss, tasks::note, tasks::won;
 
 constexpr int cash_to_collect = 350, most_withdrawals = 4, most_faults = 2;
 
@@ -99,7 +99,7 @@ tasks::Status outage_goal(const tasks::Attempt& attempt, const CapTheorem& bank)
   const NodeId reached = bank.sites().reached(0);
   if (attempt.count("cut,node-*") >= most_faults && reached >= TwoSites::majority)
     return lost(texts::outage_spent, {{"reached", reached}});
-  if (attempt.count("node-4,node-5") > 0) return lost(texts::outage_wasted);
+  if (attempt.count("node-4,node-5") > 0) return doomed(texts::outage_wasted);
   const SiteRequest* last = bank.last_request();
   if (!last || last->outcome != SiteRequest::ok) return {};
   return miss(texts::outage_answered, {{"client", site_letters[last->client]},
@@ -144,7 +144,7 @@ tasks::Status heist_goal(const tasks::Attempt& attempt, const CapTheorem& bank) 
   }
   const int most = bank.cash_paid() + most_cash(bank.newest_balance(), held, left);
   if (most >= cash_to_collect) return {};
-  return lost(texts::heist_stuck, {{"most", CapTheorem::dollars(most)}});
+  return doomed(texts::heist_stuck, {{"most", CapTheorem::dollars(most)}});
 }
 
 }  // namespace

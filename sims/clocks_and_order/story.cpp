@@ -13,7 +13,8 @@ namespace texts = clocks_and_order_texts;
 
 namespace {
 
-using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
+using tasks::Attempt, tasks::doomed, tasks::lost, tasks::miss, tasks::note, tasks::Status,
+    tasks::won;
 
 constexpr NodeId ben = 1, cleo = 2;
 
@@ -123,7 +124,7 @@ Status target_goal(const Attempt& attempt, const ClocksAndOrder& editors) {
                                 : lost(texts::target_other, {{"stamp", stamp}});
     }
     // No entry ever goes down, and Cleo has room for only one event before her save.
-    if (stamp != "[4,3,1]") status = lost(texts::target_spoiled, {{"stamp", stamp}});
+    if (stamp != "[4,3,1]") status = doomed(texts::target_spoiled, {{"stamp", stamp}});
   }
   return status;
 }

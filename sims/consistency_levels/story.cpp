@@ -8,7 +8,8 @@ namespace microsims {
 namespace {
 
 namespace t = consistency_levels_texts;
-using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
+using tasks::Attempt, tasks::doomed, tasks::lost, tasks::miss, tasks::note, tasks::Status,
+    tasks::won;
 using Anomaly = ConsistencyLevels::Anomaly;
 
 constexpr NodeId ann = 0, ben = 1, cleo = 2, node_3 = 2;
@@ -119,10 +120,10 @@ Status first_goal(const Attempt&, const ConsistencyLevels& feed) {
   if (!feed.moving()) {
     for (const NodeId client : {ann, ben}) {
       if (!is_done[client] && has(feed, node_3, 1 - client))
-        return about(lost, t::first_no_node, client);
+        return about(doomed, t::first_no_node, client);
     }
     if (!is_done[ann] && !is_done[ben] && has(feed, ann, post) && has(feed, ben, reply))
-      return lost(t::first_one_node);
+      return doomed(t::first_one_node);
   }
   if (is_done[ann] == is_done[ben]) return {};
   return about(note, t::first_half, is_done[ann] ? ann : ben);
@@ -138,7 +139,7 @@ bool read_before_replying(const ConsistencyLevels& feed) {
 }
 
 Status phone_goal(const Attempt&, const ConsistencyLevels& feed) {
-  if (read_before_replying(feed)) return lost(t::phone_held);
+  if (read_before_replying(feed)) return doomed(t::phone_held);
   if (has_reloaded(feed, cleo) && !saw(feed, cleo, post))
     return saw(feed, cleo, reply) ? won(t::phone_result) : lost(t::early_nothing);
   return has(feed, node_3, post) && !feed.moving() ? lost(t::early_post_arrived) : Status{};

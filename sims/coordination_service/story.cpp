@@ -10,7 +10,7 @@ namespace texts = coordination_service_texts;
 namespace {
 
 using lock_scene::Layout, lock_scene::Part;
-using tasks::Attempt, tasks::lost, tasks::note, tasks::Status, tasks::won;
+using tasks::Attempt, tasks::doomed, tasks::lost, tasks::note, tasks::Status, tasks::won;
 
 constexpr NodeId a = 0, b = 1;
 
@@ -61,10 +61,10 @@ Status twice_goal(const Attempt&, const CoordinationService& locks) {
   if (locks.lost_updates() == 1) {
     const auto& latest = locks.grants().back();
     if (latest.source_write >= 0 && locks.is_lost(static_cast<std::size_t>(latest.source_write)))
-      return lost(texts::twice_swap, {{"worker", locks.name(latest.worker)}});
+      return doomed(texts::twice_swap, {{"worker", locks.name(latest.worker)}});
     return lost(texts::twice_only_one);
   }
-  if (is_first_item_safe(locks)) return lost(texts::twice_in_order);
+  if (is_first_item_safe(locks)) return doomed(texts::twice_in_order);
   if (locks.paused_worker() || !locks.stored() || locks.moving()) return {};
   return lost(texts::twice_too_soon);
 }
@@ -72,10 +72,10 @@ Status twice_goal(const Attempt&, const CoordinationService& locks) {
 Status unfenced_goal(const Attempt& attempt, const CoordinationService& locks) {
   if (attempt.count("refused") > 0) return lost(texts::unfenced_rejected);
   if (attempt.count("pause-b") > 0 && locks.grants().front().worker == b)
-    return lost(texts::unfenced_paused_b);
+    return doomed(texts::unfenced_paused_b);
   if (locks.lost_updates() > 0) return won(texts::unfenced_result);
-  if (is_first_item_safe(locks)) return lost(texts::unfenced_in_order);
-  return locks.stored() && locks.paused_worker() ? lost(texts::unfenced_overtaken) : Status{};
+  if (is_first_item_safe(locks)) return doomed(texts::unfenced_in_order);
+  return locks.stored() && locks.paused_worker() ? doomed(texts::unfenced_overtaken) : Status{};
 }
 
 }  // namespace

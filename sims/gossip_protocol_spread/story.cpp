@@ -206,7 +206,7 @@ Status budget_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) 
   const std::uint32_t least =
       std::max(missing, cluster.options().fanout * std::min(run.informed(), missing));
   if (least > left)
-    return lost(texts::budget_short, {{"left", left}, {"missing", missing}, {"least", least}});
+    return doomed(texts::budget_short, {{"left", left}, {"missing", missing}, {"least", least}});
   return note(texts::budget_round, {{"round", run.round()}, {"cost", cost}, {"gain", gain}});
 }
 

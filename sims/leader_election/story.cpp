@@ -12,7 +12,7 @@ namespace {
 
 namespace texts = leader_election_texts;
 using election_scene::Layout, election_scene::Part;
-using tasks::lost, tasks::miss, tasks::note, tasks::won;
+using tasks::doomed, tasks::lost, tasks::miss, tasks::note, tasks::won;
 
 constexpr NodeId healthy_leader = 1;  // with seed 1
 
@@ -86,7 +86,7 @@ tasks::Status longest_goal(const tasks::Attempt&, const LeaderElection& model) {
       return lost(is_longest ? texts::longest_won : texts::longest_spent, {{"node", name}});
   }
   if (can_beat_longest_log(logs->cluster)) return {};
-  return lost(logs->cluster.term() == 1 ? texts::longest_full : texts::longest_hopeless);
+  return doomed(logs->cluster.term() == 1 ? texts::longest_full : texts::longest_hopeless);
 }
 
 tasks::Status erase_goal(const tasks::Attempt&, const LeaderElection& model) {
@@ -97,10 +97,10 @@ tasks::Status erase_goal(const tasks::Attempt&, const LeaderElection& model) {
   if (can_erase_committed(logs->cluster))
     return logs->overwritten.empty() ? tasks::Status{} : miss(texts::erase_uncommitted);
   const Text spent = logs->cluster.has_term_rule() ? texts::erase_protected : texts::erase_spent;
-  return lost(!logs->cluster.leader()                  ? texts::erase_refused
-              : logs->cluster.term() > erase_elections ? spent
-              : logs->overwritten.empty()              ? texts::erase_hopeless
-                                                       : texts::erase_uncommitted);
+  return doomed(!logs->cluster.leader()                  ? texts::erase_refused
+                : logs->cluster.term() > erase_elections ? spent
+                : logs->overwritten.empty()              ? texts::erase_hopeless
+                                                         : texts::erase_uncommitted);
 }
 
 }  // namespace

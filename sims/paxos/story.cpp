@@ -14,7 +14,7 @@ namespace microsims {
 namespace paxos_sim {
 namespace {
 
-using tasks::lost, tasks::miss, tasks::note, tasks::won;
+using tasks::doomed, tasks::lost, tasks::miss, tasks::note, tasks::won;
 
 constexpr std::string_view promised_to_a = "deliver-a1 deliver-a2 ...";
 constexpr std::string_view one_holds_ann = "deliver-a1 deliver-a2 ... deliver-a1 ...";
@@ -144,10 +144,10 @@ tasks::Status forget_goal(const tasks::Attempt& attempt, const Paxos& model) {
     const NodeId other = is_done(proposer_a) ? proposer_b : proposer_a;
     const protocol::Proposer& self = model.cluster().proposer(other);
     if (!can_get_another_chosen(model, other)) {
-      return lost(model.seat().erased != 0                           ? texts::forget_spent
-                  : self.has_proposed() && self.value != self.wanted ? texts::forget_late
-                                                                     : texts::forget_remembered,
-                  {{"value", first_chosen(model)}, {"node", Paxos::name(other)}});
+      return doomed(model.seat().erased != 0                           ? texts::forget_spent
+                    : self.has_proposed() && self.value != self.wanted ? texts::forget_late
+                                                                       : texts::forget_remembered,
+                    {{"value", first_chosen(model)}, {"node", Paxos::name(other)}});
     }
   }
   return attempt.count("adopted") > 0 ? miss(texts::forget_adopted) : tasks::Status{};
@@ -158,7 +158,7 @@ tasks::Status convert_goal(const tasks::Attempt&, const Paxos& model) {
     return lost(texts::convert_chosen, {{"value", first_chosen(model)}});
   const auto has_adopted = [](const Attempt& ballot) { return ballot.has_adopted; };
   if (has_ballot(model, proposer_a, has_adopted)) return won(texts::convert_result);
-  if (has_ballot(model, proposer_b, has_adopted)) return lost(texts::convert_adopted);
+  if (has_ballot(model, proposer_b, has_adopted)) return doomed(texts::convert_adopted);
   const protocol::Proposer& a = model.cluster().proposer(proposer_a);
   if (a.ballot > 1 && a.has_proposed()) return miss(texts::convert_again);
   return model.holders_of(ben) > 0 ? note(texts::convert_planted) : tasks::Status{};
@@ -195,7 +195,7 @@ tasks::Status upset_goal(const tasks::Attempt&, const Paxos& model) {
   if (model.is_chosen(ann)) return lost(texts::upset_ann);
   if (model.is_chosen(ben)) return was_ahead ? won(texts::upset_result) : lost(texts::upset_early);
   if (const protocol::Value rival = was_ahead ? ann : ben; is_locked_in(model, rival))
-    return lost(texts::upset_locked, {{"value", Paxos::value_name(rival)}});
+    return doomed(texts::upset_locked, {{"value", Paxos::value_name(rival)}});
   return was_ahead ? note(texts::upset_ahead) : tasks::Status{};
 }
 

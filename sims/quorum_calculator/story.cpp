@@ -150,7 +150,7 @@ Status resize_goal(const Attempt& attempt, const QuorumCalculator& model) {
 Status rewind_goal(const Attempt&, const QuorumCalculator& model) {
   const std::vector<Sale>& sales = model.sales();
   if (sales.size() == 2 && sales[1].went_back) return won(texts::rewind_result);
-  if (model.store().last_write()->succeeded) return lost(texts::rewind_finished);
+  if (model.store().last_write()->succeeded) return doomed(texts::rewind_finished);
   if (sales.empty()) return {};
   if (sales[0].version == 1) return lost(texts::rewind_first_old);
   return sales.size() == 2 ? lost(texts::rewind_second_new) : note(texts::rewind_first_new);

@@ -10,7 +10,8 @@ namespace microsims {
 namespace {
 
 namespace texts = replica_repair_texts;
-using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
+using tasks::Attempt, tasks::doomed, tasks::lost, tasks::miss, tasks::note, tasks::Status,
+    tasks::won;
 
 constexpr NodeId node_2 = 1;
 
@@ -55,7 +56,7 @@ Status fewest_goal(const Attempt& attempt, const ReplicaRepair& album) {
   const int depth = 31 - std::countl_zero(deepest);
   if (located(album) > 0) return won(texts::fewest_result);
   if (attempt.count("check-*") <= depth) return {};
-  return lost(texts::fewest_spent, {{"count", album.rows >> depth}});
+  return doomed(texts::fewest_spent, {{"count", album.rows >> depth}});
 }
 
 Status undelete_goal(const Attempt& attempt, const ReplicaRepair& album) {

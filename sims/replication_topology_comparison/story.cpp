@@ -138,9 +138,9 @@ Status outlive_goal(const Attempt& attempt, const ReplicationTopologyComparison&
   const int copies = live_copies(banks.clusters(), Topology::single_leader);
   if (crashes_left == 0) return tasks::lost(texts::outlive_survived, {{"node", bank.leader() + 1}});
   if (!bank.writes().front().confirmed)
-    return crashes_left < outlive_crashes ? tasks::lost(texts::outlive_too_early) : Status{};
+    return crashes_left < outlive_crashes ? tasks::doomed(texts::outlive_too_early) : Status{};
   if (copies <= crashes_left) return {};
-  return tasks::lost(texts::outlive_spread, {{"copies", copies}, {"left", crashes_left}});
+  return tasks::doomed(texts::outlive_spread, {{"copies", copies}, {"left", crashes_left}});
 }
 
 Status count_acknowledgments(const Clusters& clusters) {
@@ -159,7 +159,7 @@ Status ghost_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
     const auto copies =
         static_cast<std::size_t>(live_copies(banks.clusters(), Topology::leaderless));
     if (bank.live() - copies >= banks.rules().r) return count_acknowledgments(banks.clusters());
-    return tasks::lost(texts::ghost_too_late, {{"first", name_of_client(deposits[0].client)}});
+    return tasks::doomed(texts::ghost_too_late, {{"first", name_of_client(deposits[0].client)}});
   }
   if (deposits.size() > 2 || deposits[0].client == deposits[1].client)
     return tasks::lost(texts::ghost_twice);

@@ -5,7 +5,7 @@
 namespace microsims::retries_sim {
 namespace {
 
-using tasks::lost, tasks::note, tasks::won;
+using tasks::doomed, tasks::lost, tasks::note, tasks::won;
 
 tasks::Status retry_goal(const tasks::Attempt& attempt, const Retries& shop) {
   if (shop.count(Operation::charge) > 1)
@@ -66,17 +66,17 @@ bool was_too_early(const tasks::Attempt& attempt, std::string_view fault, std::s
 tasks::Status profit_goal(const tasks::Attempt& attempt, const Retries& shop) {
   if (shop.total() < 0) return won(texts::profit_result);
   if (shop.is_over()) return lost(texts::profit_none, {{"total", Retries::dollars(shop.total())}});
-  return was_too_early(attempt, "discard", "refunding") ? lost(texts::profit_early)
+  return was_too_early(attempt, "discard", "refunding") ? doomed(texts::profit_early)
                                                         : tasks::Status{};
 }
 
 tasks::Status overlap_goal(const tasks::Attempt& attempt, const Retries& shop) {
   if (shop.total() < 0) return won(texts::overlap_result);
-  if (attempt.count("discard") > 0) return lost(texts::overlap_dropped);
-  if (was_too_early(attempt, "hold", "sold-out")) return lost(texts::overlap_early);
+  if (attempt.count("discard") > 0) return doomed(texts::overlap_dropped);
+  if (was_too_early(attempt, "hold", "sold-out")) return doomed(texts::overlap_early);
   const bool is_refunded =
       shop.count(Operation::refund) > 0 && !shop.has_write(Write::Progress::running);
-  return is_refunded ? lost(texts::overlap_committed) : tasks::Status{};
+  return is_refunded ? doomed(texts::overlap_committed) : tasks::Status{};
 }
 
 }  // namespace

@@ -147,8 +147,8 @@ Status lose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
     std::erase_if(nodes, [&](NodeId node) { return !model.has_rolled_back(node); });
     return won(texts::lose_result, {{"leader", new_leader(model)}, {"nodes", names_of(nodes)}});
   }
-  if (!cluster.log(1).empty() && !cluster.log(2).empty()) return lost(texts::lose_replicated);
-  if (model.is_cutting() && !model.can_start_timeout()) return lost(texts::lose_wasted);
+  if (!cluster.log(1).empty() && !cluster.log(2).empty()) return doomed(texts::lose_replicated);
+  if (model.is_cutting() && !model.can_start_timeout()) return doomed(texts::lose_wasted);
   if (attempt.count("powered-off") == 0)
     return attempt.count("heal") > 0 ? lost(texts::lose_healed) : progress(attempt, model);
   if (attempt.count("write-confirmed") == 0) return lost(texts::lose_too_late);

@@ -32,6 +32,14 @@ TEST_CASE("A puzzle keeps quiet about a loss until a hint or the end of the budg
   CHECK_FALSE(player.is_unaffordable("node-1"));
 }
 
+TEST_CASE("A puzzle announces a loss at once if it is plain to see", "[task-player]") {
+  Session session{*find_sim("quorum-calculator"), 1};
+  play::open_task(session, "resize");
+  play::moves(session, "r=1");
+  REQUIRE(session.tasks().status().kind == tasks::Status::Kind::lost);
+  CHECK_FALSE(session.tasks().hides_loss());
+}
+
 TEST_CASE("Meeting the goal in free play earns nothing, even after Undo or a seek",
           "[task-player]") {
   Sim sim = safe_sim;
