@@ -129,9 +129,7 @@ void ReadReplicaLoad::declare_exploration() {
   const auto apply_it = [this] { apply(); };
   controls_.explore(texts::routing);
   controls_.choice("routing", texts::routing, options_.routing, routing_names).changed = [this] {
-    test_.change(options_);
-    had_burst_ = false;
-    if (!test_.under_load()) recent_ = {};
+    restart_measurement();
   };
   controls_.button("compare-routings", texts::compare_all, [this] { compare_routings(); });
   controls_.explore(texts::section_trouble);
@@ -160,10 +158,15 @@ void ReadReplicaLoad::apply() {
   options_.read_share = read_percent_ / 100;
   options_.first_replica_speed = slow_ ? slow_speed : 1;
   options_.retries = retries_ ? retry_policy : Retries{};
+  restart_measurement();
+  trials_.clear();
+}
+
+void ReadReplicaLoad::restart_measurement() {
   test_.change(options_);
   had_burst_ = false;
-  if (!test_.under_load()) recent_ = {};
-  trials_.clear();
+  recent_.second.reset();
+  if (!test_.under_load()) recent_.nodes.clear();
 }
 
 void ReadReplicaLoad::simulate(Milliseconds time) {
@@ -221,8 +224,29 @@ double ReadReplicaLoad::peak_rate(int replicas) const {
   return request_capacity(options_, static_cast<std::uint32_t>(replicas));
 }
 
+distributed::queueing::LoadTest::Waiting ReadReplicaLoad::queue(std::uint32_t node) const {
+  if (nothing_measured() && !test_.under_load()) return {};
+  auto waiting = test_.waiting(node);
+  // A shared queue is shown divided among the nodes that it feeds.
+  const auto shared = static_cast<std::uint32_t>(test_.database().waiting());
+  if (test_.database().reads(node)) waiting.requests += shared / readers_of(options_);
+  return waiting;
+}
+
+double ReadReplicaLoad::queued_read_share(std::uint32_t node) const {
+  if (node > 0) return queue(node).requests / std::max<double>(1, queue(node).all());
+  // The leader serves requests in order, so its queue has the same mix as its work.
+  const auto work = recent_.nodes.empty() ? test_.figures(0) : recent_.nodes.front();
+  return work.busy() > 0 ? work.reading / work.busy() : 0;
+}
+
 bool ReadReplicaLoad::troubled_by(Trouble trouble) const {
   if (nothing_measured() || test_.trouble() != trouble) return false;
+  // trouble() describes the last whole second, and the queues may have drained since.
+  std::uint32_t longest = 0;
+  for (std::uint32_t node = 0; node <= options_.replicas; ++node)
+    longest = std::max(longest, queue(node).all());
+  if (trouble == Trouble::storm && longest < queue_limit / 10) return false;
   if (test_.elapsed() >= seconds(1)) return true;
   // For a second after a change, trouble() still describes the previous settings.
   const Tally tally = test_.tally();

@@ -37,12 +37,11 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   /// Whether no load has run since the settings last changed.
   bool nothing_measured() const { return test_.elapsed() == 0; }
   /// The queue to display. A finished load's queue is hidden once the settings change.
-  distributed::queueing::LoadTest::Waiting queue(std::uint32_t node) const {
-    if (nothing_measured() && !test_.under_load()) return {};
-    return test_.waiting(node);
-  }
+  distributed::queueing::LoadTest::Waiting queue(std::uint32_t node) const;
+  /// The share of that queue that is reads.
+  double queued_read_share(std::uint32_t node) const;
 
-  /// The latest readings, for the scene. They are empty until a load has run for long enough.
+  /// The latest readings, for the scene. They are empty until the load has run for long enough.
   struct Recent {
     struct Second {
       double throughput, errors, mean_ms;
@@ -137,6 +136,7 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
 
   void declare_exploration();
   void apply();
+  void restart_measurement();
   void start();
   void take_readings();
   void record_events(Trouble before, Milliseconds at);
@@ -148,10 +148,6 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   std::string status() const;
   /// Whether the measurements should match queueing theory, apart from noise.
   bool analytic_model_applies() const;
-  /// Whether the load is running, but it's too early to judge the result.
-  bool is_warming_up() const {
-    return test_.under_load() && test_.measured() < distributed::simulation::seconds(2);
-  }
 
   std::uint64_t seed_;
   Options options_;

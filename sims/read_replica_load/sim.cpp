@@ -30,7 +30,7 @@ std::array<Text, 3> things_to_try() {
 }  // namespace
 
 extern const Sim read_replica_load;
-const Sim read_replica_load = sim_of<ReadReplicaLoad, ReadReplicaLoadView>(
+const Sim read_replica_load = sim_of<ReadReplicaLoad, replica_scene::ReadReplicaLoadView>(
     {.id = "read-replica-load",
      .title = texts::title,
      .texts = texts::all_texts,

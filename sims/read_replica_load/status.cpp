@@ -44,7 +44,9 @@ std::string ReadReplicaLoad::status() const {
   if (options_.readers == Readers::leader) return texts::only_leader_reads;
   if (is_refusing) return is_running ? texts::refused : texts::refused_at_end;
   if (nothing_measured() && !is_running) return fill(texts::begin, {{"rate", rate}});
-  if (is_warming_up()) return texts::every_write;
+  // It's too early to judge the result.
+  if (is_running && test_.measured() < distributed::simulation::seconds(2))
+    return texts::every_write;
   return rate > peak_rate(nodes() - 1) ? fill(texts::too_many, {{"rate", rate}}) : texts::keeps_up;
 }
 

@@ -5,7 +5,6 @@
 #include "queueing/read_replicas_law.hpp"
 #include "read_replica_load/staging.hpp"
 #include "read_replica_load/texts.hpp"
-#include "read_replica_load/view_capacity.hpp"
 #include "stage/cast/cast.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
@@ -147,7 +146,7 @@ struct ReplicaScene {
               Color::write, {.width = plan.replicas_width - em});
   }
 
-  // A tray that fills from the bottom with requests and then with replicated writes. If clients have
+  // A tray that fills from the bottom with reads and then with writes, in proportion. If clients have
   // a timeout, a line marks how far back a request can be and still get its reply in time.
   void draw_queue(std::uint32_t node) const {
     constexpr std::size_t places = 5;
@@ -158,6 +157,8 @@ struct ReplicaScene {
     const std::size_t requests = places_for(model.queue(node).requests, model.queue_limit),
                       waiting = requests + places_for(model.queue(node).log, options.log_limit),
                       in_time = places_for(model.served_in_time(node), model.queue_limit);
+    const double read_places =
+        model.queued_read_share(node) * static_cast<double>(std::min(waiting, places));
     const ImU32 red = board.hue(Color::bad).text;
     draw_idle_wire(board, {tray.bottom_middle(), seat(node)});
     board.box(tray, 0, {board.theme().region});
@@ -166,7 +167,7 @@ struct ReplicaScene {
         requests >= places ? red : board.theme().text_soft, 0.15f * em);
     Box rest = tray.inset_by(0.2f * em);
     for (std::size_t place = 0; place < places; ++place) {
-      const bool is_read = place < requests && load_of(options, node).reads > 0;
+      const bool is_read = static_cast<double>(place) + 0.5 < read_places;
       const Color color = place >= in_time ? Color::bad : is_read ? Color::read : Color::write;
       const Pen::Scope noun = board.as_noun(color);
       if (place == in_time)
@@ -261,12 +262,12 @@ struct ReplicaScene {
   void draw_traffic_controls() const {
     // Sized for the highest rate, so that the stepper doesn't move under the pointer.
     const Point size = board.measure(rate_text(texts::requests_rate, 20'000));
-    const Box rate = board.box_at(inside(toolbar, Side::left, 2.4f), size);
+    const Box rate = board.box_at(inside(toolbar, Side::left, 2.7f), size);
     board.text(rate.center(), rate_text(texts::requests_rate, options.traffic.mean_rate));
-    draw_stepper(board, rate.center(), "rate", Color::idle, rate.width);
+    draw_stepper(board, rate.center(), "rate", Color::idle, rate.width + 0.6f * em);
     const Chip start{texts::measure, {{"measure", {}}}, Color::read},
         spike{texts::at_once, {{"burst", {}}}, Color::bad};
-    draw_chip(board, right_of(rate, 4.6f), board.allows(start.action.command) ? start : spike);
+    draw_chip(board, right_of(rate, 4.3f), board.allows(start.action.command) ? start : spike);
     const auto& second = model.recent().second;
     if (!board.shows(Part::details) || !second || second->throughput <= 0) return;
     const std::string time = number_text(second->mean_ms, second->mean_ms < 10 ? 1 : 0);
@@ -312,10 +313,10 @@ struct ReplicaScene {
 };
 
 }  // namespace
-}  // namespace microsims::replica_scene
 
-void microsims::ReadReplicaLoadView::draw(Canvas& canvas, const Box& area,
-                                          const ReadReplicaLoad& model) {
-  cast::Board board{canvas, area, model};
-  replica_scene::ReplicaScene{board, model}.draw();
+void ReadReplicaLoadView::draw(Canvas& canvas, const Box& area, const ReadReplicaLoad& model) {
+  Board board{canvas, area, model};
+  ReplicaScene{board, model}.draw();
 }
+
+}  // namespace microsims::replica_scene

@@ -1,10 +1,9 @@
-#include "read_replica_load/view_capacity.hpp"
-
 #include <algorithm>
 #include <cmath>
 
 #include "read_replica_load/staging.hpp"
 #include "read_replica_load/texts.hpp"
+#include "read_replica_load/view.hpp"
 #include "stage/cast/cast.hpp"
 #include "stage/model/words.hpp"
 

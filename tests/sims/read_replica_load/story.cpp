@@ -191,3 +191,33 @@ TEST_CASE("The retry chart keeps the healthy seconds before a spike", "[read-rep
   CHECK(seconds.front().answers > 7500);
   CHECK(seconds.back().answers < 2000);
 }
+
+TEST_CASE("A queue shows its mix of reads and writes", "[read-replica-load]") {
+  ReadReplicaLoad model{1};
+  play::set(model, "rate", "12000");
+  play::press_and_wait(model, "measure", 3);
+  CHECK(model.queued_read_share(0) == 0);
+  CHECK_THAT(model.queued_read_share(1), WithinAbs(0.7, 0.06));
+  play::set(model, "read-share", "28");
+  play::set(model, "replicas", "0");
+  CHECK_FALSE(model.recent().second);  // it measured another cluster
+  model.advance(3);
+  CHECK_THAT(model.queued_read_share(0), WithinAbs(0.28, 0.03));
+}
+
+TEST_CASE("A storm is never stamped over empty queues", "[read-replica-load]") {
+  for (const char* routing : {"random", "one-queue"}) {
+    INFO(routing);
+    ReadReplicaLoad model{1};
+    play::set(model, "routing", routing);
+    play::set(model, "replicas", "2");
+    play::set(model, "retries", "true");
+    play::press_and_wait(model, "burst", 3);
+    CHECK(model.diagnosis() == texts::stamp_storm);
+    CHECK(model.queue(1).requests > model.served_in_time(1));
+    play::set(model, "rate", "500");
+    model.advance(0.9);
+    REQUIRE(model.queue(1).all() < 10);
+    CHECK(model.diagnosis().empty());
+  }
+}
