@@ -59,7 +59,7 @@ double GrowADatabase::budget() const {
   return spec_of(challenge_).budget;
 }
 
-// Estimated from recent requests until the measurement is done.
+// Only the length is known until the measurement is done.
 GrowADatabase::Queue GrowADatabase::queue() const {
   Queue queue;
   const auto& recent = database_.recent();
@@ -67,18 +67,14 @@ GrowADatabase::Queue GrowADatabase::queue() const {
   for (const auto& request : recent) {
     seconds +=
         request.refused ? 1 : distributed::simulation::to_seconds(request.answered_at - request.at);
-    queue.refused += request.refused;
   }
   const auto count = static_cast<double>(std::max<std::size_t>(recent.size(), 1));
   const double root = std::sqrt(std::sqrt(std::min(1., seconds / count)));
   queue.length = root * std::sqrt(root);
-  queue.refused /= count;
-  queue.slow = 1000 * seconds / count > goals().p99_ms;
   if (measuring()) return queue;
   const Gauges& gauges = present_.gauges;
   queue.refused = gauges.answered_share < goals().answered_share ? 1 - gauges.answered_share : 0;
   if (queue.refused > 0) queue.length = 1;
-  queue.slow = gauges.p99_ms > goals().p99_ms;
   queue.expected_refused =
       event_ ? queue.refused
              : 1 - distributed::growth::gauges(setup_, demand_, costs_).answered_share;
@@ -115,10 +111,9 @@ void GrowADatabase::declare_remedies() {
   const std::size_t first = controls_.all().size();
   for (const Remedy remedy : all_remedies) {
     const auto button = [&](Text label, bool undo, Callback<void()> press) -> Control& {
-      return controls_.button(
-          control_id(remedy, undo),
-          fill(label, {{"remedy", texts::remedies[static_cast<int>(remedy)].label}}),
-          MarkKind::heal, press);
+      return controls_.button(control_id(remedy, undo),
+                              fill(label, {{"remedy", remedy_name(remedy)}}), MarkKind::heal,
+                              press);
     };
     if (is_counted(remedy)) {
       button(texts::add_remedy, false, [this, remedy] {
@@ -277,8 +272,7 @@ void GrowADatabase::apply(Remedy remedy, bool undo) {
   has_tried_remedy_ = true;
   setup_ = with(setup_, remedy_, undo);
   record_.mark(now(), MarkKind::heal, undo ? "taken-back" : "applied",
-               fill(undo ? texts::taken_back : texts::applied,
-                    {{"remedy", texts::remedies[static_cast<int>(remedy_)].label}}));
+               fill(undo ? texts::taken_back : texts::applied, {{"remedy", remedy_name(remedy_)}}));
   start_measuring();
 }
 
@@ -293,11 +287,6 @@ void GrowADatabase::start_event(Event event, Milliseconds at) {
   if (event == Event::celebrity) demand_.hot_share = 0.5;
   record_.mark(at, MarkKind::cut, "happened", texts::happened[static_cast<int>(event)]);
   start_measuring();
-}
-
-bool GrowADatabase::has_survivor() const {
-  // A shard's last server is the last to fail.
-  return database_.up(setup_.replicas);
 }
 
 // An incident outlasts changes to the design, so this runs after each one.

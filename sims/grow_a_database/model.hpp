@@ -6,12 +6,12 @@
 // the store is large, incidents happen at random, and last until they are repaired or traffic doubles.
 
 #include <algorithm>
-#include <bit>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "grow_a_database/design_map.hpp"
 #include "grow_a_database/remedies.hpp"
 #include "growth/grown_database.hpp"
 #include "stage/model/model.hpp"
@@ -49,7 +49,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
     double length = 0;            // from 0 to 1, on a compressed scale of the mean wait
     double refused = 0;           // the share of requests that are rejected
     double expected_refused = 0;  // the same by formula, which is steady from run to run
-    bool slow = false, is_growing = false;
+    bool is_growing = false;
   };
 
   /// The best next move when a target is missed.
@@ -105,6 +105,8 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   Text cause_of(Work work) const;
   /// Which failures the design would survive, or why it wouldn't.
   Text crash_finding() const;
+  /// How far one server goes at the current share of writes.
+  std::string map_finding(const DesignMap& map) const;
   /// CPU demand after each change in this run, in percent, with and without the selected remedy.
   struct LoadHistory {
     std::vector<double> actual, without;
@@ -115,14 +117,12 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   std::vector<Metric> metrics() const override { return metrics_of(present_); }
   /// The same metrics formatted for display. They update during a measurement.
   std::vector<Metric> live_metrics() const;
-  /// The target for the metric with this id, such as "≤ 10 ms". Empty for any other id.
+  /// The target for the metric with this id, such as "≤ 10 ms". Empty if it has none.
   std::string target_text(std::string_view metric) const;
   /// The metrics, size, capacity and resilience of a design, or nothing if there is none.
   std::vector<Metric> comparison(const std::optional<Solution>& solution) const;
   /// Common rules of thumb, each with the condition under which it holds here.
   std::vector<std::string> claims() const;
-  /// "2,000 requests/s on 4 million rows"
-  std::string traffic() const;
   News news() const;
   /// Whether latency is still on target but climbing, because the server is overloaded.
   bool is_rising() const {
@@ -162,15 +162,14 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   void apply(Remedy remedy, bool undo);
   void start_event(Event event, Milliseconds at);
   void apply_event();
-  /// Whether the incident has left the first shard a server.
-  bool has_survivor() const;
+  /// Whether the incident has left the first shard a server. Its last server is the last to fail.
+  bool has_survivor() const { return database_.up(setup_.replicas); }
   void end_event();
   std::string event_words() const;
   std::string price_words() const;
   std::vector<Metric> metrics_of(const Solution& solution) const;
   std::vector<Metric> formatted_metrics_of(const Solution& solution) const;
   Solution solution(const Setup& setup, const Gauges& gauges) const;
-  bool all_solved() const { return std::popcount(solved_) == int{challenges}; }
   double penalty(const Setup& setup) const;
   const Named& most_urgent_miss() const;
   Advice advice() const;

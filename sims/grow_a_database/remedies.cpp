@@ -52,6 +52,10 @@ Setup set(Setup setup, Remedy remedy, std::uint32_t amount) {
 
 }  // namespace
 
+Text remedy_name(Remedy remedy) {
+  return grow_a_database_texts::remedies[static_cast<int>(remedy)].label;
+}
+
 bool is_counted(Remedy remedy) {
   return remedy == Remedy::machine || remedy == Remedy::replica || remedy == Remedy::shards;
 }

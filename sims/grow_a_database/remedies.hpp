@@ -9,6 +9,7 @@
 #include <string>
 
 #include "growth/shop.hpp"
+#include "stage/text/text.hpp"
 
 namespace microsims {
 
@@ -16,6 +17,8 @@ enum class Remedy { index, pool, column, cache, machine, replica, quorum, shards
 constexpr Remedy all_remedies[] = {Remedy::index,  Remedy::pool,    Remedy::column,
                                    Remedy::cache,  Remedy::machine, Remedy::replica,
                                    Remedy::quorum, Remedy::shards,  Remedy::region};
+
+Text remedy_name(Remedy remedy);
 
 /// True for cores, replicas and shards. The other remedies are either on or off.
 bool is_counted(Remedy remedy);

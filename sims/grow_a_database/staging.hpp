@@ -13,7 +13,6 @@ enum class Part {
   cores,     ///< this and the next two are steppers
   replicas,
   shards,
-  disk,      ///< the chip that adds a replica, and the writes that a crash lost
   staleness  ///< the metric for stale reads, which the story doesn't teach
 };
 

@@ -18,10 +18,9 @@ std::string two_sentences(std::string_view first, std::string_view second) {
 }
 
 GrowADatabase::Advice advise(Remedy remedy, bool undo) {
-  const auto index = static_cast<std::size_t>(remedy);
-  return {undo ? texts::not_needed : texts::reasons[index], control_id(remedy, undo),
-          fill(undo ? texts::choose_undo : texts::choose_remedy,
-               {{"remedy", texts::remedies[index].label}})};
+  return {
+      undo ? texts::not_needed : texts::reasons[static_cast<int>(remedy)], control_id(remedy, undo),
+      fill(undo ? texts::choose_undo : texts::choose_remedy, {{"remedy", remedy_name(remedy)}})};
 }
 
 }  // namespace
@@ -70,7 +69,8 @@ GrowADatabase::Advice GrowADatabase::advice() const {
   if (best) return advise(best->first, best->second);
   // The analytic model doesn't know about a report, or the backlog that it leaves.
   const Remedy more = event_ ? Remedy::replica : Remedy::shards;
-  const bool is_unexpected = (!event_ || event_ == Event::report) && budget() == 0 && queue().slow;
+  const bool is_unexpected = (!event_ || event_ == Event::report) && budget() == 0 &&
+                             present_.gauges.p99_ms > goals().p99_ms;
   if (is_unexpected && changes(more, false)) {
     Advice scale_out = advise(more, false);
     scale_out.reason = texts::more_help;

@@ -45,12 +45,12 @@ Status tune_goal(const Attempt& attempt, const GrowADatabase& store) {
   const bool has_pool = is_in_use(setup, Remedy::pool);
   if (has_pool && setup.copied_column && setup.cache) return miss(texts::tune_too_many);
   if (is_measured(attempt, store) && store.meets_targets()) return won(texts::tune_result);
-  // Explains the remedy that the learner has just applied.
+  // Explains the remedy that the learner applied last, of those still in use.
   Text words;
   for (const Mark& mark : attempt.marks) {
-    if (mark.id == "toggle-pool") words = has_pool ? texts::tune_pool : Text{};
-    if (mark.id == "toggle-column") words = setup.copied_column ? texts::tune_column : Text{};
-    if (mark.id == "toggle-cache") words = setup.cache ? texts::tune_cache : Text{};
+    if (mark.id == "toggle-pool" && has_pool) words = texts::tune_pool;
+    if (mark.id == "toggle-column" && setup.copied_column) words = texts::tune_column;
+    if (mark.id == "toggle-cache" && setup.cache) words = texts::tune_cache;
   }
   return words.empty() ? Status{} : note(words);
 }
@@ -58,7 +58,7 @@ Status tune_goal(const Attempt& attempt, const GrowADatabase& store) {
 Status replica_goal(const Attempt& attempt, const GrowADatabase& store) {
   if (!is_measured(attempt, store) || store.database().setup().replicas == 0) return {};
   if (store.load().busy() >= 0.9) return note(texts::replica_one, {{"load", load_of(store)}});
-  return won(texts::replica_result, {{"load", load_of(store)}});
+  return won(texts::replica_result);
 }
 
 Status shard_goal(const Attempt& attempt, const GrowADatabase& store) {
@@ -75,10 +75,13 @@ Status shard_goal(const Attempt& attempt, const GrowADatabase& store) {
 }
 
 Status forum_goal(const Attempt& attempt, const GrowADatabase& store) {
-  if (!attempt.was_attacked) {
-    const bool is_spent = attempt.count("applied,taken-back") >= 2 && !store.event();
-    return is_spent ? note(texts::forum_ready) : Status{};
-  }
+  // Counts the design rather than the moves, so that one remedy can be swapped for another.
+  const auto& setup = store.database().setup();
+  const auto changes =
+      setup.replicas + setup.cache + setup.copied_column + amount_of(setup, Remedy::pool);
+  if (changes > 2) return (attempt.was_attacked ? lost : miss)(texts::forum_too_many, {});
+  if (!attempt.was_attacked)
+    return changes == 2 && !store.event() ? note(texts::forum_ready) : Status{};
   const auto load = store.load_after_crash();
   if (!load) return lost(texts::forum_no_copy);
   const std::string busy = percent_text(load->busy(), 0);
@@ -156,11 +159,10 @@ const tasks::Story& grow_a_database_story() {
             .settings = "core-price=0.02",
             .former_settings = "",
             .start = "challenge=forum ...",
-            .controls = "toggle-pool,toggle-column,toggle-cache,add-replica",
-            .shows = show(Layout::store, Part::disk),
+            .controls = "toggle-pool,toggle-column,toggle-cache,add-replica,remove-replica",
+            .shows = show(Layout::store, Part::replicas),
             .goal = goal<forum_goal>,
             .solution = "add-replica ... toggle-cache ...",
-            .budget = {"applied,taken-back", 2},
             .attack = [](const GrowADatabase&) { return std::string{"... happen ..."}; },
             .depth = 2},
            {.texts = texts::tasks::likes(),

@@ -23,6 +23,7 @@ constexpr Plan wide_plans[] = {{.shop = {20, 6, 184, 226},
                                 .customer_height = 120,
                                 .row_height = 52,
                                 .stepper_width = 216,
+                                .stepper_gap = 32,
                                 .bar_height = 66,
                                 .remedies_per_row = 4,
                                 .names_benefits = true},
@@ -34,9 +35,10 @@ constexpr Plan wide_plans[] = {{.shop = {20, 6, 184, 226},
                                 .largest_server_radius = 64,
                                 .row_height = 50,
                                 .stepper_width = 216,
+                                .stepper_gap = 32,
                                 .bar_height = 56,
                                 .remedies_per_row = 4,
-                                .most_metrics = 5}};
+                                .fits_all_metrics = true}};
 constexpr Plan narrow_plans[] = {{.shop = {5, 2, 98, 120},
                                   .servers = {250, 2, 138, 190},
                                   .queue_size = {88, 40},
@@ -58,8 +60,7 @@ constexpr Plan narrow_plans[] = {{.shop = {5, 2, 98, 120},
                                   .row_height = 35,
                                   .stepper_width = 130,
                                   .bar_height = 36,
-                                  .remedies_per_row = 2,
-                                  .most_metrics = 3}};
+                                  .remedies_per_row = 2}};
 
 struct Storefront {
   Board& board;
@@ -70,7 +71,7 @@ struct Storefront {
   GrowADatabase::Queue queue = model.queue();
   bool is_dashboard = board.has_layout(Layout::dashboard);
   const Plan& plan = board.pick(wide_plans, narrow_plans)[is_dashboard ? 1 : 0];
-  bool is_rejecting = queue.refused > 0 && !model.measuring();
+  bool is_rejecting = queue.refused > 0;
   float em = board.em();
   Box queue_box = board.box_at(left_of(plan.servers, plan.queue_gap), plan.queue_size);
   Route inflow{{plan.shop.right(), queue_box.center().y}, queue_box.left_middle()};
@@ -187,10 +188,10 @@ struct Storefront {
     // Without room for all, show one of each pair, preferably one that misses its target.
     const bool prefers_answered = misses("answeredShare") && !misses("p99Ms");
     const bool prefers_stale = misses("staleShare") && !misses("atRisk");
-    const bool all_fit = shown.size() <= plan.most_metrics;
+    const bool can_be_stale = board.shows(Part::staleness) && setup.replicas > 0;
     std::erase_if(shown, [&](const Named& metric) {
       const std::string_view id = metric.id;
-      if (all_fit) return id == "staleShare" && !board.shows(Part::staleness);
+      if (plan.fits_all_metrics) return id == "staleShare" && !can_be_stale;
       return id == (prefers_answered ? "p99Ms" : "answeredShare") ||
              id == (prefers_stale ? "atRisk" : "staleShare");
     });
@@ -198,8 +199,8 @@ struct Storefront {
     for (const auto& [id, tip] : shown) {
       const Box cell = cut_left(area, width);
       const Metric& metric = find_metric(metrics, id);
-      const bool has_target = metric.id != "costPerHour" || model.budget() > 0;
-      const bool is_judged = has_target && (metric.value || misses(id));
+      const std::string limit = model.target_text(id);
+      const bool is_judged = !limit.empty() && (metric.value || misses(id));
       const Color color = misses(id) ? Color::bad : Color::good;
       const Seats lines = column(3, cell.center(), 0.31f * cell.height);
       board.box(cell.inset_by(2), 0.5f * em, {board.theme().board});
@@ -208,10 +209,9 @@ struct Storefront {
           board.text(lines[1] + Point{is_judged ? 0.6f * em : 0, 0}, value_text(metric),
                      {Size::subhead, is_judged ? board.hue(color).text : 0});
       if (is_judged) draw_badge(board, verdict_icon(color), left_of(value, 0.2f), 0.6f * em, color);
-      const std::string limit = model.target_text(id);
       const std::string target = fill(texts::goal, {{"limit", limit}});
       const bool fits = board.fits(target, width - 4, {.is_bold = false});
-      draw_note(board, lines[2], has_target && fits ? target : limit);
+      if (!limit.empty()) draw_note(board, lines[2], fits ? target : limit);
       touch::explain(board.canvas(), board.to_canvas(cell), tip);
     }
   }

@@ -15,10 +15,10 @@ struct Plan {
   float cache_radius, largest_server_radius;
   float grow_chip_reach = 0;
   float customer_height = 0;  // 0 leaves her out
-  float row_height, stepper_width, bar_height;
+  float row_height, stepper_width, stepper_gap = 0, bar_height;
   int remedies_per_row;
   bool names_benefits = false;
-  std::size_t most_metrics = 0;
+  bool fits_all_metrics = false;
 };
 
 class GrowADatabaseView : public ViewOf<GrowADatabase> {

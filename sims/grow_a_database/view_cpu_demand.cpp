@@ -44,6 +44,9 @@ struct CpuPanel {
   GrowADatabase::CpuDemand cpu = model.cpu_demand();
   float em = board.em();
   float remedy_width = board.bounds().width / static_cast<float>(plan.remedies_per_row);
+  // A board with no room for the benefits takes the steppers' row, if that is empty.
+  bool borrows_row =
+      !plan.names_benefits && !board.shows(Part::cores) && !board.shows(Part::replicas);
 
   // The largest part absorbs the rounding, so that the parts add up to the total.
   std::string share_text(std::size_t work) const {
@@ -119,15 +122,17 @@ struct CpuPanel {
     if (board.offers(toggle)) {
       const Box chip = draw_remedy_chip(
           at, {is_on ? each.remove : each.add, {toggle}, is_on ? Color::good : each.color});
-      if (plan.names_benefits && !is_on) draw_note(board, below(chip), each.benefit);
+      if ((plan.names_benefits || borrows_row) && !is_on)
+        draw_note(board, below(chip), each.benefit);
     } else if (is_on) {
-      const Box name = draw_note(board, at, texts::remedies[static_cast<int>(each.remedy)].label);
+      const Box name = draw_note(board, at, remedy_name(each.remedy));
       draw_badge(board, Icon::check, left_of(name, 0.1f), 0.55f * em, Color::good);
     }
   }
 
   void draw_count(Remedy remedy, Text words, Box& row) const {
     const Box box = cut_right(row, plan.stepper_width).inset_by(0.14f * em);
+    cut_right(row, plan.stepper_gap);
     board.box(box, 2 * em, {board.theme().board});
     board.text(box.center(), fill(words, {{"count", amount_of(setup, remedy)}}),
                {.width = box.width - 2 * chip_size(board, texts::plus).x, .is_bold = false});
@@ -142,11 +147,8 @@ struct CpuPanel {
     if (board.shows(Part::shards)) draw_count(Remedy::shards, texts::has_shards, row);
     if (board.shows(Part::replicas)) draw_count(Remedy::replica, texts::has_replicas, row);
     if (board.shows(Part::cores)) draw_count(Remedy::machine, texts::has_cores, row);
-    if (!board.shows(Part::disk)) return;
-    const Box chip =
-        draw_remedy_chip(below(plan.servers), {texts::add_replica, {{"add-replica", {}}}});
-    if (!model.event()) return;
-    draw_label(board, left_of(chip),
+    if (!model.event() || board.has_layout(Layout::dashboard)) return;
+    draw_label(board, inside(row, Side::right),
                fill(texts::writes_lost, {{"time", duration_text(model.lost_seconds())}}),
                setup.replicas == 0 ? Color::bad : Color::write);
   }
@@ -157,22 +159,24 @@ struct CpuPanel {
       if (setup.replicas > 0 || setup.majority)
         draw_switch(option, cut_right(row, remedy_width).center());
     }
+    if (model.budget() == 0) return;
     draw_if_free(board, inside(row, Side::left),
-                 fill(setup.cache ? texts::fleet_price_with_cache : texts::fleet_price,
+                 fill(texts::fleet_price,
                       {{"cost", hourly_cost_text(setup.cores * model.costs().core_hour)}}),
                  {.color = board.theme().text_soft, .is_bold = false});
   }
 
   void draw(Box area) const {
-    draw_hardware(cut_top(area, plan.row_height));
+    if (!borrows_row) draw_hardware(cut_top(area, plan.row_height));
     if (board.has_layout(Layout::dashboard)) draw_options_and_price(cut_top(area, plan.row_height));
     cut_top(area, 1.85f * em);  // for the bar's heading
     const Box bar = cut_top(area, plan.bar_height).middle(area.width, 0.4f * em);
     draw_bar(bar, cut_top(area, 1.5f * em));
-    Box row;
-    for (const Switch& tuning : tunings) {
-      if (row.width < 1) row = cut_top(area, plan.row_height);
-      draw_switch(tuning, cut_left(row, remedy_width).center());
+    for (int i = 0; i < static_cast<int>(std::size(tunings)); i += plan.remedies_per_row) {
+      Box row = cut_top(area, plan.row_height);
+      for (int j = i; j < i + plan.remedies_per_row; ++j)
+        draw_switch(tunings[j], cut_left(row, remedy_width).center());
+      if (borrows_row) cut_top(area, 1.8f * em);
     }
   }
 };

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <tuple>
 
-#include "grow_a_database/design_map.hpp"
 #include "grow_a_database/text_lists.hpp"
 #include "stage/diagrams/charts.hpp"
 #include "stage/diagrams/legend.hpp"
@@ -15,11 +14,9 @@ namespace texts = grow_a_database_texts;
 
 namespace {
 
-using distributed::growth::Demand;
-
 // Cached, because the search is too slow to repeat in every frame.
 const DesignMap& map_of(const GrowADatabase& model) {
-  const Demand& demand = model.database().demand();
+  const auto& demand = model.database().demand();
   const std::tuple inputs{demand.requests,  demand.write_share, demand.rows,
                           demand.hot_share, model.goals(),      model.costs()};
   static DesignMap map;
@@ -29,26 +26,13 @@ const DesignMap& map_of(const GrowADatabase& model) {
   return map;
 }
 
-// How far one server goes at the current share of writes.
-std::string map_finding(const DesignMap& map, const GrowADatabase& model) {
-  if (map.write_shares[map.own_row] > 0 &&
-      model.goals().at_risk_seconds < 3600 * model.costs().backup_hours)
-    return texts::map_finding_at_risk;
-  int columns = 0;
-  while (columns < DesignMap::columns && map.kinds[map.own_row][columns] == DesignMap::one)
-    ++columns;
-  return fill(columns > 0 ? texts::map_finding : texts::map_finding_never,
-              {{"share", percent_text(map.write_shares[map.own_row], 0)},
-               {"requests", number_text(map.requests[std::max(columns - 1, 0)], 0)}});
-}
-
 }  // namespace
 
 void draw_map(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
   const Theme& theme = canvas.theme();
   const Hue* hues[] = {&theme.plain, &theme.teal, &theme.blue, &theme.orange};
   const DesignMap& map = map_of(model);
-  canvas.answer().lines = {map_finding(map, model), texts::map_words};
+  canvas.answer().lines = {model.map_finding(map), texts::map_words};
   canvas.muted_text({box.x, box.y + 8}, texts::map_y);
   const Box plot{box.x + 34, box.y + 20, box.width - 48, box.height - 78};
   const float width = plot.width / DesignMap::columns,
@@ -90,8 +74,7 @@ void draw_load_history(const Canvas& canvas, const Box& box, const GrowADatabase
       {.name = texts::as_it_was, .points = points_of(real), .hue = theme.blue, .markers = true}};
   const double most = std::max(*std::max_element(real.begin(), real.end()),
                                *std::max_element(other.begin(), other.end()));
-  Text remedy = texts::remedies[static_cast<int>(model.remedy())].label;
-  canvas.answer().lines = {fill(texts::courses_words, {{"remedy", remedy}})};
+  canvas.answer().lines = {fill(texts::courses_words, {{"remedy", remedy_name(model.remedy())}})};
   draw_line_chart(
       canvas, box,
       {series, static_cast<float>(std::max<std::size_t>(real.size(), 2) - 1),

@@ -1,6 +1,7 @@
 // The model's output: metrics, state and descriptions.
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 
 #include "grow_a_database/model.hpp"
@@ -20,11 +21,6 @@ constexpr Unit per_hour{texts::unit_dollars, 1, 2};
 std::string amount(double count) {
   return count >= 1e6 ? fill(texts::million, {{"count", number_text(count / 1e6, 1)}})
                       : number_text(count, 0);
-}
-
-// Drops decimals that nobody would read.
-double rounded(double value) {
-  return value < 10 ? value : std::round(value);
 }
 
 Tone tone(bool is_on_target) {
@@ -54,11 +50,12 @@ std::string hourly_cost_text(double dollars) {
 
 std::vector<Metric> GrowADatabase::metrics_of(const Solution& solution) const {
   const Gauges& gauges = solution.gauges;
+  // Drops decimals that nobody would read.
+  const double p99 = gauges.p99_ms < 10 ? gauges.p99_ms : std::round(gauges.p99_ms);
   return {{.id = "p99Ms",
            .label = texts::fact_p99,
-           .value = gauges.answered_share > 0 && std::isfinite(gauges.p99_ms)
-                        ? std::optional{rounded(gauges.p99_ms)}
-                        : std::nullopt,
+           .value = gauges.answered_share > 0 && std::isfinite(gauges.p99_ms) ? std::optional{p99}
+                                                                              : std::nullopt,
            .unit = milliseconds_unit,
            .tone = tone(gauges.p99_ms <= goals().p99_ms && solution.load <= 1)},
           {.id = "answeredShare",
@@ -118,8 +115,7 @@ std::string GrowADatabase::target_text(std::string_view metric) const {
   if (metric == "p99Ms") return at_most(ms_text(goals().p99_ms));
   if (metric == "staleShare") return at_most(percent_text(goals().stale_share, 0));
   if (metric == "atRisk") return at_most(duration_text(goals().at_risk_seconds));
-  if (metric != "costPerHour") return {};
-  if (budget() == 0) return texts::no_goal;
+  if (metric != "costPerHour" || budget() == 0) return {};
   return at_most(hourly_cost_text(budget()));
 }
 
@@ -136,11 +132,6 @@ std::vector<Metric> GrowADatabase::comparison(const std::optional<Solution>& sol
   add("machineDies", texts::event_machine, outcome(solution->survives_machine));
   add("regionCut", texts::event_region, outcome(solution->survives_region));
   return metrics;
-}
-
-std::string GrowADatabase::traffic() const {
-  return fill(texts::serving,
-              {{"requests", amount(demand_.requests)}, {"rows", amount(demand_.rows)}});
 }
 
 std::string GrowADatabase::cpu_demand_text() const {
@@ -166,6 +157,17 @@ Text GrowADatabase::crash_finding() const {
   const auto after = distributed::growth::gauges_after(
       setup_, demand_, distributed::growth::Failure::machine, costs_);
   return after.p99_ms > goals().p99_ms ? texts::crash_overloads : texts::survives_neither;
+}
+
+std::string GrowADatabase::map_finding(const DesignMap& map) const {
+  if (map.write_shares[map.own_row] > 0 && goals().at_risk_seconds < 3600 * costs_.backup_hours)
+    return texts::map_finding_at_risk;
+  int columns = 0;
+  while (columns < DesignMap::columns && map.kinds[map.own_row][columns] == DesignMap::one)
+    ++columns;
+  return fill(columns > 0 ? texts::map_finding : texts::map_finding_never,
+              {{"share", percent_text(map.write_shares[map.own_row], 0)},
+               {"requests", number_text(map.requests[std::max(columns - 1, 0)], 0)}});
 }
 
 // The incident, and the writes that it lost.
@@ -215,9 +217,11 @@ News GrowADatabase::news() const {
   if (meets_targets()) {
     if (event_) return {Tone::good, texts::survived, event_words()};
     const bool can_grow = controls_.find("grow")->is_enabled();
-    if (!in_challenge) return {Tone::good, texts::all_kept, can_grow ? traffic() : price_words()};
+    const std::string traffic = fill(
+        texts::serving, {{"requests", amount(demand_.requests)}, {"rows", amount(demand_.rows)}});
+    if (!in_challenge) return {Tone::good, texts::all_kept, can_grow ? traffic : price_words()};
     return {Tone::good,
-            all_solved()
+            std::popcount(solved_) == int{challenges}
                 ? texts::all_solved
                 : fill(texts::solved, {{"solved", std::popcount(solved_)}, {"all", challenges}}),
             price_words()};
@@ -304,9 +308,7 @@ std::vector<std::string> GrowADatabase::claims() const {
 std::string GrowADatabase::remedies_of(const Setup& setup) const {
   std::vector<std::string> applied;
   for (const Remedy remedy : all_remedies) {
-    if (is_in_use(setup, remedy)) {
-      applied.emplace_back(texts::remedies[static_cast<int>(remedy)].label);
-    }
+    if (is_in_use(setup, remedy)) applied.emplace_back(remedy_name(remedy));
   }
   return applied.empty() ? texts::nothing : list_of(applied);
 }

@@ -29,6 +29,8 @@ TEST_CASE("Grow a Database: each task describes what the learner did", "[grow-a-
        {"tune", "toggle-pool toggle-column toggle-cache ...", texts::tune_too_many},
        {"tune", "toggle-column toggle-cache ...", texts::tune_cache},
        {"tune", "toggle-cache toggle-pool ...", texts::tune_result},
+       {"tune", "", {}, {texts::benefit_cache, texts::benefit_pool}},
+       {"tune", "toggle-cache toggle-column toggle-column", texts::tune_cache},
        {"tune", "toggle-cache", texts::tune_cache},
        {"replica", "", {}, {percent_text(1.08, 0), texts::queue_growing}},
        {"replica", "add-replica ...", texts::replica_one, {percent_text(0.93, 0)}},
@@ -42,6 +44,7 @@ TEST_CASE("Grow a Database: each task describes what the learner did", "[grow-a-
         {fill(texts::shard_initial, {{"shard", 1}}), fill(texts::shard_initial, {{"shard", 2}})}},
        {"shard", "add-shards add-shards ...", texts::shard_too_many},
        {"forum", "add-replica toggle-pool", texts::forum_ready},
+       {"forum", "add-replica toggle-pool toggle-cache", texts::forum_too_many},
        {"likes", "add-replica add-replica add-replica", texts::last_change},
        {"likes", "add-shards remove-replica toggle-cache ...", texts::likes_costly},
        {"likes", "remove-replica remove-replica remove-replica ...", texts::likes_no_copy},
@@ -67,6 +70,17 @@ TEST_CASE("The forum needs both a copy of its posts and spare capacity", "[grow-
     CHECK((model.present().gauges.p99_ms <= model.goals().p99_ms && model.queue().refused == 0) ==
           (sentence == texts::forum_result));
   }
+}
+
+TEST_CASE("After a failed test, the forum's remedies can be swapped", "[grow-a-database]") {
+  Session session{*find_sim("grow-a-database"), 1};
+  play::open_task(session, "forum");
+  play::moves(session, "toggle-cache toggle-pool");
+  CHECK(play::attack(session) == texts::forum_no_copy);
+  play::moves(session, "toggle-pool add-replica add-replica");
+  CHECK(play::attack(session) == texts::forum_too_many);
+  play::moves(session, "remove-replica");
+  CHECK(play::attack(session) == texts::forum_result);
 }
 
 TEST_CASE("The crashed leader keeps its place, and the survivor's load is announced",
