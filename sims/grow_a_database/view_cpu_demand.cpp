@@ -46,7 +46,7 @@ struct CpuPanel {
   float remedy_width = board.bounds().width / static_cast<float>(plan.remedies_per_row);
   // A board with no room for the benefits takes the steppers' row, if that is empty.
   bool borrows_row =
-      !plan.names_benefits && !board.shows(Part::cores) && !board.shows(Part::replicas);
+      !plan.names_benefits && board.offers({"toggle-pool", {}}) && !board.shows(Part::replicas);
 
   // The largest part absorbs the rounding, so that the parts add up to the total.
   std::string share_text(std::size_t work) const {
@@ -147,7 +147,7 @@ struct CpuPanel {
     if (board.shows(Part::shards)) draw_count(Remedy::shards, texts::has_shards, row);
     if (board.shows(Part::replicas)) draw_count(Remedy::replica, texts::has_replicas, row);
     if (board.shows(Part::cores)) draw_count(Remedy::machine, texts::has_cores, row);
-    if (!model.event() || board.has_layout(Layout::dashboard)) return;
+    if (model.event() != GrowADatabase::Event::machine || board.shows(Part::shards)) return;
     draw_label(board, inside(row, Side::right),
                fill(texts::writes_lost, {{"time", duration_text(model.lost_seconds())}}),
                setup.replicas == 0 ? Color::bad : Color::write);
