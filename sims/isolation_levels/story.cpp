@@ -8,10 +8,6 @@ namespace {
 
 using tasks::lost, tasks::note, tasks::won;
 
-bool has_committed(const IsolationLevels& run, int client) {
-  return run.schedule().status(client) == tx::Status::committed;
-}
-
 // Whether one transaction committed before the other began, which rules out any anomaly.
 bool is_serial(const IsolationLevels& run) {
   const auto& log = run.database().log();
@@ -40,8 +36,9 @@ tasks::Status lost_goal(const tasks::Attempt& attempt, const IsolationLevels& ru
   return attempt.count("waiting") > 0 ? note(texts::lost_waiting) : dirty_read_note(run);
 }
 
-tasks::Status raise_goal(const tasks::Attempt& attempt, const IsolationLevels&) {
-  return attempt.count("aborted") > 0 ? won(texts::raise_result) : tasks::Status{};
+tasks::Status raise_goal(const tasks::Attempt& attempt, const IsolationLevels& run) {
+  if (attempt.count("aborted") == 0) return {};
+  return won(texts::raise_result, {{"name", IsolationLevels::name(1 - run.first_writer())}});
 }
 
 tasks::Status report_goal(const tasks::Attempt&, const IsolationLevels& run) {
@@ -51,9 +48,11 @@ tasks::Status report_goal(const tasks::Attempt&, const IsolationLevels& run) {
   return run.outcome() == 1000 ? lost(texts::report_fine) : note(texts::report_finish);
 }
 
-tasks::Status snapshot_goal(const tasks::Attempt& attempt, const IsolationLevels& run) {
-  const bool has_read = attempt.count("read") > 0 && run.scenario() == Anomaly::read_skew;
-  return has_read && run.outcome() == 1000 ? won(texts::snapshot_result) : tasks::Status{};
+tasks::Status snapshot_goal(const tasks::Attempt&, const IsolationLevels& run) {
+  constexpr int after_transfer = 4;  // the first read and the transfer's three statements
+  const int second_read = run.schedule().lines(0)[1].execution;
+  if (second_read >= 0 && second_read < after_transfer) return lost(texts::report_fine);
+  return run.verdict() && run.outcome() == 1000 ? won(texts::snapshot_result) : tasks::Status{};
 }
 
 tasks::Status doctors_goal(const tasks::Attempt&, const IsolationLevels& run) {
@@ -78,7 +77,7 @@ tasks::Status queue_goal(const tasks::Attempt&, const IsolationLevels& run) {
   if (run.first_writer() == 1) return lost(texts::queue_order);
   const bool is_ann_on_call = run.database().committed_rows().front().value != 0;
   if (!is_ann_on_call) return lost(texts::queue_left);
-  if (has_committed(run, 0) && has_committed(run, 1)) return won(texts::queue_result);
+  if (run.count_transactions(tx::Status::committed) == 2) return won(texts::queue_result);
   if (run.aborted_client()) return note(texts::queue_aborted);
   return run.schedule().attempt(0) > 1 ? note(texts::queue_retrying) : tasks::Status{};
 }
@@ -99,11 +98,11 @@ const tasks::Story& isolation_story() {
                  .solution = taking_turns},
                 {.texts = texts::tasks::raise(),
                  .settings = "level=repeatable-read",
-                 .start = "step-1 ... step-2 ... step-1 ... step-2 ...",
+                 .start = "step-1 ... step-2 ...",
                  .controls = steps_and_retry,
                  .correct = 2,
                  .goal = goal<raise_goal>,
-                 .solution = "step-1 ..."},
+                 .solution = "step-1 ... step-2 ... step-1 ..."},
                 {.texts = texts::tasks::report(),
                  .settings = "scenario=read-skew",
                  .controls = steps,
@@ -112,12 +111,12 @@ const tasks::Story& isolation_story() {
                  .solution = "step-2 ... step-1 ... step-2 ... step-2 ... step-1 ... step-1 ..."},
                 {.texts = texts::tasks::snapshot(),
                  .settings = "level=repeatable-read&scenario=read-skew",
-                 .start = "step-1 ... step-2 ... step-2 ... step-2 ...",
+                 .start = "step-1 ...",
                  .controls = steps,
                  .shows_once_won = parts(Part::snapshots),
                  .correct = 1,
                  .goal = goal<snapshot_goal>,
-                 .solution = "step-1 ..."},
+                 .solution = "step-2 ... step-2 ... step-2 ... step-1 ... step-1 ..."},
                 {.texts = texts::tasks::doctors(),
                  .settings = "level=repeatable-read&scenario=write-skew",
                  .controls = steps,

@@ -38,7 +38,7 @@ constexpr SchedulePlan narrow_schedule{.table = {.x = 137, .y = 2, .width = 116,
                                        .column_gap = 14,
                                        .header_height = 65,
                                        .header_line_height = 32,
-                                       .wire_offset = 2,
+                                       .wire_offset = 6,
                                        .footer_width = 384,
                                        .stamp_width = 100,
                                        .committed_caption = texts::version_committed_short};
@@ -183,6 +183,8 @@ struct ScheduleScene {
   void draw_accesses(int slot) const {
     const tx::Execution& execution = log[slot];
     const int client = schedule.client_of(execution.transaction);
+    // An earlier attempt's wires would merge with the retry's.
+    if (schedule.transaction_of(client) != execution.transaction) return;
     const bool is_past = execution.answered_in < now - 1;
     for (std::size_t i = 0; i < versions.size(); ++i) {
       const Route route = route_between(i, client, std::max(slot, execution.answered_in));

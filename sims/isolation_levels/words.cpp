@@ -51,14 +51,11 @@ std::string IsolationLevels::snapshot_text(int client) const {
   // cases no single snapshot explains the whole column.
   if (rows.empty() || level_ == tx::Level::read_committed || schedule_.attempt(client) > 1)
     return {};
-  std::string contents = dollars(rows.front().value);
+  if (scenario_ == Anomaly::lost_update) return dollars(tally(rows));
+  if (scenario_ == Anomaly::write_skew) return fill(texts::count_on_call, {{"count", tally(rows)}});
+  if (scenario_ == Anomaly::phantom) return tally(rows) ? texts::room_taken : texts::room_free;
   // Only the report reads from its snapshot.
-  if (scenario_ == Anomaly::read_skew)
-    contents = client == 0 ? phrase({contents, " + ", dollars(rows.back().value)}) : "";
-  if (scenario_ == Anomaly::write_skew)
-    contents = fill(texts::count_on_call, {{"count", tally(rows)}});
-  if (scenario_ == Anomaly::phantom) contents = tally(rows) ? texts::room_taken : texts::room_free;
-  return contents;
+  return client == 0 ? phrase({dollars(rows[0].value), " + ", dollars(rows[1].value)}) : "";
 }
 
 std::string IsolationLevels::outcome_text() const {
@@ -156,7 +153,7 @@ StatusLine IsolationLevels::status_line() const {
       status.news = fill(texts::news_retrying, {{"name", name(client)}});
   }
   if (!cleared_order_.empty())
-    status.words = fill(texts::cleared_order, {{"order", cleared_order_}});
+    status.news = joined(status.news, fill(texts::cleared_order, {{"order", cleared_order_}}));
   return status;
 }
 

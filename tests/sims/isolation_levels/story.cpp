@@ -18,14 +18,22 @@ TEST_CASE("Isolation Levels: each task describes what the learner did", "[isolat
             {"lost", "step-1 step-1 step-2", words::dirty_read_prevented, {words::no_dirty_read}},
             {"lost", "step-1 step-2 step-1 step-2", words::lost_waiting},
             {"lost", in_turns, words::lost_result, {words::version_lost}},
-            {"raise", "step-1", words::raise_result, {words::tile_aborted}},
+            {"raise", "step-1 step-2 step-1", words::raise_result, {words::tile_aborted}},
+            {"raise",
+             "step-2 step-2 step-1",
+             words::raise_result,
+             {fill(words::verdict_aborted, {{"name", "T1"}})}},
             {"report", "step-2 step-2 step-1 step-1 step-1 step-2", words::report_fine},
             {"report", "step-2 step-2 step-1 step-2 step-1 step-1", words::report_result},
             {"report", "step-2 step-1 step-2", {}},
             {"report", "step-1 step-1", words::report_fine},
             {"report", "step-2 step-1", words::dirty_read_prevented, {words::no_dirty_read}},
             {"report", "step-1 step-2 step-2 step-2 step-1", words::report_finish},
-            {"snapshot", "step-1", words::snapshot_result, {words::from_snapshot}},
+            {"snapshot", "step-2 step-2 step-1", words::report_fine},
+            {"snapshot",
+             "step-2 step-2 step-2 step-1 step-1",
+             words::snapshot_result,
+             {words::from_snapshot}},
             {"doctors",
              "step-1 step-1 step-1 step-2 step-2",
              words::doctors_serial,
@@ -114,8 +122,8 @@ TEST_CASE("Isolation Levels: changing the level lists the steps that it cleared"
           "[isolation-levels]") {
   Session session{*find_sim("isolation-levels"), 1};
   play::moves(session, "step-1 step-2 step-1 level=repeatable-read level=serializable step-1");
-  CHECK(session.model().status_line().words ==
-        fill(isolation_texts::cleared_order, {{"order", "T1 T2 T1"}}));
+  CHECK(session.model().status_line().news.ends_with(
+      fill(isolation_texts::cleared_order, {{"order", "T1 T2 T1"}})));
   play::moves(session, "start-over");
-  CHECK(session.model().status_line().words.empty());
+  CHECK(session.model().status_line().news == isolation_texts::intro_deposits.view());
 }
