@@ -80,10 +80,10 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
 
   /// The shards that are in this phase of the latest transfer.
   std::vector<NodeId> shards_in(Phase phase) const {
-    std::vector<NodeId> shards = nodes_where([&](const CommitNode& node) {
-      return node.phase == phase && node.transaction == nodes_[coordinator].transaction;
-    });
-    std::erase(shards, coordinator);
+    std::vector<NodeId> shards;
+    for (NodeId shard = 1; shard < size(); ++shard) {
+      if (phase_of(shard) == phase) shards.push_back(shard);
+    }
     return shards;
   }
 
@@ -130,18 +130,15 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     Money money;
     const bool has_begun = !shards_in(Phase::committed).empty();
     for (NodeId shard = 1; shard < size(); ++shard) {
-      const Phase phase = node(shard).phase;
       money.sum += balance(shard);
       money.missing -= node(shard).commits * change(shard);
-      if (has_begun && (phase == Phase::prepared || phase == Phase::blocked)) {
-        money.pending += change(shard);
-      }
+      if (has_begun && is_locked(shard)) money.pending += change(shard);
     }
     money.missing -= money.pending;
     return money;
   }
 
-  /// "$50 missing" or "$50 extra"
+  /// "$50 missing", "$50 extra", "Commit lost" or nothing.
   std::string discrepancy() const;
   /// The shard whose deposit was lost or, failing that, one that is blocked. 0 if there is none.
   NodeId victim() const;
@@ -175,10 +172,9 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
                                           {texts::has_committed, MarkKind::settled, "committed"},
                                           {texts::has_aborted, MarkKind::lost, "aborted"},
                                           {texts::has_aborted, MarkKind::conflict, "aborted"}};
-    if (node(id).transaction < node(coordinator).transaction)
-      return appearances[0];  // it hasn't heard of this transfer
-    if (node(id).missed_prepare) return {texts::has_missed, {}, "aborted"};
-    return appearances[static_cast<int>(node(id).phase)];
+    if (phase_of(id) != Phase::idle && node(id).missed_prepare)
+      return {texts::has_missed, {}, "aborted"};
+    return appearances[static_cast<int>(phase_of(id))];
   }
 
   std::vector<Metric> metrics() const override {

@@ -16,6 +16,9 @@ std::string TwoPhaseCommit::owners_of(const std::vector<NodeId>& shards) const {
 
 std::string TwoPhaseCommit::discrepancy() const {
   const int missing = money().missing;
+  const bool is_lost =
+      phase_of(coordinator) == Phase::committed && all_shards_in(Phase::aborted_alone);
+  if (missing == 0) return is_lost ? texts::stamp_lost : Text{};
   return fill(missing > 0 ? texts::money_missing : texts::money_too_much,
               {{"amount", dollars(std::abs(missing))}});
 }
@@ -74,7 +77,7 @@ TwoPhaseCommit::Remark TwoPhaseCommit::shard_status(NodeId shard) const {
 std::string TwoPhaseCommit::describe() const {
   return phrase({NodesModelBase::describe(), " ", as_sentence(tally(is_decided() ? 2 : 1)), " ",
                  fill(texts::sum_is, {{"sum", dollars(money().sum)}}),
-                 money().missing != 0 ? " " + as_sentence(discrepancy()) : ""});
+                 discrepancy().empty() ? "" : " " + as_sentence(discrepancy())});
 }
 
 // Speeds through timeouts, and slows down after the commit point so that the user has time to act.
@@ -93,15 +96,15 @@ std::string TwoPhaseCommit::outcome() const {
   const auto blocked = shards_in(Phase::blocked), alone = shards_in(Phase::aborted_alone);
   const auto committed = shards_in(Phase::committed);
   if (!blocked.empty()) {
-    if (std::none_of(blocked.begin(), blocked.end(), [this](NodeId shard) { return up(shard); })) {
-      return fill(
-          texts::blocked_and_down,
-          {{"owners", owners_of(blocked)}, {"count", blocked.size()}, {"shards", names(blocked)}});
-    }
+    const bool one_is_up =
+        std::any_of(blocked.begin(), blocked.end(), [this](NodeId shard) { return up(shard); });
     const bool one_knows =
         !asks_peers_ && (!committed.empty() || !shards_in(Phase::aborted).empty());
-    return fill(one_knows ? texts::do_not_ask : texts::must_wait,
-                {{"owners", owners_of(blocked)}, {"count", blocked.size()}});
+    return fill(
+        !one_is_up  ? texts::blocked_and_down
+        : one_knows ? texts::do_not_ask
+                    : texts::must_wait,
+        {{"owners", owners_of(blocked)}, {"count", blocked.size()}, {"shards", names(blocked)}});
   }
   if (self.is_partial) {
     int missing = 0;
@@ -109,12 +112,12 @@ std::string TwoPhaseCommit::outcome() const {
     return fill(missing > 0 ? texts::half_done : texts::half_too_much,
                 {{"owners", owners_of(alone)}, {"amount", dollars(std::abs(missing))}});
   }
-  if (!alone.empty()) return fill(texts::no_harm, {{"shards", names(alone)}});
-  if (committed.size() == size() - 1) {
-    return self.has_blocked ? texts::waiting_paid : texts::all_together;
-  }
-  if (self.phase != Phase::aborted) return {};
-  return self.was_refused ? texts::one_is_enough : texts::yes_was_missing;
+  if (self.phase == Phase::aborted)
+    return self.was_refused ? texts::one_is_enough : texts::yes_was_missing;
+  if (!alone.empty())
+    return fill(is_decided() ? texts::commit_lost : texts::no_harm, {{"shards", names(alone)}});
+  if (committed.size() < size() - 1) return {};
+  return self.has_blocked ? texts::waiting_paid : texts::all_together;
 }
 
 Text TwoPhaseCommit::progress() const {

@@ -18,15 +18,13 @@ bool any_in(const TwoPhaseCommit& bank, Phase phase) {
 }
 
 bool is_settled(const TwoPhaseCommit& bank) {
-  for (NodeId shard = 1; shard < bank.size(); ++shard) {
-    if (bank.phase_of(shard) == Phase::idle || bank.is_locked(shard)) return false;
-  }
-  return true;
+  return !any_in(bank, Phase::idle) && !any_in(bank, Phase::prepared) &&
+         !any_in(bank, Phase::blocked);
 }
 
 tasks::Status commit_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
   if (attempt.count("done") > 0) return won(texts::commit_result);
-  if (attempt.count("aborted") > 0) return lost(texts::was_aborted);
+  if (attempt.count("aborted") > 0) return lost(texts::yes_was_missing);
   if (attempt.count("committed") > 0) return note(texts::commit_decided);
   return any_in(bank, Phase::prepared) ? note(texts::commit_voted) : tasks::Status{};
 }
@@ -37,6 +35,7 @@ tasks::Status veto_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& ban
 }
 
 tasks::Status crash_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
+  if (attempt.count("deliver-*") > 0) return lost(texts::crash_first);
   if (bank.up(0))
     return attempt.count("blocked") > 0 ? miss(texts::crash_still_up) : tasks::Status{};
   return attempt.count("blocked") > 0 ? won(texts::crash_result) : note(texts::crash_now_wait);
@@ -56,31 +55,31 @@ tasks::Status vanish_goal(const tasks::Attempt&, const TwoPhaseCommit& bank) {
 }
 
 tasks::Status forge_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
-  if (attempt.count("aborted") > 0) return lost(texts::was_aborted);
+  if (attempt.count("aborted") > 0) return lost(texts::yes_was_missing);
   if (!is_settled(bank)) return {};
   if (bank.money().sum == total_to_forge) return won(texts::forge_result);
   return lost(texts::forge_total, {{"total", TwoPhaseCommit::dollars(bank.money().sum)}});
 }
 
 tasks::Status silence_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
-  if (attempt.count("aborted") > 0) return lost(texts::was_aborted);
-  bool has_crashed = false;
-  for (const Mark& mark : attempt.marks) {
-    has_crashed |= mark.id.starts_with("node-");
-    if (has_crashed && mark.id == "blocked" && any_in(bank, Phase::committed))
-      return won(texts::silence_result);
-  }
   if (attempt.count("learned") > 0) return lost(texts::silence_learned);
   if (bank.all_shards_in(Phase::committed)) return lost(texts::silence_told);
-  for (NodeId shard = 1; shard < bank.size(); ++shard) {
-    if (!bank.up(shard) && bank.phase_of(shard) != Phase::committed)
-      return lost(texts::silence_wrong_shard, {{"shard", bank.name(shard)}});
+  bool has_crashed = false, has_asked = false;
+  for (const Mark& mark : attempt.marks) {
+    has_crashed |= mark.id.starts_with("node-");
+    has_asked |= has_crashed && mark.id == "blocked";
   }
-  for (const NodeId shard : bank.shards_in(Phase::committed)) {
-    if (has_crashed && bank.up(shard))
-      return miss(texts::silence_witness, {{"shard", bank.name(shard)}});
+  for (NodeId shard = 1; has_crashed && shard < bank.size(); ++shard) {
+    const bool knows = bank.phase_of(shard) == Phase::committed;
+    if (knows == bank.up(shard))
+      return lost(knows ? texts::silence_witness : texts::silence_wrong_shard,
+                  {{"shard", bank.name(shard)}});
   }
-  return attempt.count("blocked") > 0 ? miss(texts::silence_early) : tasks::Status{};
+  if (!has_asked)
+    return attempt.count("blocked") > 0 ? miss(texts::silence_early) : tasks::Status{};
+  // Replays from 0.7.0 start before the commit point, and couldn't crash the coordinator.
+  if (bank.up(0) && attempt.count("committed") == 0) return miss(texts::crash_still_up);
+  return bank.moving() ? tasks::Status{} : won(texts::silence_result);
 }
 
 }  // namespace
@@ -105,7 +104,7 @@ const tasks::Story& two_phase_commit_story() {
                  .solution = "deliver-1 ... +1200 deliver-1 +400 deliver-2 +400 deliver-3 ..."},
                 {.texts = texts::tasks::crash(),
                  .start = all_voted,
-                 .controls = "coordinator,time-out",
+                 .controls = "coordinator,deliver-*,time-out",
                  .shows = show(Layout::bank, Part::victim),
                  .correct = 3,
                  .goal = goal<crash_goal>,
@@ -128,19 +127,20 @@ const tasks::Story& two_phase_commit_story() {
       .puzzles = {{.texts = texts::tasks::forge(),
                    .settings = "abort-alone=true",
                    .controls = "deliver-*,time-out",
-                   .shows = show(Layout::bank, Part::victim),
                    .goal = goal<forge_goal>,
                    .solution = "deliver-1 deliver-2 deliver-3 ... +900 deliver-2 ... +900 time-out",
                    .depth = 6},
                   {.texts = texts::tasks::silence(),
                    .settings = "ask-peers=true",
-                   .controls = "deliver-*,node-*,time-out",
+                   // The pause tells this start apart from the first moves of a replay.
+                   .start = "+1 deliver-1 deliver-2 deliver-3 ...",
+                   .former_start = "",
+                   .controls = "coordinator,deliver-*,node-*,time-out",
                    .shows = show(Layout::bank, Part::victim),
                    .goal = goal<silence_goal>,
-                   .solution = "deliver-1 deliver-2 deliver-3 ... +900 deliver-1 ... node-1=false "
-                               "+1200 time-out",
+                   .solution = "deliver-1 ... node-1=false +900 coordinator=false +900 time-out",
                    .budget = {"node-*", 1},
-                   .depth = 6}},
+                   .depth = 4}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .drawn_controls = "time-out"};

@@ -120,7 +120,7 @@ struct CommitScene {
       return {.route = route_to(shard), .is_dotted = is_broken};
     return {.route = last->to == 0 ? route_to(shard).reversed() : route_to(shard),
             .color = color_of(static_cast<Kind>(last->kind)),
-            .is_past = board.is_past(last->sent)};
+            .is_past = board.is_past(last->sent) || bank.next_message(shard).has_value()};
   }
 
   void draw_coordinator() const {
@@ -148,9 +148,13 @@ struct CommitScene {
     const CommitNode& self = bank.node(shard);
     if (bank.phase_of(shard) == Phase::idle || !self.has_asked) return;
     const auto draw_between = [&](NodeId from, NodeId to, Color color) {
-      const Point shift{0, (from < to ? -0.3f : 0.3f) * radius};
-      draw_wire(board, Route{seat_of(from) + shift, seat_of(to) + shift}.trimmed(radius, radius),
-                color, board.is_past(self.asked_at));
+      const float way = from < to ? radius : -radius, top = plan.plates.y;
+      const Point a = seat_of(from), b = seat_of(to), shift{0, -0.3f * way};
+      // Arch over any shard in between, so that the answer doesn't seem to come from it.
+      const Route route = from + 1 == to || to + 1 == from
+                              ? Route{a + shift, b + shift}
+                              : Route{a, {a.x + 1.4f * way, top}, {b.x - 1.4f * way, top}, b};
+      draw_wire(board, route.trimmed(radius, radius), color, board.is_past(self.asked_at));
     };
     if (self.learned_from != 0)
       return draw_between(self.learned_from, shard,
@@ -218,17 +222,14 @@ struct CommitScene {
     if (!kind) return;
     const Text name = name_of(*kind);
     const Command deliver{phrase({"deliver-", shard}), {}};
-    const bool awaits_crash =
-        bank.is_decided() && !board.offers(deliver) && board.offers(crash(0).action.command);
     draw_waiting_envelope(
         board, {.at = inbox_of(shard),
                 .label = board.fitting({name, ""}, pitch - em),
-                .color = awaits_crash ? Color::idle : color_of(*kind),
+                .color = color_of(*kind),
                 .destination = seat_of(shard),
                 .deliver = {deliver, fill(texts::deliver_kind,
                                           {{"kind", name}, {"shard", bank.name(shard)}})},
-                .drop_side = std::nullopt,
-                .why_inert = awaits_crash ? texts::crash_first : Text{}});
+                .drop_side = std::nullopt});
   }
 
   std::optional<Flight> flight_of(const Message& message) const {
@@ -268,8 +269,8 @@ struct CommitScene {
                                 fill(texts::total, {{"sum", TwoPhaseCommit::dollars(sum)}}),
                                 missing != 0 ? Color::bad : Color::idle, {plan.summary_size});
     const Anchor under = below(total, 0.1f, Flush::start);
-    if (missing != 0) {
-      draw_stamp(board, under, bank.discrepancy());
+    if (const std::string damage = bank.discrepancy(); !damage.empty()) {
+      draw_stamp(board, under, damage);
     } else if (pending != 0) {
       draw_note(board, under, fill(texts::money_pending, {{"amount", signed_dollars(pending)}}));
     }

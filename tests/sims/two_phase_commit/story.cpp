@@ -1,5 +1,6 @@
 // Plays each task by hand, wrong moves included, and checks what the page says and shows.
 
+#include "../has_sentence.hpp"
 #include "../puzzle_search.hpp"
 #include "../sanitized.hpp"
 #include "../task_walk.hpp"
@@ -34,13 +35,17 @@ TEST_CASE("Two-phase commit: each task describes what the learner did", "[two-ph
        {"recover",
         "coordinator=true deliver-1 coordinator=false ... coordinator=true deliver-2 deliver-3 ...",
         key::recover_again},
-       {"silence", "deliver-1 deliver-2 deliver-3 ... deliver-1 deliver-2 deliver-3 ...",
-        key::silence_told},
+       {"silence", "deliver-1 deliver-2 deliver-3 ...", key::silence_told},
        {"silence",
-        "deliver-1 deliver-2 deliver-3 ... deliver-1 ... node-1=false time-out",
+        "deliver-1 ... node-1=false coordinator=false time-out",
         key::silence_result,
         {key::status_asked, "$700"}},
        {"crash", "time-out", key::crash_still_up},
+       {"crash", "deliver-2", key::crash_first},
+       {"silence", "deliver-1 ... node-1=false time-out", key::crash_still_up},
+       {"silence", "deliver-1 ... node-1=false time-out coordinator=false", key::silence_result},
+       {"silence", "deliver-1 ... node-1=false time-out deliver-2 coordinator=false ...",
+        key::silence_witness},
        {"crash",
         "coordinator=false time-out",
         key::crash_result,
@@ -48,23 +53,21 @@ TEST_CASE("Two-phase commit: each task describes what the learner did", "[two-ph
        {"recover", "coordinator=true", key::recover_decided, {key::abort}},
        {"vanish", "deliver-2 deliver-3 ...", key::vanish_none},
        {"vanish", "time-out", key::vanish_result},
-       {"silence", "deliver-1 deliver-2 deliver-3 ... time-out deliver-1 ...", key::silence_early},
-       {"silence", "deliver-1 deliver-2 deliver-3 ... time-out deliver-1 ... node-1=false time-out",
+       {"silence", "time-out deliver-1 ...", key::silence_early},
+       {"silence", "time-out deliver-1 ... node-1=false coordinator=false time-out",
         key::silence_result},
        {"vanish",
         "deliver-3 ... time-out",
         key::vanish_result,
         {fill(key::total, {{"sum", "$950"}}), fill(key::money_missing, {{"amount", "$50"}}),
          fill(key::where_is, {{"amount", "$50"}})}},
-       {"forge", "deliver-2 ... time-out", key::was_aborted},
-       {"silence", "deliver-1 deliver-2 deliver-3 ... time-out", key::silence_early},
+       {"forge", "deliver-2 ... time-out", key::yes_was_missing},
+       {"silence", "time-out", key::silence_early},
        {"silence", "node-1=false", key::silence_wrong_shard},
-       {"silence", "deliver-1 deliver-2 deliver-3 ... deliver-1 ... node-2=false",
-        key::silence_wrong_shard},
-       {"silence", "deliver-1 deliver-2 deliver-3 ... deliver-1 deliver-2 ... node-2=false",
-        key::silence_witness},
+       {"silence", "deliver-3 ... node-2=false", key::silence_wrong_shard},
+       {"silence", "deliver-1 deliver-2 ... node-2=false", key::silence_witness},
        {"silence",
-        "deliver-1 deliver-2 deliver-3 ... deliver-2 ... time-out",
+        "deliver-2 ... time-out",
         key::silence_learned,
         {fill(key::total, {{"sum", "$1000"}}), fill(key::status_learned, {{"peer", 2}})}}});
   CHECK(play::correct_answer(sim, "veto") == key::veto_answer_1);
@@ -75,8 +78,8 @@ TEST_CASE("Two-phase commit: each task describes what the learner did", "[two-ph
 TEST_CASE("Two-phase commit: any shard can be the silenced witness",
           "[two-phase-commit][puzzles]") {
   if (MICROSIMS_SANITIZED) return;
-  // The prepares in any order, and then one of three shards commits and crashes.
-  CHECK(play::search_puzzle(*find_sim("two-phase-commit"), "silence").solutions == 6 * 3);
+  // One of three shards commits, crashes and is asked. The coordinator crashes after any of those.
+  CHECK(play::search_puzzle(*find_sim("two-phase-commit"), "silence").solutions == 3 * 3);
 }
 
 TEST_CASE("Two-phase commit: a shard that hasn't voted lets the others abort",
@@ -139,4 +142,23 @@ TEST_CASE("Two-phase commit: the scene and a screen reader get the same diagnosi
     CHECK(play::scene_shows(session, words));
     CHECK(bank().describe().find(words) != std::string::npos);
   }
+}
+
+TEST_CASE("Two-phase commit: a restart recovers a logged commit", "[two-phase-commit]") {
+  Session session{*find_sim("two-phase-commit"), 1};
+  play::open_task(session, "crash");
+  play::moves(session, "coordinator=false time-out coordinator=true");
+  CHECK(session.tasks().offers_in_scene("deliver-1"));
+  play::moves(session, "deliver-1 deliver-2 deliver-3 ...");
+  CHECK(session.model().status_line().news == commit_texts::waiting_paid.view());
+}
+
+TEST_CASE("Two-phase commit: aborting alone loses a transfer only after the commit point",
+          "[two-phase-commit]") {
+  Session late{*find_sim("two-phase-commit"), 1}, early{*find_sim("two-phase-commit"), 1};
+  play::moves(late, "abort-alone=true deliver-1 deliver-2 deliver-3 ... time-out");
+  CHECK_THAT(late.model().status_line().news, play::HasSentence(commit_texts::commit_lost));
+  CHECK(play::scene_shows(late, commit_texts::stamp_lost));
+  play::moves(early, "abort-alone=true deliver-1 ... time-out");
+  CHECK(early.model().status_line().news == commit_texts::yes_was_missing.view());
 }
