@@ -6,7 +6,7 @@
 namespace microsims::isolation_levels_sim {
 namespace {
 
-using tasks::lost, tasks::note, tasks::won;
+using tasks::doomed, tasks::lost, tasks::note, tasks::won;
 
 // Whether one transaction committed before the other began, which rules out any anomaly.
 bool is_serial(const IsolationLevels& run) {
@@ -69,7 +69,7 @@ tasks::Status quiet_goal(const tasks::Attempt& attempt, const IsolationLevels& r
   if (!log.empty() && run.schedule().client_of(log.front().transaction) != 0)
     return lost(texts::quiet_order);
   if (attempt.count("waiting") > 0) return lost(texts::quiet_waited);
-  if (run.first_writer() == 0) return lost(texts::quiet_wrote_first);
+  if (run.first_writer() == 0) return doomed(texts::quiet_wrote_first);
   return run.verdict() && run.outcome() == 150 ? won(texts::quiet_result) : tasks::Status{};
 }
 

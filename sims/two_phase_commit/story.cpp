@@ -72,8 +72,8 @@ tasks::Status silence_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& 
   for (NodeId shard = 1; has_crashed && shard < bank.size(); ++shard) {
     const bool knows = bank.phase_of(shard) == Phase::committed;
     if (knows == bank.up(shard))
-      return lost(knows ? texts::silence_witness : texts::silence_wrong_shard,
-                  {{"shard", bank.name(shard)}});
+      return tasks::doomed(knows ? texts::silence_witness : texts::silence_wrong_shard,
+                           {{"shard", bank.name(shard)}});
   }
   if (!has_asked)
     return attempt.count("blocked") > 0 ? miss(texts::silence_early) : tasks::Status{};
