@@ -138,7 +138,7 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     return money;
   }
 
-  /// "$50 missing", "$50 extra", "Commit lost" or nothing.
+  /// "$50 missing", "$50 extra", "Transfer lost" or nothing.
   std::string discrepancy() const;
   /// The shard whose deposit was lost or, failing that, one that is blocked. 0 if there is none.
   NodeId victim() const;
