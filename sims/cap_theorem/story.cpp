@@ -184,7 +184,7 @@ const tasks::Story& cap_theorem_story() {
                  .shows = show(Layout::bank, Part::reads),
                  .correct = 1,
                  .goal = goal<fast_goal>,
-                 .solution = "+900 write-a @written read-b ... +4500 choice=cp +1200 write-a "
+                 .solution = "+900 write-a @written read-b ... +3000 choice=cp +1200 write-a "
                              "@written read-b ..."},
                 {.texts = texts::tasks::race(),
                  .settings = "withdrawal=read-then-write&opening=100",

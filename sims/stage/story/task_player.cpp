@@ -273,7 +273,8 @@ void TaskPlayer::check() {
     state_.status = story_->judge(index_, attempt(), timeline_.model());
   }
   const bool has_lost = state_.lost_at && !is_before(position, *state_.lost_at);
-  if (has_lost && state_.status.kind != lost) state_.status = {.kind = lost, .is_foreseen = was_foreseen};
+  if (has_lost && state_.status.kind != lost)
+    state_.status = {.kind = lost, .is_foreseen = was_foreseen};
   if (!has_lost && state_.status.kind == lost) state_.lost_at = position;
   if (screen() == Screen::result) record_win();
 }
