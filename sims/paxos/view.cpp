@@ -57,7 +57,7 @@ constexpr PaxosPlan narrow_paxos{.plates = {.first = {66, 203}, .step = {129, 0}
                                  .proposer_radius = 22,
                                  .proposer_chip = Side::left,
                                  .ballot_chip = {-66, 31},
-                                 .dropped = {50, -8},
+                                 .dropped = {44, -8},
                                  .flip = {1, -1},
                                  .report = {.is_inside = true},
                                  .status = {.side = Side::right, .gap = 0.8f},

@@ -34,7 +34,7 @@ struct ClientPlan {
 };
 
 struct Plan {
-  Spot node_1, node_3, node_4{};
+  Spot node_1, node_3, node_4{};  // a cut link meets the tear only if its ends mirror in x
   Stretch radius;
   float label_x, label_width, low_label_width;  // the top labels, and those of the other nodes
   Side lowest_label = Side::below;

@@ -11,7 +11,7 @@ using Phase = CommitNode::Phase;
 using Kind = CommitMessage::Kind;
 
 struct CommitPlan {
-  Point coordinator;
+  Point coordinator;  // centered over the plates, or its wires merge
   float coordinator_radius, log_width;
   Box plates;  // each shard stands on one, with its status and its part of the transfer
   float shard_radius;
