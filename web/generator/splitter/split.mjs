@@ -182,14 +182,16 @@ export function assignParts(
 
 /**
  * A partial copy or an offline page can't fall back on another sim's parts. So this adds to each sim's last part whatever
- * the sim could call but doesn't have yet. Returns all of each sim's functions, by id.
+ * the sim could call but doesn't have yet, and removes the guesses that it can never call. Returns all of each sim's
+ * functions, by id.
  * @param {Map<string, Set<number>>} parts
- * @param {string[]} ids
+ * @param {Map<string, import('./usage.mjs').Usage>} uses
  * @param {string} wat
  * @param {ReturnType<typeof reachableSlots>} reachable
  * @returns {Map<string, Set<number>>}
  */
-export function completeParts(parts, ids, wat, { slotsBySim, tableSize }) {
+export function completeParts(parts, uses, wat, { slotsBySim, tableSize }) {
+  const ids = [...uses.keys()];
   const { head, functions } = parseWat(wat);
   const indices = new Map(functions.map(({ name }, index) => [name, index]));
   const table = parseTableEntries(head).map((name) => indices.get(name));
@@ -200,12 +202,14 @@ export function completeParts(parts, ids, wat, { slotsBySim, tableSize }) {
     ids.map((id, i) => {
       const own = [FIRST_PART, MOVES_PART, DEFERRED_PART, ...ownPartsOf(id)];
       const assigned = new Set(own.flatMap((part) => [...parts.get(part)]));
+      const deferred = parts.get(deferredPartOf(id));
       const all = new Set([
-        ...assigned,
+        ...[...assigned].filter((index) => !deferred.has(index) || uses.get(id).all.has(index)),
         ...(isExact ? slotsBySim[i] : [...table.keys()]).flatMap((s) => table[s] ?? []),
       ]);
       for (const from of all) for (const to of calls[from]) all.add(to);
       for (const index of all) if (!assigned.has(index)) parts.get(own.at(-1)).add(index);
+      for (const index of deferred) if (!all.has(index)) deferred.delete(index);
       return [id, all];
     }),
   );
@@ -448,7 +452,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
     usedByScript(wat, calledSlots),
     findIndirectCalls(wat, objects),
   );
-  const bySim = completeParts(parts, [...uses.keys()], wat, reachableSlots(readFileSync(`${name}.wasm.lto.o`)));
+  const bySim = completeParts(parts, uses, wat, reachableSlots(readFileSync(`${name}.wasm.lto.o`)));
   const splits = [parts, ...[...bySim].map(([id, all]) => new Map([[offlinePartOf(id), all]]))];
   const files = splits
     .flatMap((each) => [...splitModule(wat, objects, each)])
