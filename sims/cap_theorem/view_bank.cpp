@@ -265,7 +265,8 @@ struct BankScene {
 
   std::optional<Flight> flight_of(const Message& message) const {
     const MessageKind kind = bank.message_kinds()[message.kind];
-    const Color color = latest && !latest->writes ? Color::read : Color::write;
+    const bool is_of_read = kind.color != MarkKind::write && latest && !latest->writes;
+    const Color color = is_of_read ? Color::read : Color::write;
     const std::uint32_t site = site_of_lane(message.from);
     if (site != site_of_lane(message.to)) {
       // Messages that cross the link together would coincide, so one envelope stands for all of them.

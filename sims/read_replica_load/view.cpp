@@ -270,6 +270,8 @@ struct ReplicaScene {
     draw_chip(board, right_of(rate, 4.3f), board.allows(start.action.command) ? start : spike);
     const auto& second = model.recent().second;
     if (!board.shows(Part::details) || !second || second->throughput <= 0) return;
+    // The mean leaves out late replies, so it would look healthy during a storm.
+    if (model.troubled_by(ReadReplicaLoad::Trouble::storm)) return;
     const std::string time = number_text(second->mean_ms, second->mean_ms < 10 ? 1 : 0);
     draw_if_free(board, inside(toolbar, Side::right),
                  labeled(texts::recent_latency, fill(texts::ms_value, {{"time", time}})),

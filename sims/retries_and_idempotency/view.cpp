@@ -423,7 +423,8 @@ struct CheckoutScene {
         const Flight flight{route_of(line), label_of(line, 0), color_of(message.kind)};
         const std::optional<float> share = model.share_by_hand(message);
         if (!share) return flight;
-        if (&message == waiting) break;
+        // A message that is next in line would cover the chips of the waiting one.
+        if (&message == waiting || (waiting && *share < 0.5f)) break;
         // Where the rows are close, a delayed request rides above its wire to clear its retry.
         const Point lift{0, is_delayed(message) ? std::max(0.f, 3.1f * em - pitch) : 0};
         draw_flying_envelope(board, flight.route.at(*share) - lift, flight.label, flight.color);

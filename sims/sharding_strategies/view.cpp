@@ -501,5 +501,5 @@ struct ShardingScene {
 void microsims::ShardingStrategiesView::draw(Canvas& canvas, const Box& area,
                                              const ShardingStrategies& model) {
   cast::Board board{canvas, area, model};
-  sharding_scene::ShardingScene{board, model, picked_row_}.draw();
+  sharding_scene::ShardingScene{board, model, picked_rows_[model.uses_modulo(0)]}.draw();
 }

@@ -11,7 +11,8 @@ class ShardingStrategiesView : public ViewOf<ShardingStrategies> {
   void draw(Canvas& canvas, const Box& area, const ShardingStrategies& model) override;
 
  private:
-  std::optional<std::uint32_t> picked_row_;  // the row that the learner has chosen to follow
+  // The row that the learner has chosen to follow: on the ring, and under hash % N.
+  std::optional<std::uint32_t> picked_rows_[2];
 };
 
 }  // namespace microsims

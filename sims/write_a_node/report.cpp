@@ -41,7 +41,8 @@ void add_needed_faults(Report& report, const WriteANode& model) {
   const Text sentence = !model.last_search() ? texts::run_has
                         : parts.size() > 1   ? texts::run_needs
                                              : texts::run_needs_no_fault;
-  report.notes.push_back(fill(sentence, {{"parts", list_of(parts)}}));
+  report.notes.push_back(
+      fill(sentence, {{"parts", list_of(parts)}, {"nodes", run.settings.nodes}}));
   // The schedule doesn't list the final requests, but the scene and the trace show them.
   if (const auto count = count_sent(true); count > 0)
     report.notes.push_back(fill(texts::final_requests, {{"count", count}}));
