@@ -14,6 +14,7 @@ const stages = stagesOf(meta('microsim'), isTranslated());
 // On a slow network, a frame that is out of view leaves the bandwidth to the visible ones.
 const [inView, outOfView] = isServerNearby() ? [stages.flat(), stages[0]] : [stages[0], []];
 const parts = isOutOfView() ? outOfView : inView;
+// The HTML has no preload links for these, because WebKit would download each file twice.
 if (window.WebAssembly) for (const part of parts) fetchAndCompilePart(part).catch(() => {});
 translateEarly(); // translate the title and first sentence while the style sheet loads
 if (document.readyState === 'loading') document.addEventListener('readystatechange', begin, { once: true });
