@@ -57,7 +57,8 @@ class Examiner {
 
   /** What each kind of target must do, by the selector that finds it. */
   readonly checks: Record<string, (element: Locator) => Promise<void>> = {
-    '[data-kind=tap]:not([aria-disabled=true])': (chip) => this.checkTap(chip),
+    // Following the next row changes only the picture, so sharding-strategies.spec.ts tests that.
+    '[data-kind=tap]:not([aria-disabled=true], [data-target=next-row])': (chip) => this.checkTap(chip),
     '[data-kind=envelope]:not([aria-disabled=true])': (envelope) => this.checkEnvelope(envelope),
     '[data-kind=link]:not([aria-disabled=true])': (link) => this.checkLink(link),
     '[data-kind=drag]:not([aria-disabled=true])': (object) => this.checkMovable(object),

@@ -1,7 +1,7 @@
 // Sharding Strategies in the browser.
 
 import { expect, test } from '@playwright/test';
-import { advance, button, described, pressAndAdvance, pressBy, simPage } from './sim';
+import { advance, button, commands, described, openStory, picture, pressAndAdvance, pressBy, settle, simPage, target } from './sim';
 import { sentence } from '../sentence.mjs';
 import texts from '../../sims/sharding_strategies/texts.json';
 
@@ -77,4 +77,15 @@ test('100,000 rows move and are counted, but not listed', async ({ page }) => {
   const { moved, rows } = await state(page);
   expect(moved / 100_000).toBeCloseTo(0.8, 1);
   expect(rows).toEqual([]);
+});
+
+test('the keyboard follows one row after another, which makes no move', async ({ page }) => {
+  await openStory(page, '', '/sims/sharding-strategies/main.html');
+  await target(page, 'next-row').press('Enter');
+  await settle(page);
+  const before = await picture(page);
+  await page.keyboard.press('Enter');
+  await settle(page);
+  expect(await picture(page)).not.toEqual(before);
+  expect(await commands(page)).toBe(0);
 });
