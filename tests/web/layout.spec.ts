@@ -76,7 +76,7 @@ test('at 320 px a board keeps its smallest size, and only the board scrolls side
   expect((await page.locator('#canvas').boundingBox())!.width).toBe(335);
   expect([await overflow('.page'), await overflow('html')]).toEqual([0, 0]);
   await page.locator('.stage').hover();
-  // The compositor routes the wheel by its last frame, so keep turning it, as a reader would.
+  // A real wheel sends a series of events, so keep turning it until the board has scrolled.
   await expect(async () => {
     await page.mouse.wheel(50, 0);
     expect((await page.locator('#canvas').boundingBox())!.x).toBeLessThanOrEqual(-15);
