@@ -123,6 +123,7 @@ const press = (wrapper, name) => wrapper.getByRole('button', { name, exact: true
 test('a learner takes breaks during the steps and after them, each time in a new browser, then solves a puzzle and finishes', async () => {
   const first = await launch();
   assert.deepEqual(await first.result(), ['incomplete', '']);
+  await first.wrapper.getByText('Your score is the share of puzzles').waitFor();
   await doSteps(first.sim, 3);
   await first.sim.locator('[data-task]').nth(3).dispatchEvent('click');
   await untilSaved(first.page, first.sim);

@@ -25,6 +25,9 @@ const NOT_REPORTED_NOTICES = {
 const NOT_ACCEPTED_NOTICE =
   'The learning platform did not accept your result. Check your connection and try again. If that fails, please tell your teacher.';
 
+const GRADING_NOTICE =
+  'Finish every step. Your score is the share of puzzles that you solve without seeing the solution.';
+
 const RETRY_INTERVAL_MS = 15_000;
 
 const [SCORE, STATUS, PLACE] = ['core.score.raw', 'core.lesson_status', 'suspend_data'];
@@ -113,6 +116,7 @@ function recordAttempt(record: AttemptRecord, isGraded: boolean): void {
     const result = `${solved} of ${puzzles} ${puzzles === 1 ? 'puzzle' : 'puzzles'} solved for credit.`;
     const sentences = [
       initialNotice,
+      isGraded && step < steps && !isFinished && GRADING_NOTICE,
       hasResult && (isResultSaved ? describeResult(result, score, best) : NOT_ACCEPTED_NOTICE),
       hasResult && isResultSaved && isFinished && 'The lesson is complete.',
       !finish.hidden && 'You can come back later for the rest, or finish now.',
