@@ -97,7 +97,7 @@ void draw_counter(Board& board, const ConsistentHashRing& ring, const RingPictur
   const bool has_moved = ring.change().moved + ring.change().reassigned > 0;
   Type type = board.shrunk_to_fit(first, width,
                                   {Size::heading, has_moved ? board.hue(Color::write).text : 0});
-  type.width = width;
+  type.width = width + (half == counter.npos ? 0 : board.em());  // leaves room for the slash
   const Box box = board.text(dial.center, first, type);
   if (half != counter.npos) board.text(below(box, 0), counter.substr(half + 1), type);
   std::string above_it = note;

@@ -82,6 +82,13 @@ struct ReplicaScene {
     return above(box_around(at, 1.5f * plan.radius), 0.2f).box_for({width, plan.queue_height}, em);
   }
   Box queue_of(std::uint32_t node) const { return queue_above(seat(node), 1.4f * radius_of(node)); }
+  bool shares_queue(std::uint32_t node) const {
+    return options.routing == distributed::queueing::Routing::one_queue && node <= replicas &&
+           model.test().database().reads(node);
+  }
+  bool shares_with_next(std::uint32_t node) const {
+    return shares_queue(node) && shares_queue(node + 1);
+  }
   Box replica_queues() const { return queue_above(plan.replicas_center, plan.replicas_width); }
 
   // A wire as thick as its traffic. It is pale until the load runs, and then a dot
@@ -118,6 +125,8 @@ struct ReplicaScene {
     const Text words = retries > 0 ? texts::reads_and_retries : texts::reads_rate;
     const Point source =
         draw_source(replica_queues(), rate_text(words, reads + retries), Color::read);
+    if (shares_queue(1))
+      return draw_flow({source, replica_queues().top_middle()}, reads + retries, Color::read);
     for (std::uint32_t node = 0; node <= replicas; ++node) {
       const double rate = load_of(options, node).reads;
       if (rate <= 0) continue;
@@ -147,24 +156,29 @@ struct ReplicaScene {
   }
 
   // A tray that fills from the bottom with reads and then with writes, in proportion. If clients have
-  // a timeout, a line marks how far back a request can be and still get its reply in time.
+  // a timeout, a line marks how far back a request can be and still get its reply in time. The trays of nodes that share a queue are joined into one.
   void draw_queue(std::uint32_t node) const {
     constexpr std::size_t places = 5;
     const auto places_for = [](std::size_t count, std::size_t limit) {
       return (places * count + 3 * limit / 4) / limit;
     };
-    const Box tray = queue_of(node);
-    const std::size_t requests = places_for(model.queue(node).requests, model.queue_limit),
+    Box tray = queue_of(node);
+    if (shares_with_next(node)) tray.width = queue_of(node + 1).x - tray.x + 0.6f * em;
+    const std::size_t capacity = model.queue_limit / (shares_queue(node) ? readers_of(options) : 1);
+    const std::size_t requests = places_for(model.queue(node).requests, capacity),
                       waiting = requests + places_for(model.queue(node).log, options.log_limit),
-                      in_time = places_for(model.served_in_time(node), model.queue_limit);
+                      in_time = places_for(model.served_in_time(node), capacity);
     const double read_places =
         model.queued_read_share(node) * static_cast<double>(std::min(waiting, places));
     const ImU32 red = board.hue(Color::bad).text;
-    draw_idle_wire(board, {tray.bottom_middle(), seat(node)});
-    board.box(tray, 0, {board.theme().region});
-    board.line(
-        {tray.top_left(), {tray.x, tray.bottom()}, tray.bottom_right(), {tray.right(), tray.y}},
-        requests >= places ? red : board.theme().text_soft, 0.15f * em);
+    draw_idle_wire(board, {queue_of(node).bottom_middle(), seat(node)});
+    if (node == 0 || !shares_with_next(node - 1)) {
+      const float right = queue_of(shares_with_next(node) ? replicas : node).right();
+      board.box({tray.x, tray.y, right - tray.x, tray.height}, 0, {board.theme().region});
+      board.line(
+          {tray.top_left(), {tray.x, tray.bottom()}, {right, tray.bottom()}, {right, tray.y}},
+          requests >= places ? red : board.theme().text_soft, 0.15f * em);
+    }
     Box rest = tray.inset_by(0.2f * em);
     for (std::size_t place = 0; place < places; ++place) {
       const bool is_read = static_cast<double>(place) + 0.5 < read_places;

@@ -200,6 +200,8 @@ std::string ReadReplicaLoad::describe() const {
                {{"node", node_name(static_cast<int>(node))}, {"share", percent(*busy)}}));
     }
   }
+  if (const auto shared = test_.database().waiting(); shared > 0 && !nothing_measured())
+    add(fill(texts::shared_queue_length, {{"line", shared}}));
   append(text, {" ", metrics_as_sentences(table()), " ", describe_metrics({"ceiling"})});
   const Demand demand = busiest_node();
   add(as_sentence(fill(demand.heading, {{"rate", number_text(demand.total(), 0)}})));

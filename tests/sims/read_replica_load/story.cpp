@@ -215,6 +215,10 @@ TEST_CASE("A storm is never stamped over empty queues", "[read-replica-load]") {
     play::press_and_wait(model, "burst", 3);
     CHECK(model.diagnosis() == texts::stamp_storm);
     CHECK(model.queue(1).requests > model.served_in_time(1));
+    const std::string shared =
+        fill(texts::shared_queue_length, {{"line", model.test().database().waiting()}});
+    CHECK((model.describe().find(shared) != std::string::npos) ==
+          (routing == std::string_view{"one-queue"}));
     play::set(model, "rate", "500");
     model.advance(0.9);
     REQUIRE(model.queue(1).all() < 10);
