@@ -183,10 +183,10 @@ struct AlbumScene : Shelves {
     }
   }
 
-  // The chips form a row, in which each hangs on the one before it.
+  // The chips form a row, in which each hangs on the one before it. The gap above keeps their touch targets on the canvas.
   void draw_client_with_chips() const {
     Box last =
-        draw_client(board, inside(board.bounds(), Side::above, 0.2f, Flush::start), texts::client);
+        draw_client(board, inside(board.bounds(), Side::above, 0.45f, Flush::start), texts::client);
     const bool has_several = board.offers({"write", {}}) && board.offers({"read", {}});
     for (const Chip& chip : {Chip{texts::write, {{"write", {}}}, Color::write},
                              Chip{texts::erase, {{"delete", {}}}, Color::write},
