@@ -233,6 +233,15 @@ distributed::queueing::LoadTest::Waiting ReadReplicaLoad::queue(std::uint32_t no
   return waiting;
 }
 
+bool ReadReplicaLoad::shares_queue(std::uint32_t node) const {
+  return options_.routing == distributed::queueing::Routing::one_queue &&
+         node <= options_.replicas && test_.database().reads(node);
+}
+
+std::size_t ReadReplicaLoad::queue_capacity(std::uint32_t node) const {
+  return queue_limit / (shares_queue(node) ? readers_of(options_) : 1);
+}
+
 double ReadReplicaLoad::queued_read_share(std::uint32_t node) const {
   if (node > 0) return queue(node).requests / std::max<double>(1, queue(node).all());
   // The leader serves requests in order, so its queue has the same mix as its work.

@@ -38,6 +38,9 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   bool nothing_measured() const { return test_.elapsed() == 0; }
   /// The queue to display. A finished load's queue is hidden once the settings change.
   distributed::queueing::LoadTest::Waiting queue(std::uint32_t node) const;
+  bool shares_queue(std::uint32_t node) const;
+  /// The most requests that queue() can show: of a shared queue, only this node's part.
+  std::size_t queue_capacity(std::uint32_t node) const;
   /// The share of that queue that is reads.
   double queued_read_share(std::uint32_t node) const;
 
@@ -68,7 +71,9 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   /// How many queued requests the node can serve before their clients time out.
   std::size_t served_in_time(std::uint32_t node) const;
   /// Whether the node's queue is at least half full.
-  bool is_saturated(std::uint32_t node) const { return 2 * queue(node).requests >= queue_limit; }
+  bool is_saturated(std::uint32_t node) const {
+    return 2 * queue(node).requests >= queue_capacity(node);
+  }
   /// Whether the load has this trouble under the current settings.
   bool troubled_by(Trouble trouble) const;
   /// The seconds since the settings last changed, or since shortly before the latest spike.

@@ -82,12 +82,8 @@ struct ReplicaScene {
     return above(box_around(at, 1.5f * plan.radius), 0.2f).box_for({width, plan.queue_height}, em);
   }
   Box queue_of(std::uint32_t node) const { return queue_above(seat(node), 1.4f * radius_of(node)); }
-  bool shares_queue(std::uint32_t node) const {
-    return options.routing == distributed::queueing::Routing::one_queue && node <= replicas &&
-           model.test().database().reads(node);
-  }
   bool shares_with_next(std::uint32_t node) const {
-    return shares_queue(node) && shares_queue(node + 1);
+    return model.shares_queue(node) && model.shares_queue(node + 1);
   }
   Box replica_queues() const { return queue_above(plan.replicas_center, plan.replicas_width); }
 
@@ -125,7 +121,7 @@ struct ReplicaScene {
     const Text words = retries > 0 ? texts::reads_and_retries : texts::reads_rate;
     const Point source =
         draw_source(replica_queues(), rate_text(words, reads + retries), Color::read);
-    if (shares_queue(1))
+    if (model.shares_queue(1))
       return draw_flow({source, replica_queues().top_middle()}, reads + retries, Color::read);
     for (std::uint32_t node = 0; node <= replicas; ++node) {
       const double rate = load_of(options, node).reads;
@@ -164,7 +160,7 @@ struct ReplicaScene {
     };
     Box tray = queue_of(node);
     if (shares_with_next(node)) tray.width = queue_of(node + 1).x - tray.x + 0.6f * em;
-    const std::size_t capacity = model.queue_limit / (shares_queue(node) ? readers_of(options) : 1);
+    const std::size_t capacity = model.queue_capacity(node);
     const std::size_t requests = places_for(model.queue(node).requests, capacity),
                       waiting = requests + places_for(model.queue(node).log, options.log_limit),
                       in_time = places_for(model.served_in_time(node), capacity);

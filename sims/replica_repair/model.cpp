@@ -61,6 +61,7 @@ MessageNumber ReplicaRepair::last_message() const {
 void ReplicaRepair::clear_highlights() {
   before_command_ = last_message();
   read_row_.reset();
+  was_write_ = false;
   repairs_.clear();
   tree_diff_.reset();
   checked_ = 0;
@@ -72,6 +73,7 @@ void ReplicaRepair::write(bool is_delete) {
   has_expired_hints_ = {};
   mechanism_ = Mechanism::none;
   clear_highlights();
+  was_write_ = true;
   if (!is_delete) return act([this] { protocol_.write(row_); });
   before_delete_ = last_message();
   act([this] { protocol_.erase(row_); });

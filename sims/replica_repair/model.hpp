@@ -139,6 +139,7 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   std::uint32_t checked_ = 0;              // a bit for each hash that the learner has compared
   Mechanism mechanism_ = Mechanism::none;  // of the latest repair, until a write or a failure
   std::optional<RowId> read_row_;          // if the latest command was a read
+  bool was_write_ = false;                 // whether it was a write or a delete
   std::array<bool, replica_count> has_expired_hints_{};  // until the next write, crash or restart
   std::optional<NodeId> reviver_;
   std::uint32_t revived_ = 0;

@@ -63,6 +63,8 @@ std::string ReplicaRepair::status_while_up() const {
 }
 
 std::string ReplicaRepair::status() const {
+  if (was_write_ && replicas_up() == 0 && last_message() == before_command_)
+    return texts::write_failed;
   if (read_row_ && repairs_.empty() && revived() == 0) {
     for (NodeId node = 0; node < replica_count; ++node) {
       if (protocol_.up(node) && !has_newer_copy(node, *read_row_)) return texts::read_latest;

@@ -225,3 +225,15 @@ TEST_CASE("A storm is never stamped over empty queues", "[read-replica-load]") {
     CHECK(model.diagnosis().empty());
   }
 }
+
+TEST_CASE("A full shared queue is diagnosed like separate ones", "[read-replica-load]") {
+  for (const char* routing : {"random", "one-queue"}) {
+    INFO(routing);
+    ReadReplicaLoad model{1};
+    play::set(model, "routing", routing);
+    play::set(model, "rate", "16000");
+    play::press_and_wait(model, "measure", 3);
+    CHECK(model.is_saturated(1));
+    CHECK(model.diagnosis() == texts::stamp_replicas);
+  }
+}

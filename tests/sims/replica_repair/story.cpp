@@ -151,6 +151,10 @@ TEST_CASE("Replica Repair: the status line names every hint, and what a read got
         key::read_stale.view());
   CHECK(status_after("node-1-down=true") == key::all_homes_down.view());
   CHECK(status_after("delete ...").starts_with(holds(3, 0)));
+  CHECK(status_after("node-4-down=true node-5-down=true node-6-down=true") ==
+        key::all_homes_down.view());
+  CHECK(status_after("write ...") == key::write_failed.view());
+  CHECK(status_after("node-6-down=false") != key::write_failed.view());
 }
 
 TEST_CASE("Replica Repair: the description has the scene's diagnosis and count",
