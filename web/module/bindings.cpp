@@ -97,7 +97,7 @@ std::string sim_ids_json() {
 
 std::string start(const std::string& sim_id, double seed) {
   const Sim* sim = find_sim(sim_id);
-  if (!sim) return "There is no sim " + quoted(sim_id) + "; there are: " + sim_ids_json();
+  if (!sim) return "There is no sim " + in_quotes(sim_id) + "; there are: " + sim_ids_json();
   // Discard the frame loop, the stage and the announcer, which refer to the previous session.
   stop_loop();
   stage.reset();
@@ -282,7 +282,7 @@ std::optional<Value> value_of(const val& value) {
 
 std::string set(const std::string& id, const val& value) {
   const auto converted = value_of(value);
-  if (!converted) return type_error(quoted(id) + " takes a number, a text, or true or false");
+  if (!converted) return type_error(in_quotes(id) + " takes a number, a text, or true or false");
   return command_result(session->set(id, *converted));
 }
 
@@ -348,7 +348,7 @@ std::string link_query_json(const std::string& link_kind) {
     if (const auto error = moment_query(*session, query)) return error_json(*error);
   } else {
     return error_json(
-        {Error::Kind::range, "link takes 'settings' or 'moment', not " + quoted(link_kind)});
+        {Error::Kind::range, "link takes 'settings' or 'moment', not " + in_quotes(link_kind)});
   }
   Json json;
   json.object([&] { json.member("query", query); });

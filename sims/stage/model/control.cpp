@@ -69,7 +69,7 @@ std::optional<Error> check_choice(const Control& control, const Value& value) {
                                      [&](const Option& option) { return option.id == *chosen; });
   // A choice can also take text that it has no option for, such as a schedule of faults.
   if (is_option || (control.value_for_id && control.value_for_id(*chosen))) return std::nullopt;
-  return validation_error(Kind::range, control, stage_texts::takes_name, quoted(*chosen),
+  return validation_error(Kind::range, control, stage_texts::takes_name, in_quotes(*chosen),
                           list_option_ids(options));
 }
 
@@ -232,8 +232,8 @@ Error Controls::unknown_control_error(std::string_view id) const {
   std::string known_ids;
   for (const Control& control : controls_)
     append(known_ids, {known_ids.empty() ? "" : ", ", control.id});
-  return {Kind::range,
-          fill_verbatim(stage_texts::no_such_control, {{"id", quoted(id)}, {"names", known_ids}})};
+  return {Kind::range, fill_verbatim(stage_texts::no_such_control,
+                                     {{"id", in_quotes(id)}, {"names", known_ids}})};
 }
 
 // Reads the variable as a double. Integers are treated as signed, since no slider or enum exceeds
@@ -315,7 +315,7 @@ std::optional<Error> Controls::validate_text(std::string_view id, std::string_vi
   // The text didn't parse. Check it as a string, which always fails, to get the error that says
   // which values are allowed.
   Error error = *check_value(*control, Value{std::string{text}});
-  error.given = rejected_input_text(quoted(text));
+  error.given = rejected_input_text(in_quotes(text));
   return error;
 }
 

@@ -61,7 +61,7 @@ std::optional<Error> PageState::offer_only(std::string_view ids,
         append(valid_ids, {valid_ids.empty() ? "" : ", ", control->id});
     }
     return Error{Error::Kind::range, fill(stage_texts::only_takes, {{"names", valid_ids}}),
-                 rejected_input_text(quoted(id))};
+                 rejected_input_text(in_quotes(id))};
   }
   offered_ids_ = ids;
   return std::nullopt;

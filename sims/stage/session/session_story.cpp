@@ -44,7 +44,7 @@ std::optional<Error> Session::open_task(std::string_view id) {
     std::string names;
     for (const std::string_view each : ids) append(names, {names.empty() ? "" : ", ", each});
     return Error{Error::Kind::range,
-                 fill(stage_texts::no_such_task, {{"id", quoted(id)}, {"names", names}})};
+                 fill(stage_texts::no_such_task, {{"id", in_quotes(id)}, {"names", names}})};
   }
   switch_to_task(index, (*tasks_.story())[index].start, false);
   ++counters_.changes;

@@ -33,7 +33,7 @@ std::string shortened(std::string_view text) {
   return std::string{text};
 }
 
-std::string quoted(std::string_view text) {
+std::string in_quotes(std::string_view text) {
   return phrase({"'", shortened(text), "'"});
 }
 

@@ -79,6 +79,6 @@ bool matches_any(std::string_view name, std::string_view patterns);
 std::string shortened(std::string_view text);
 
 /// Like shortened(), in quotation marks.
-std::string quoted(std::string_view text);
+std::string in_quotes(std::string_view text);
 
 }  // namespace microsims

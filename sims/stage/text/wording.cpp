@@ -31,7 +31,7 @@ std::string take_placeholder(std::string_view& sentence) {
 }
 
 Error key_error(std::string_view key, std::string_view why) {
-  return {Error::Kind::range, phrase({quoted(key), " ", why})};
+  return {Error::Kind::range, phrase({in_quotes(key), " ", why})};
 }
 
 // Converts a glossary term to the form used in keys: "virtual node" to "virtual_node".

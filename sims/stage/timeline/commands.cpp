@@ -95,7 +95,7 @@ std::optional<Error> validate_fault(const Model& model, Fault fault,
   if (!number) {
     return Error{text ? Error::Kind::range : Error::Kind::type,
                  fill(stage_texts::takes_message, {{"id", id_of(fault)}}),
-                 text ? rejected_input_text(quoted(*text)) : std::string{}};
+                 text ? rejected_input_text(in_quotes(*text)) : std::string{}};
   }
   if (const auto why = why_fault_not_allowed(model, *number, fault))
     return Error{Error::Kind::range, *why};
