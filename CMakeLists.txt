@@ -18,8 +18,13 @@ if(NOT PROJECT_IS_TOP_LEVEL)
   return()
 endif()
 
+# Some tests simulate millions of events.
+if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+  set(CMAKE_BUILD_TYPE Release CACHE STRING "The type of build" FORCE)
+endif()
+
 find_program(CCACHE ccache)
-if(CCACHE)
+if(CCACHE AND CMAKE_HOST_UNIX)
   # With relative paths, every build folder and every copy of the tree shares the cache. Depend mode skips the separate
   # preprocessor run, and the sloppiness is what ccache requires for precompiled headers.
   set(CMAKE_CXX_COMPILER_LAUNCHER env "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
@@ -30,11 +35,22 @@ endif()
 option(MICROSIMS_ONLY_CORE "Build the core and its tests alone, which need Catch2 and xxHash only" OFF)
 set(MICROSIMS_ONLY_SIMS "" CACHE STRING "Build and test only these folders of sims/")
 
+if(NOT MICROSIMS_ONLY_CORE)
+  include(cmake/sim-prerequisites.cmake)
+endif()
+
 include(CTest)
 include(cmake/own-code.cmake)
 include(cmake/dependencies.cmake)
 
-add_subdirectory(core)
+file(REAL_PATH "${PROJECT_SOURCE_DIR}" real_source_folder)
+file(REAL_PATH "${PROJECT_BINARY_DIR}" real_build_folder)
+if(real_build_folder STREQUAL "${real_source_folder}/build")
+  add_subdirectory(core core-objects)  # build/core has the CMake files of the preset "core"
+  set_target_properties(distributed-core PROPERTIES ARCHIVE_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/core")
+else()
+  add_subdirectory(core)
+endif()
 if(NOT MICROSIMS_ONLY_CORE)
   add_subdirectory(sims)
 endif()

@@ -1,25 +1,6 @@
 # Inter (SIL Open Font License), cut down to the characters that the sims print and turned into C++.
-set(font_folders /usr/share/fonts /usr/local/share/fonts "$ENV{HOME}/.local/share/fonts" "$ENV{HOME}/.fonts"
-                 /Library/Fonts "$ENV{HOME}/Library/Fonts")
-list(TRANSFORM font_folders APPEND /Inter-SemiBold.otf)
-file(GLOB_RECURSE font_folders ${font_folders})
-list(TRANSFORM font_folders REPLACE "/[^/]*$" "")
-find_path(INTER_FONTS Inter-Regular.otf HINTS ENV INTER_FONTS PATHS ${font_folders} NO_CMAKE_FIND_ROOT_PATH
-          DOC "Folder with Inter-Regular.otf and Inter-SemiBold.otf")
-# Debian's python3-fonttools serves Debian's Python, which need not be the first on the PATH.
-foreach(python python3 /usr/bin/python3)
-  execute_process(COMMAND "${python}" -c "import fontTools.subset"
-                  RESULT_VARIABLE has_no_fonttools OUTPUT_QUIET ERROR_QUIET)
-  if(NOT has_no_fonttools)
-    set(PYTHON_WITH_FONTTOOLS "${python}" CACHE FILEPATH "A Python 3 that can import fontTools")
-    break()
-  endif()
-endforeach()
-if(NOT INTER_FONTS OR NOT PYTHON_WITH_FONTTOOLS)
-  message(FATAL_ERROR "Needs Inter-Regular.otf and Inter-SemiBold.otf, and fontTools for Python 3: Debian's "
-                      "fonts-inter and python3-fonttools. Elsewhere the variable INTER_FONTS of the environment names "
-                      "the folder of the typeface, and 'pip install fonttools' installs fontTools.")
-endif()
+# The lock file pins the font, because the scenes are laid out for its metrics.
+set(inter_folder "${PROJECT_SOURCE_DIR}/node_modules/inter-ui/Inter (web)")
 
 # Latin, and the signs that sims print: of numbers, formulas and typographic punctuation.
 set(font_characters "U+0020-007E,U+00A0,U+00B0,U+00B1,U+00B2,U+00B7,U+00BC,U+00BD,U+00D7,U+00EB,U+00F6,\
@@ -38,16 +19,10 @@ function(add_font_data target)
 endfunction()
 
 function(add_face target name characters)
-  set(face "${CMAKE_CURRENT_BINARY_DIR}/${name}.face")
+  set(packer "${PROJECT_SOURCE_DIR}/cmake/font")
   set(source "${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp")
-  add_custom_command(OUTPUT "${face}" "${source}"
-    COMMAND "${PYTHON_WITH_FONTTOOLS}" "${PROJECT_SOURCE_DIR}/cmake/plain-font.py"
-            "${INTER_FONTS}/Inter-Regular.otf" "${INTER_FONTS}/Inter-SemiBold.otf"
-            "${characters}" "${face}"
-    COMMAND "${CMAKE_COMMAND}" "-DOUTPUT=${source}" "-DFONT=${face}"
-            -P "${PROJECT_SOURCE_DIR}/cmake/write-font-data.cmake"
-    DEPENDS "${PROJECT_SOURCE_DIR}/cmake/fonts.cmake"
-            "${PROJECT_SOURCE_DIR}/cmake/plain-font.py"
-            "${PROJECT_SOURCE_DIR}/cmake/write-font-data.cmake" VERBATIM)
+  set(weights "${inter_folder}/Inter-Regular.woff2" "${inter_folder}/Inter-SemiBold.woff2")
+  add_custom_command(OUTPUT "${source}" COMMAND "${NODE}" "${packer}/pack.mjs" ${weights} "${characters}" "${source}"
+                     DEPENDS ${weights} "${packer}/pack.mjs" "${packer}/outline.mjs" VERBATIM)
   target_sources(${target} PRIVATE "${source}")
 endfunction()

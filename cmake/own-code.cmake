@@ -3,15 +3,22 @@
 option(MICROSIMS_SANITIZE
        "Build with the address and undefined-behavior sanitizers, and what tools/fuzz runs; needs clang" OFF)
 
-# The presets turn this on. A plain build leaves it off, because another compiler may warn about other things.
+# Off, because a newer compiler may warn about new things. In CI, tools/test fails on any warning in a build's log.
 option(MICROSIMS_WARNINGS_AS_ERRORS "Treat compiler warnings as errors" OFF)
 
 add_library(own-code INTERFACE)
-target_compile_options(own-code INTERFACE
-  -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wno-sign-conversion
-  $<$<BOOL:${MICROSIMS_WARNINGS_AS_ERRORS}>:-Werror>
-  # A fused multiply-add rounds once instead of twice: results would differ between machines.
-  -ffp-contract=off)
+if(MSVC)
+  target_compile_options(own-code INTERFACE /utf-8 /bigobj)
+else()
+  target_compile_options(own-code INTERFACE
+    -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wno-sign-conversion
+    $<$<BOOL:${MICROSIMS_WARNINGS_AS_ERRORS}>:-Werror>
+    # A fused multiply-add rounds once instead of twice: results would differ between machines.
+    -ffp-contract=off)
+endif()
+if(MINGW)
+  add_link_options(-static)  # so that the tests run without the compiler's DLLs on the PATH
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
   # GCC 12 sees overlaps in "text" + std::string that are not there (GCC bug 105651).
   target_compile_options(own-code INTERFACE -Wno-restrict)
@@ -31,8 +38,9 @@ if(MICROSIMS_SANITIZE)
 endif()
 
 if(NOT EMSCRIPTEN AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
-  find_program(GOLD ld.gold)
-  if(GOLD AND NOT MICROSIMS_SANITIZE)
+  include(CheckLinkerFlag)
+  check_linker_flag(CXX -fuse-ld=gold HAS_GOLD_LINKER)
+  if(HAS_GOLD_LINKER AND NOT MICROSIMS_SANITIZE)
     add_link_options(-fuse-ld=gold)  # links a test program several times as fast as the default linker
   endif()
 endif()

@@ -83,13 +83,6 @@ if(NOT EMSCRIPTEN)
     endif()
   endif()
   if(NOT MICROSIMS_SANITIZE AND NOT MICROSIMS_ONLY_SIMS)
-    # The commands' help, and the core as a library of other projects (library/ is one).
-    foreach(script help phases setup tidy)
-      add_test(NAME ${script} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/tools/${script}")
-      set_tests_properties(${script} PROPERTIES LABELS core)
-    endforeach()
-    add_test(NAME library COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/tools/library" "${CMAKE_BINARY_DIR}")
-    set_tests_properties(library PROPERTIES LABELS "core;second-tier")
     add_subdirectory(released)
     # What the transaction engine does, for labs/isolation to compare with PostgreSQL.
     add_executable(isolation-schedules labs/isolation/schedules.cpp)

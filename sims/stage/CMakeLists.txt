@@ -33,7 +33,7 @@ endif()
 compile_together(stage-raster)
 
 if(NOT TARGET SDL2::SDL2)
-  message(STATUS "No SDL2: no desktop window")
+  message(STATUS "Left out: the desktop program. Missing: SDL2 2.26 or later.")
   return()
 endif()
 

@@ -6,7 +6,7 @@ execute_process(COMMAND ${COMMAND} OUTPUT_FILE "${ACTUAL}" RESULT_VARIABLE resul
 if(NOT result EQUAL 0)
   message(FATAL_ERROR "${COMMAND} ended with ${result}")
 endif()
-execute_process(COMMAND "${CMAKE_COMMAND}" -E compare_files "${ACTUAL}" "${EXPECTED}"
+execute_process(COMMAND "${CMAKE_COMMAND}" -E compare_files --ignore-eol "${ACTUAL}" "${EXPECTED}"
                 RESULT_VARIABLE differs OUTPUT_QUIET ERROR_QUIET)
 if(NOT differs)
   return()
@@ -20,5 +20,5 @@ foreach(line IN ZIP_LISTS expected actual)
                         "If that is meant, tools/golden rewrites the results")
   endif()
 endforeach()
-message(FATAL_ERROR "${ACTUAL} and ${EXPECTED} differ in length or in their line ends.\n"
+message(FATAL_ERROR "${ACTUAL} and ${EXPECTED} differ in length.\n"
                     "If that is meant, tools/golden rewrites the results")

@@ -4,7 +4,7 @@ namespace microsims {
 namespace {
 
 // An outline is stored as a list of drawing steps, each with one operator byte. See
-// cmake/plain-font.py for the format.
+// cmake/font/pack.mjs for the format.
 
 // A glyph starts with this byte if each weight has its own list of steps.
 constexpr int has_separate_outlines = 64;

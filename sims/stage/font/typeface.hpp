@@ -1,5 +1,5 @@
 #pragma once
-// Reads a two-weight font in the format that cmake/plain-font.py writes.
+// Reads a two-weight font in the format that cmake/font/pack.mjs writes.
 
 #include <array>
 #include <cstdint>

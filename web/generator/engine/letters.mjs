@@ -2,19 +2,23 @@
 // rendered pixels end up in dist/, never the font itself.
 
 import { createCanvas, GlobalFonts } from '@napi-rs/canvas';
+import { join } from 'node:path';
 import { bundle } from '../common/bundle.mjs';
+import { root } from '../common/files.mjs';
 
-const FONT = process.env.CHINESE_FONT || '/usr/share/fonts/truetype/wqy/wqy-microhei.ttc';
+/** This package has each weight as one file, and is a quarter of the size of Fontsource's. */
+const NOTO_SANS = 'node_modules/@openfonts/noto-sans-sc_chinese-simplified/files/noto-sans-sc-chinese-simplified';
+const FONTS = process.env.CHINESE_FONT
+  ? [process.env.CHINESE_FONT]
+  : [400, 700].map((weight) => join(root, `${NOTO_SANS}-${weight}.woff`));
 
 /**
  * Gives the engine a font for Chinese glyphs and returns the engine.
  * @type {(engine: import('../../module/engine').Engine) => Promise<import('../../module/engine').Engine>}
  */
 export async function addFallbackFont(engine) {
-  if (!GlobalFonts.registerFromPath(FONT, 'Chinese')) {
-    throw new Error(
-      `${FONT} is no font. Run tools/setup, or give the path of a font with Chinese letters in CHINESE_FONT.`,
-    );
+  for (const font of GlobalFonts.has('Chinese') ? [] : FONTS) {
+    if (!GlobalFonts.registerFromPath(font, 'Chinese')) throw new Error(`${font} is missing or isn't a font`);
   }
   const script = await bundle('web/screen/letters.ts', { minify: false, format: 'esm' });
   /** @type {typeof import('../../screen/letters')} */

@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { PNG } from 'pngjs';
 import { colorOf } from '../common/colors.mjs';
-import { text } from '../common/files.mjs';
+import { root } from '../common/files.mjs';
 import { escapeHtml, fill } from '../common/template.mjs';
 
 export const WIDTH = 1200;
@@ -25,13 +25,12 @@ const dark = (name) => colorOf('dark', name);
 const COLORS = { ground: dark('region'), ink: dark('text'), soft: dark('text_soft'), accent: dark('accent.fill') };
 
 /**
- * Returns a function that renders a preview as a PNG, using the font that CMake found for the sims.
- * @param {string} buildFolder
+ * Returns a function that renders a preview as a PNG, using the sims' font.
  * @returns {(preview: { title: string, question: string, picture: Buffer }) => Uint8Array}
  */
-export function previewRenderer(buildFolder) {
-  const [, fonts] = /^INTER_FONTS:\w+=(.*)$/m.exec(text(`${buildFolder}/CMakeCache.txt`));
-  const options = { font: { fontBuffers: [readFileSync(join(fonts, 'Inter-SemiBold.otf'))] } };
+export function previewRenderer() {
+  const font = readFileSync(join(root, 'node_modules/inter-ui/Inter (web)/Inter-SemiBold.woff2'));
+  const options = { font: { fontBuffers: [font] } };
   const widthOf = (words, size) =>
     new Resvg(
       `<svg xmlns="http://www.w3.org/2000/svg"><text font-size="${size}">${escapeHtml(words)}</text></svg>`,

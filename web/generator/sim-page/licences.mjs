@@ -17,7 +17,7 @@ const COMPONENTS = [
   {
     name: 'Inter, the typeface',
     licence: 'SIL Open Font License 1.1',
-    files: ['/usr/share/doc/fonts-inter/copyright'],
+    files: ['node_modules/inter-ui/LICENSE.txt'],
   },
   {
     name: 'musl, the C library',
@@ -44,13 +44,6 @@ const EDITOR_COMPONENTS = [
 /** Only the front page ships this. */
 const SEARCH_COMPONENT = { name: 'MiniSearch', licence: 'MIT License', files: ['node_modules/minisearch/LICENSE.txt'] };
 
-/** Extracts a font's original copyright notice and license from Debian's machine-readable copyright file. */
-function fromDebianCopyright(text) {
-  const [, holder] = /^Copyright: (.+)$/m.exec(text) ?? [];
-  const [, licence] = /^License: OFL-1\.1\n((?: .*\n)+)/m.exec(text) ?? [];
-  return licence ? `Copyright ${holder}\n\n${licence.replace(/^ \.?/gm, '')}` : text;
-}
-
 /** All components, each with its full license text if available. */
 export function licences(buildFolder, { withEditor = false, withSearch = false } = {}) {
   const components = [
@@ -63,9 +56,7 @@ export function licences(buildFolder, { withEditor = false, withSearch = false }
     const found = folders
       .flatMap((folder) => files.map((file) => (file.startsWith('/') ? file : join(root, folder, file))))
       .find((file) => existsSync(file));
-    const fullTextHtml = found
-      ? `<pre>${escapeHtml(fromDebianCopyright(readFileSync(found, 'utf8')).trim())}</pre>`
-      : '';
+    const fullTextHtml = found ? `<pre>${escapeHtml(readFileSync(found, 'utf8').trim())}</pre>` : '';
     return `<h2>${escapeHtml(name)}</h2><p>${escapeHtml(licence)}</p>${fullTextHtml}`;
   });
   return `<h1 id="licences-title">Licenses</h1>${sections.join('')}`;

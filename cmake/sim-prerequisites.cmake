@@ -1,0 +1,25 @@
+# The core needs only a compiler. If something that the sims need is missing, this sets MICROSIMS_ONLY_CORE and says why.
+find_program(PYTHON python3)
+find_program(NODE node)
+
+set(missing)
+if(NOT PYTHON)
+  list(APPEND missing "Python 3")
+endif()
+if(NOT NODE)
+  list(APPEND missing "Node.js")
+endif()
+if(NOT EXISTS "${PROJECT_SOURCE_DIR}/node_modules/inter-ui")
+  list(APPEND missing "the npm packages")
+endif()
+list(JOIN missing ", " missing)
+
+if(missing AND (EMSCRIPTEN OR MICROSIMS_ONLY_SIMS))
+  message(FATAL_ERROR "The sims can't be built. Missing: ${missing}. Run tools/setup first.")
+elseif(missing)
+  message(STATUS "Left out: the sims and their tests. Missing: ${missing}. Run tools/setup --sims and CMake again to add them.")
+  set(MICROSIMS_ONLY_CORE ON)  # not in the cache, so that the next run looks again
+endif()
+if(NOT EMSCRIPTEN)
+  message(STATUS "Left out: the web pages. tools/serve builds them with Emscripten.")
+endif()
