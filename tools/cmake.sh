@@ -1,5 +1,8 @@
 # What the tools that call CMake share. Sourced, not run.
 
+. tools/lock.sh
+. tools/programs.sh
+
 cores=$(getconf _NPROCESSORS_ONLN)
 ! command -v nproc >/dev/null || cores=$(nproc) # this one respects a container's CPU set
 export CMAKE_BUILD_PARALLEL_LEVEL=${CMAKE_BUILD_PARALLEL_LEVEL:-$cores} CTEST_PARALLEL_LEVEL=${CTEST_PARALLEL_LEVEL:-$cores}
@@ -12,7 +15,7 @@ export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}
 
 is_sim() { [[ $1 =~ ^[a-z0-9_-]+$ && -e sims/${1//-/_}/about.json ]]; }
 
-sim_ids() { printf '%s\n' sims/*/about.json | cut -d/ -f2 | tr _ - | paste -sd ' '; }
+sim_ids() { printf '%s\n' sims/*/about.json | cut -d/ -f2 | tr _ - | paste -sd ' ' -; }
 
 # Puts the Emscripten of tools/newest-emscripten first on the PATH.
 use_newest_emscripten() {
@@ -22,14 +25,27 @@ use_newest_emscripten() {
 
 # configure PRESET [OPTION]...: runs CMake, unless the current preset is already configured with these options.
 configure() {
-  local preset=$1 record=build/$1/configured-with log emscripten
+  local preset=$1 folder=build/$1 record=build/$1/configured-with
   shift
-  # A build folder keeps its first compiler forever, so start over if the PATH now has another Emscripten.
-  emscripten=$(sed -n 's/^EM_CONFIG:FILEPATH=//p' "build/$preset/CMakeCache.txt" 2>/dev/null || true)
-  [[ ! $emscripten || $emscripten -ef $(command -v em-config) ]] || rm -r "build/$preset"
-  [[ -e build/$preset/build.ninja && $record -nt CMakePresets.json && $(<"$record") == "$*" ]] && return
+  can_reuse "$folder" || rm -r "$folder"
+  [[ -e $folder/build.ninja && $record -nt CMakePresets.json && $(cat "$record") == "$*" ]] && return
   say "Configuring the $preset build"
-  log=$(cmake --preset "$preset" "$@" 2>&1) || fail "CMake could not configure $preset:
-$log"
+  rm -f "$record"
+  mkdir -p "$folder"
+  with_progress CMake logged "$folder/configure.log" cmake --preset "$preset" "$@" || fail "CMake could not configure $preset:
+$(cat "$folder/configure.log")"
   echo "$*" >"$record"
 }
+
+# A build folder keeps its path and its first compiler forever, and a first run of CMake that was interrupted can leave
+# wrong answers in its cache.
+can_reuse() {
+  local emscripten
+  [[ -e $1 ]] || return 0
+  [[ -e $1/build.ninja && $(cached "$1" CMAKE_HOME_DIRECTORY) == "$PWD" ]] || [[ ! -e $1/CMakeFiles ]] || return 1
+  emscripten=$(cached "$1" EM_CONFIG)
+  [[ ! $emscripten || $emscripten -ef $(type -P em-config) ]]
+}
+
+# cached FOLDER VARIABLE: the value in that build folder's CMake cache.
+cached() { sed -n "s/^$2:[A-Z]*=//p" "$1/CMakeCache.txt" 2>/dev/null || true; }

@@ -1,25 +1,43 @@
 # Installs Debian packages, and fetches those of other releases into .deps. Sourced, not run.
 
 deps=$PWD/.deps
+apt_not_offered=$deps/apt-not-offered
+apt_unfinished=$deps/apt-unfinished # lists the packages of an installation until it has succeeded
 
-# apt_install PACKAGE...: as root, or through sudo where it exists. If this system doesn't offer some of the packages, as
-# Ubuntu doesn't offer Debian's browsers, it installs the others and then fails with their names and $advice.
-apt_install() {
-  local as_root=() offered=() unknown=() package policies
-  if (($(id -u) != 0)); then
-    command -v sudo >/dev/null ||
-      fail "$(basename "$0"): there is no sudo here. Run this as root, then start again: apt-get update && apt-get install --no-install-recommends $*"
-    as_root=(sudo)
+can_use_apt() { command -v apt-get >/dev/null && { (($(id -u) == 0)) || command -v sudo >/dev/null; }; }
+
+as_root() {
+  local sudo=(sudo)
+  (($(id -u) != 0)) || sudo=()
+  "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive "$@" >/dev/null
+}
+
+# apt_install_offered PACKAGE...: installs those that this system offers, and lists the others in $apt_not_offered.
+apt_install_offered() {
+  local packages=("$@") offered=() package policies
+  mkdir -p "$deps"
+  say "Installing ${*:-the remaining packages} with apt, as root (up to a few minutes)"
+  as_root true || return # sudo asks for its password before any progress is shown
+  if [[ -e $apt_unfinished ]]; then
+    while read -r package; do packages+=("$package"); done <"$apt_unfinished"
+    # apt refuses to run after dpkg was interrupted. What dpkg can't finish for lack of a dependency, apt then does.
+    with_progress apt as_root dpkg --configure --pending 2>/dev/null || true
+    with_progress apt as_root apt-get install -y -qq --no-install-recommends --fix-broken --no-remove || return
   fi
-  say "Installing $* with ${as_root[*]:+sudo }apt (up to a few minutes)"
-  "${as_root[@]}" apt-get update -qq
-  policies=$'\n'$(LC_ALL=C apt-cache policy "$@" | sed -n '/^[^ ]/h; /^  Candidate: [0-9]/{g;p;}')
-  for package in "$@"; do
-    if [[ $policies == *$'\n'"$package:"* ]]; then offered+=("$package"); else unknown+=("$package"); fi
+  with_progress apt as_root apt-get update -qq || return
+  policies=$'\n'$(LC_ALL=C apt-cache policy "${packages[@]}" | sed -n '/^[^ ]/h; /^  Candidate: [0-9]/{g;p;}')
+  for package in "${packages[@]}"; do
+    if [[ $policies == *$'\n'"$package:"* ]]; then offered+=("$package"); else echo "$package" >>"$apt_not_offered"; fi
   done
-  "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${offered[@]}" >/dev/null
-  ((!${#unknown[@]})) ||
-    fail "$(basename "$0"): this system's apt doesn't offer ${unknown[*]}. Install that another way, or use the dev container. ${advice:-}"
+  printf '%s\n' "${offered[@]}" >"$apt_unfinished"
+  with_progress apt as_root apt-get install -y -qq --no-install-recommends -o DPkg::Lock::Timeout=600 "${offered[@]}" || return
+  rm "$apt_unfinished"
+}
+
+# apt_install PACKAGE...: installs all of them, or fails.
+apt_install() {
+  can_use_apt && apt_install_offered "$@" && dpkg --status "$@" >/dev/null ||
+    fail "$(basename "$0"): couldn't install $* with apt. Install that as root or another way, then start again."
 }
 
 # The Debian mirror that this machine uses: it has the packages of every release. Empty on other systems.
@@ -58,7 +76,6 @@ fetch_source() {
   (cd "$folder.part/download" && apt_of "$suite" apt-get source --download-only --tar-only "$package")
   tar -xf "$folder.part/download"/*.orig.tar.* -C "$folder.part" --strip-components=1
   rm -rf "$folder.part/download" "$folder"
-  echo "$package" >"$folder.part/.package"
   mv "$folder.part" "$folder"
 }
 

@@ -1,4 +1,7 @@
-# How the tools in this folder speak. Sourced, not run.
+# What every command in this folder starts with: messages, progress and --help. Sourced, not run.
+
+# Before version 4.4, bash treats an empty array as an unset variable. macOS has 3.2.
+((BASH_VERSINFO[0] >= 5)) || set +u
 
 say() { printf '\033[1m==>\033[0m %s\n' "$*"; }
 
@@ -7,8 +10,29 @@ fail() {
   exit 1
 }
 
-# Names the command at which a script stopped; sourcing this file sets the trap.
-trap 'fail "$(basename "$0"): line $LINENO failed: $BASH_COMMAND"' ERR
+# logged FILE COMMAND...
+logged() { "${@:2}" >"$1" 2>&1; }
+
+# with_progress LABEL COMMAND...: runs the command, and prints the elapsed time every 15 seconds.
+with_progress() {
+  local label=$1 start=$SECONDS due=15 ticker status=0
+  shift
+  while sleep 1 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
+    ((SECONDS - start >= due)) || continue
+    [[ ! -t 1 ]] || printf '\r\033[K' # Ninja's status line has no line break
+    printf '    %s: %d s so far\n' "$label" "$due"
+    due=$((due + 15))
+  done 6>&- 7>&- 8>&- 9>&- & # without the locks of lock.sh
+  ticker=$!
+  disown "$ticker"
+  "$@" || status=$?
+  kill -KILL "$ticker" 2>/dev/null || true
+  return "$status"
+}
+
+# Names the command at which a script stopped; sourcing this file sets the trap. Bash 3.2 would also run it for some
+# failures that the script handles.
+((BASH_VERSINFO[0] < 4)) || trap 'fail "$(basename "$0"): line $LINENO failed: $BASH_COMMAND"' ERR
 
 # With --help a command prints the comment at its top, before it does or installs anything.
 for argument in "$@"; do
@@ -18,3 +42,5 @@ for argument in "$@"; do
     exit
   fi
 done
+
+cd -P . # CMake remembers paths, so they must not depend on which symbolic link led here

@@ -95,8 +95,12 @@ async function finishBuild() {
 
 function keepSharedFiles() {
   const shared = join(folder, 'sims/shared');
-  for (const name of readdirSync(shared, { recursive: true })) {
-    if (isHashedName(name) || name.endsWith('.json')) earlierFiles.set(join(shared, name), readFileSync(join(shared, name)));
+  try {
+    for (const name of readdirSync(shared, { recursive: true })) {
+      if (isHashedName(name) || name.endsWith('.json')) earlierFiles.set(join(shared, name), readFileSync(join(shared, name)));
+    }
+  } catch (error) {
+    if (error.code !== 'ENOENT') throw error; // another command is already replacing them
   }
 }
 

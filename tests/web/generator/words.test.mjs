@@ -46,7 +46,7 @@ test('an everyday word counts as a term only where it is marked', () => {
 
 test('the glossary is sorted, and no spelling belongs to two entries', () => {
   const terms = GLOSSARY.map(({ term }) => term.toLowerCase());
-  assert.deepEqual(terms, terms.toSorted());
+  assert.deepEqual(terms, [...terms].sort());
   const spellings = GLOSSARY.flatMap(({ term, also }) => [term, ...also]);
   assert.deepEqual(spellings, [...new Set(spellings)]);
   // The module indexes spellings by their first letter.
