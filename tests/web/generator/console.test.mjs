@@ -64,8 +64,6 @@ for (const program of [
   'console.count(); console.count("a"); console.count(); console.countReset(); console.count();',
   'console.group("a"); console.info(1); console.group(); console.warn(2); console.groupEnd(); console.groupEnd(); console.debug(3);',
   'console.dir({ a: { b: { c: { d: 1 } } } }, { depth: null }); console.dir("text"); console.clear();',
-  'console.table([{ a: 1, b: "x" }, { a: 2n }, 7]); console.table({ n1: { up: true, term: 1 } }, ["up"]); console.table(1);',
-  'console.table(new Map([["k", 1]])); console.table(new Set(["v"]));',
 ]) {
   test(`as in Node: ${program}`, async () => {
     for (const rules of [2, 3]) {
@@ -74,6 +72,41 @@ for (const program of [
     }
   });
 }
+
+// Recorded from Node.js 20, because Node.js 18 centers the cells.
+const TABLES = `\
+┌─────────┬────┬─────┬────────┐
+│ (index) │ a  │ b   │ Values │
+├─────────┼────┼─────┼────────┤
+│ 0       │ 1  │ 'x' │        │
+│ 1       │ 2n │     │        │
+│ 2       │    │     │ 7      │
+└─────────┴────┴─────┴────────┘
+┌─────────┬──────┐
+│ (index) │ up   │
+├─────────┼──────┤
+│ n1      │ true │
+└─────────┴──────┘
+1
+┌───────────────────┬─────┬────────┐
+│ (iteration index) │ Key │ Values │
+├───────────────────┼─────┼────────┤
+│ 0                 │ 'k' │ 1      │
+└───────────────────┴─────┴────────┘
+┌───────────────────┬────────┐
+│ (iteration index) │ Values │
+├───────────────────┼────────┤
+│ 0                 │ 'v'    │
+└───────────────────┴────────┘`;
+
+test('tables print as in Node.js 20', async () => {
+  const program = `console.table([{ a: 1, b: "x" }, { a: 2n }, 7]); console.table({ n1: { up: true, term: 1 } }, ["up"]);
+    console.table(1); console.table(new Map([["k", 1]])); console.table(new Set(["v"]));`;
+  for (const rules of [2, 3]) {
+    const { lines, others } = run(program, rules);
+    assert.deepEqual([(await displayedLines(lines)).join('\n'), others], [TABLES, []]);
+  }
+});
 
 test('printing an iterator does not advance it, and only rules 2 can look inside', () => {
   const program = `const keys = new Map([[1, 2], [3, 4]]).keys(); keys.next();

@@ -69,30 +69,29 @@ TEST_CASE("Heights and advances are Inter's", "[typeface]") {
 
 TEST_CASE("Outlines are Inter's, to half a unit", "[typeface]") {
   const Typeface face = read_typeface(inter);
-  // The arc that begins the letter e, and the bar of its eye.
+  // The arc that ends the letter e, as in Inter's cubic original, and the bar of its eye.
   const Outline& e = letter(face, u'e').outlines[0];
-  CHECK(e[0] == Curve{{{108, -4}, {147, -4}, {175, 16}, {184, 45}}});
-  CHECK(e[1][0] == OutlinePoint{184, 45});
-  CHECK(e[1][3] == OutlinePoint{156, 53});
+  CHECK(e[7][0] == OutlinePoint{156, 53});
+  CHECK(e[8] == Curve{{{184, 45}, {175, 16}, {147, -4}, {108, -4}}});
   CHECK(e[e.size() - 3][0] == OutlinePoint{48, 112});
   CHECK(e.back()[3] == OutlinePoint{48, 112});
 
   CHECK(corners(letter(face, u'H').outlines[1]) == Corners{{25, 0},
-                                                           {72, 0},
-                                                           {72, 109},
-                                                           {190, 109},
-                                                           {190, 0},
-                                                           {237, 0},
-                                                           {237, 256},
-                                                           {190, 256},
-                                                           {190, 148},
-                                                           {72, 148},
+                                                           {25, 256},
                                                            {72, 256},
-                                                           {25, 256}});
+                                                           {72, 148},
+                                                           {190, 148},
+                                                           {190, 256},
+                                                           {237, 256},
+                                                           {237, 0},
+                                                           {190, 0},
+                                                           {190, 109},
+                                                           {72, 109},
+                                                           {72, 0}});
   CHECK(corners(letter(face, u'-').outlines[0]) ==
-        Corners{{137, 124}, {25, 124}, {25, 96}, {137, 96}});
+        Corners{{137, 124}, {137, 96}, {25, 96}, {25, 124}});
   CHECK(corners(letter(face, u'-').outlines[1]) ==
-        Corners{{140, 125}, {24, 125}, {24, 88}, {140, 88}});
+        Corners{{140, 125}, {140, 88}, {24, 88}, {24, 125}});
 }
 
 TEST_CASE("A letter whose weights differ in more than numbers has both", "[typeface]") {
