@@ -1,10 +1,10 @@
-# If the newest release of tools/release isn't published yet, this tests its commit, publishes its pages as /X.Y.Z/ and
-# /latest/, and attaches its packages to a GitHub release. It never replaces either. docs/commands.md has the one setting.
+# Tests every push to main. If the newest release of tools/release isn't published yet, this tests its commit, publishes
+# its pages as /X.Y.Z/ and /latest/, and attaches its packages to a GitHub release. It never replaces either.
+# docs/commands.md has the one setting.
 name: Release
 on:
   push:
     branches: [main]
-    tags: ['v*']
   workflow_dispatch:
 
 permissions:
@@ -45,6 +45,13 @@ jobs:
     uses: ./.github/workflows/test.yml
     with:
       commit: ${{ needs.find.outputs.commit }}
+
+  test-main: # unless it is the release, which the job above tests
+    needs: find
+    if: ${{ !cancelled() && needs.find.outputs.commit != github.sha }}
+    uses: ./.github/workflows/test.yml
+    with:
+      commit: ${{ github.sha }}
 
   package:
     needs: find
@@ -105,6 +112,6 @@ jobs:
           if [[ $(gh release view "v$VERSION" --json isDraft --jq .isDraft) == false ]]; then exit; fi
           if ! gh release create "v$VERSION" built/packages/* --target "$COMMIT" --generate-notes; then
             # The token can't create a tag at a commit whose workflows differ from the default branch's.
-            echo "::error::If GitHub refused to create the tag, run: git push origin $COMMIT:refs/tags/v$VERSION"
+            echo "::error::If GitHub refused to create the tag, push it and re-run this job: git push origin $COMMIT:refs/tags/v$VERSION"
             exit 1
           fi

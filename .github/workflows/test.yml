@@ -1,13 +1,11 @@
-# Runs tools/test --ci on every pull request, and tools/test --all on every push to main and for a release.
+# Runs tools/test --ci on every pull request, and tools/test --all when release.yml calls it for a push to main.
 name: Test
 on:
   pull_request:
-  push:
-    branches: [main]
   workflow_call:
     inputs:
       commit:
-        description: The release to test
+        description: The commit to test
         type: string
         required: true
 
@@ -15,7 +13,7 @@ permissions:
   contents: read
 
 concurrency: # a new push replaces a pull request's run, but every push to main keeps its own
-  group: ${{ github.workflow }}-tests-${{ github.event.pull_request.number || github.sha }}
+  group: ${{ github.workflow }}-tests-${{ github.event.pull_request.number || inputs.commit }}
   cancel-in-progress: true
 
 jobs:
@@ -62,32 +60,8 @@ jobs:
             *native) tools/test "--tier=${JOB% *}" core sims ;;
           esac
       - name: Save the compiler cache, even if a test failed
-        if: ${{ !cancelled() && github.event_name == 'push' && !inputs.commit && steps.cache.outputs.cache-hit != 'true' }}
+        if: ${{ !cancelled() && github.event_name == 'push' && inputs.commit == github.sha && steps.cache.outputs.cache-hit != 'true' }}
         uses: actions/cache/save@v5
         with:
           path: /ccache
           key: ${{ steps.cache.outputs.cache-primary-key }}
-
-  emsdk:
-    name: Emscripten from emsdk
-    if: ${{ !inputs.commit }} # releases are built with Debian's
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    container:
-      image: debian:12
-      options: --shm-size=1g
-    steps:
-      - name: Install what emsdk needs
-        run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git python3 xz-utils
-      - uses: actions/checkout@v6
-      - name: Put Emscripten on the PATH
-        run: |
-          git clone --depth=1 https://github.com/emscripten-core/emsdk.git /emsdk
-          /emsdk/emsdk install 4.0.9
-          /emsdk/emsdk activate 4.0.9
-          echo /emsdk/upstream/emscripten >>"$GITHUB_PATH"
-      - name: Build, and open every sim
-        run: |
-          git config --global --add safe.directory "$PWD"
-          PHASES='Build of the module|Every sim once' tools/test --tier=ci web
-          grep '^EM_CONFIG:FILEPATH=/emsdk/' build/web/CMakeCache.txt

@@ -1,0 +1,42 @@
+// Checks what the script first-commands has made: the copy in $BOOK, and the site at $SERVED.
+
+import assert from 'node:assert/strict';
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { pageOf, SITE, simIn } from '../packages/browser.mjs';
+
+const { BOOK, SERVED } = process.env;
+
+const MAIN_BUTTONS = {
+  'consistent-hash-ring': 'Add Node',
+  'replication-topology-comparison': 'Compare All',
+  'quorum-calculator': 'Simulate Write',
+  'split-brain-scenario': 'Partition Network',
+  'gossip-protocol-spread': 'Start Gossip',
+};
+
+test('the copy takes at most 3 MB', (t) => {
+  const entries = readdirSync(BOOK, { recursive: true }).map((path) => statSync(join(BOOK, path)));
+  const bytes = entries.filter((entry) => entry.isFile()).reduce((sum, { size }) => sum + size, 0);
+  t.diagnostic(`${bytes} bytes`);
+  assert.ok(bytes <= 3e6);
+});
+
+for (const [place, site] of Object.entries({ copy: `${SITE}/`, server: SERVED })) {
+  for (const [id, name] of Object.entries(MAIN_BUTTONS)) {
+    test(`${id} plays from the ${place}`, async () => {
+      const page = await pageOf(BOOK);
+      const errors = [];
+      page.on('pageerror', (error) => errors.push(error.message));
+      await page.goto(`${site}sims/${id}/main.html`);
+      const sim = await simIn(page, id);
+      const before = await sim.evaluate(() => microsim.hint());
+      await sim.getByRole('button', { name, exact: true }).first().click();
+      await sim.waitForFunction((status) => microsim.hint() !== status, before);
+      await sim.evaluate(() => microsim.advance(60));
+      assert.deepEqual(errors, []);
+      await page.close();
+    });
+  }
+}
