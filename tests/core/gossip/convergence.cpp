@@ -78,7 +78,7 @@ TEST_CASE("A mean-field curve that begins later continues like the one from the 
   CHECK_THROWS_AS(expected_curve(exchange, 12, 2, 0.0, 4, 13), std::invalid_argument);
 }
 
-TEST_CASE("Doerr and Künnemann's bounds", "[gossip]") {
+TEST_CASE("Doerr and Kuennemann's bounds", "[gossip]") {
   // ANALCO 2014, theorem 1; ln 1000 = 6.9078, log2 1000 = 9.97.
   CHECK_THAT(push_rounds_lower(1000), WithinAbs(9 + 6.907755279 - 1.116, 1e-8));
   CHECK_THAT(push_rounds_upper(1000), WithinAbs(10 + 6.907755279 + 2.765, 1e-8));

@@ -41,7 +41,7 @@ TEST_CASE("The rounds until all know have the means of the random phone call mod
   CHECK_THAT(mean_rounds(Exchange::push_pull, 1000, 1000, 6), WithinAbs(9.15, 0.1));
 }
 
-TEST_CASE("Push stays within the bounds of Doerr and Künnemann", "[gossip]") {
+TEST_CASE("Push stays within the bounds of Doerr and Kuennemann", "[gossip]") {
   // ANALCO 2014: floor(log2 n) + ln n - 1.116 <= E <= ceil(log2 n) + ln n + 2.765 + o(1).
   for (const std::uint32_t nodes : {64u, 1000u, 20000u}) {
     const double mean = mean_rounds(Exchange::push, nodes, 100, nodes);

@@ -28,9 +28,9 @@ Run play_changed(const Scenario& scenario, Change change) {
 }
 
 const Message& first_from_to(const Run& run, NodeId from, NodeId to) {
-  const auto found = std::ranges::find_if(run.messages, [&](const Message& message) {
-    return message.from == from && message.to == to;
-  });
+  const auto found = std::find_if(
+      run.messages.begin(), run.messages.end(),
+      [&](const Message& message) { return message.from == from && message.to == to; });
   REQUIRE(found != run.messages.end());
   return *found;
 }

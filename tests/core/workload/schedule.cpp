@@ -64,7 +64,8 @@ TEST_CASE("Half of a plain broadcast schedule is reads", "[workload]") {
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     const Schedule schedule =
         plain_schedule({.workload = Workload::broadcast, .operations = 100, .seed = seed});
-    CHECK(std::ranges::count(schedule.requests, Operation::read, &Request::kind) == 50);
+    const auto is_read = [](const Request& request) { return request.kind == Operation::read; };
+    CHECK(std::count_if(schedule.requests.begin(), schedule.requests.end(), is_read) == 50);
   }
 }
 
