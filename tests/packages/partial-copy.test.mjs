@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { recorded } from '../site/mail.mjs';
 import { SIM_IDS } from '../../web/generator/i18n/tables.mjs';
 import { pageOf, simIn, SITE } from './browser.mjs';
 import { emptyFolder, run } from './folders.mjs';
@@ -116,6 +117,17 @@ test('a copy offers only its own languages, and shows English instead of the oth
   await simIn(page, 'paxos');
   await page.goto(`${SITE}/sims/shared/results.de.html`);
   assert.deepEqual(JSON.parse(await page.locator('#outlines').textContent()).map(({ id }) => id), ['paxos']);
+  assert.deepEqual(faults, []);
+});
+
+test('an English copy checks a Chinese hand-in, and names the sim that it lacks', async () => {
+  const { page, faults } = await siteWith(['--sims=quorum-calculator', '--lessons']);
+  await page.goto(`${SITE}/sims/shared/results.html#check`);
+  await page.locator('#hand-ins').fill(recorded('zh'));
+  await page.locator('#check button').click();
+  await page.locator('#checked[aria-busy=false]').waitFor();
+  assert.deepEqual(await page.locator('#checked li').evaluateAll((rows) => rows.map((row) => row.className)), ['solved', 'solved', 'unsolved', 'unchecked']);
+  assert.match(await page.locator('#checked .unsaved').innerText(), /Paxos/);
   assert.deepEqual(faults, []);
 });
 

@@ -94,6 +94,14 @@ test('the manifest names every file of the package', () => {
   assert.deepEqual(named.sort(), files.sort());
 });
 
+test('the sim fills a large frame, and leaves room for the notice', async () => {
+  const { page, wrapper } = await launch();
+  await page.locator('iframe').evaluate((frame) => Object.assign(frame, { width: 1400, height: 900 }));
+  await wrapper.getByText('Your score is the share of puzzles').waitFor();
+  const [sim, notice] = await Promise.all(['iframe', '#report'].map((part) => wrapper.locator(part).boundingBox()));
+  assert.deepEqual([sim.width, sim.height + notice.height], [1400, 900]);
+});
+
 const story = (sim) => sim.evaluate(() => microsim.story());
 
 /** Presses the story's button, or its first answer, until that many steps are done. */

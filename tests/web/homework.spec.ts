@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import site from '../../shell-html/texts.json';
 import stage from '../../sims/stage/texts.json';
+import warnings from '../../web/page/api/warnings.texts.json';
 import replay from '../../web/page/guide/replay.texts.json';
 import manual from '../../web/page/help/manual.texts.json';
 import report from '../../web/page/results/results.texts.json';
@@ -104,8 +105,12 @@ test('a student hands in moves and written answers as one text, and a teacher re
   await untilReady(teacher);
   await expect(verdict(teacher)).toHaveText(texts.story_solved, { timeout: 30_000 });
   expect(await state(teacher)).toMatchObject({ w: 5, r: 1, lastRead: { stale: true } });
+  await teacher.goto(new URL(`${RESULTS}#check`, url).href);
+  await teacher.getByLabel(site['check.paste']).fill(text);
+  await button(teacher, site['check.button']).click();
+  await expect(teacher.locator('#checked .solved a')).toHaveAttribute('href', `../quorum-calculator/main.html${new URL(url).hash}`);
   await teacher.goto(new URL(RESULTS, url).href);
-  await expect(teacher.locator('#total'), 'watching earns nothing').toHaveText(report.results_nothing);
+  await expect(teacher.locator('#total'), 'watching and checking earn nothing').toHaveText(report.results_nothing);
   await teacher.close();
 });
 
@@ -188,6 +193,51 @@ test('a browser that stores nothing says so, and the work can still be handed in
   await page.locator('.actions .primary').click();
   await expect(next.locator('.report .earned')).toHaveCount(1);
   await expect(next.locator('.report dd')).toHaveText('Seven');
+  await expect(next.locator('.report textarea'), 'the student page has the boxes').toHaveCount(0);
+});
+
+test('in a frame that can store nothing, work survives the worksheet, Back and a reload', async ({ page }) => {
+  await page.addInitScript(() => {
+    for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get: () => JSON.parse('refused') });
+  });
+  await page.goto(RESULTS);
+  const src = new URL(STUDENTS, page.url()).href;
+  const host = src.replace('127.0.0.1', 'localhost');
+  await page.route(host, (route) => route.fulfill({ contentType: 'text/html', body: `<iframe name="course" src="${src}" width="1200" height="760"></iframe>` }));
+  await page.goto(host);
+  const students = page.frame('course')!;
+  const box = students.getByLabel(report.results_answer).first();
+  await box.fill('Seven');
+  await untilReady(page.frame('sim')!);
+  await page.frame('sim')!.locator('[data-task=resize]').dispatchEvent('click');
+  await solveResize(page.frame('sim')!);
+  const expectWork = async () => {
+    await expect(students.locator('[data-puzzle=resize]')).toHaveText(site['lesson.script.solved']);
+    await expect(box).toHaveValue('Seven');
+    expect(await students.evaluate(() => window.name)).toBe('course');
+  };
+  await expectWork();
+  const backLink = students.locator('.top > a');
+  for (const goBack of [() => students.evaluate(() => history.back()), () => backLink.click()]) {
+    await students.locator('a[href="sheet.html"]').click();
+    await backLink.waitFor();
+    await goBack();
+    await expectWork();
+  }
+  await Promise.all([students.waitForNavigation(), students.evaluate(() => location.reload())]);
+  await expectWork();
+});
+
+test('a replay link that is cut short says so', async ({ page }) => {
+  await openPlain(page, '#play=1&n=3&w=2&r=2&write-anyway=tr');
+  await expect(page.locator('.notice p')).toHaveText(warnings.cut_short);
+});
+
+test('a puzzle that was solved in another browser looks solved on a scored page, and in its results', async ({ page }) => {
+  await openPlain(page, '?score=puzzles&progress=1_resize.o_write.d_resize.dsc');
+  await expect(page.getByText(texts.story_name_solved.replace('{name}', '')).filter({ visible: true })).toHaveCount(1);
+  await openDialog(page, 'results');
+  await expect(page.locator('.report .earned')).toHaveCount(1);
 });
 
 test('the student page leaves out the Why of the puzzle that it asks about', async ({ page }) => {
@@ -275,7 +325,7 @@ test('a finished course prints on one page in every language, with its links', a
     for (const format of ['A4', 'Letter']) {
       const pdf = (await page.pdf({ format })).toString('latin1');
       expect(pdf.match(/\/Type \/Page\b/g), `${suffix} ${format}`).toHaveLength(1);
-      expect(pdf).toContain('quorum-calculator/main.html#task=resize');
+      expect(pdf).toContain('quorum-calculator/main.html#play=1&task=resize');
     }
   }
   await page.setViewportSize({ width: 320, height: 600 });

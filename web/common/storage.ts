@@ -12,6 +12,9 @@ declare global {
 let holder: Window = window;
 while (holder.frameElement) holder = holder.parent;
 
+/** Tells the page around a frame about a change that wasn't stored, since there is no "storage" event for it. */
+export const UNSAVED_EVENT = 'microsims-unsaved';
+
 function attempt<Result>(use: (storage: Storage) => Result): Result | undefined {
   try {
     return use(localStorage);
@@ -26,7 +29,9 @@ export const read = (key: string): string =>
 export function save(key: string, value: string): void {
   delete holder.microsimUnsaved?.[key];
   attempt((storage) => storage.setItem(key, value));
-  if (read(key) !== value) (holder.microsimUnsaved ??= {})[key] = value;
+  if (read(key) === value) return;
+  (holder.microsimUnsaved ??= {})[key] = value;
+  frameElement?.dispatchEvent(new Event(UNSAVED_EVENT, { bubbles: true }));
 }
 
 export function remove(key: string): void {

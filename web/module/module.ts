@@ -23,7 +23,8 @@ export const stagesOf = (sim: string, isTranslated = fallbacks().length > 0): [s
 ];
 
 /** The URL of a part. All parts are in the same folder as the first one. */
-export const partUrl = (part: string): string => meta('microsim-module').replace(/microsims(?=\.[^/]*$)/, part);
+export const partUrl = (part: string, firstUrl = meta('microsim-module')): string =>
+  firstUrl.replace(/microsims(?=\.[^/]*$)/, part);
 
 /** Fetches and compiles a part. The cache is on `window` so that all of the page's scripts share it. */
 export const fetchAndCompilePart = (part: string): Promise<WebAssembly.Module> =>

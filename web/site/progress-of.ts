@@ -2,6 +2,7 @@
 
 import { finishedSteps, solvedPuzzles } from '../common/played';
 import { readAnswers, readResult } from '../common/replays';
+import type { TaskState } from '../module/engine';
 
 /** The tasks of a sim's story, as the generator embeds them in a page. */
 export interface Outline {
@@ -15,10 +16,12 @@ export const readOutlines = (): Outline[] => JSON.parse(document.getElementById(
 
 /**
  * Only tasks in the outline count, because storage may still name one that a later release removed. A puzzle has no
- * `replay` if it was solved before replays were saved.
+ * `replay` if it was solved before replays were saved, or in another browser. `restored` has the tasks of a page
+ * whose progress comes from a learning platform.
  */
-export function progressOf({ id: sim, steps, puzzles }: Outline) {
-  const [finished, solved] = [finishedSteps(sim), solvedPuzzles(sim)];
+export function progressOf({ id: sim, steps, puzzles }: Outline, restored: TaskState[] = []) {
+  const finished = [...finishedSteps(sim), ...restored.filter((task) => task.done).map(({ id }) => id)];
+  const solved = [...solvedPuzzles(sim), ...restored.filter((task) => task.solved).map(({ id }) => id)];
   return {
     answers: readAnswers(sim),
     finished: steps.filter((id) => finished.includes(id)),
@@ -27,7 +30,8 @@ export function progressOf({ id: sim, steps, puzzles }: Outline) {
         id,
         title,
         replay: readResult('replay', sim, id),
-        wasShown: !!readResult('shown', sim, id),
+        wasShown:
+          !!readResult('shown', sim, id) || restored.some((task) => task.id === id && task.shown && !task.scored),
       }))
       .filter(({ id, replay }) => replay || solved.includes(id)),
   };

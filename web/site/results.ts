@@ -14,10 +14,15 @@ import {
   today,
   total,
 } from '../page/results/report';
+import { carryUnsavedWork } from './carry-work';
+import { startChecker } from './check/check';
 import { readOutlines } from './progress-of';
 
 // The page shares its sentences with the sims' own results, which look them up here (web/common/words.ts).
 window.microsimWords = { all: JSON.parse(requireElement('#words').textContent!), tables: {}, problems: [] };
+
+carryUnsavedWork();
+startChecker();
 
 const outlines = readOutlines();
 const readResults = () =>

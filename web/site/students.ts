@@ -4,9 +4,12 @@
 import { progressOf, readOutlines } from './progress-of';
 import { watchProgress } from '../common/played';
 import { requireElement, setText } from '../common/element';
-import { hasUnsavedWork } from '../common/storage';
+import { hasUnsavedWork, UNSAVED_EVENT } from '../common/storage';
 import { keepAnswer } from '../page/results/report';
+import { carryUnsavedWork } from './carry-work';
 import { say } from './say';
+
+carryUnsavedWork();
 
 for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-own-run]')) {
   link.search += `${link.search && '&'}seed=${crypto.getRandomValues(new Uint32Array(1))[0]}`;
@@ -19,7 +22,10 @@ for (const link of document.querySelectorAll('a[target=sim]')) {
 
 const outline = readOutlines()[0]!;
 for (const box of document.querySelectorAll('textarea')) {
-  watchProgress(keepAnswer(box, outline.id, box.dataset.answer!, box.dataset.question!));
+  const load = keepAnswer(box, outline.id, box.dataset.answer!, box.dataset.question!);
+  watchProgress(load);
+  // The sim's dialog may have erased the answer.
+  addEventListener(UNSAVED_EVENT, load);
   box.addEventListener('input', () => {
     const warning = requireElement('.unsaved');
     if (warning.nextElementSibling !== box) box.before(warning);
@@ -53,3 +59,4 @@ function show(): void {
 }
 show();
 watchProgress(show);
+addEventListener(UNSAVED_EVENT, show);

@@ -117,10 +117,9 @@ export class Locale {
   /**
    * A JSON script element with the sentences that a page's script looks up through web/site/say.ts.
    * @param {string} page
-   * @param {Record<string, string>} table
    */
-  scriptStrings(page, table = this.words, prefix = `${page}.script.`) {
-    const entries = Object.entries(table).filter(([key]) => key.startsWith(prefix));
+  scriptStrings(page) {
+    const entries = Object.entries(this.words).filter(([key]) => key.startsWith(`${page}.script.`));
     return `<script type="application/json" id="words">${JSON.stringify(Object.fromEntries(entries)).replaceAll('<', '\\u003c')}</script>`;
   }
 

@@ -70,13 +70,17 @@ export function homework(sim, about, locale, puzzleItem = (_, title) => title) {
 export const lessonMinutes = (sim, about = sim.about) =>
   homework(sim, about, ENGLISH).reduce((sum, { minutes }) => sum + minutes, 0);
 
-/** A JSON script element with the sims' steps and puzzles, for web/site/progress-of.ts. @param {Sim[]} sims */
-export function outlinesScript(sims) {
-  const outlines = sims.map((sim) => ({
-    id: sim.id,
-    title: sim.title,
-    steps: stepsOf(sim).map(({ id }) => id),
-    puzzles: puzzlesOf(sim).map(({ id, title }) => ({ id, title })),
-  }));
-  return `<script type="application/json" id="outlines">${JSON.stringify(outlines).replaceAll('<', '\\u003c')}</script>`;
-}
+/** A sim's steps and puzzles, for web/site/progress-of.ts. @param {Sim} sim */
+export const outlineOf = (sim) => ({
+  id: sim.id,
+  title: sim.title,
+  steps: stepsOf(sim).map(({ id }) => id),
+  puzzles: puzzlesOf(sim).map(({ id, title }) => ({ id, title })),
+});
+
+/** An element with data for a page's script. @type {(id: string, data: unknown) => string} */
+export const jsonScript = (id, data) =>
+  `<script type="application/json" id="${id}">${JSON.stringify(data).replaceAll('<', '\\u003c')}</script>`;
+
+/** @param {Sim[]} sims */
+export const outlinesScript = (sims) => jsonScript('outlines', sims.map(outlineOf));

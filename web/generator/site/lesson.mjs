@@ -190,6 +190,8 @@ ${bullets(about.prerequisites)}
 
 ${say('activities_intro', { minutes: lessonMinutes(sim, about) }, { students: 'students.html', sheet: 'sheet.html', results: RESULTS_URL })}
 
+${say('activities_check', {}, { check: `${RESULTS_URL}#check` })}
+
 ${withKeyLink('activities', tasks.map(taskMarkdown))}
 
 ### ${heading('misconceptions')}

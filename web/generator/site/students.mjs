@@ -1,7 +1,8 @@
 // Renders the pages for students: a lesson's tasks next to the sim, its printable worksheet, its lab, and the results
 // page. None of them has the answers, or the description, scenarios and misconceptions, which would give them away.
 
-import { homework, lessonMinutes, outlinesScript, RESULTS_URL } from './homework.mjs';
+import { handInPhrases, lessonOutline } from './checker.mjs';
+import { homework, jsonScript, lessonMinutes, outlinesScript, RESULTS_URL } from './homework.mjs';
 import { neighborLinks, keepFormulasTogether } from './lesson.mjs';
 import { html, inline, numbered } from '../common/markdown.mjs';
 import { localizedPath } from '../i18n/page-language.mjs';
@@ -99,9 +100,20 @@ export const labHtml = ({ id, title, transcript }, locale) =>
 /** Renders results.html, which its script fills in. @type {(sims: Sim[], locale: Locale) => string} */
 export const resultsHtml = (sims, locale) =>
   locale.fill('results.html', {
-    outlines: outlinesScript(simsInOrder(sims, locale)),
-    words: locale.scriptStrings('results', locale.shared, 'page.results'),
+    outlines: jsonScript(
+      'outlines',
+      simsInOrder(sims, locale).map((sim) => lessonOutline(sim, locale)),
+    ),
+    phrases: jsonScript('phrases', handInPhrases()),
+    words: jsonScript('words', {
+      ...startingWith('page.results', locale.shared),
+      ...startingWith('check.script.', locale.words),
+    }),
   });
+
+/** @type {(prefix: string, table: Record<string, string>) => Record<string, string>} */
+const startingWith = (prefix, table) =>
+  Object.fromEntries(Object.entries(table).filter(([key]) => key.startsWith(prefix)));
 
 /** Markdown as the value of an attribute, without its formatting. */
 const plainText = (markdown) =>

@@ -4,8 +4,8 @@
 import { element } from '../../common/element';
 import { clearPlayed } from '../../common/played';
 import { hasUnsavedWork } from '../../common/storage';
-import type { StoryState } from '../../module/engine';
-import type { Outline } from '../../site/progress-of';
+import type { StoryState, TaskState } from '../../module/engine';
+import { type Outline, progressOf } from '../../site/progress-of';
 import type { HelpContent } from '../help/content';
 import { reportsScore } from '../help/reopen';
 import { answerList, copyAsText, footnote, keepAnswer, keepName, resultOf, say, solutionLink, summary } from './report';
@@ -21,11 +21,17 @@ function outlineOf({ sim, engine, title }: HelpContent): Outline {
   return { id: sim.id, title, steps: steps.map(({ id }) => id), puzzles: puzzles.length ? puzzles : steps.slice(-1) };
 }
 
+/** A scored page may have been given progress that this browser has never seen. */
+function scoredTasks({ engine, parameters }: HelpContent): TaskState[] {
+  const story = JSON.parse(engine.story()) as StoryState | null;
+  return story && parameters.isScored ? [...story.steps, ...story.puzzles] : [];
+}
+
 /** The dialog's title and content. `onClose` closes it. */
 export async function resultsContent(content: HelpContent, onClose: () => void): Promise<[string, HTMLElement]> {
   await content.sim.ready.catch(() => {}); // it also rejects in a browser that can only run the text view
   const outline = outlineOf(content);
-  const read = () => resultOf(outline, location.href.split(/[?#]/)[0]!);
+  const read = () => resultOf(outline, location.href.split(/[?#]/)[0]!, progressOf(outline, scoredTasks(content)));
   const result = read();
   const puzzles = outline.puzzles.map(({ id, title }) => {
     const solution = result.solved.find((each) => each.id === id);
@@ -40,6 +46,10 @@ export async function resultsContent(content: HelpContent, onClose: () => void):
   const written = element('textarea', { rows: 3, placeholder: say('results_written_hint') });
   keepName(name);
   keepAnswer(written, outline.id, WRITTEN, say('results_written'));
+  // The student page has a box for each of its questions.
+  const needsBox = !!written.value || !frameElement?.hasAttribute('data-explained');
+  const pageAnswers = result.answers.filter(({ id }) => id !== WRITTEN);
+  const boxLabel = say(pageAnswers.length ? 'results_other' : 'results_written');
 
   const [text, status] = [element('pre', { hidden: true }), element('span', { role: 'status' })];
   const warning = element('p', { className: 'unsaved', role: 'alert' });
@@ -63,9 +73,9 @@ export async function resultsContent(content: HelpContent, onClose: () => void):
     element('p', {}, element('b', {}, summary(result))),
     element('ul', {}, ...puzzles),
     element('p', { className: 'quiet' }, footnote([result])),
-    answerList(result.answers.filter(({ id }) => id !== WRITTEN)),
+    answerList(pageAnswers),
     element('label', {}, say('results_name'), name),
-    element('label', {}, say('results_written'), written),
+    needsBox ? element('label', {}, boxLabel, written) : '',
     element(
       'p',
       { className: 'copy' },

@@ -12,10 +12,17 @@ export const say = createTranslator('page', english);
 export type Result = ReturnType<typeof resultOf>;
 type Solution = Result['solved'][number];
 
-/** `pageUrl` is the sim's page, which plays the replays. */
-export function resultOf(outline: Outline, pageUrl: string) {
-  const { finished, solved, answers } = progressOf(outline);
+/**
+ * The run goes into the fragment, because a server may reject a long query or drop it in a redirect. It has `play=1` at
+ * both ends, so that the sim can tell when it has been cut short.
+ */
+export function replayUrl(pageUrl: string, query: string): string {
   const lang = language() === 'en' ? '' : `&lang=${language()}`;
+  return `${pageUrl}#play=1&${query}&play=1${lang}`;
+}
+
+/** `pageUrl` is the sim's page, which plays the replays. */
+export function resultOf(outline: Outline, pageUrl: string, { finished, solved, answers } = progressOf(outline)) {
   return {
     title: outline.title,
     isStarted: finished.length + solved.length + answers.length > 0,
@@ -26,8 +33,7 @@ export function resultOf(outline: Outline, pageUrl: string) {
       id,
       wasShown,
       title: wasShown ? `${title}*` : title,
-      // The run goes into the fragment, because a server may reject a long query or drop it in a redirect.
-      url: replay && `${pageUrl}#${replay}&play=1${lang}`,
+      url: replay && replayUrl(pageUrl, replay),
     })),
     answers,
   };
@@ -62,6 +68,7 @@ export const answerList = (answers: Result['answers']): HTMLElement =>
     ]),
   );
 
+/** web/site/check reads this format, and has to go on reading that of earlier releases. */
 function asText(results: Result[]): string {
   const sims = results.flatMap((result) => [
     [

@@ -126,6 +126,8 @@ export class StoryNarrator {
     if (screen === 'challenge') this.lastOpenTask = current;
     const isBorrowed = state === 'won' && current >= steps.length && current === this.lastOpenTask && !task?.shown;
     const hasStar = state === 'solved' && current >= steps.length;
+    // A solved puzzle opens as a new attempt, which would look as if the star had been lost.
+    const wasSolved = current >= steps.length && screen !== 'result' && !!task && this.hasStar(task);
     return {
       state,
       isPuzzle: current >= steps.length,
@@ -133,7 +135,7 @@ export class StoryNarrator {
         current < steps.length
           ? say('early_step', { step: current + 1, steps: steps.length })
           : say('story_puzzle', { puzzle: current - steps.length + 1, puzzles: puzzles.length }),
-      title: task?.title ?? '',
+      title: wasSolved ? say('story_name_solved', { name: task.title }) : (task?.title ?? ''),
       verdict:
         hasLostPoint || isBorrowed
           ? noCredit(say(hasLostPoint ? 'story_no_point_reason' : 'story_from_link'))

@@ -1,0 +1,57 @@
+// A teacher checks hand-ins on the results page. tests/site/hand-ins.test.mjs has the many ways in which they go wrong.
+
+import AxeBuilder from '@axe-core/playwright';
+import { expect, type Page, test } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import site from '../../shell-html/texts.json';
+import { button } from './sim';
+import { ROOT } from './site';
+
+const recorded = (name: string) => readFileSync(join(ROOT, `tests/released/0.8.0/hand-ins/${name}.txt`), 'utf8');
+const statuses = (page: Page) => page.locator('#checked li').evaluateAll((rows) => rows.map((row) => row.className));
+
+async function check(page: Page, text: string): Promise<void> {
+  await page.getByLabel(site['check.paste']).evaluate((box: HTMLTextAreaElement, text) => void (box.value = text), text);
+  await button(page, site['check.button']).click();
+  await page.locator('#checked[aria-busy=false]').waitFor({ state: 'attached' });
+}
+
+test.beforeEach(async ({ page }) => {
+  await page.goto('/sims/shared/results.html');
+  await page.getByRole('link', { name: site['check.link'] }).click();
+});
+
+test('hand-ins get their verdicts from this copy alone, and their text stays text', async ({ page, context, baseURL }) => {
+  const origins = new Set<string>();
+  context.on('request', (request) => origins.add(new URL(request.url()).origin));
+  const wrapped = recorded('de').replace(/.{72}(?=.)/g, '$&\n').replace(/^/gm, '> ');
+  await check(page, [wrapped, recorded('en').replace('n=7@', 'n=5@'), recorded('zh').replace(/,w=4@\S*/, '')].join('\n'));
+  await expect(page.locator('#checked li:first-child')).toHaveClass(['solved', 'solved', 'unsolved', 'solved', 'damaged', 'solved']);
+  await expect(page.locator('.tally .unsaved')).toHaveCount(2);
+  await expect(page.locator('.work').first().locator('dd')).toHaveText([/./, site['check.script.unanswered'], /^<img src=x> &amp;/]);
+  for (const origin of await page.locator('#checked a').evaluateAll((links: HTMLAnchorElement[]) => links.map((link) => link.origin))) origins.add(origin);
+  expect([...origins]).toEqual([baseURL]);
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  await page.setViewportSize({ width: 320, height: 600 });
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+});
+
+test('the worker can judge every sim, including a program', async ({ page }) => {
+  const text = recorded('program') + recorded('every-puzzle');
+  await check(page, text);
+  await expect(page.locator('#checked .solved')).toHaveCount(text.match(/http/g)!.length);
+});
+
+test('text that is too long or has no hand-in is refused', async ({ page }) => {
+  await check(page, 'Hello');
+  await expect(page.locator('#check-status')).toHaveText(site['check.script.none']);
+  await check(page, `${' '.repeat(999)}\n`.repeat(2001));
+  await expect(page.locator('#check-status')).toHaveText(/2,001,000.*2,000,000/);
+});
+
+test("a sim that doesn't load leaves only its own puzzles unchecked", async ({ page, context }) => {
+  await context.route(/quorum-calculator.*wasm/, (route) => route.fulfill({ status: 404 }));
+  await check(page, recorded('en'));
+  expect((await statuses(page)).slice(0, 4)).toEqual(['unchecked', 'unchecked', 'unsolved', 'solved']);
+});

@@ -1,0 +1,36 @@
+// What the results page needs in order to check hand-ins (web/site/check). A student may have worked in any language,
+// so every translation of the page has the titles and phrases of all of them.
+
+import { completeTable, LANGUAGES } from '../i18n/tables.mjs';
+import { homework, outlineOf } from './homework.mjs';
+
+const PHRASE_KEYS = ['', '_total', '_share', '_sim', '_no_replay', '_shown', '_practice'].map((end) => `results${end}`);
+
+/** @param {string} table */
+const inEveryLanguage = (table) => Object.keys(LANGUAGES).map((tag) => completeTable(table, tag));
+
+/** The fixed sentences of a hand-in, for each language. */
+export const handInPhrases = () =>
+  inEveryLanguage('shared').map((table) => Object.fromEntries(PHRASE_KEYS.map((key) => [key, table[`page.${key}`]])));
+
+/**
+ * @param {import('./path.mjs').Sim} sim
+ * @param {import('../i18n/locale.mjs').Locale} locale
+ * @returns {import('../../site/check/compare').Lesson}
+ */
+export function lessonOutline(sim, locale) {
+  const outline = outlineOf(sim);
+  const titlesOf = (key) => inEveryLanguage(sim.id).map((table) => table[key]);
+  const withoutEscapes = (markdown) => markdown.replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code));
+  // Without its story, as in a quick build, a lesson's tasks have other numbers.
+  const tasks = sim.story ? homework(sim, sim.about, locale) : [];
+  return {
+    ...outline,
+    titles: [...new Set([...titlesOf('title'), ...inEveryLanguage('shared').map((table) => table[`title.${sim.id}`])])],
+    puzzles: outline.puzzles.map((puzzle) => ({
+      ...puzzle,
+      titles: titlesOf(`${puzzle.id.replaceAll('-', '_')}_title`),
+    })),
+    questions: tasks.flatMap(({ title, answer }, i) => (answer ? { number: i + 1, title: withoutEscapes(title) } : [])),
+  };
+}

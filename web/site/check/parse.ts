@@ -1,0 +1,140 @@
+// Reads what hand-ins claim, from the text that web/page/results/report.ts writes:
+//
+//   Quorum Calculator: 5 of 5 steps, 1 of 3 puzzles          a summary, which starts a section
+//   - Survive three crashes*: https://…/main.html#…          a claim
+//
+//   3. Explain a solution: In a few sentences, …             a question
+//   > Any two majorities overlap.                            its answer
+
+import { type Link, readLink, splitAtUrls } from './links';
+import { quoteDepth, unquote } from './mail';
+import { type Patterns, type Phrases, patternsFor } from './phrases';
+import { type HandInText, splitHandIns } from './split';
+
+export interface Claim {
+  title: string;
+  wasShown: boolean;
+  link?: Link;
+}
+
+export interface Answer {
+  /** Empty for text that fits nowhere else, which is kept so that nothing a student wrote is lost. */
+  question: string;
+  answer: string;
+}
+
+/** The work in one sim. Without a summary, only its links say which sim that is. */
+export interface Section {
+  title: string;
+  summary: string;
+  claimedCount: number;
+  claims: Claim[];
+  answers: Answer[];
+}
+
+export type HandIn = Omit<HandInText, 'body'> & { sections: Section[] };
+
+const BULLET = /^[-*•–·]\s+/;
+
+const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim();
+
+export function parseHandIns(pasted: string, languages: Phrases[]): HandIn[] {
+  const patterns = patternsFor(languages);
+  return splitHandIns(pasted, patterns).map(({ body, ...heading }) => {
+    const reader = new SectionReader(patterns);
+    for (const { prose, answer } of splitAtAnswers(body))
+      reader.read(prose.join('\n').replace(patterns.footnote, ''), answer.join('\n').trim());
+    return { ...heading, sections: reader.sections };
+  });
+}
+
+/** Pairs the lines of each answer with the lines before it. An answer is never searched for claims. */
+function splitAtAnswers(body: string): { prose: string[]; answer: string[] }[] {
+  const hasParagraphs = body.trim().includes('\n\n');
+  let block = { prose: [] as string[], answer: [] as string[] };
+  const blocks = [block];
+  for (const line of body.split('\n')) {
+    // The ">" that closes a link may have been wrapped onto a line of its own.
+    if (line.trim() === '>' && !block.answer.length) continue;
+    if (quoteDepth(line)) block.answer.push(unquote(line, 1));
+    else if (!block.answer.length) block.prose.push(line.trim());
+    else if (line && hasParagraphs)
+      block.answer.push(line); // wrapping doesn't repeat the ">"
+    else {
+      block = { prose: [line.trim()], answer: [] };
+      blocks.push(block);
+    }
+  }
+  return blocks;
+}
+
+class SectionReader {
+  readonly sections: Section[] = [];
+
+  constructor(private readonly patterns: Patterns) {}
+
+  read(prose: string, answer: string): void {
+    for (const { before, url } of splitAtUrls(prose)) {
+      const items = itemsOf(this.readSummaries(before.trim()));
+      // The last item introduces the link or the answer.
+      const last = items.at(-1) ?? '';
+      const isLabel = url ? BULLET.test(last) || /:[\s<[]*$/.test(last.slice(-5)) : !!answer;
+      const label = isLabel ? (items.pop() ?? '') : '';
+      for (const item of items) this.addItem(item);
+      if (url) this.addLink(label, url);
+      else if (answer) this.section().answers.push({ question: oneLine(label), answer });
+    }
+  }
+
+  /** Starts a section for each summary, and returns the text after the last one. */
+  private readSummaries(text: string): string {
+    let position = 0;
+    for (const match of text.matchAll(this.patterns.summary)) {
+      for (const item of itemsOf(text.slice(position, match.index))) this.addItem(item);
+      const [summary, title, count] = match.filter(Boolean);
+      this.startSection(title, oneLine(summary!), Number(count));
+      position = match.index + summary!.length;
+    }
+    return text.slice(position);
+  }
+
+  private addItem(item: string): void {
+    const { claims, answers, summary } = this.section();
+    if (BULLET.test(item) && summary && !answers.length) claims.push(this.claimOf(item));
+    else answers.push({ question: '', answer: item });
+  }
+
+  private addLink(label: string, url: string): void {
+    const link = readLink(url);
+    if (!link.task && !BULLET.test(label) && !/\/(main|offline)\b/.test(url)) {
+      this.addItem(`${label} ${url}`.trim());
+      return;
+    }
+    const { summary, claims } = this.section();
+    const previous = claims.at(-1)?.link;
+    if (!summary && previous && previous.folder !== link.folder) this.startSection();
+    this.section().claims.push({ ...this.claimOf(label), link });
+  }
+
+  private claimOf(item: string): Claim {
+    const title = oneLine(item.replace(BULLET, '').replace(this.patterns.noReplay, '')).replace(/ ?: ?[<[]?$/, '');
+    return { title: title.replace(/ ?\*$/, ''), wasShown: title.endsWith('*') };
+  }
+
+  private section(): Section {
+    return this.sections.at(-1) ?? this.startSection();
+  }
+
+  private startSection(title = '', summary = '', claimedCount = 0): Section {
+    const section = { title, summary, claimedCount, claims: [], answers: [] };
+    this.sections.push(section);
+    return section;
+  }
+}
+
+/** The paragraphs and list items of a text. */
+const itemsOf = (text: string): string[] =>
+  text
+    .split(/\n\n|\n(?=[-*•–·]\s)/)
+    .map((item) => item.trim())
+    .filter((item) => /[^<[]/.test(item));

@@ -1,0 +1,56 @@
+// Patterns for the fixed sentences of a hand-in (web/page/results/report.ts), in every language and wrapped anywhere.
+
+import type english from '../../page/results/results.texts.json';
+
+/** One language's sentences, as the generator embeds them in the results page. */
+export type Phrases = Pick<
+  typeof english,
+  'results' | `results_${'total' | 'share' | 'sim' | 'no_replay' | 'shown' | 'practice'}`
+>;
+
+export type Patterns = ReturnType<typeof patternsFor>;
+
+/** What may come between two characters: spaces, a line break, and the next line's quoting. */
+const GAP = '[\\s>]{0,20}';
+const NUMBER = '\\d{1,4}';
+
+function characterPattern(character: string): string {
+  if (character === "'") return "(?:['’]|&#?\\w{2,4};)";
+  return character.replace(/[\\^$.*+?()[\]{}|]/, '\\$&');
+}
+
+/** A placeholder matches a number, unless `placeholders` has another pattern for it. */
+function patternOf(sentence: string, placeholders: Record<string, string> = {}): string {
+  const parts = [...sentence.matchAll(/\{(\w+)(?:\|([^{}]*))?\}|\S/g)].map(([character, name, pluralForms]) => {
+    if (!name) return characterPattern(character);
+    if (!pluralForms) return placeholders[name] ?? NUMBER;
+    return either(pluralForms.split('|').map((form) => patternOf(form)));
+  });
+  return parts.filter(Boolean).join(GAP);
+}
+
+const either = (patterns: string[]): string => `(?:${patterns.join('|')})`;
+
+export function patternsFor(languages: Phrases[]) {
+  const anyLanguage = (key: keyof Phrases) => either(languages.map((each) => patternOf(each[key], { title: '' })));
+  const summaries = languages.map(({ results_sim, results_share }) =>
+    patternOf(results_sim, {
+      title: '(\\S.{0,80}?)',
+      steps: patternOf(results_share),
+      puzzles: patternOf(results_share, { part: `(${NUMBER})` }),
+    }),
+  );
+  // A wrong character set turns the "·" into something else.
+  const dot = '(?:Â?·|[?\ufffd]{1,2}|[*•])';
+  const title = anyLanguage('results');
+  return {
+    /** Captures the name and the date. A mail's subject may repeat the title, so the match starts at the last one. */
+    heading: new RegExp(`${title}${GAP}${dot}((?:(?!${title})[^]){0,300}?)${anyLanguage('results_total')}`, 'g'),
+    dot: new RegExp(dot),
+    /** Captures a sim's title and its number of solved puzzles, in one pair of groups per language. */
+    summary: new RegExp(`^${either(summaries)}`, 'gm'),
+    noReplay: new RegExp(anyLanguage('results_no_replay')),
+    footnote: new RegExp(`[*•]?${GAP}${anyLanguage('results_shown')}`),
+    footer: new RegExp(anyLanguage('results_practice'), 'g'),
+  };
+}
