@@ -1,25 +1,26 @@
 // Undoes what mail programs do to plain text: transfer encoding, invisible characters and quoting.
 
 /** The "·" of a hand-in's heading, or the seed of a link, in quoted-printable. */
-const SIGN_OF_QUOTED_PRINTABLE = /=B7|&seed=3D/;
+const SIGN_OF_QUOTED_PRINTABLE = /=C2=B7| =B7 |&seed=3D/;
 
 /** Returns the text with "\n" between its lines, and without any transfer encoding. */
 export function decodeMail(pasted: string): string {
-  let text = pasted.replace(/\r\n?|[\u2028\u2029]/g, '\n');
-  if (SIGN_OF_QUOTED_PRINTABLE.test(text)) {
-    // Only some of the pasted mails may be encoded, so decide line by line. An "=" at the end continues a line.
-    const lines = text.split(/(?<!=)\n/);
-    text = lines.map((line) => (isQuotedPrintable(line) ? decodeQuotedPrintable(line) : line)).join('\n');
-  }
-  return text
+  // Only some of the pasted mails may be encoded. One that is has nothing but ASCII.
+  return pasted
+    .replace(/\r\n?|[\u2028\u2029]/g, '\n')
+    .replace(/[\t\n -~]+/g, decodeIfEncoded)
     .replace(/[\u00ad\u200b\u2060\ufeff]/g, '')
     .replaceAll('\u00a0', ' ')
     .replace(/^(?:&gt; ?){1,20}/gm, (marks) => marks.replaceAll('&gt;', '>'));
 }
 
-/** An answer such as "N=50" isn't, because nothing would encode a letter. */
-const isQuotedPrintable = (line: string): boolean =>
-  !/=(?!\n|3D|(?:09|20)$|[89A-F][0-9A-F])|[^\s!-~]/.test(line) && /=(\n|3D|[A-F])|(?<!\b\w)=20$/.test(line);
+function decodeIfEncoded(ascii: string): string {
+  const lines = ascii.split(/(?<!=)\n/); // an "=" at the end continues a line
+  const first = lines.findIndex((line) => SIGN_OF_QUOTED_PRINTABLE.test(line));
+  if (first < 0) return ascii;
+  const hasPlainEquals = (line: string) => /=(?!\n|[0-9A-F]{2})/.test(line);
+  return lines.map((line, i) => (i < first || hasPlainEquals(line) ? line : decodeQuotedPrintable(line))).join('\n');
+}
 
 function decodeQuotedPrintable(line: string): string {
   return line.replaceAll('=\n', '').replace(/(?:=[0-9A-F]{2})+/g, (escapes) => {
