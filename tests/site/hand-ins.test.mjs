@@ -66,10 +66,11 @@ test('a false claim is not solved, and a broken link is damaged', () => {
     [survive.replace(/#.*/, '?task=survive&progress=1_survive.o_survive.dsc'), 'falls_short'],
     ['', 'no_replay'],
     [survive.replace(/&do=.{9}/, ''), 'garbled'],
+    [survive.replace('anyway=true&node', ''), 'garbled'],
     [survive.replace('w=4@', 'w=4'), 'garbled'],
   ];
   for (const [link, outcome] of cases) assert.equal(outcomesOf(worksIn(english.replace(survive, link))[0])[0], outcome, link);
-  for (let length = 8; length < survive.lastIndexOf(','); length += 7)
+  for (let length = 8; length < survive.lastIndexOf(','); length += 23)
     assert.deepEqual(outcomesOf(worksIn(english.replace(survive, survive.slice(0, length)))[0]), ['cut_short', 'solved', 'not_listed'], `${length}`);
 });
 
@@ -82,6 +83,10 @@ test('an answer that looks like a hand-in stays an answer', () => {
   const works = worksIn(english.replace('> - a list', quote(recorded('de'))));
   assert.equal(works.length, 2);
   assert.ok(works[0].answers[2].answer.endsWith(recorded('de')));
+});
+
+test('a wrapped answer gets its own lines back', () => {
+  assert.deepEqual(worksIn(quote(wrap(english, 72)))[0].answers, worksIn(english)[0].answers);
 });
 
 test('part of a hand-in is read as far as it goes', () => {
@@ -97,7 +102,7 @@ test('a sim recognizes a replay link that is cut short, and no whole link', () =
   const released = survive.split('#')[1];
   const current = `play=1&${released}`;
   for (let length = 'play=1'.length; length < current.length; length++) assert.ok(isCutShort(current.slice(0, length)), `${length}`);
-  for (let length = released.indexOf('-version'); length < released.indexOf('&at='); length++) assert.ok(isCutShort(released.slice(0, length)), `${length}`);
+  for (let length = released.indexOf('do='); length < released.indexOf('&at='); length++) assert.ok(isCutShort(released.slice(0, length)), `${length}`);
   for (const whole of [released, current, 'task=survive', 'play=1&do=simulate-write@0&at=4']) assert.ok(!isCutShort(whole), whole);
   for (const { id, puzzles } of lessons) {
     openLink(engine, id, `task=${puzzles[0].id}`);

@@ -37,10 +37,34 @@ test('hand-ins get their verdicts from this copy alone, and their text stays tex
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
 });
 
-test('the worker can judge every sim, including a program', async ({ page }) => {
-  const text = recorded('program') + recorded('every-puzzle');
+test('the worker can judge every sim', async ({ page }) => {
+  const text = recorded('every-puzzle');
   await check(page, text);
   await expect(page.locator('#checked .solved')).toHaveCount(text.match(/http/g)!.length);
+});
+
+test('a program is solved if it passes Find a Bug', { tag: '@thorough' }, async ({ page }) => {
+  test.slow();
+  await check(page, recorded('program'));
+  expect(await statuses(page)).toEqual(['solved']);
+});
+
+test('a replay that never ends is stopped, and the next one is checked', async ({ page, context }) => {
+  await page.clock.install();
+  await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }));
+  await page.reload();
+  const body = "onmessage = () => postMessage('started')";
+  await context.route(/check-worker/, (route) => route.fulfill({ contentType: 'text/javascript', body }), { times: 1 });
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (job: unknown) {
+      this.addEventListener('message', () => console.info('started'));
+      postMessage.call(this, job);
+    };
+  });
+  await Promise.all([check(page, recorded('en')), page.waitForEvent('console').then(() => page.clock.fastForward(20_000))]);
+  expect((await statuses(page)).slice(0, 2)).toEqual(['unchecked', 'solved']);
+  await expect(page.locator('.unchecked small')).toHaveText(site['check.script.too_slow']);
 });
 
 test('text that is too long or has no hand-in is refused', async ({ page }) => {

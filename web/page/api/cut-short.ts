@@ -6,6 +6,7 @@ export function isCutShort(fragment: string): boolean {
   if (fragment.includes('&play=1')) return false;
   // Only a handwritten link has a run but no link-version.
   if (fragment.startsWith('play=1')) return (has('task') && has('link-version')) || !(has('do') || has('at'));
-  // Up to 0.8.0, a replay had play=1 only at its end. A link to settings has no time either, but it has a speed.
-  return /&task=[\w-]+&li/.test(fragment) && !has('at') && !has('speed');
+  // Up to 0.8.0, a replay had play=1 only at its end. A link to settings has no `at` either.
+  const mayBeSettings = has('speed') || has('program') || /&seed=\d+($|&(?!do?\b)\w)/.test(fragment);
+  return /&task=[\w-]+&li/.test(fragment) && !has('at') && !mayBeSettings;
 }

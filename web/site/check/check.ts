@@ -14,13 +14,17 @@ import { handInView, WorkView } from './view';
 
 const MAX_CHARACTERS = 2_000_000;
 const MAX_ENTRIES = 10_000;
+const MAX_WORKERS = 4;
 
 const lessons: Lesson[] = JSON.parse(requireElement('#outlines').textContent!);
 const phrases: Phrases[] = JSON.parse(requireElement('#phrases').textContent!);
 const status = requireElement('#check-status');
 const progress = requireElement<HTMLProgressElement>('#check progress');
 const list = requireElement('#checked');
-const replayer = new Replayer();
+const replayers = Array.from(
+  { length: Math.min(navigator.hardwareConcurrency || 1, MAX_WORKERS) },
+  () => new Replayer(),
+);
 
 const formatted = (count: number): string => count.toLocaleString(locale());
 
@@ -28,7 +32,7 @@ export function startChecker(): void {
   const box = requireElement<HTMLTextAreaElement>('#hand-ins');
   requireElement('#check-limit').textContent = say('check.script.limit', { most: formatted(MAX_CHARACTERS) });
   requireElement('#check button').addEventListener('click', async () => {
-    replayer.stop();
+    for (const replayer of replayers) replayer.stop();
     list.replaceChildren();
     status.textContent = say('check.script.waiting');
     list.ariaBusy = 'true';
@@ -68,10 +72,15 @@ async function replayAll(views: WorkView[]): Promise<void> {
   );
   // A program takes far longer than a list of moves, so the programs go last.
   queue.sort((a, b) => Number(hasProgram(a.replay)) - Number(hasProgram(b.replay)));
-  for (const [i, { view, puzzle, replay }] of queue.entries()) {
-    progress.value = i / queue.length;
-    puzzle.outcome = await replayer.check(replay);
-    view.showOutcome(puzzle);
-  }
-  replayer.stop();
+  progress.max = queue.length;
+  progress.value = 0;
+  const workThroughQueue = async (replayer: Replayer) => {
+    for (let next = queue.shift(); next; next = queue.shift()) {
+      next.puzzle.outcome = await replayer.check(next.replay);
+      next.view.showOutcome(next.puzzle);
+      progress.value++;
+    }
+    replayer.stop();
+  };
+  await Promise.all(replayers.map(workThroughQueue));
 }

@@ -45,13 +45,15 @@ function judgeMoves(engine: Engine, task: string, parameters: URLSearchParams): 
   return screen === 'away' ? 'not_an_attempt' : 'falls_short';
 }
 
-/** Whether a sim could have written these moves. One that it merely doesn't allow at that point is still well formed. */
+/** Whether a sim could have written this link. A move that it merely doesn't allow at that point is still well formed. */
 function isWellFormed(parameters: URLSearchParams, controls: Control[]): boolean {
   const ids = new Set([...controls.map(({ id }) => id), 'drop', 'delay', 'duplicate']);
   const isMove = (move: string) => ids.has(/^([\w-]+)(=[^=@]*)?@\d+(\.\d+)?$/.exec(move)?.[1] ?? '');
   const moves = parameters.get('do');
   const hasStrayMoves = [...parameters].some(([name, value]) => name !== 'do' && `${name}${value}`.includes('@'));
-  if (hasStrayMoves) return false;
+  const names = [...parameters.keys()];
+  const hasUnknownSetting = names.slice(0, names.indexOf('task')).some((name) => !ids.has(name));
+  if (hasStrayMoves || hasUnknownSetting) return false;
   return !moves || (moves.split(',').every(isMove) && /^\d+(\.\d+)?$/.test(parameters.get('at') ?? ''));
 }
 

@@ -50,6 +50,7 @@ export function parseHandIns(pasted: string, languages: Phrases[]): HandIn[] {
 
 /** Pairs the lines of each answer with the lines before it. An answer is never searched for claims. */
 function splitAtAnswers(body: string): { prose: string[]; answer: string[] }[] {
+  // Wrapping doesn't repeat the ">", so an answer goes on until a blank line, if mail has kept those.
   const hasParagraphs = body.trim().includes('\n\n');
   let block = { prose: [] as string[], answer: [] as string[] };
   const blocks = [block];
@@ -58,8 +59,7 @@ function splitAtAnswers(body: string): { prose: string[]; answer: string[] }[] {
     if (line.trim() === '>' && !block.answer.length) continue;
     if (quoteDepth(line)) block.answer.push(unquote(line, 1));
     else if (!block.answer.length) block.prose.push(line.trim());
-    else if (line && hasParagraphs)
-      block.answer.push(line); // wrapping doesn't repeat the ">"
+    else if (line && hasParagraphs) block.answer.push(`${block.answer.pop()} ${line.trim()}`);
     else {
       block = { prose: [line.trim()], answer: [] };
       blocks.push(block);

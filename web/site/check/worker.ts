@@ -39,9 +39,9 @@ async function loadSim({ replay: { sim }, scriptUrl, moduleUrl }: Job): Promise<
     addParts();
     return engine;
   }
-  // Emscripten's script is built for a page, but uses nothing of it until a window is opened.
-  Object.assign(self, { window: {}, document: {} });
+  // Emscripten's script is built for a page, and a debug build checks that. It only needs one to draw.
   importScripts(scriptUrl);
+  Object.assign(self, { window: {}, document: {}, importScripts: undefined, WorkerGlobalScope: undefined });
   return new Promise((resolve, reject) => {
     createMicroSims({
       instantiateWasm: (imports, done) => {
