@@ -54,7 +54,8 @@ test('a replay that never ends is stopped, and the next one is checked', async (
   await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }));
   await page.reload();
   const body = "onmessage = () => postMessage('started')";
-  await context.route(/check-worker/, (route) => route.fulfill({ contentType: 'text/javascript', body }), { times: 1 });
+  let workers = 0;
+  await context.route(/check-worker/, (route) => (workers++ ? route.continue() : route.fulfill({ contentType: 'text/javascript', body })));
   await page.evaluate(() => {
     const { postMessage } = Worker.prototype;
     Worker.prototype.postMessage = function (job: unknown) {

@@ -84,7 +84,8 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, module, he
     'lesson.js': bundle('web/site/lesson.ts', { minify }),
     'students.js': bundle('web/site/students.ts', { minify }),
     'results.js': bundle('web/site/results.ts', { minify }),
-    'check-worker.js': bundle('web/site/check/worker.ts', { minify, define: workbench.define }),
+    'check-worker.js': bundle('web/site/check/worker.ts', { minify }),
+    'quickjs-check.js': bundle('web/site/check/interpreter.ts', { minify, define: workbench.define }),
     'sheet.js': bundle('web/site/sheet.ts', { minify }),
     'reading.css': bundle('shell-html/styles/reading.css', { minify }),
   });

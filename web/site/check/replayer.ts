@@ -40,7 +40,12 @@ export class Replayer {
         if (data === 'started') giveUpAfter(hasProgram(replay) ? TIMEOUT_MS.program : TIMEOUT_MS.moves, 'too_slow');
         else resolve(data);
       };
-      const job: Job = { replay, scriptUrl: meta('microsim-script'), moduleUrl: meta('microsim-module') };
+      const job: Job = {
+        replay,
+        scriptUrl: meta('microsim-script'),
+        moduleUrl: meta('microsim-module'),
+        interpreterUrl: hasProgram(replay) ? meta('microsim-interpreter') : '',
+      };
       this.worker.postMessage(job);
       giveUpAfter(TIMEOUT_MS.download, 'cannot_run');
     });

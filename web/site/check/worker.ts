@@ -1,26 +1,26 @@
 // The worker that judges replays with this copy's module. A link can ask for a day of simulated time, and unlike a page,
 // a worker can be stopped in the middle of it.
 
-import { fetchSync } from '../../common/fetch-sync';
 import type { Engine } from '../../module/engine';
 import { FIRST_PART, partUrl, stagesOf } from '../../module/module';
 import { Parts } from '../../module/parts';
-import { type InterpreterFile, install } from '../../node/runtime/install';
 import type { Replay } from './compare';
 import { judge } from './judge';
 import type { Outcome } from './outcome';
 
-/** The URLs are those of Emscripten's script and of the module's first part. */
-export type Job = { replay: Replay; scriptUrl: string; moduleUrl: string };
+/** The URLs are those of Emscripten's script, the module's first part and, only for a program, interpreter.ts. */
+export type Job = { replay: Replay; scriptUrl: string; moduleUrl: string; interpreterUrl: string };
 /** 'started' means that the downloads are over. An outcome follows. */
 export type Report = 'started' | Outcome;
 
-declare const INTERPRETER_FILES: Record<InterpreterFile, string>;
-declare function importScripts(url: string): void;
+declare function installInterpreter(engine: Engine): Promise<void>;
 declare function postMessage(report: Report): void;
 declare function createMicroSims(options: {
   instantiateWasm: (imports: WebAssembly.Imports, done: (instance: WebAssembly.Instance) => void) => object;
 }): Promise<Engine>;
+
+// loadSim() hides the global one.
+const { importScripts } = self as unknown as { importScripts: (url: string) => void };
 
 const download = async (url: string) => (await fetch(url)).arrayBuffer();
 
@@ -61,9 +61,9 @@ async function loadSim({ replay: { sim }, scriptUrl, moduleUrl }: Job): Promise<
 addEventListener('message', async ({ data: job }: MessageEvent<Job>) => {
   try {
     engine = await loadSim(job);
-    if (job.replay.sim === 'write-a-node' && !engine.interpreter) {
-      const loadReleased = () => fetchSync(INTERPRETER_FILES['quickjs-released.wasm']);
-      await install(engine, (file) => download(INTERPRETER_FILES[file]), undefined, loadReleased);
+    if (job.interpreterUrl && !engine.interpreter) {
+      importScripts(job.interpreterUrl);
+      await installInterpreter(engine);
     }
     postMessage('started');
     postMessage(judge(engine, job.replay));
