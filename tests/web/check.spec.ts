@@ -54,8 +54,9 @@ test('a replay that never ends is stopped, and the next one is checked', async (
   await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }));
   await page.reload();
   const body = "onmessage = () => postMessage('started')";
+  const headers = { 'Content-Type': 'text/javascript', 'Cross-Origin-Embedder-Policy': 'require-corp' };
   let workers = 0;
-  await context.route(/check-worker/, (route) => (workers++ ? route.continue() : route.fulfill({ contentType: 'text/javascript', body })));
+  await context.route(/check-worker/, (route) => (workers++ ? route.continue() : route.fulfill({ headers, body })));
   await page.evaluate(() => {
     const { postMessage } = Worker.prototype;
     Worker.prototype.postMessage = function (job: unknown) {

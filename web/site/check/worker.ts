@@ -41,7 +41,8 @@ async function loadSim({ replay: { sim }, scriptUrl, moduleUrl }: Job): Promise<
   }
   // Emscripten's script is built for a page, and a debug build checks that. It only needs one to draw.
   importScripts(scriptUrl);
-  Object.assign(self, { window: {}, document: {}, importScripts: undefined, WorkerGlobalScope: undefined });
+  const document = { documentElement: { style: {} } }; // the interpreter's parser looks at any document that it finds
+  Object.assign(self, { window: {}, document, importScripts: undefined, WorkerGlobalScope: undefined });
   return new Promise((resolve, reject) => {
     createMicroSims({
       instantiateWasm: (imports, done) => {
