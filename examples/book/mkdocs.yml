@@ -1,6 +1,6 @@
 # A course book with sims: MkDocs with the theme Material.
 #
-#   cp -r ../../dist/sims docs/sims     the sims, once; then
+#   ../../tools/copy docs --sims=all --answers
 #   mkdocs serve
 site_name: Distributed Data
 site_url: https://example.org/distributed-data/  # instant navigation needs it

@@ -1,7 +1,7 @@
 // Plays every sim from a copy that has nothing else, and from its offline page, and fails on any missing file.
 
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { recorded } from '../site/mail.mjs';
@@ -26,7 +26,7 @@ async function siteWith(options, html = (printed) => printed.match(/<iframe.*/g)
       if (href.startsWith(SITE) && !existsSync(join(folder, new URL(href).pathname))) faults.push(`a link to ${href}`);
     }
   };
-  return { page, faults, open, checkLinks };
+  return { page, faults, open, checkLinks, folder };
 }
 
 /** Follows the story to its recap, and opens each puzzle on the way. */
@@ -153,5 +153,25 @@ test("the printed iframes work, and an offline page doesn't try to print another
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   await page.waitForFunction(() => document.querySelector('.sim-on-paper img').naturalWidth);
   assert.equal(await sim.evaluate(() => microsim.state().n), 5);
+  assert.deepEqual(faults, []);
+});
+
+test("the manual's wording appears in its own language, online and offline", async () => {
+  const { page, faults, open, folder } = await siteWith(['--sims=quorum-calculator', '--languages=es', '--offline']);
+  const wording = JSON.parse(/### Reword a label.*?```json\n([^`]*)/s.exec(readFileSync('docs/embed.md', 'utf8'))[1]);
+  wording['quorum-calculator'].title = 'Our Quorums';
+  writeFileSync(join(folder, 'sims/wording.json'), JSON.stringify(wording));
+  assert.doesNotMatch(run('node', ['web/package/npm/command.mjs', 'copy', folder]), /Skipped/);
+  for (const name of ['main', 'offline']) {
+    for (const [tag, label] of [['en', 'Save Price'], ['es', 'Guardar precio']]) {
+      await open(`quorum-calculator/${name}.html?lang=${tag}`);
+      await page.getByRole('button', { name: label }).click();
+      const labels = await page.evaluate(() => microsim.controls().map((control) => control.label));
+      assert.ok(labels.includes(label));
+      assert.equal(labels.includes('Start Over'), tag === 'en');
+      assert.equal((await page.title()) === 'Our Quorums', tag === 'en');
+      assert.equal(await page.locator('.notice').count(), 0);
+    }
+  }
   assert.deepEqual(faults, []);
 });

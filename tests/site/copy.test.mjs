@@ -2,40 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { json, text } from '../../web/generator/common/files.mjs';
 import { SIM_IDS } from '../../web/generator/i18n/tables.mjs';
-import { RECORD, SPECIFIED } from '../../web/package/npm/copy/select.mjs';
+import { RECORD } from '../../web/package/npm/copy/record.mjs';
+import { SPECIFIED } from '../../web/package/npm/copy/select.mjs';
 import { emptyFolder } from '../packages/folders.mjs';
-
-const COMMAND = resolve('web/package/npm/command.mjs');
-
-/** A new site whose static files are in `name`. Paths are relative to its sims folder. */
-function newSite(name = 'docs', mkdocsSettings = undefined) {
-  const cwd = emptyFolder();
-  mkdirSync(join(cwd, name));
-  if (mkdocsSettings !== undefined) writeFileSync(join(cwd, 'mkdocs.yml'), mkdocsSettings);
-  const at = (path = '') => join(cwd, name, 'sims', path);
-  const attempt = (...args) => spawnSync('node', [COMMAND, 'copy', ...args], { cwd, encoding: 'utf8' });
-  return {
-    at,
-    attempt,
-    copy(...options) {
-      const { status, stdout, stderr } = attempt(name, ...options);
-      assert.equal(status, 0, stderr);
-      return stdout;
-    },
-    files: () => readdirSync(at(), { recursive: true }).filter((path) => statSync(at(path)).isFile()).sort(),
-    folders: () => readdirSync(at()).sort(),
-    read: (path) => readFileSync(at(path), 'utf8'),
-    write(path, content = 'mine') {
-      mkdirSync(dirname(at(path)), { recursive: true });
-      writeFileSync(at(path), content);
-    },
-  };
-}
+import { newSite } from './new-site.mjs';
 
 test('the five take at most 3 MB and 70 files, with no lesson, translation or offline page', (t) => {
   const site = newSite();
@@ -70,6 +45,39 @@ test('it prints an iframe for each sim, with its height and the path for that ki
       ['quorum-calculator', 'paxos'].map((id) => [`${prefix}sims/${id}/main.html`, json(`dist/sims/${id}/metadata.json`).canvasHeight + 2]),
     );
   }
+});
+
+test("the iframes and the lessons follow the textbook's order, and embed code has the book's URL", () => {
+  const site = newSite('docs', 'site_url: "https://example.org/book" # published here\r\n');
+  const report = site.copy('--sims=paxos,specified', '--answers', '--languages=de');
+  const order = [...SPECIFIED, 'paxos'];
+  assert.deepEqual([...report.matchAll(/src="\.\.\/sims\/(.*?)\//g)].map(([, id]) => id), order);
+  assert.doesNotMatch(report, / style=/);
+  for (const [name, linked] of [['index.md', 'index.html'], ['index.de.html', 'index.de.html'], ['students.html', 'students.html']]) {
+    order.forEach((id, i) => {
+      const page = site.read(`${id}/${name}`);
+      const links = ['prev', 'next'].map((rel) => new RegExp(`rel="${rel}" href="(.*?)"`).exec(page)?.[1]);
+      assert.deepEqual(links, [order[i - 1], order[i + 1]].map((other) => other && `../${other}/${linked}`));
+      assert.doesNotMatch(page, /YOUR-SITE/);
+    });
+  }
+  if (text('dist/sims/paxos/index.md').includes('YOUR-SITE')) assert.match(site.read('paxos/index.md'), /src="https:\/\/example.org\/book\/sims\/paxos/);
+});
+
+test("it follows a book's settings, and warns about a folder that the book doesn't publish", () => {
+  const { stdout } = newSite('text', 'docs_dir: text').attempt('.', '--sims=paxos');
+  assert.match(stdout, /Warning: .* "text" instead of "\."/);
+  assert.doesNotMatch(stdout, /<iframe/);
+  assert.match(newSite('docs/assets', '').copy('--sims=paxos'), /src="\.\.\/assets\/sims\//);
+  const zensical = newSite();
+  zensical.write('../../zensical.toml', '[project]');
+  assert.match(zensical.copy('--sims=paxos'), /src="sims\//);
+});
+
+test('it accepts names as people type them', () => {
+  const title = json('sims/coordination_service/texts.json').title;
+  const report = newSite().copy('--dry-run', '--sims=Paxos,', `${title},`, 'sims/cap_theorem/', ',quorum-calculator/,', '--languages', 'ES,de-AT');
+  assert.match(report, /--sims=paxos,coordination-service,cap-theorem,quorum-calculator --languages=es,de\)/);
 });
 
 test('the README and the manual show the iframe that it prints', () => {
@@ -177,11 +185,15 @@ test('a mistake gets a message that says what is allowed, and nothing is written
   refuses('docs --lesson', /no option "--lesson"; choose from .*--lessons/);
   refuses('doc --sims=paxos', /no folder "doc"; choose from docs/);
   refuses('--sims=paxos', /takes one folder/);
+  refuses('docs --sims paxos cap-theorem', /Separate names with commas/);
+  refuses('docs --add=es', /has no sims yet/);
+  refuses('docs --remove=paxos', /has no sims yet/);
+  refuses('docs --sims=paxos --remove=paxos', /would leave no sims/);
   site.write('paxos/main.html');
   refuses('docs --sims=paxos,cap-theorem', /overwrite .*docs\/sims\/paxos\/main\.html\. Rename/);
   site.write('cap-theorem');
   refuses('docs --sims=cap-theorem', /overwrite .*docs\/sims\/cap-theorem\. Rename/);
-  for (const record of ['<<<<<<< HEAD', '{}', '{"choices":{"sims":["all"],"languages":[],"extras":[]},"files":["../index.md"]}']) {
+  for (const record of ['<<<<<<< HEAD', '', '{}', '{"choices":{"sims":[],"languages":[],"extras":[]},"files":[]}', '{"choices":{"sims":["all"],"languages":[],"extras":[]},"files":["../index.md"]}']) {
     site.write(RECORD, record);
     refuses('docs', /copied\.json is damaged/);
   }

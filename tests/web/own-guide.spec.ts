@@ -10,7 +10,8 @@ import { ROOT, SCRIPT, simWith, test } from './site';
 import manual from '../../web/page/help/manual.texts.json';
 
 const MANUAL = readFileSync(join(ROOT, 'docs/embed.md'), 'utf8');
-const EXAMPLE = /```json\n([^`]*)/.exec(MANUAL)![1]!;
+const EXAMPLE = /## A guide of your own.*?```json\n([^`]*)/s.exec(MANUAL)![1]!;
+const GERMAN = { lang: 'de', words: { step: 'Schritt {step} von {steps}', doIt: 'Zeig es mir', next: 'Weiter' } };
 const SIM = '<micro-sim name="quorum-calculator" w="2" r="2" guide="my-steps.json"></micro-sim>';
 
 test('axe finds nothing in a guide that asks for a prediction', async ({ page }) => {
@@ -20,9 +21,9 @@ test('axe finds nothing in a guide that asks for a prediction', async ({ page })
   );
   await page.goto('/host.html'); // on the sim's own site, so that axe can look into the frame
   const frame = await simWith(page, { w: 2, r: 2 });
-  await frame.getByRole('button', { name: 'Zeig es mir' }).click();
+  await frame.getByRole('button', { name: 'Do it for me' }).click();
   await frame.evaluate(() => microsim.advance(20));
-  await frame.getByRole('button', { name: 'Weiter' }).click();
+  await frame.getByRole('button', { name: 'Next step' }).click();
   await frame.locator('.guess').waitFor();
   const inGuide = { fromFrames: [{ fromShadowDom: ['micro-sim', 'iframe'] }, '.story'] };
   const { violations, passes } = await new AxeBuilder({ page }).include(inGuide as never).analyze();
@@ -31,7 +32,7 @@ test('axe finds nothing in a guide that asks for a prediction', async ({ page })
 });
 
 test('a guide in German runs in a sim of another site, and reports its score', async ({ page, site }) => {
-  site.files['/my-steps.json'] = EXAMPLE;
+  site.files['/my-steps.json'] = JSON.stringify({ ...JSON.parse(EXAMPLE), ...GERMAN });
   await site.open(`<html data-sims="${SITE}/sims/">${SCRIPT}${SIM}<script>
     told = [];
     document.querySelector('micro-sim').addEventListener('guide', ({ detail }) => told.push(detail));
@@ -85,6 +86,16 @@ test('“Do it for me” plays a step that only waits', async ({ page, site }) =
   expect(await frame.evaluate(() => microsim.now)).toBeGreaterThan(0);
 });
 
+test('a step that waits for null in vain says so', async ({ page, site }) => {
+  site.files['/my-steps.json'] = EXAMPLE.replace('"is": true', '"is": null');
+  await site.open(SCRIPT + SIM);
+  const frame = await simWith(page);
+  await frame.getByRole('button', { name: 'Do it for me' }).press('Enter');
+  await frame.evaluate(() => microsim.advance(20));
+  await frame.getByRole('button', { name: 'Do it for me' }).press('Enter');
+  await expect(frame.locator('.notice')).toContainText(/Step 1 .*lastRead\.stale.* the value is true/);
+});
+
 test('an error names the step and what is allowed', async ({ page }) => {
   await openSim(page);
   const [all, now] = [await controls(page), await state(page)];
@@ -93,6 +104,7 @@ test('an error names the step and what is allowed', async ({ page }) => {
   for (const [change, words] of [
     [{ do: undefined }, /step 2 is missing "do"/],
     [{ text: 3 }, /step 2, text is 3; expected a string/],
+    [{ text: '' }, /step 2, text is ""; expected a string that isn’t empty/],
     [{ play: ['press', 'reset'] }, /step 2, play 1 is "press"; expected \["press", control\]/],
     [{ play: [['press', 'write']] }, /step 2, play 1, the control is "write".*simulate-write/],
     [{ play: [['set', 'w', '2']] }, /step 2, play 1, the value is "2"; expected a number/],

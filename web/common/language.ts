@@ -37,6 +37,16 @@ export function fallbacks(tag = language()): string[] {
   return tag === 'en' || tag === 'rtl' ? [] : [tag, ...fallbacks(KNOWN_LANGUAGES[tag]?.fallback ?? 'en')];
 }
 
+/**
+ * A table of the author's own wording in the page's language, which the `copy` command puts into the page. A reworded
+ * page always has the table "html", whose keys are the English texts.
+ */
+export const ownWording = (table: string): Record<string, string> | undefined =>
+  JSON.parse(document.getElementById(`wording-${language()}`)?.textContent ?? '{}')[table];
+
+/** Whether any of the page's text differs from the English that is compiled in. */
+export const usesTables = (): boolean => fallbacks().length > 0 || !!ownWording('html');
+
 /** The supported language closest to a tag, such as "de" for "de-AT". */
 export function matchLanguage(wanted: string): string | undefined {
   const parts = wanted.toLowerCase().split(/[-_]/);

@@ -8,7 +8,7 @@
 import { decodeText } from './decode.mjs';
 import { fill } from './fill.mjs';
 import { parseTranslation } from './json.mjs';
-import { fallbacks, locale } from './language';
+import { fallbacks, locale, ownWording } from './language';
 import { missingFile } from './missing-file';
 
 export {
@@ -52,10 +52,10 @@ export const translated = (key: string): string | undefined => cache().all[key];
 /** The problems found in translation files so far. The fallback language fills in for a file that can't be read. */
 export const translationProblems = (): string[] => cache().problems;
 
-/** Fetches a table once. `name` is "shared", "editor", a sim's id or "lessons/<id>". In English, the table is empty. */
+/** Fetches a table once. `name` is "shared", "editor", a sim's id or "lessons/<id>". In English, it has only an author's wording. */
 export function loadTable(name: string): Promise<Table> {
   return (cache().tables[name] ??= Promise.all(fallbacks().map((tag) => fetchTable(`${tag}/${name}`))).then((files) => {
-    const entries = files.reverse().flatMap((file) => Object.entries(file ?? {}));
+    const entries = [...files.reverse(), ownWording(name)].flatMap((file) => Object.entries(file ?? {}));
     // Drop empty sentences, which are untranslated. Keep empty locale settings (keys that start with "@"): an empty
     // "@plural" rule means that the language has only one plural form.
     const table = Object.fromEntries(

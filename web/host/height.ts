@@ -14,12 +14,22 @@ const MAX_HEIGHT_ABOVE = 300;
 
 const resizeObserver = globalThis.ResizeObserver && new ResizeObserver(() => fitAll());
 
+/** The author's `data-height` on the iframe or its <micro-sim>, as a CSS length. It is empty if there is none. */
+export function fixedHeight(frame: HTMLIFrameElement): string {
+  const given = ((frame.getRootNode() as ShadowRoot).host ?? frame).getAttribute('data-height');
+  if (given === null) return '';
+  const height = given.trim().replace(/\d$/, '$&px');
+  if (/\d/.test(height) && CSS.supports('height', height)) return height;
+  console.error(`data-height="${given}" must be a length, such as 500 or 80vh.`);
+  return '';
+}
+
 export function resizeFrame(frame: HTMLIFrameElement, { height, paper }: Room): void {
   const style = getComputedStyle(frame);
   if (style.borderTopStyle === 'inset') frame.style.border = '0'; // the browser's default, not the author's choice
   const borderAndPadding =
     frame.offsetHeight - frame.clientHeight + parseFloat(style.paddingTop) + parseFloat(style.paddingBottom);
-  const wantedHeight = `${height + (style.boxSizing === 'border-box' ? borderAndPadding : 0)}px`;
+  const wantedHeight = fixedHeight(frame) || `${height + (style.boxSizing === 'border-box' ? borderAndPadding : 0)}px`;
   const isUnchanged = frame.style.height === wantedHeight && frame.style.getPropertyValue('--paper');
   if (paper) frame.style.setProperty('--paper', `700/${paper}`); // the aspect ratio in print; older sims omit it
   if (isUnchanged) return;

@@ -8,6 +8,7 @@
 
 import { DATA_SIMS_ADVICE, diagnoseMissingSim } from './diagnose';
 import { element, setHidden } from '../common/element';
+import { countEarlierTwins, TWIN_NAME } from '../common/twins';
 import { lacksEndTag } from './end-tag';
 import {
   frameUrl,
@@ -19,6 +20,7 @@ import {
   navigate,
   postToSim,
 } from './frames';
+import { fixedHeight } from './height';
 import { HOST_CSS, FULL_WIDTH_CSS } from './print';
 import type { FrameMessage, MicroSimElement, OwnGuide } from '../microsim';
 
@@ -45,16 +47,22 @@ const UNCLOSED_MESSAGE =
 /** How long a visible iframe may take to load. Some browsers fire no event for a blocked iframe. */
 const LOAD_TIMEOUT_MS = 12_000;
 
-const embedScript = globalThis.document?.currentScript as HTMLScriptElement | null;
+const findScriptUrl = () => globalThis.document?.querySelector<HTMLScriptElement>('script[src*="/shared/embed"]')?.src;
+
+// Read these now. With instant navigation, as in Material for MkDocs, relative URLs outlive the page that they were for.
+const ownUrl = (globalThis.document?.currentScript as HTMLScriptElement | null)?.src ?? '';
+const scriptUrl = /\/embed[^/]*$/.test(ownUrl) ? ownUrl : findScriptUrl();
+const firstPageUrl = globalThis.document?.baseURI;
+const firstFolder = globalThis.document?.documentElement.dataset.sims;
 
 /** The URL of the sims folder: from the nearest data-sims attribute, else this script's location, else /sims/. */
 function simsFolderUrl(sim: Element): URL {
-  const configured = sim.closest<HTMLElement>('[data-sims]')?.dataset.sims;
-  const url = /\/embed[^/]*$/.test(embedScript?.src ?? '')
-    ? embedScript!.src
-    : document.querySelector<HTMLScriptElement>('script[src*="/shared/embed"]')?.src;
-  if (configured === undefined && url) return new URL('..', url);
-  return new URL((configured ?? '/sims/').replace(/[^/]$/, '$&/'), document.baseURI);
+  const holder = sim.closest<HTMLElement>('[data-sims]');
+  const url = scriptUrl ?? findScriptUrl();
+  if (!holder && url) return new URL('..', url);
+  const folder = holder?.dataset.sims ?? '/sims/';
+  const isFromFirstPage = holder === document.documentElement && folder === firstFolder;
+  return new URL(folder.replace(/[^/]$/, '$&/'), isFromFirstPage ? firstPageUrl : document.baseURI);
 }
 
 /** The language that an element inherits, looking through shadow roots. */
@@ -252,7 +260,11 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
     }
     const frame = this.#frame;
     frame.title = this.title || name.replace(/-/g, ' ');
-    frame.style.height = `${((settings.figure ? 0 : HEIGHTS[name]) || 520) * +(settings.scale ?? '1').replace(',', '.')}px`;
+    const twins = countEarlierTwins(this, name);
+    if (twins) frame.name = TWIN_NAME + twins;
+    frame.style.height =
+      fixedHeight(frame) ||
+      `${((settings.figure ? 0 : HEIGHTS[name]) || 520) * +(settings.scale ?? '1').replace(',', '.')}px`;
     url.hash = serializeSettings(this.#wantedSettings());
     this.#play(url.href);
     if (!HEIGHTS[name]) console.error(`There is no sim “${name}”. There are ${Object.keys(HEIGHTS).join(', ')}.`);

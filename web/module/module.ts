@@ -1,6 +1,6 @@
 // Fetches the files ("parts") that the WebAssembly module is split into. web/generator/splitter/split.mjs lists them.
 
-import { fallbacks } from '../common/language';
+import { usesTables } from '../common/language';
 import { meta } from './meta';
 
 declare global {
@@ -16,7 +16,7 @@ export const FIRST_PART = 'microsims';
  * The parts that a sim needs, by stage: for its first frame, for its first moves, and for everything else. A translated
  * page needs two more than an English one.
  */
-export const stagesOf = (sim: string, isTranslated = fallbacks().length > 0): [string[], string[], string[]] => [
+export const stagesOf = (sim: string, isTranslated = usesTables()): [string[], string[], string[]] => [
   [FIRST_PART, sim, ...(isTranslated ? [`${sim}-language`] : [])],
   ['moves', `${sim}-moves`],
   ['more', `${sim}-more`, ...(isTranslated ? [`${sim}-language-more`] : [])],

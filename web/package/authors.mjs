@@ -6,7 +6,8 @@ import { text } from '../generator/common/files.mjs';
 import { html } from '../generator/common/markdown.mjs';
 import { withPolicy } from '../generator/common/policy.mjs';
 import { fill } from '../generator/common/template.mjs';
-import { chosenSims, readContents, RECORD, recordOf, selectFiles } from './npm/copy/select.mjs';
+import { hashesOf, RECORD, recordOf } from './npm/copy/record.mjs';
+import { chosenSims, readContents, selectFiles } from './npm/copy/select.mjs';
 
 const MANUALS = ['embed', 'hosts'];
 
@@ -16,7 +17,7 @@ const MANUALS = ['embed', 'hosts'];
  */
 export async function authorsFiles({ name, version, source, choices }) {
   const copy = selectFiles(source, choices);
-  copy.set(RECORD, recordOf(choices, copy.keys()));
+  copy.set(RECORD, recordOf(choices, hashesOf(copy)));
   const files = new Map([...copy].map(([path, content]) => [`sims/${path}`, content]));
   files.set('LICENSE', text('LICENSE'));
   files.set('docs/style.css', await bundle('shell-html/styles/reading.css', { minify: true }));

@@ -9,7 +9,7 @@ const load = async (path) => import(`data:text/javascript,${encodeURIComponent(a
 const [{ isSatisfied }, { readGuide }] = await Promise.all(['conditions', 'guide-file'].map((name) => load(`web/page/guide/${name}.ts`)));
 
 const STATE = { r: 4, loss: 0.5, consistent: false, balance: '200', mode: 'async', lastRead: null, nodes: [{ wrote: true }] };
-const SIM = { state: () => STATE, controls: () => [{ id: 'write', kind: 'button' }] };
+const SIM = { state: () => STATE, controls: () => [{ id: 'write', kind: 'button' }, { id: 'r', kind: 'slider', value: 4 }] };
 const STEP = { text: 'a', do: 'b', play: [['press', 'write']], until: [{ path: 'r', is: 4 }], ...JSON.parse('{"then": "c"}') };
 
 function warningsOf(text) {
@@ -42,6 +42,7 @@ test('a condition that can never be met gets a warning', () => {
     [{ path: 'r', is: 'four' }, /a number, so it never equals "four"/],
     [{ path: 'r', is: '1,000' }, /never equals/],
     [{ path: 'consistent', is: 'yes' }, /true or false/],
+    ...['r', 'consistent', 'nodes', 'nodes.length'].map((path) => [{ path, is: null }, /never equals null/]),
     [{ path: 'mode', is: 'Async' }, /spells "Async" as "async"/],
     [{ path: 'mode', atLeast: 1 }, /text, not a number/],
     [{ path: 'nodes', atLeast: 3 }, /\.length/],
@@ -52,7 +53,7 @@ test('a condition that can never be met gets a warning', () => {
   ]) {
     assert.match(warningsWith({ until: [condition] }), warning);
   }
-  assert.equal(warningsWith({ until: [{ path: 'lastRead.stale', is: true }, { path: 'nodes.5.wrote', is: true }] }), '');
+  assert.equal(warningsWith({ until: [{ path: 'lastRead.stale', is: true }, { path: 'nodes.5.wrote', is: true }, { path: 'loss', is: null }] }), '');
 });
 
 test('so do an answer that can never be right and a repeated key', () => {

@@ -7,6 +7,8 @@ import { createHash } from 'node:crypto';
 export function withPolicy(html) {
   const scripts = inlineHashes(html, /<script>([\s\S]*?)<\/script>/g);
   const styles = inlineHashes(html, /<style>([\s\S]*?)<\/style>/g);
+  // A formatter would change the inline code, which then wouldn't match its hash.
+  const page = scripts.length || styles.length ? html.replace('<html', '<!-- prettier-ignore -->\n$&') : html;
   if (/<script src/.test(html)) scripts.push("'self'");
   if (/<link rel="stylesheet"/.test(html)) styles.push("'self'");
   const isSim = html.includes('<meta name="microsim"');
@@ -26,7 +28,7 @@ export function withPolicy(html) {
     .join('; ');
   const charsetTag = '<meta charset="utf-8">';
   if (!html.includes(charsetTag)) throw new Error(`a page lacks ${charsetTag}`);
-  return withoutRocketLoader(html).replace(
+  return withoutRocketLoader(page).replace(
     charsetTag,
     () => `${charsetTag}\n    <meta http-equiv="Content-Security-Policy" content="${policy}">`,
   );

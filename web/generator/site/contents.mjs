@@ -5,10 +5,11 @@ import { readdirSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { put, root, text } from '../common/files.mjs';
 import { isHashedName } from '../common/hashed-names.mjs';
+import { Locale } from '../i18n/locale.mjs';
 import { LANGUAGES } from '../i18n/tables.mjs';
 import { WRITE_A_NODE } from '../sim-page/workbench.mjs';
 import { ownPartsOf } from '../splitter/split.mjs';
-import { ANSWER_KEY, iframeHtml } from './lesson.mjs';
+import { ANSWER_KEY, iframeHtml, neighborLink } from './lesson.mjs';
 import { simsInOrder } from './path.mjs';
 
 const CONTENTS = 'shared/contents.json';
@@ -50,6 +51,7 @@ export function writeContents(sims) {
     if (top !== 'shared') return [top, ...conditionsOfOwn(top, name, rest)];
     return name === 'languages' ? conditionsOfTable(rest) : conditionsOfShared(name);
   };
+  const links = lessonLinks(sims);
   /** @type {import('../../package/npm/copy/select.mjs').Contents} */
   const contents = {
     languages: LANGUAGES,
@@ -57,10 +59,28 @@ export function writeContents(sims) {
       id: sim.id,
       title: sim.title,
       iframe: iframeHtml(sim, `sims/${sim.id}/main.html`),
+      links: links[sim.id],
     })),
     files: Object.fromEntries(paths.map((path) => [path, conditionsOf(path.split('/'))])),
   };
   put(`dist/sims/${CONTENTS}`, JSON.stringify(contents));
+}
+
+/**
+ * The links to each lesson, by sim and language, from which a partial copy makes its own chain.
+ * @param {import('./path.mjs').Sim[]} sims
+ */
+function lessonLinks(sims) {
+  const links = Object.fromEntries(sims.map(({ id }) => [id, {}]));
+  for (const tag of Object.keys(LANGUAGES)) {
+    const locale = new Locale(tag);
+    const translated = sims.map((sim) => locale.translate(sim));
+    for (const sim of simsInOrder(translated, locale)) {
+      const link = (rel) => neighborLink(sim, rel, 'index.html', locale);
+      links[sim.id][tag] = { prev: link('prev'), next: link('next') };
+    }
+  }
+  return links;
 }
 
 /** The conditions for the file or subfolder `name` in a sim's folder. `rest` is the path within that subfolder. */

@@ -2,6 +2,7 @@
 // HTML is translated, and only the HTML has the answers. MkDocs puts every Markdown page in a book's sitemap and its
 // text in the book's search, but it copies HTML files without reading them.
 
+import { PLACEHOLDER_URL } from '../../package/npm/copy/select.mjs';
 import { ENGLISH, joinSentences } from '../i18n/locale.mjs';
 import { bullets, collapsible, html, numbered } from '../common/markdown.mjs';
 import { parameterTables } from './parameters.mjs';
@@ -82,22 +83,26 @@ export function lessonHtml(sim, about, locale = ENGLISH) {
  * @param {Locale} locale
  */
 export function neighborLinks({ previous, next }, page, locale) {
-  const link = (neighbor, rel, key) =>
-    neighbor
-      ? `<p><a rel="${rel}" href="../${neighbor.id}/${page}">${locale.html(key, { title: neighbor.title })}</a><br>${escapeHtml(neighbor.question)}</p>`
-      : '';
+  const link = (neighbor, rel) => (neighbor ? neighborLink(neighbor, rel, page, locale) : '');
   const label = escapeHtml(locale.say('lesson.lessons'));
-  return `<nav class="neighbors" aria-label="${label}">${link(previous, 'prev', 'lesson.previous')}${link(next, 'next', 'lesson.next')}</nav>`;
+  return `<nav class="neighbors" aria-label="${label}">${link(previous, 'prev')}${link(next, 'next')}</nav>`;
 }
 
-export const iframeHtml = ({ title, suggestedHeight }, url, style = 'border: 0') =>
-  `<iframe class="microsim" src="${url}" title="${escapeHtml(title)}" height="${suggestedHeight + 2}px" width="100%" scrolling="no" allow="fullscreen" style="${style}"></iframe>`;
+/** @type {(sim: import('./path.mjs').PathEntry, rel: 'prev' | 'next', page: string, locale: Locale) => string} */
+export function neighborLink({ id, title, question }, rel, page, locale) {
+  const label = locale.html(rel === 'prev' ? 'lesson.previous' : 'lesson.next', { title });
+  return `<p><a rel="${rel}" href="../${id}/${page}">${label}</a><br>${escapeHtml(question)}</p>`;
+}
+
+/** By default it has no style attribute, because React throws on one that is a string, as in a Docusaurus page. */
+export const iframeHtml = ({ title, suggestedHeight }, url, appearance = 'frameborder="0"') =>
+  `<iframe class="microsim" src="${url}" title="${escapeHtml(title)}" height="${suggestedHeight + 2}px" width="100%" scrolling="no" allow="fullscreen" ${appearance}></iframe>`;
 
 /**
  * A sim can't see the theme of a page on another origin, and would follow the reader's system. Unlike theme=light in the
  * URL, this style still lets embed.js switch the theme.
  */
-const CROSS_ORIGIN_STYLE = 'border: 0; color-scheme: light';
+const CROSS_ORIGIN_STYLE = 'style="border: 0; color-scheme: light"';
 
 function summaryLine(sim, about, locale) {
   const audience = about.gradeLevel.map((level) => locale.words[`lesson.audience.${level}`] ?? level);
@@ -255,7 +260,7 @@ const simWindowLink = (query) => (text) => `<a href="main.html${escapeHtml(query
 
 /** The code to copy for the simulation, the story and the first puzzle, each with a line on when to use it. */
 function embedInstructions(sim, locale) {
-  const sims = `${publicUrl() ?? 'https://YOUR-SITE/'}sims/`;
+  const sims = `${publicUrl() ?? PLACEHOLDER_URL}sims/`;
   const snippet = (name, parameter, values) => {
     const fragment = [name !== sim.view && parameter, !locale.isEnglish && `lang=${locale.tag}`]
       .filter(Boolean)

@@ -27,7 +27,10 @@ if (command === undefined || ['--help', '-h', 'help'].includes(command)) {
 } else {
   try {
     const { sims, languages } = readContents(source);
-    console.log(copy(source, readRequest(args, { sims: sims.map(({ id }) => id), languages: Object.keys(languages) })));
+    const titles = Object.fromEntries(sims.map(({ id, title }) => [id, title]));
+    console.log(
+      copy(source, readRequest(args, { sims: Object.keys(titles), languages: Object.keys(languages), titles })),
+    );
   } catch (error) {
     fail(error.message);
   }

@@ -4,7 +4,15 @@
 // tables load along with the rest of the module.
 
 import { pageQuery } from '../../common/url';
-import { fallbacks, language, matchLanguage, preferredLanguage, setPageLanguage } from '../../common/language';
+import {
+  fallbacks,
+  language,
+  matchLanguage,
+  ownWording,
+  preferredLanguage,
+  setPageLanguage,
+  usesTables,
+} from '../../common/language';
 import { serializeEntries, moduleEntries } from '../../common/module-words.mjs';
 import { fetchGeneratedTable, loadTable, type Table } from '../../common/words';
 import type { Engine } from '../../module/engine';
@@ -32,11 +40,13 @@ function requestedLanguage(): string {
 export function isTranslated(): boolean {
   if (!window.microsimFirstWords) {
     setPageLanguage(requestedLanguage());
-    window.microsimFirstWords = fallbacks().length
-      ? fetchGeneratedTable(`${language()}/first/${meta('microsim')}`)
-      : Promise.resolve(undefined);
+    // The first frame's table lacks an author's wording, so a reworded page waits for the full tables.
+    window.microsimFirstWords =
+      fallbacks().length && !ownWording('html')
+        ? fetchGeneratedTable(`${language()}/first/${meta('microsim')}`)
+        : Promise.resolve(undefined);
   }
-  return fallbacks().length > 0;
+  return usesTables();
 }
 
 /**
@@ -47,7 +57,8 @@ function earlyTranslator(): (english: string) => string {
   const lists: Record<string, string[]> = JSON.parse(document.getElementById('early-words')?.textContent ?? '{}');
   // 'long' is a pseudo-locale for testing layouts. It has no list, so mark the English instead.
   const list = language() === 'long' ? lists.en?.map((text) => `⟦${text}⟧`) : lists[language()];
-  return (english) => list?.[lists.en!.indexOf(english)] || english;
+  const reworded = ownWording('html');
+  return (english) => reworded?.[english] || list?.[lists.en!.indexOf(english)] || english;
 }
 
 /** Translates the part of the document that has been parsed so far. */

@@ -2,7 +2,7 @@
 
 import { decodeText } from '../../common/decode.mjs';
 import { parseJson, repeatedKeys } from '../../common/json.mjs';
-import { lintStep } from './lint';
+import { lintNulls, lintStep } from './lint';
 import type { Control, MicroSim, OwnGuide } from '../../microsim';
 import type { Step } from './step';
 
@@ -58,6 +58,7 @@ export function readGuide(
         ({ key, line }) => `"${key}" appears again on line ${line}; only the last one counts`,
       ),
       ...guide.steps.flatMap((step, i) => lintStep(step, sim.state(), `step ${i + 1}`)),
+      ...guide.steps.flatMap((step, i) => lintNulls(step, sim.state(), sim.controls(), `step ${i + 1}`)),
     ];
     for (const problem of problems) warn(`In the guide ${file}, ${problem}.`);
     return guide;
@@ -140,7 +141,7 @@ const list =
   };
 
 const nonEmptyString: Validator = (value, location) =>
-  ensure(typeof value === 'string' && value.trim(), value, location, 'a string');
+  ensure(typeof value === 'string' && value.trim(), value, location, 'a string that isn’t empty');
 const number: Validator = (value, location) => ensure(typeof value === 'number', value, location, 'a number');
 const primitive: Validator = (value, location) =>
   ensure(value === null || typeof value !== 'object', value, location, 'a string, a number, true, false or null');

@@ -18,6 +18,7 @@ import type { Column } from '../story/column';
 import { richText } from '../story/markup';
 import { createElement } from '../../controls/dom';
 import type { Narration, Narrator } from '../story/narration';
+import { twinSuffix } from '../../common/twins';
 import { locale, createTranslator } from '../../common/words';
 
 // Few pages are scored, so the scorer loads with the guide.
@@ -75,7 +76,8 @@ export async function openGuide(
   notice.remove();
   for (const warning of warnings) console.warn(warning);
   if (warnings.length) showNotice(warnings.slice(0, MAX_WARNINGS).map((each) => element('span', { lang: 'en' }, each)));
-  return content.steps.length ? new Guide(sim, engine, column, content, `${sim.id} ${guideMessage.file}`) : undefined;
+  const bookmarkKey = `${sim.id} ${guideMessage.file}${twinSuffix(sim.id)}`;
+  return content.steps.length ? new Guide(sim, engine, column, content, bookmarkKey) : undefined;
 }
 
 /** Looks up the guide's interface text, preferring the author's version. */
@@ -169,11 +171,12 @@ class Guide implements Narrator {
     this.column.refresh();
   }
 
-  private runStepCommands({ play }: Step): void {
+  private runStepCommands({ play, until }: Step): void {
     if (this.progress.done) return;
     if (this.hasRunCommands(play)) {
       this.sim.resume();
       this.status.textContent = this.sayWord('doneAlready');
+      this.explainWait(until);
       return;
     }
     try {
@@ -184,6 +187,18 @@ class Guide implements Narrator {
       }
     } catch (error) {
       this.status.textContent = (error as Error).message;
+    }
+  }
+
+  /** Tells the author which conditions keep the step from ending, although its commands have run. */
+  private explainWait(until: Step['until']): void {
+    const state = this.sim.state();
+    for (const condition of until.filter((each) => !isSatisfied(state, each))) {
+      const value = JSON.stringify(read(state, condition))?.replace(/^(.{60}).+/, '$1…') ?? 'missing';
+      const message = `Step ${this.progress.at + 1} of the guide is waiting for ${JSON.stringify(condition)}, but the value is ${value}.`;
+      console.warn(message);
+      // Other conditions were checked when the guide opened, but the first state doesn't show what can become null.
+      if (`${condition.is}` === 'null') showNotice([element('span', { lang: 'en' }, message)]);
     }
   }
 

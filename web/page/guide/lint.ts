@@ -2,6 +2,7 @@
 // It has only the sim's initial state to go by, in which some members are still missing or null.
 
 import { coerceLike, type Condition, splitPath, type Primitive, read } from './conditions';
+import type { Control } from '../../microsim';
 import type { Step } from './step';
 
 /** Returns a description of each problem in a step. `location` names the step for the author. */
@@ -16,6 +17,22 @@ export function lintStep({ until, predict }: Step, state: object, location: stri
     ...problems,
     ...answers.flatMap(({ is }, i) => lintValue(value, is, `${location}, predict, answers ${i + 1}`)),
   ];
+}
+
+/** Finds conditions that wait for null in a setting, a flag, a list or a count. Other values may become null later. */
+export function lintNulls({ until }: Step, state: object, controls: Control[], location: string): string[] {
+  const settings = controls.filter(({ kind }) => kind !== 'button');
+  return until.flatMap((condition, i) => {
+    const { path, where, is } = condition;
+    const value = read(state, condition);
+    if (value == null || is === undefined || coerceLike(value, is) !== null) return [];
+    const isSetting = settings.some((control) => normalize(control.id) === normalize(path) && control.value === value);
+    const isCount = where || path.endsWith('.length');
+    const isNeverNull = isSetting || isCount || typeof value === 'boolean' || Array.isArray(value);
+    return isNeverNull
+      ? `${location}, until ${i + 1}: the value is ${describeType(value)}, so it never equals null`
+      : [];
+  });
 }
 
 function lintCondition(condition: Condition, state: unknown, location: string): string[] {

@@ -10,6 +10,7 @@ import {
   solvedPuzzles,
   watchProgress,
 } from '../../common/played';
+import { twinSuffix } from '../../common/twins';
 import { hostQuery } from '../../common/url';
 import type { Engine, StoryState } from '../../module/engine';
 import { embedded } from '../../common/host-page';
@@ -43,7 +44,7 @@ export class StoryMemory {
     const stamp = clearedStamp();
     // Reloading the host page brings back the frame's first URL, even after a change of language.
     // The stamp leaves behind a bookmark from before the progress was cleared.
-    const key = `${id}?${isScored ? hostQuery() : query + stamp}`;
+    const key = `${id}?${isScored ? hostQuery() : query + stamp}${twinSuffix(id)}`;
     const saved = loadBookmark(key, isScored);
     // A reload starts the step over, so a link's run can't take the place of the learner's own attempt. A link to a
     // task alone has just started a fresh attempt, which must still be able to earn credit.

@@ -6,7 +6,8 @@ import { join, posix } from 'node:path';
 /**
  * @typedef {object} Contents  sims/shared/contents.json, from web/generator/site/contents.mjs
  * @property {Record<string, { fallback?: string }>} languages
- * @property {{ id: string, title: string, iframe: string }[]} sims
+ * @property {{ id: string, title: string, iframe: string, links: Record<string, { prev: string, next: string }> }[]} sims
+ *   `links` has the HTML with which a neighboring lesson links to the sim's index.html, by language.
  * @property {Record<string, string[]>} files  A copy has a file if it meets all of the file's conditions. A condition is
  *   a sim, a language, one of EXTRAS, "all" (every sim), "translations" (any), or the lessons' format, "markdown" or "html".
  *
@@ -16,9 +17,10 @@ import { join, posix } from 'node:path';
  * @property {string[]} extras
  * @property {boolean} markdown  Whether lesson plans are index.md rather than index.html. A copy never has both, because
  *   MkDocs fails if it finds both, and other site generators fail on the Markdown.
+ * @property {boolean} [keepEdits]  whether edited lessons stay in place
  */
 
-/** The sims that chapter 11 of "Selecting the Right Database" specifies. */
+/** The sims that chapter 11 of "Selecting the Right Database" specifies, in its order. */
 export const SPECIFIED = [
   'consistent-hash-ring',
   'replication-topology-comparison',
@@ -29,34 +31,43 @@ export const SPECIFIED = [
 export const EXTRAS = ['lessons', 'answers', 'offline'];
 export const EVERYTHING = { sims: ['all'], languages: ['all'], extras: EXTRAS };
 
-/** Lists a copy's choices and files, so that the next one can repeat the first and replace the second. */
-export const RECORD = 'shared/copied.json';
-
-/** @type {(choices: Choices, files: Iterable<string>) => string} */
-export const recordOf = (choices, files) => `${JSON.stringify({ choices, files: [...files].sort() }, null, 1)}\n`;
+/** Stands for the site's URL in a lesson's embed code, if the build doesn't know it. */
+export const PLACEHOLDER_URL = 'https://YOUR-SITE/';
 
 /** @type {(source: string) => Contents} */
 export const readContents = (source) => JSON.parse(readFileSync(join(source, 'shared/contents.json'), 'utf8'));
 
-/** @type {(contents: Contents, choices: Choices) => Contents['sims']} */
-export const chosenSims = (contents, { sims }) =>
-  contents.sims.filter(
-    ({ id }) => sims.includes(id) || sims.includes('all') || (sims.includes('specified') && SPECIFIED.includes(id)),
-  );
+/** @type {(sims: Choices['sims'], id: string) => boolean} */
+export const hasSim = (sims, id) =>
+  sims.includes(id) || sims.includes('all') || (sims.includes('specified') && SPECIFIED.includes(id));
+
+/**
+ * The sims in the order of the learning path. A partial copy with the textbook's five starts with those, in its order.
+ * @type {(contents: Contents, choices: Choices) => Contents['sims']}
+ */
+export function chosenSims(contents, { sims }) {
+  const chosen = contents.sims.filter(({ id }) => hasSim(sims, id));
+  if (sims.includes('all') || !SPECIFIED.every((id) => hasSim(sims, id))) return chosen;
+  const rank = ({ id }) => (SPECIFIED.includes(id) ? SPECIFIED.indexOf(id) : SPECIFIED.length);
+  return chosen.sort((a, b) => rank(a) - rank(b));
+}
 
 /**
  * Returns the files of a copy, without its record, as a Map from path to content.
  * @param {string} source  the build's sims folder
  * @param {Choices} choices
+ * @param {string} [siteUrl]  the public URL of the folder that holds the sims folder
  * @returns {Map<string, Buffer | string>}
  */
-export function selectFiles(source, choices, contents = readContents(source)) {
+export function selectFiles(source, choices, siteUrl = PLACEHOLDER_URL) {
+  const contents = readContents(source);
+  const sims = chosenSims(contents, choices);
   const allLanguages = [...Object.keys(contents.languages), 'long']; // a pseudo-locale, see web/common/language.ts
   const languages = new Set(['en', ...(choices.languages.includes('all') ? allLanguages : choices.languages)]);
   for (const tag of languages) languages.add(contents.languages[tag]?.fallback ?? 'en');
   const met = new Set([
     ...choices.sims,
-    ...chosenSims(contents, choices).map(({ id }) => id),
+    ...sims.map(({ id }) => id),
     ...languages,
     ...choices.extras,
     choices.extras.includes('answers') && 'lessons',
@@ -69,8 +80,26 @@ export function selectFiles(source, choices, contents = readContents(source)) {
     [...paths].map((path) => {
       const content = readFileSync(join(source, path));
       const isLinked = /\.(html|md)$/.test(path) && !path.endsWith('/offline.html');
-      return [path, isLinked ? adaptPage(`${content}`, posix.dirname(path), paths, omitted) : content];
+      if (!isLinked) return [path, content];
+      const page = withNeighbors(`${content}`, path, sims).replaceAll(PLACEHOLDER_URL, () => siteUrl);
+      return [path, adaptPage(page, posix.dirname(path), paths, omitted)];
     }),
+  );
+}
+
+/**
+ * Points a lesson's Previous and Next at its neighbors in this copy.
+ * @type {(page: string, path: string, sims: Contents['sims']) => string}
+ */
+function withNeighbors(page, path, sims) {
+  const [id, name] = path.split('/');
+  const position = sims.findIndex((sim) => sim.id === id);
+  const language = /\.([\w-]+)\.html$/.exec(name)?.[1] ?? 'en';
+  const samePage = name.replace(/^(index\.md|answers\.html)$/, 'index.html');
+  const link = (sim, rel) => sim?.links[language][rel].replace('index.html', samePage) ?? '';
+  return page.replace(
+    /(<nav class="neighbors"[^>]*>).*?(?=<\/nav>)/,
+    (_, start) => start + link(sims[position - 1], 'prev') + link(sims[position + 1], 'next'),
   );
 }
 
@@ -104,9 +133,8 @@ function adaptPage(page, folder, paths, omitted) {
         has(id ? `../${id}/main.html` : '../shared/results.html') ? attribute : '',
       )
       .replace(/(?<=<template id="next-sim"[^>]*) data-lab/, has('lab.html') ? '$&' : '')
-      // A lesson's link home, its neighbors and its language menu, and the sims on the results page.
+      // A lesson's link home and its language menu, and the sims on the results page.
       .replace(/(?<=<nav class="top"[^>]*>)<a href="([^"]*)">.*?<\/a>/, unlessDead('<span></span>'))
-      .replace(/<p><a rel="(?:prev|next)" href="([^"]*)".*?<\/p>/g, unlessDead(''))
       .replace(/<li><a href="([^"]*)" hreflang=.*?<\/li>/g, unlessDead(''))
       .replace(
         /<details class="languages"[^>]*><summary[^>]*>[^<]*<\/summary><ul><li><a[^>]*>[^<]*<\/a><\/li><\/ul><\/details>/,

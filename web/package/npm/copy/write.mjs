@@ -1,51 +1,89 @@
-// Writes a copy of the sims into a folder that may also hold an earlier copy and the author's own files.
+// Carries out a plan. If it is interrupted at any point, the next run can finish the job.
 
-import { chmodSync, lstatSync, mkdirSync, readdirSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  accessSync,
+  chmodSync,
+  constants,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { RECORD, recordOf } from './select.mjs';
+import { parentFolders } from './plan.mjs';
+import { RECORD, recordOf } from './record.mjs';
+import { projectAbove } from './site.mjs';
 
-/** The folders that lead to a path: ['a', 'a/b'] for "a/b/c". */
-const parentFolders = (path) => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
+/** Site generators skip a folder whose name starts with a dot. */
+const BACKUPS = '.microsims-backup';
 
-/**
- * Throws before it writes anything if a file would replace one of the author's.
- * @param {string} target  the sims folder
- * @param {import('./select.mjs').Choices} choices
- * @param {Map<string, Buffer | string>} files
- * @param {string[]} earlierFiles  what an earlier copy wrote. No other file is replaced or removed.
- */
-export function writeCopy(target, choices, files, earlierFiles) {
+/** An unused path for this run's backup, outside the folder of static files. @param {string} folder */
+export function backupFolderFor(folder) {
+  const project = projectAbove(folder);
+  const backups = join(isWritable(project) ? project : homedir(), BACKUPS);
+  const today = new Date().toISOString().slice(0, 10);
+  let number = 1;
+  while (existsSync(join(backups, `${today}-${number}`))) ++number;
+  return join(backups, `${today}-${number}`);
+}
+
+/** @param {string} folder */
+function isWritable(folder) {
+  try {
+    accessSync(folder, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** @type {(target: string, paths: string[], backup: string) => void} */
+export function saveFiles(target, paths, backup) {
+  if (!paths.length) return;
+  try {
+    writeWhole(join(backup, '../.gitignore'), '*\n'); // some hosts publish the whole repository
+    for (const path of paths) writeWhole(join(backup, path), readFileSync(join(target, path)));
+  } catch (error) {
+    throw new Error(`your files couldn't be saved in ${backup} (${error.message}), so nothing was changed`);
+  }
+}
+
+/** @type {(target: string, plan: import('./plan.mjs').Plan, request: import('./command.mjs').Request) => void} */
+export function writeCopy(target, { writes, removals, hashes }, { choices, earlier }) {
   const at = (path) => join(target, path);
-  const find = (path, stat = statSync) => stat(at(path), { throwIfNoEntry: false });
-  const refuse = (clashes) => {
-    if (!clashes.length) return;
-    const others = clashes.length > 1 ? ` and ${clashes.length - 1} more` : '';
-    throw new Error(
-      `the copy would overwrite what it didn't write: ${at(clashes[0])}${others}. Rename what is yours, or leave that sim out with --sims`,
-    );
-  };
-  const folders = new Set(['', ...[...files.keys()].flatMap(parentFolders)]);
-  // In this order, a file is reported before the paths below it are looked up.
-  for (const folder of folders) if (find(folder, lstatSync) && !find(folder)?.isDirectory()) refuse([folder]);
-  const ours = new Set(earlierFiles);
-  refuse([...files.keys()].filter((path) => find(path, lstatSync) && !(ours.has(path) && find(path)?.isFile())));
-
+  const paths = [...Object.keys(hashes), ...removals];
   // An early release copied the permissions of the installed package, which may be read-only.
-  for (const path of new Set(['', ...folders, ...earlierFiles.flatMap(parentFolders), ...earlierFiles, RECORD])) {
-    const mode = find(path)?.mode;
+  for (const path of new Set(['', ...paths.flatMap(parentFolders), ...paths, RECORD])) {
+    const mode = statSync(at(path), { throwIfNoEntry: false })?.mode;
     if (mode && !(mode & 0o200)) chmodSync(at(path), mode | 0o200);
   }
-  const write = (path, content) => {
-    mkdirSync(dirname(at(path)), { recursive: true });
-    writeFileSync(at(path), content);
+  // Until the end, each file may be the old one or the new one.
+  const eitherHash = (path) => {
+    if (!earlier?.files.includes(path)) return hashes[path];
+    return earlier.hashes[path] && `${earlier.hashes[path]} ${hashes[path] ?? ''}`;
   };
-  // If this is interrupted, the next run has to know both the old files and the new ones.
-  write(RECORD, recordOf(choices, new Set([...ours, ...files.keys()])));
-  for (const [path, content] of files) write(path, content);
-  const outdated = earlierFiles.filter((path) => !files.has(path) && find(path)?.isFile());
-  for (const path of outdated) rmSync(at(path));
-  for (const folder of [...new Set(outdated.flatMap(parentFolders))].sort().reverse()) {
-    if (find(folder, lstatSync).isDirectory() && !readdirSync(at(folder)).length) rmdirSync(at(folder));
+  writeWhole(at(RECORD), recordOf(choices, Object.fromEntries(paths.map((path) => [path, eitherHash(path)]))));
+  for (const [path, content] of writes) writeWhole(at(path), content);
+  for (const path of removals) rmSync(at(path));
+  for (const folder of [...new Set(removals.flatMap(parentFolders))].sort().reverse()) {
+    if (lstatSync(at(folder)).isDirectory() && !readdirSync(at(folder)).length) rmdirSync(at(folder));
   }
-  write(RECORD, recordOf(choices, files.keys()));
+  writeWhole(at(RECORD), recordOf(choices, hashes));
+}
+
+/**
+ * Replaces a file in one step, because half a file would pass for an edit.
+ * @type {(file: string, content: Buffer | string) => void}
+ */
+function writeWhole(file, content) {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(`${file}.unfinished`, content);
+  renameSync(`${file}.unfinished`, file);
 }

@@ -1,0 +1,150 @@
+// Running the `copy` command again loses nothing of the author's.
+
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { json, text } from '../../web/generator/common/files.mjs';
+import { hashOf, RECORD } from '../../web/package/npm/copy/record.mjs';
+import { newSite } from './new-site.mjs';
+
+const LESSON = 'paxos/index.md';
+
+function newBook(...options) {
+  const site = newSite('docs', '');
+  site.copy('--sims=paxos,quorum-calculator', '--lessons', ...options);
+  return site;
+}
+
+const snapshot = (site) => site.files().map((path) => [path, hashOf(site.read(path))]);
+const hasBackup = (site) => existsSync(join(site.cwd, '.microsims-backup'));
+const saved = (site, report, path) => readFileSync(join(site.cwd, /\.microsims-backup\/[\d-]+/.exec(report)[0], path), 'utf8');
+
+function changeRecord(site, change) {
+  const record = JSON.parse(site.read(RECORD));
+  change(record);
+  site.write(RECORD, JSON.stringify(record));
+}
+
+test('an edited file is saved outside the site and named, whether it is replaced or removed', () => {
+  const site = newBook();
+  const original = site.read(LESSON);
+  site.write(LESSON, original.replaceAll('\n', '\r\n')); // as Git does on Windows
+  site.copy('--add=write-a-node');
+  assert.ok(!hasBackup(site));
+  site.write(LESSON, 'first');
+  const first = site.copy('--remove=write-a-node');
+  assert.match(first, /replacing these files:\n {2}docs\/sims\/paxos\/index\.md -> \.microsims-backup.*\n\n/);
+  assert.equal(site.read(LESSON), original);
+  site.write(LESSON, 'second');
+  const second = site.copy('--remove=paxos', '--keep-edits');
+  assert.match(second, /removing these files:\n.*paxos\/index\.md/);
+  assert.deepEqual([first, second].map((report) => saved(site, report, LESSON)), ['first', 'second']);
+});
+
+test("nothing changes in a dry run, or if an edit can't be saved", () => {
+  const site = newBook();
+  site.write(LESSON);
+  const before = snapshot(site);
+  assert.match(site.copy('--remove=paxos', '--dry-run'), /Would remove: paxos.*Would save.*paxos\/index\.md/s);
+  assert.ok(!hasBackup(site));
+  site.write('../../.microsims-backup');
+  assert.match(site.attempt('docs').stderr, /couldn't be saved/);
+  assert.deepEqual(snapshot(site), before);
+});
+
+test('--keep-edits is remembered, and keeps the old styles that a kept page loads', () => {
+  const site = newBook();
+  const style = 'shared/reading.00000000.css';
+  site.write(style, 'old');
+  changeRecord(site, ({ files, hashes }) => {
+    files.push(style);
+    hashes[style] = hashOf('old');
+  });
+  site.write('paxos/students.html', `<link href="../${style}">`);
+  const edited = `${site.read(LESSON)}Mine`;
+  site.write(LESSON, edited);
+  site.copy('--keep-edits');
+  assert.match(site.copy('--sims=paxos', '--lessons'), /index\.md \(remove its dead links: \.\.\/quorum-calculator\/index\.html/);
+  assert.deepEqual([site.read(LESSON), site.read(style), hasBackup(site)], [edited, 'old', false]);
+  assert.equal(saved(site, site.copy('--no-keep-edits'), LESSON), edited);
+  assert.ok(!existsSync(site.at(style)));
+});
+
+test('a record without hashes, as 0.8.0 wrote it, loses no edit', () => {
+  const site = newBook();
+  changeRecord(site, (record) => delete record.hashes);
+  for (const path of [LESSON, 'shared/embed.js']) site.write(path);
+  site.write('paxos/sheet.html', text('tests/site/paxos-sheet-0.8.0.html'));
+  const report = site.copy('--keep-edits');
+  assert.match(report, /Kept your version of these lessons:\n.*index\.md\n$/);
+  assert.equal(saved(site, report, 'shared/embed.js'), 'mine');
+  assert.equal(saved(site, site.copy('--no-keep-edits'), LESSON), 'mine');
+});
+
+test('it lists what --sims removes, with an option that brings it back', () => {
+  const site = newBook('--languages=es', '--answers');
+  const before = site.files();
+  const report = site.copy('--sims=paxos');
+  assert.match(report, /Removed: quorum-calculator, es, lessons, answers\n/);
+  site.copy(/--add=.*/.exec(report)[0]);
+  assert.deepEqual(site.files(), before);
+  assert.match(site.copy('--remove=answers', '--dry-run'), /Would remove: answers\n/);
+  assert.match(site.copy('--remove=lessons,es', '--dry-run'), /Would remove: es, lessons, answers\n/);
+});
+
+test('a copy stays the same after it loses its record or its shared folder', () => {
+  const site = newBook('--languages=es');
+  const before = site.files();
+  for (const lost of [RECORD, 'shared']) {
+    rmSync(site.at(lost), { recursive: true });
+    site.copy();
+    assert.deepEqual(site.files(), before);
+  }
+});
+
+test("after a run that stopped halfway, none of our files passes for the author's", () => {
+  const site = newBook();
+  const before = snapshot(site);
+  const obstacle = site.at('quorum-calculator/main.html.unfinished');
+  mkdirSync(obstacle);
+  assert.match(site.attempt('docs', '--add=cap-theorem,de').stderr, /the copy is incomplete/);
+  rmSync(obstacle, { recursive: true });
+  site.copy('--remove=cap-theorem,de');
+  assert.deepEqual(snapshot(site), before);
+  assert.ok(!hasBackup(site));
+});
+
+test('wording changes only the page that it concerns, however the file was saved', () => {
+  const site = newBook();
+  const before = new Map(snapshot(site));
+  const { simulate_write: label } = json('sims/quorum_calculator/texts.json');
+  const wording = `// Ours\r\n{"Quorum Calculator": {\r\n\u00a0"${label}": "Café // </script> $&",\r\n}}`;
+  for (const bytes of [Buffer.from(`\ufeff${wording}`), Buffer.from(`\ufeff${wording}`, 'utf16le'), Buffer.from(wording, 'latin1')]) {
+    site.write('wording.json', bytes);
+    site.copy();
+    const tables = JSON.parse(/id="wording-en">(.*?)<\/script>/.exec(site.read('quorum-calculator/main.html'))[1]);
+    assert.equal(tables['quorum-calculator'].simulate_write, 'Café // </script> $&');
+    assert.deepEqual(readFileSync(site.at('wording.json')), bytes);
+  }
+  const changed = snapshot(site).flatMap(([path, hash]) => (hash === before.get(path) ? [] : path));
+  assert.deepEqual(changed, ['quorum-calculator/main.html', RECORD, 'wording.json']);
+});
+
+test('a mistake in the wording is named', () => {
+  const site = newBook();
+  for (const [wording, expectedStatus, message] of [
+    ['{"all": {"simulate_writ": "a"}}', 0, /"simulate_writ" .* no such text or key.*\n +"simulate_write"/],
+    ['{"paxos": {"title": "{n}"}}', 0, /"title" .* has no value \{n\}/],
+    ['{"de/paxos": {"title": "a"}}', 0, /"de\/paxos", which isn't in this copy/],
+    ['{"raft": {}}', 1, /no sim "raft"; choose from/],
+    ['{"Reset": "a"}', 1, /"Reset" must be a sim/],
+    ['{"paxos": {},\n"paxos": {}}', 1, /again in line 2/],
+    ['{\n“paxos”: {}}', 1, /line 2 has the wrong kind of quotation mark/],
+  ]) {
+    site.write('wording.json', wording);
+    const { status, stdout, stderr } = site.attempt('docs');
+    assert.equal(status, expectedStatus, wording);
+    assert.match(stdout + stderr, message);
+  }
+});

@@ -1,0 +1,59 @@
+// A copy's record of its choices and files. With it, the next run repeats the choices and recognizes edits.
+
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { decodeText } from '../../../common/decode.mjs';
+import { EXTRAS } from './select.mjs';
+
+/**
+ * @typedef {object} Copy
+ * @property {import('./select.mjs').Choices} choices
+ * @property {string[]} files
+ * @property {Record<string, string>} hashes  The hash of each file as the command wrote it. During a run, it has the old
+ *   and the new one, separated by a space. A record from 0.8.0 has none.
+ * @property {boolean} [isInferred]  whether the copy has no record
+ */
+
+export const RECORD = 'shared/copied.json';
+
+/** Ignores line endings, because Git may convert them. @param {Buffer | string} content */
+export const hashOf = (content) =>
+  createHash('sha256')
+    .update(Buffer.from(content).toString('latin1').replaceAll('\r\n', '\n'), 'latin1')
+    .digest('hex')
+    .slice(0, 16);
+
+/** @param {Map<string, Buffer | string>} files */
+export const hashesOf = (files) => Object.fromEntries([...files].map(([path, content]) => [path, hashOf(content)]));
+
+/** @type {(choices: Copy['choices'], hashes: Record<string, string | undefined>) => string} */
+export function recordOf(choices, hashes) {
+  const files = Object.keys(hashes).sort();
+  const sorted = Object.fromEntries(files.map((path) => [path, hashes[path]]));
+  return `${JSON.stringify({ choices, files, hashes: sorted }, null, 1)}\n`;
+}
+
+/** @type {(file: string, known: import('./arguments.mjs').Known) => Copy} */
+export function readRecord(file, known) {
+  try {
+    const { choices, files, hashes = {} } = JSON.parse(decodeText(readFileSync(file)).text) ?? {};
+    checkList('sims', choices?.sims, (name) => ['all', 'specified', ...known.sims].includes(name));
+    checkList('languages', choices.languages, (tag) => ['all', ...known.languages].includes(tag));
+    checkList('extras', choices.extras, (extra) => EXTRAS.includes(extra));
+    checkList('files', files, (path) => !path.split(/[/\\]/).some((part) => /^\.{0,2}$/.test(part)));
+    checkList('hashes', hashes && Object.values(hashes), () => true);
+    if (!choices.sims.length) throw new Error('it lists no sims');
+    return { choices, files, hashes };
+  } catch (error) {
+    throw new Error(
+      `${file} is damaged (${error.message}). Restore or delete it, and try again. Without it, the command goes by the sims that are there, and saves every file that it changes`,
+    );
+  }
+}
+
+/** @type {(name: string, list: unknown, isAllowed: (entry: string) => boolean) => void} */
+function checkList(name, list, isAllowed) {
+  if (!Array.isArray(list)) throw new Error(`it lists no ${name}`);
+  const wrong = list.find((entry) => typeof entry !== 'string' || !isAllowed(entry));
+  if (wrong !== undefined) throw new Error(`${JSON.stringify(wrong)} can't be one of its ${name}`);
+}

@@ -1,0 +1,108 @@
+// What the `copy` command tells the author.
+
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { isLesson } from './plan.mjs';
+import { WORDING } from './wording-file.mjs';
+
+/**
+ * @typedef {import('./command.mjs').Request} Request
+ *
+ * @typedef {object} Outcome
+ * @property {string} target  the sims folder
+ * @property {string} backup
+ * @property {import('./select.mjs').Contents['sims']} sims
+ * @property {import('./plan.mjs').Files} files
+ * @property {import('./plan.mjs').Plan} plan
+ * @property {string[]} wording  what the author's wording changed, and its problems
+ */
+
+/** @type {(count: number, noun: string) => string} */
+const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+/** @param {string[]} lines */
+const indented = (lines) => lines.map((line) => `\n  ${line}`).join('');
+
+/**
+ * Whatever needs the author's attention comes last, where twenty iframes can't push it off the screen.
+ * @type {(request: Request, outcome: Outcome) => string}
+ */
+export function report(request, outcome) {
+  return [
+    ...iframes(request, outcome),
+    summary(request, outcome),
+    ...changedChoices(request),
+    ...savedFiles(request, outcome),
+    ...keptLessons(request, outcome),
+    ...wordingNotes(outcome),
+    ...request.warnings,
+  ].join('\n\n');
+}
+
+/** @type {(request: Request, outcome: Outcome) => string[]} */
+function iframes({ site, isDryRun }, { sims }) {
+  if (isDryRun || site.warning) return [];
+  return [site.advice, ...sims.map(({ iframe }) => iframe.replace(' src="', (start) => start + site.prefix))];
+}
+
+/** @type {(request: Request, outcome: Outcome) => string} */
+function summary({ choices, isDryRun }, { target, files, plan }) {
+  const bytes = [...files.values()].reduce((sum, content) => sum + Buffer.byteLength(content), 0);
+  const options = [`--sims=${choices.sims}`];
+  if (choices.languages.length) options.push(`--languages=${choices.languages}`);
+  options.push(...choices.extras.map((extra) => `--${extra}`));
+  if (choices.keepEdits) options.push('--keep-edits');
+  const contents = `${files.size + 1} files, ${(bytes / 1e6).toFixed(1)} MB (${options.join(' ')})`;
+  if (!isDryRun) return `The sims are in ${target}: ${contents}.`;
+  return `This is a dry run, so nothing was changed. The command would write ${counted(plan.writes.size, 'file')} and remove ${plan.removals.length}.
+${target} would have ${contents}.`;
+}
+
+/** @type {(request: Request) => string[]} */
+function changedChoices({ added, removed, isDryRun }) {
+  const paragraphs = [];
+  if (added.length) paragraphs.push(`${isDryRun ? 'Would add' : 'Added'}: ${added.join(', ')}`);
+  if (!removed.length) return paragraphs;
+  if (isDryRun) return [...paragraphs, `Would remove: ${removed.join(', ')}`];
+  return [...paragraphs, `Removed: ${removed.join(', ')}\nTo undo that, run the command with only --add=${removed}`];
+}
+
+/** @type {(request: Request, outcome: Outcome) => string[]} */
+function savedFiles({ isDryRun }, { target, backup, plan: { edited, unverified, removals } }) {
+  const saved = isDryRun ? 'Would save' : 'Saved';
+  const list = (paths) => indented(paths.map((path) => `${join(target, path)} -> ${join(backup, path)}`));
+  const replaced = edited.filter((path) => !removals.includes(path));
+  const removed = edited.filter((path) => removals.includes(path));
+  const paragraphs = [];
+  if (replaced.length) paragraphs.push(`${saved} your edits before replacing these files:${list(replaced)}`);
+  if (replaced.some(isLesson))
+    paragraphs.push(
+      isDryRun
+        ? 'To leave edited lessons in place, add --keep-edits.'
+        : 'To go on using your version of a lesson, copy it back and run the command with --keep-edits.',
+    );
+  if (removed.length) paragraphs.push(`${saved} your edits before removing these files:${list(removed)}`);
+  if (unverified.length)
+    paragraphs.push(
+      `${saved} ${counted(unverified.length, 'old file')} in ${backup} as a precaution, because the earlier copy has no checksums to reveal every edit.`,
+    );
+  return paragraphs;
+}
+
+/** @type {(request: Request, outcome: Outcome) => string[]} */
+function keptLessons({ isDryRun }, { target, plan: { kept, removals } }) {
+  if (!kept.length) return [];
+  const lines = kept.map((path) => {
+    const file = join(target, path);
+    const lesson = readFileSync(file, 'utf8');
+    const deadLinks = removals
+      .map((removed) => posix.relative(posix.dirname(path), removed).replace(/\.md$/, '.html'))
+      .filter((url) => lesson.includes(`href="${url}`));
+    return deadLinks.length ? `${file} (remove its dead links: ${deadLinks.join(', ')})` : file;
+  });
+  return [`${isDryRun ? 'Would keep' : 'Kept'} your version of these lessons:${indented(lines)}`];
+}
+
+/** @type {(outcome: Outcome) => string[]} */
+const wordingNotes = ({ target, wording }) =>
+  wording.length ? [`From ${join(target, WORDING)}:${indented(wording)}`] : [];
