@@ -29,3 +29,8 @@ test('a sim may compile its module; a chapter may show frames', () => {
 test('a page without a place for the policy is an error of the build', () => {
   assert.throws(() => withPolicy('<p>Hello'), /lacks <meta charset/);
 });
+
+test('Prettier is told to skip a page whose policy has a hash', () => {
+  assert.match(withPolicy(`<html>${page('<style>a{}</style>')}`), /^<!-- prettier-ignore -->\n<html>/);
+  assert.match(withPolicy(`<html>${page('<script src="a.js"></script>')}`), /^<html>/);
+});

@@ -45,7 +45,7 @@ function byKind(names, known) {
  * @type {(chosen: Selection, known: Known) => Selection}
  */
 const expanded = ({ sims, languages, extras }, known) => ({
-  sims: known.sims.filter((id) => hasSim(sims, id)),
+  sims: known.sims.filter((id) => hasSim(sims, id)).sort(),
   languages: known.languages.filter((tag) => tag !== 'en' && (languages.includes(tag) || languages.includes('all'))),
   extras: EXTRAS.filter((extra) => extras.includes(extra) || (extra === 'lessons' && extras.includes('answers'))),
 });
