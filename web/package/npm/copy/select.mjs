@@ -42,12 +42,12 @@ export const hasSim = (sims, id) =>
   sims.includes(id) || sims.includes('all') || (sims.includes('specified') && SPECIFIED.includes(id));
 
 /**
- * The sims in the order of the learning path. A partial copy with the textbook's five starts with those, in its order.
+ * The sims in the order of the learning path. A partial copy starts with the textbook's sims, in its order.
  * @type {(contents: Contents, choices: Choices) => Contents['sims']}
  */
 export function chosenSims(contents, { sims }) {
   const chosen = contents.sims.filter(({ id }) => hasSim(sims, id));
-  if (sims.includes('all') || !SPECIFIED.every((id) => hasSim(sims, id))) return chosen;
+  if (sims.includes('all')) return chosen;
   const rank = ({ id }) => (SPECIFIED.includes(id) ? SPECIFIED.indexOf(id) : SPECIFIED.length);
   return chosen.sort((a, b) => rank(a) - rank(b));
 }
