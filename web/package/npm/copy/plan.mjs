@@ -82,7 +82,7 @@ export const lessonTextHash = (lesson) =>
       .replaceAll('\r\n', '\n')
       .replace(/^(?:#.*\n\n)?.*<a href="answers\.html#.*\n\n/gm, '')
       .replace(/<head>[\s\S]*?<\/head>|<nav class="(top|neighbors)".*?<\/nav>|<a [^>]*>|<\/a>/g, '')
-      .replace(/<details class="languages".*?<\/details>/, '')
+      .replace(/<details class="languages".*?<\/details>|<picture>[\s\S]*?<\/picture>\s*/g, '')
       .replace(/https?:\/\/\S*?\/sims\//g, ''),
   ).slice(0, 8);
 
