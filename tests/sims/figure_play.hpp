@@ -1,0 +1,94 @@
+#pragma once
+// Plays a figure as a reader does, so that a test can check what is drawn and said against a tally
+// of its own.
+//
+//   play::Figure figure{"consistent-hash-ring", "?seed=3"};
+//   int nodes = 5;
+//   figure.after_command = [&](const Command& command) { nodes += command.id == "add-node"; };
+//   figure.check = [&] { CHECK(figure.shows(phrase({nodes, " nodes"}))); };
+//   figure.play_at_random(3, 30);
+//
+// A check that fails reports the moves so far, the status line and the scene's text.
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "play.hpp"
+#include "stage/draw/watched.hpp"
+#include "stage/raster/rasterizer.hpp"
+
+namespace play {
+
+/// A figure's scene in a book's column.
+inline constexpr ImVec2 laptop_figure{688, 490};
+inline constexpr ImVec2 phone_figure{358, 450};
+
+class Figure {
+ public:
+  /// Opens the sim as a page with this query does.
+  explicit Figure(std::string_view sim, std::string_view query = "", ImVec2 size = laptop_figure);
+
+  /// Called after each command that was accepted, including each one of a link or a gesture.
+  std::function<void(const microsims::Command&)> after_command = [](const microsims::Command&) {};
+  /// Called with a fresh picture after each move, and whenever time has passed.
+  std::function<void()> check = [] {};
+  /// The controls that random play uses, at first the model's on the first screen. Add others, such
+  /// as "reset" or a setting, if the tally understands them.
+  Ids controls;
+
+  // Moves. As in a page, one that has to wait for an animation finishes it first.
+
+  /// Gives commands, as in "w=2,simulate-write". A refusal fails the test.
+  void use(std::string_view commands);
+  /// Activates one of targets(), which may refuse.
+  void tap(std::string_view target);
+  void follow_link();
+  /// Lets seconds of run time pass.
+  void wait(double seconds);
+  /// Waits until the model is idle, or for `long_enough` if it never is.
+  void settle();
+  /// Waits for each link and follows it, until none is offered. Returns their labels. More than
+  /// three fail the test.
+  std::vector<std::string> follow_tour();
+  /// Uses `controls`, targets and links, at rest, during animations and twice in a row. Ends settled.
+  void play_at_random(std::uint32_t seed, int moves);
+
+  // What the reader sees. The cast's easing is skipped, and chips are shown.
+
+  /// The status line, without its link.
+  std::string said() const;
+  microsims::Idea link() const;
+  /// The scene's text and pieces, in the order of drawing.
+  const std::vector<microsims::Canvas::OccupiedArea>& drawn() const;
+  const std::vector<microsims::Canvas::Target>& targets() const;
+  /// The lines of text whose centers are in the box.
+  std::vector<std::string> labels(const microsims::Box& box = microsims::Canvas::page()) const;
+  /// Whether the scene has these words, even if they wrap.
+  bool shows(std::string_view words) const;
+  /// A pixel of the scene, in the light theme.
+  ImU32 color_at(ImVec2 point);
+
+  const microsims::Session& session() const { return *session_; }
+
+ private:
+  void finish_animation_before(const std::string& control);
+  std::optional<microsims::Error> give(const microsims::Command& command);
+  void move_at_random(distributed::Generator& rng);
+  void use_control_at_random(const std::string& id, distributed::Generator& rng);
+  void look();
+
+  std::unique_ptr<microsims::Session> session_;
+  microsims::Watched watched_;
+  microsims::Rasterizer rasterizer_;
+  bool is_painted_ = false;
+  std::string moves_;
+};
+
+/// The whole numbers in a text: 1500 and 2 for "$1,500 on Node 2".
+std::vector<int> whole_numbers_in(std::string_view text);
+
+}  // namespace play
