@@ -55,6 +55,7 @@ void SplitBrainScenario::cut() {
     episode_.sides = setup_;
     episode_.is_custom = false;
     protocol_.partition({setup_.side(true), setup_.side(false)});
+    episode_.timed_node = sides().first_across();
     episode_.began = protocol_.now();
     episode_.ends = episode_.began + final_timeout + seconds(1);
   });
@@ -62,7 +63,8 @@ void SplitBrainScenario::cut() {
 
 bool SplitBrainScenario::can_cut_link(NodeId a, NodeId b) const {
   if (is_healing()) return episode_.healed[link_index(a, b)];
-  return b < setup_.nodes() && can_begin() && protocol_.connected(a, b);
+  if (b >= setup_.nodes() || is_cut(a, b)) return false;
+  return can_begin() || (setup_.times_first_cut() && protocol_.split() && !is_disconnected());
 }
 
 void SplitBrainScenario::cut_link(NodeId a, NodeId b) {
@@ -70,8 +72,27 @@ void SplitBrainScenario::cut_link(NodeId a, NodeId b) {
     episode_.healed[link_index(a, b)] = false;
     return act([this, a, b] { protocol_.network().cut(a, b); });
   }
+  if (protocol_.split()) return cut_after_timer_start(a, b);
   if (!is_fresh()) start_over();
   cut_before_timeout({{a, b}});
+}
+
+void SplitBrainScenario::cut_after_timer_start(NodeId a, NodeId b) {
+  if (timer() > 0) {
+    return act([this, a, b] {
+      protocol_.network().cut(a, b);
+      update_sides();
+    });
+  }
+  // One stroke has cut both links, so its direction must not decide which replica takes over.
+  const NodeId first = episode_.timed_node;
+  start_over();
+  cut_before_timeout({{0, first}, {a, b}});
+}
+
+void SplitBrainScenario::update_sides() {
+  for (NodeId node = 1; node < setup_.nodes(); ++node)
+    episode_.sides.beside[node] = protocol_.connected(0, node);
 }
 
 void SplitBrainScenario::cut_before_timeout(const std::vector<std::pair<NodeId, NodeId>>& cuts) {
@@ -79,10 +100,10 @@ void SplitBrainScenario::cut_before_timeout(const std::vector<std::pair<NodeId, 
   episode_.is_custom = true;
   act([this, &cuts] {
     for (const auto& [a, b] : cuts) protocol_.network().cut(a, b);
-    for (NodeId node = 1; node < setup_.nodes(); ++node)
-      episode_.sides.beside[node] = protocol_.connected(0, node);
+    update_sides();
   });
-  if (!setup_.by_hand && is_disconnected()) start_timeout();
+  const bool is_timer_due = setup_.times_first_cut() ? sides().splits() : is_disconnected();
+  if (is_timer_due && !setup_.by_hand) start_timeout();
 }
 
 void SplitBrainScenario::heal_link(NodeId a, NodeId b) {
@@ -97,6 +118,14 @@ void SplitBrainScenario::heal_link(NodeId a, NodeId b) {
     episode_.healed[link_index(a, b)] = true;
     return act([this, a, b] { protocol_.network().restore(a, b); });
   }
+  if (setup_.times_first_cut() && (a != 0 || b != episode_.timed_node)) {
+    // That replica still can't hear Node 1, so its timer runs on.
+    episode_.is_custom = true;
+    return act([this, a, b] {
+      protocol_.network().restore(a, b);
+      update_sides();
+    });
+  }
   // No timeout has expired, so go back to before the timer, with one cut fewer.
   has_writes ? heal() : start_over();
   episode_.ends = 0;
@@ -110,6 +139,7 @@ void SplitBrainScenario::start_timeout() {
     protocol_.partition({sides().side(true), sides().side(false)});
     for (const auto& [a, b] : links())
       before.connected(a, b) ? protocol_.network().restore(a, b) : protocol_.network().cut(a, b);
+    episode_.timed_node = sides().first_across();
     episode_.began = protocol_.now();
     episode_.ends = episode_.began + final_timeout + seconds(1);
   });
@@ -165,11 +195,21 @@ void SplitBrainScenario::heal() {
 }
 
 void SplitBrainScenario::resolve(std::optional<std::int64_t> balance) {
+  last_conflict_ = std::make_shared<Conflict>(Conflict{protocol_, episode_});
   act([this, &balance] {
     if (!(balance ? protocol_.keep(*balance) : protocol_.keep_last_write())) return;
     episode_.resolution = balance ? Resolution::manual : Resolution::last_write_wins;
     episode_.ends = protocol_.now() + 2 * longest_link + margin;
   });
+}
+
+void SplitBrainScenario::reopen_conflict() {
+  // The record already has the messages that were in flight then, so they arrive off screen.
+  LogCluster cluster = last_conflict_->cluster;
+  while (!cluster.quiet()) cluster.advance_to(cluster.next_event());
+  (void)cluster.take_trace();
+  replace(std::move(cluster));
+  episode_ = last_conflict_->episode;
 }
 
 bool SplitBrainScenario::can_heal() const {

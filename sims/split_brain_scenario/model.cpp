@@ -67,6 +67,9 @@ void SplitBrainScenario::declare() {
   declare_cluster();
   declare_moves();
   declare_link_heals();
+  controls_.button("choose-again", texts::choose_again, [this] { reopen_conflict(); })
+      .when([this] { return resolution() != Resolution::none; }, texts::nothing_chosen)
+      .place = ControlPlace::picture;
 }
 
 void SplitBrainScenario::declare_decision() {
@@ -150,6 +153,8 @@ void SplitBrainScenario::declare_moves() {
   Control& hold = controls_.toggle("hold-writes", texts::hold_writes, setup_.holds_writes);
   hold.place = ControlPlace::parameter;
   hold.changed = [this] { start_over(); };
+  controls_.toggle("eager-timer", texts::eager_timer, setup_.has_eager_timer).place =
+      ControlPlace::parameter;
 }
 
 void SplitBrainScenario::declare_link_heals() {
@@ -209,7 +214,7 @@ void SplitBrainScenario::record_new_events(Milliseconds at) {
       record_.mark(at, kind, id, words, lane);
     }
   };
-  const NodeId first = sides().splits() ? sides().first_across() : 1;
+  const NodeId first = episode_.timed_node;
   once(cluster().split() && timer() >= heartbeat_timeout, MarkKind::act, "timeout",
        fill(texts::heard_no_heartbeat, {{"node", node_name(first)}}), lane_of_node(first));
   record_role_changes(at);

@@ -12,12 +12,14 @@
 // The model also keeps each failover policy's latest outcome.
 //
 // Links can also be cut one at a time. The heartbeat timeout then waits until the network is in two
-// parts, or until the user starts it. The "other side" is the nodes that have lost their link to Node 1.
-// They can be healed one at a time too. After an election, the nodes sync once the last one is back.
+// parts, or until the user starts it (but see Setup::times_first_cut()). The "other side" is the nodes
+// that have lost their link to Node 1.
+// Links can be healed one at a time too. After an election, the nodes sync once the last one is back.
 
 #include <array>
 #include <bitset>
 #include <limits>
+#include <memory>
 #include <optional>
 
 #include "replication/log_cluster.hpp"
@@ -54,7 +56,14 @@ struct Setup {
   bool by_hand = false;
   /// Whether the user sends the writes once the election is over. The timeout still starts by itself.
   bool holds_writes = false;
+  bool has_eager_timer = false;
 
+  /// Whether the timeout starts as soon as a replica loses Node 1. A second cut can then come while it
+  /// runs, and only in this simplest cluster does that cut need no timeout of its own.
+  bool times_first_cut() const {
+    return has_eager_timer && !by_hand && size == Size::three &&
+           promotion == Promotion::timeout_only;
+  }
   bool writes_by_hand() const { return by_hand || holds_writes; }
   NodeId nodes() const { return size == Size::three ? 3 : 5; }
   /// The nodes on Node 1's side, or on the other side.
@@ -159,6 +168,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
 
   /// Whether the partition has healed, and its leaders have yet to agree.
   bool is_syncing() const { return !protocol_.split() && protocol_.leaders().size() > 1; }
+  /// Whether the leaders are comparing their logs, or have resolved a conflict between them.
+  bool is_merging() const { return is_syncing() || resolution() != Resolution::none; }
   /// Whether one node hears the other's heartbeats, which the protocol doesn't send as messages.
   bool has_heartbeat(NodeId from, NodeId to) const;
   /// Whether each client's leader lacks the other client's acknowledged write.
@@ -246,6 +257,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
     bool is_custom = false;  // links were cut one at a time
     Time began = 0;          // when the heartbeat timeout started
     Time ends = 0;           // the model stays active until then, even without events
+    NodeId timed_node = 1;   // the replica whose timeout expires first
     Time writes_at = never;
     std::bitset<std::size_t{max_nodes} * max_nodes> healed{};  // indexed by link_index()
     std::bitset<max_nodes> had_a{};  // the nodes whose log has ever held Write A
@@ -259,11 +271,19 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
         LogCluster::Role::replica, LogCluster::Role::replica};
   };
 
+  /// A conflict as it was just before it was resolved.
+  struct Conflict {
+    LogCluster cluster;
+    Episode episode;
+  };
+
   static LogCluster cluster_of(const Setup& setup, distributed::Generator rng);
   void begin_episode(distributed::Generator rng);
   void cut();
   void cut_link(NodeId a, NodeId b);
   void cut_before_timeout(const std::vector<std::pair<NodeId, NodeId>>& cuts);
+  void cut_after_timer_start(NodeId a, NodeId b);
+  void update_sides();
   void heal_link(NodeId a, NodeId b);
   static std::size_t link_index(NodeId a, NodeId b) { return std::size_t{a} * max_nodes + b; }
   bool is_cut(NodeId a, NodeId b) const { return b < setup_.nodes() && !protocol_.connected(a, b); }
@@ -275,6 +295,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void heal();
   /// Resolves the conflict with the given balance, or else with last-write-wins.
   void resolve(std::optional<std::int64_t> balance = {});
+  void reopen_conflict();
   bool can_cut() const { return is_fresh() && setup_.splits(); }
   /// Whether a cut can begin this episode or, once it has ended, the next.
   bool can_begin() const {
@@ -299,6 +320,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void record_role_changes(Milliseconds at);
   Idea next_idea() const;
   std::string status_while_cut() const;
+  std::string status_after_timeout() const;
   std::string status_of_writes() const;
   Reason reason_under_majority(NodeId node) const;
   std::string finding() const;
@@ -315,6 +337,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   mutable std::optional<Comparison> comparison_;  // a cache, unless compare_rules() has set it
   bool compared_ = false;
   Episode episode_;
+  std::shared_ptr<const Conflict> last_conflict_;  // shared, because checkpoints copy the model
 };
 
 /// An outcome as the metrics leaders, electedAfter, a, b and lost.
@@ -326,6 +349,9 @@ std::string tenths_text(double seconds);
 
 constexpr Text text_of(Fate fate) {
   return split_brain_scenario_texts::fates[static_cast<std::size_t>(fate)];
+}
+constexpr Text text_of(Promotion policy) {
+  return split_brain_scenario_texts::promotions[static_cast<std::size_t>(policy)].label;
 }
 /// "$500"
 inline std::string money(std::int64_t balance) {

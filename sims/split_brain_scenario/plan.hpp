@@ -41,19 +41,21 @@ struct Plan {
   Spot timer{}, idle_timer = timer;
   float timer_width = 190;
   Spot legend{};  // explains the heartbeat arrows where a label doesn't fit beside them
-  Spot verdict{}, banner{}, prompt{}, receipt{}, log{};
+  Spot verdict{}, banner{}, prompt{}, receipt{}, choose_again{}, log{};
   float log_width = 204;
   std::size_t log_entries = 3;
   ClientPlan client{};
   bool prompt_covers_clients = false;
-  bool has_low_logs = false;  // they are between the nodes, where the prompt and a power cut go
+  bool has_low_logs = false;  // they are between the nodes, where a power cut goes
+  bool logs_replace_writes = false;
 };
 
 struct Plans {
   Plan three, five;          // the cluster alone
   Plan bank;                 // the story's Ann and Ben
   Plan figure, five_figure;  // the Simulation view
-  Plan five_syncing = five_figure;
+  Plan merging = figure;     // the same, from the leaders' sync on
+  Plan five_merging = five_figure;
 };
 
 // clang-format off
@@ -77,13 +79,15 @@ constexpr Plans wide_plans{
     .figure = {.node_1 = {356, {178, 206}}, .node_3 = {644, {424, 600}}, .radius = {64, 82},
                .label_x = 362, .label_width = 226, .low_label_width = 230,
                .timer = {860, {168, 212}}, .timer_width = 170, .banner = {500, 42},
-               .prompt = {372, {286, 440}}, .receipt = {400, {316, 470}}, .log = {126, {20, 30}},
+               .prompt = {372, {286, 440}}, .receipt = {400, {316, 470}},
+               .choose_again = {654, {526, 722}}, .log = {126, {20, 30}},
                .log_width = 196, .client = wide_clients},
     .five_figure = {.node_1 = {400, {146, 176}}, .node_3 = {664, {324, 430}},
                     .node_4 = {500, {436, 620}}, .radius = {48, 60},
                     .label_x = 368, .label_width = 220, .low_label_width = 150,
                     .timer = {860, {168, 212}}, .timer_width = 170, .legend = {210, {528, 724}},
-                    .banner = {500, 40}, .prompt = {144, {286, 440}}, .log = {126, {20, 30}},
+                    .banner = {500, 40}, .prompt = {144, {286, 440}}, .receipt = {140, {286, 440}},
+                    .choose_again = {850, {480, 640}}, .log = {126, {20, 30}},
                     .log_width = 196, .client = wide_clients, .prompt_covers_clients = true}};
 
 constexpr ClientPlan narrow_clients{
@@ -109,7 +113,7 @@ constexpr Plans narrow_plans{
     .figure = {.node_1 = {132, {184, 218}}, .node_3 = {258, {354, 486}}, .radius = {37, 40},
                .label_x = 110, .label_width = 154, .low_label_width = 150, .lowest_label = Side::left,
                .timer = {320, {150, 186}}, .idle_timer = {82, {324, 440}}, .timer_width = 88,
-               .legend = {16, {388, 532}}, .banner = {195, {106, 130}}, .prompt = {98, {241, 350}},
+               .legend = {16, {388, 532}},
                .log = {66, {226, 286}}, .log_width = 112, .log_entries = 2,
                .client = narrow_clients, .has_low_logs = true},
     .five_figure = {.node_1 = {136, {184, 218}}, .node_3 = {300, {280, 380}},
@@ -117,10 +121,17 @@ constexpr Plans narrow_plans{
                     .label_x = 110, .label_width = 154, .low_label_width = 100, .lowest_label = Side::left,
                     .timer = {310, {346, 476}}, .timer_width = 88, .legend = {14, {390, 536}},
                     .client = narrow_clients},
-    .five_syncing = {.node_1 = {132, {88, 104}}, .node_3 = {340, {150, 220}},
+    .merging = {.node_1 = {132, {184, 218}}, .node_3 = {258, {354, 486}}, .radius = {37, 40},
+                .label_x = 110, .label_width = 210, .low_label_width = 150, .lowest_label = Side::left,
+                .legend = {16, {388, 532}}, .banner = {195, {110, 134}}, .prompt = {98, {241, 350}},
+                .receipt = {90, {240, 350}}, .choose_again = {326, {270, 356}},
+                .log = {127, {6, 14}}, .log_width = 128, .log_entries = 2,
+                .client = narrow_clients, .logs_replace_writes = true},
+    .five_merging = {.node_1 = {132, {88, 104}}, .node_3 = {340, {150, 220}},
                      .node_4 = {195, {180, 290}}, .radius = {24, 32},
                      .label_x = 110, .label_width = 154, .low_label_width = 100,
-                     .banner = {195, 28}, .prompt = {195, {216, 350}}}};
+                     .banner = {195, 28}, .prompt = {195, {216, 350}},
+                     .receipt = {110, {236, 366}}, .choose_again = {290, {300, 430}}}};
 // clang-format on
 
 }  // namespace microsims::split_brain

@@ -76,7 +76,8 @@ const Sim split_brain_scenario = sim_of<SplitBrainScenario, split_brain::SceneVi
      .texts = texts::all_texts,
      .step = 0.5,
      .first = "partition,heal,reset",
-     .first_screen_override = "partition,heal,resolve-lww,resolve-manual,manual-balance,reset",
+     .first_screen_override =
+         "partition,heal,resolve-lww,resolve-manual,manual-balance,promotion,reset",
      .questions = questions,
      .tasks = split_brain_scenario_story,
      .moments = moments,

@@ -35,17 +35,14 @@ StatusLine SplitBrainScenario::status_line() const {
   return line;
 }
 
-// A conflict leads to its two cures, and then to the trouble with fencing.
+// The tour heals a split brain, replays the partition with a majority quorum, and heals that too.
 Idea SplitBrainScenario::next_idea() const {
-  if (moving() || compared_ || is_healing() || !setup_.splits()) return {};
-  const bool has_shown_cost = replies_arrived() && (has_failed(0) || has_failed(1));
-  if (setup_.promotion == Promotion::majority)
-    return has_shown_cost ? Idea{texts::idea_fencing, "promotion=fencing,partition"} : Idea{};
-  if (setup_.promotion != Promotion::fencing)
-    return over() ? Idea{texts::idea_majority, "promotion=majority,partition"} : Idea{};
-  if (!has_shown_cost) return {};
-  if (sides().beside[1]) return {texts::idea_again, "reset"};
-  return {texts::idea_lone_node, "reset,promotion=fencing,nodes=3,beside-2=true,partition"};
+  if (compared_ || is_healing() || !setup_.splits()) return {};
+  if (cluster().split() && writes().size() == 2 && replies_arrived())
+    return {texts::idea_heal, "heal"};
+  if (moving() || !over()) return {};
+  if (setup_.promotion == Promotion::majority) return {stage_texts::story_start, "story"};
+  return {texts::idea_majority, "promotion=majority,partition"};
 }
 
 std::string SplitBrainScenario::status() const {
@@ -60,8 +57,11 @@ std::string SplitBrainScenario::status() const {
     if (!cluster().writes().empty()) return status_of_writes();
     if (!setup_.splits()) return texts::all_beside_node_1;
     if (compared_) return safe_rules();
-    if (setup_.beside == Setup{}.beside && setup_.nodes() == 3)
-      return fill(texts::one_account, {{"balance", money(initial_balance)}});
+    if (setup_.beside == Setup{}.beside && setup_.nodes() == 3) {
+      const bool is_specified = setup_.promotion == Promotion::timeout_only;
+      return fill(is_specified ? texts::one_account : texts::new_policy,
+                  {{"balance", money(initial_balance)}, {"policy", text_of(setup_.promotion)}});
+    }
     return fill(texts::next_partition,
                 {{"here", names_of(setup_.side(true))}, {"there", names_of(setup_.side(false))}});
   }
@@ -77,10 +77,10 @@ std::string SplitBrainScenario::status() const {
 
 std::string SplitBrainScenario::status_while_cut() const {
   const std::vector<NodeId> leaders = cluster().leaders();
-  const std::string first = node_name(sides().first_across());
+  const std::string first = node_name(episode_.timed_node);
   const bool by_votes = setup_.promotion == Promotion::majority;
   if (!decided()) {
-    if (timer() >= heartbeat_timeout) return texts::silent_too_long;
+    if (timer() >= heartbeat_timeout) return status_after_timeout();
     return fill(by_votes ? texts::will_ask : texts::no_longer_hears,
                 {{"first", first}, {"reached", reached_by(0).size()}, {"nodes", setup_.nodes()}});
   }
@@ -92,6 +92,12 @@ std::string SplitBrainScenario::status_while_cut() const {
               : by_votes         ? texts::old_one_stood_down
                                  : texts::one_leads,
               {{"leader", node_name(leaders.back())}});
+}
+
+std::string SplitBrainScenario::status_after_timeout() const {
+  const auto& fencing = cluster().fencing();
+  if (!fencing) return texts::silent_too_long;
+  return fill(texts::is_fencing, {{"node", node_name(fencing->by)}});
 }
 
 // Reports the writes that failed or, if none did, those that succeeded.

@@ -39,12 +39,15 @@ std::string new_leader(const SplitBrainScenario& model) {
 }
 
 Status wrong_policy(Promotion wanted) {
-  return miss(texts::needs_policy,
-              {{"policy", texts::promotions[static_cast<std::size_t>(wanted)].label}});
+  return miss(texts::needs_policy, {{"policy", text_of(wanted)}});
 }
 
 Status split_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  if (model.outcome().leaders > 1) return won(texts::split_result, {{"leader", new_leader(model)}});
+  if (model.outcome().leaders > 1) {
+    return won(model.cut_links() == 1 ? texts::split_result_partial : texts::split_result,
+               {{"leader", new_leader(model)}});
+  }
+  if (model.is_cutting() && !model.can_start_timeout()) return note(texts::all_hear_leader);
   return progress(attempt, model);
 }
 
@@ -163,7 +166,7 @@ const tasks::Story& split_brain_scenario_story() {
   static const tasks::Story story{
       .steps =
           {{.texts = texts::tasks::split(),
-            .settings = "hold-writes=true",
+            .settings = "hold-writes=true&eager-timer=true",
             .controls = "cut-*,heal,heal-*",
             .shows = show(Layout::nodes),
             .goal = goal<split_goal>,

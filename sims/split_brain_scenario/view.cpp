@@ -21,8 +21,9 @@ const Plan& plan_for(const Board& board, const SplitBrainScenario& model) {
   // Only a script can cause a conflict in a task without clients.
   if (board.has_layout(Layout::nodes) && !model.in_conflict())
     return five ? plans.five : plans.three;
-  if (five) return model.is_syncing() ? plans.five_syncing : plans.five_figure;
-  return board.has_layout(Layout::bank) ? plans.bank : plans.figure;
+  if (five) return model.is_merging() ? plans.five_merging : plans.five_figure;
+  if (board.has_layout(Layout::bank)) return plans.bank;
+  return model.is_merging() || model.has_changed_history() ? plans.merging : plans.figure;
 }
 
 struct Picture {
@@ -44,7 +45,7 @@ struct Picture {
   void draw() const {
     draw_partition();
     for (const auto& [a, b] : model.links()) draw_link_between(a, b);
-    if (is_figure || !has_receipt) label_heartbeats();
+    if (!has_receipt || (is_figure && !plan.legend)) label_heartbeats();
     for (const int client : {0, 1}) draw_writer(client);
     for (const NodeId node : all_nodes(cluster)) draw_node(node);
     for (const int client : {0, 1}) draw_log_of(client);
@@ -53,6 +54,8 @@ struct Picture {
     if (has_verdict) draw_verdict();
     if (has_receipt) draw_receipt();
     if (model.in_conflict()) draw_prompt();
+    if (plan.choose_again && model.resolution() != Resolution::none)
+      draw_chip(board, at(plan.choose_again), {texts::choose_again, {{"choose-again", {}}}});
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }
 
@@ -67,7 +70,7 @@ struct Picture {
   }
   bool shows(int client) const {
     return plan.client.feet && board.shows(client == 0 ? Part::client_a : Part::client_b) &&
-           !(plan.prompt_covers_clients && model.is_syncing());
+           !(plan.prompt_covers_clients && (model.is_syncing() || (five && has_receipt)));
   }
   Text name_of(int client) const {
     return is_figure ? texts::writes[client].label : texts::people[client];
@@ -242,6 +245,8 @@ struct Picture {
 
   // A power cut takes a separate network, so its wire bends around the link, away from the nodes.
   [[gnu::noinline]] void draw_power_cut(NodeId by, NodeId node) const {
+    // Only the story introduces that network. In the figure, the wire leaves with its envelope.
+    if (is_figure && !cluster.up(node)) return;
     const Point from = at(by), to = at(node), middle = between(from, to, 0.5f);
     const Point side = (to - from).unit().normal() * (3.6f * em);
     const Point hub = between(at(0), between(at(1), at(2), 0.5f), 0.66f);
@@ -273,7 +278,7 @@ struct Picture {
   }
 
   void draw_log_of(int client) const {
-    if (!plan.log || (plan.has_low_logs && model.in_conflict())) return;
+    if (!plan.log) return;
     if (!is_figure && has_receipt && model.over()) return;  // the final statement replaces the logs
     const NodeId node = model.target_of(client);
     Log log{.top = side_of(client)(at(plan.log)),
@@ -297,7 +302,7 @@ struct Picture {
     const Mirror side = side_of(client);
     const Fate fate = model.fate_seen_by(client);
     const bool is_sent = fate != Fate::unsent;
-    if (is_sent && !model.is_syncing())
+    if (is_sent && !model.is_syncing() && !plan.logs_replace_writes)
       draw_wire(board, client_route(client), Color::write, !is_figure && model.over());
     if (!is_sent && !is_figure) draw_idle_wire(board, client_route(client), true);
     const bool is_wronged = model.is_wronged(client) || (shows_damage && model.has_diverged());
@@ -311,6 +316,7 @@ struct Picture {
                                                    .faces_left = client == 1,
                                                    .is_bust = plan.client.is_bust});
     if (is_figure) board.text(below(person.bounds, 0.35f), texts::people[client]);
+    if (plan.logs_replace_writes) return;
     if (is_sent) return draw_write(client, person);
     if (!model.setup().writes_by_hand()) return;
     offer(person.bounds, {texts::sends[client], {{texts::send_ids[client], {}}}, Color::write},

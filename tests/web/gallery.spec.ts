@@ -31,7 +31,7 @@ async function openCluster(page: Page, url = '/'): Promise<Frame> {
 /** Cuts off the leader, and waits out the election timeout. */
 async function makeTwoLeaders(cluster: Frame, way: 'click' | 'tap' = 'click'): Promise<void> {
   for (const link of ['cut-1-2', 'cut-1-3']) await target(cluster, link)[way]();
-  await expect.poll(() => cluster.evaluate(() => microsim.state())).toMatchObject({ phase: 'partitioned' });
+  await expect.poll(() => cluster.evaluate(() => microsim.state())).toMatchObject({ split: true });
   await advance(cluster, 11);
 }
 

@@ -91,7 +91,7 @@ TEST_CASE("The Simulation view shows what the specification names", "[split-brai
        fill(texts::log_of, {{"node", "Node 2"}}), brief_entry(texts::write_b, 750)});
   SceneAfter{"", "partition ... heal ..."}.shows(
       {texts::conflict_detected, texts::which_wins, texts::last_write_wins,
-       texts::manual_resolution,
+       texts::manual_resolution, brief_entry(texts::write_a, 500), brief_entry(texts::write_b, 750),
        fill(texts::either, {{"first", money(500)}, {"second", money(750)}})});
   SceneAfter{"", "partition ... heal ... manual-balance=640 resolve-manual ..."}.shows(
       {brief_entry(texts::manual_brief, 640)});

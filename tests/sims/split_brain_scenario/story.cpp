@@ -33,9 +33,10 @@ Text outcome_of(std::string_view task, std::string_view script) {
 
 TEST_CASE("Cutting off any node makes two leaders, and the result names the new one",
           "[split-brain-scenario][tasks]") {
-  CHECK(outcome_of("split", "cut-1-2 ...") == texts::keep_cutting);
   for (const auto& [script, leader] : {std::pair{"partition ...", "Node 2"},
                                        {"cut-1-2 cut-1-3 ...", "Node 2"},
+                                       {"cut-1-3 cut-1-2 ...", "Node 2"},
+                                       {"cut-1-3 +4000 cut-1-2 ...", "Node 3"},
                                        {"cut-1-2 cut-2-3 ...", "Node 2"},
                                        {"cut-1-3 cut-2-3 ...", "Node 3"}}) {
     Session session{bank_sim(), 1};
@@ -44,6 +45,15 @@ TEST_CASE("Cutting off any node makes two leaders, and the result names the new 
     CHECK(task_words(session.tasks()).sentence == fill(texts::split_result, {{"leader", leader}}));
     CHECK(bank_in(session.model()).cluster().leaders().size() == 2);
   }
+}
+
+TEST_CASE("In the first step, a replica times out 10 seconds after it loses Node 1",
+          "[split-brain-scenario][tasks]") {
+  CHECK(outcome_of("split", "cut-2-3 ...") == texts::all_hear_leader);
+  CHECK(outcome_of("split", "cut-1-2 +9900").empty());
+  CHECK(outcome_of("split", "cut-1-2 +10000") == texts::split_result_partial);
+  CHECK(outcome_of("split", "cut-1-2 +6000 cut-1-3 +4000") == texts::split_result);
+  CHECK(outcome_of("split", "cut-1-2 cut-1-3 +6000 heal-1-3 +4000") == texts::split_result_partial);
 }
 
 TEST_CASE("The first step reports a heal only after one", "[split-brain-scenario][tasks]") {
@@ -61,7 +71,7 @@ TEST_CASE("A link that was healed can be cut again at once", "[split-brain-scena
 
 TEST_CASE("Healing one link stops the timer, and cutting it again restarts it",
           "[split-brain-scenario][tasks]") {
-  CHECK(outcome_of("split", "cut-1-2 cut-1-3 +9000 heal-1-2 ...") == texts::keep_cutting);
+  CHECK(outcome_of("majority", "cut-1-2 cut-1-3 +9000 heal-1-2 ...") == texts::keep_cutting);
   CHECK(outcome_of("split", "cut-1-2 cut-1-3 +9000 heal-1-2 cut-1-2 +9000").empty());
   CHECK(outcome_of("split", "cut-1-2 cut-1-3 +9000 heal-1-2 cut-2-3 ...") == texts::split_result);
 }

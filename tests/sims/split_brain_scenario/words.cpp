@@ -90,32 +90,6 @@ TEST_CASE("The status line names every fenced node", "[split-brain-scenario]") {
              {{"nodes", "Nodes 1, 3 and 5"}, {"count", 3}, {"write", texts::write_a}}));
 }
 
-TEST_CASE("After a conflict, the status line leads to a majority and then to fencing",
-          "[split-brain-scenario]") {
-  for (const char* answer : {"resolve-lww", "resolve-manual"}) {
-    const auto session = play::open(played_split_brain, "?do=partition@0,heal@16&at=20");
-    const auto sim = [&]() -> auto& {
-      return play::model_of<SplitBrainScenario>(*session);
-    };
-    const auto follow = [&](Text label) {
-      REQUIRE(sim().status_line().idea.label == label.view());
-      REQUIRE_FALSE(session->follow(sim().status_line().idea));
-      REQUIRE_FALSE(session->advance(30));
-    };
-    CHECK(sim().status_line().idea.label.empty());
-    press(*session, answer);
-    REQUIRE_FALSE(session->advance(30));
-    follow(texts::idea_majority);
-    CHECK((sim().outcome().a == Fate::refused && sim().outcome().b == Fate::confirmed));
-    follow(texts::idea_fencing);
-    CHECK(sim().nodes_in(LogCluster::Role::down) == std::vector<NodeId>{0});
-    follow(texts::idea_lone_node);
-    CHECK(sim().nodes_in(LogCluster::Role::down) == std::vector<NodeId>{0, 1});
-    follow(texts::idea_again);
-    CHECK_THAT(sim().status_line().news, HasSentence(texts::one_account));
-  }
-}
-
 TEST_CASE("The model says who was wronged, and whether the stored balance is correct",
           "[split-brain-scenario]") {
   const auto resolved = [](const char* answer, const char* balance) {
