@@ -66,8 +66,8 @@ export class Extras {
     this.timelineToggle.addEventListener('click', () => {
       this.isTimelineOpen = !this.isTimelineOpen;
       actions.refresh();
-      // A board doesn't shrink below its minimum, so in a low frame the timeline opens below the edge.
-      this.page.scrollTop += Math.max(0, timeline.getBoundingClientRect().bottom - innerHeight);
+      // The timeline may open below the edge of a low frame, or of the host's window.
+      if (this.isTimelineOpen) timeline.scrollIntoView({ block: 'nearest' });
     });
   }
 

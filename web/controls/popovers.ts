@@ -1,11 +1,11 @@
 // What the page's popovers share. Most of them are part of the page where there is room, and open from a button elsewhere.
 
-/** Makes a popover open just above `anchor`, at its end. popups.css reads --bottom. */
-export function openAbove(popover: HTMLElement, anchor: HTMLElement): void {
+/** Makes a popover open just above an edge of `anchor`, at its end. popups.css reads --bottom. */
+export function openAbove(popover: HTMLElement, anchor: HTMLElement, edge: 'top' | 'bottom' = 'top'): void {
   const place = () => {
-    const { left, top, right } = anchor.getBoundingClientRect();
+    const { left, right, [edge]: y } = anchor.getBoundingClientRect();
     const inset = document.dir === 'rtl' ? left : document.documentElement.clientWidth - right;
-    popover.style.setProperty('--bottom', `${Math.max(0, innerHeight - top) + 4}px`);
+    popover.style.setProperty('--bottom', `${Math.max(0, innerHeight - y) + 4}px`);
     popover.style.setProperty('--end', `${inset}px`);
   };
   popover.classList.add('above');

@@ -21,6 +21,7 @@ export class Settings {
     const { button, popover } = this;
     this.row = new Row(popover, actions);
     button.popoverTargetElement = popover;
+    if (document.querySelector('.specified')) this.addHeading();
     popover.addEventListener('beforetoggle', (event) => {
       const opens = (event as ToggleEvent).newState === 'open';
       if (opens) {
@@ -33,7 +34,8 @@ export class Settings {
     const starts = '.as-figure .button:not([data-id=step]) > [aria-disabled=false]';
     popover.addEventListener('click', ({ target }) => (target as Element).matches(starts) && close(popover), true);
     addEventListener('resize', () => popover.matches(':popover-open') && this.measureStage());
-    openAbove(popover, requireElement('.specified .story, .page:not(.specified) .extras'));
+    if (document.querySelector('.specified')) openAbove(popover, requireElement('.stage'), 'bottom');
+    else openAbove(popover, requireElement('.extras'));
   }
 
   show(controls: Control[]): void {
@@ -42,6 +44,22 @@ export class Settings {
     if (!this.popover.matches(':popover-open')) return;
     this.row.show(controls);
     if (!controls.length) this.popover.hidePopover();
+  }
+
+  /** A figure's Settings button disappears with its menu, so the popover takes the focus and has a close button. */
+  private addHeading(): void {
+    const { popover } = this;
+    const closeButton = element(
+      'button',
+      { type: 'button', className: 'round', ariaLabel: say('close_settings'), onclick: () => close(popover) },
+      '×',
+    );
+    popover.append(element('div', { className: 'heading' }, say('settings'), closeButton));
+    popover.tabIndex = -1;
+    popover.addEventListener(
+      'toggle',
+      () => popover.matches(':popover-open') && popover.focus({ preventScroll: true }),
+    );
   }
 
   /** In a low frame, popups.css puts the popover beside the stage. */

@@ -109,6 +109,7 @@ export class Stage {
     if (tab === 'experiments') this.experiments.open();
     else if (tab === 'messages') this.actions.set('diagram', true);
     else this.actions.set(this.openTab === 'messages' ? 'diagram' : 'explore', false);
+    this.element.scrollIntoView({ block: 'nearest' }); // most of a frame may be off screen
   }
 
   private moveBetweenTabs(event: KeyboardEvent): void {

@@ -621,8 +621,21 @@ val render_task_picture(const std::string& id, int width, int height, float pixe
   return val::take_ownership(copy_pixels(still->pixels.data(), still->width, still->height));
 }
 
+Still printout_options(int width, float pixel_ratio, bool dark) {
+  return {.width = width,
+          .pixel_ratio = pixel_ratio,
+          .dark = dark,
+          .for_print = true,
+          .fills_frame = true};
+}
+
+val render_printout(int width, float pixel_ratio, bool dark) {
+  const Bitmap still = render_still(*session, printout_options(width, pixel_ratio, dark));
+  return val::take_ownership(copy_pixels(still.pixels.data(), still.width, still.height));
+}
+
 float printed_height(int width, float pixel_ratio) {
-  return still_height(*session, {width, pixel_ratio, false, true});
+  return still_height(*session, printout_options(width, pixel_ratio, false));
 }
 
 void set_dark(bool dark) {
@@ -724,6 +737,7 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("pointed", &hover_target_json);
   function("picture", &render_picture);
   function("taskPicture", &render_task_picture);
+  function("printout", &render_printout);
   function("printedHeight", &printed_height);
   function("setDark", &set_dark);
   function("setMoreContrast", &set_more_contrast);

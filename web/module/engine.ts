@@ -159,7 +159,9 @@ export interface Engine {
    * Returns null if there is no such hands-on task, or if a side would exceed 4,096 pixels.
    */
   taskPicture(id: string, width: number, height: number, pixelRatio: number, dark: boolean): Picture | null;
-  /** The height of picture() on paper, in CSS pixels. */
+  /** Like picture(), for printing or saving. A figure is as tall as its frame in a book. */
+  printout(width: number, pixelRatio: number, dark: boolean): Picture;
+  /** The height of printout(), in CSS pixels. */
   printedHeight(width: number, pixelRatio: number): number;
   setDark(dark: boolean): void;
   setMoreContrast(more: boolean): void;

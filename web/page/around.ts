@@ -25,6 +25,7 @@ import type { Narration, Narrator } from './story/narration';
 import { StoryNarrator } from './story/story';
 import { ViewSwitch } from './story/view-switch';
 import { addStyles } from './styles';
+import { trackSidewaysPhone, trackVisiblePart } from './visible-part';
 import type { Actions } from '../controls/widgets';
 
 /** The content of around.css, inserted by the bundler. */
@@ -105,6 +106,10 @@ export class PageUi {
     this.reader = new ScreenReaderView(summary, engine, (text) => this.layout.timeline.announces(text));
     const help = new Help({ title: document.title, about: summary, sim, engine, parameters });
     requireElement('main').append(help.dialog);
+    if (embedded) {
+      trackVisiblePart();
+      trackSidewaysPhone();
+    }
     if (document.querySelector('.guided')) engine.showChips(true); // an author's steps may name any of them
     requireElement('#canvas').setAttribute('aria-describedby', 'words');
     sim.rectOf = (control) => this.layout.rectOf(control);

@@ -155,13 +155,14 @@ async function startSim(): Promise<void> {
   const playsScenario = parameters.playsFromStart && !parameters.guide && !parameters.isScored;
   ui.isNarratorLoading = playsScenario;
   closeMenu = () => engine.closeMenu();
-  if (!screen.unavailable) printAsPicture(engine, main);
+  const parseParameters = (search: string) => new Parameters(search);
+  if (!screen.unavailable) printAsPicture(engine, main, parseParameters);
   const collapsedHeight = getPrintHeight();
   getPrintHeight = () =>
     document.querySelector('#messages:not([hidden]), #experiments:not([hidden])')
       ? measurePrintedHeight(engine)
       : collapsedHeight;
-  answerPrintRequests(engine, loadOtherSim, (search) => new Parameters(search));
+  answerPrintRequests(engine, loadOtherSim, parseParameters);
 
   let isLoaded = !canMoveEarly;
   const update = () => {

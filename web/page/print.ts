@@ -3,7 +3,7 @@
 import { repairedQuery } from '../common/url';
 import { element, requireElement } from '../common/element';
 import type { PrintRequest } from '../common/print-request';
-import type { Engine } from '../module/engine';
+import type { Engine, Page } from '../module/engine';
 import { meta } from '../module/meta';
 import { language } from '../common/language';
 import type { Parameters } from './api/parameters';
@@ -12,22 +12,63 @@ import { currentScale } from '../screen/scale';
 const PAPER_WIDTH = 700; // fits between the margins of A4 and Letter
 const PIXEL_RATIO = 2;
 
+/** Nobody can press a button on paper, so an untouched figure is printed with the result of these. */
+const TELLING_PRESSES: Record<string, string[]> = {
+  'consistent-hash-ring': ['add-node'],
+  'gossip-protocol-spread': ['start'],
+  'quorum-calculator': ['simulate-write', 'simulate-read'],
+  'replication-topology-comparison': ['write-all'],
+  'split-brain-scenario': ['partition'],
+};
+const SECONDS_PER_PRESS = 120; // the sim stops sooner, once it is idle
+
+type ParseParameters = (search: string) => Parameters;
+
 function render(engine: Engine, width: number, dark: boolean): HTMLCanvasElement {
-  const picture = engine.picture(width, PIXEL_RATIO, dark, true);
+  const picture = engine.printout(width, PIXEL_RATIO, dark);
   const canvas = element('canvas', { width: picture.width, height: picture.height });
   canvas.getContext('2d')!.putImageData(new ImageData(picture.data, picture.width, picture.height), 0, 0);
   return canvas;
+}
+
+function isUntouchedFigure(engine: Engine): boolean {
+  const { isSpecified, view, touched } = JSON.parse(engine.page()) as Page;
+  return isSpecified && view === 'simulation' && !touched;
+}
+
+/** Renders a sim for paper in a session of its own, which leaves the reader's run alone. */
+function renderAside(engine: Engine, sim: string, parameters: Parameters): HTMLCanvasElement {
+  engine.visit(sim, parameters.seed);
+  if (!parameters.timeline) engine.leaveTimelineOut();
+  parameters.beginWith(engine);
+  parameters.play(engine);
+  parameters.openStory(engine);
+  if (isUntouchedFigure(engine)) {
+    for (const id of TELLING_PRESSES[sim] ?? []) {
+      engine.press(id); // does nothing if the author's settings disable the button
+      engine.advance(SECONDS_PER_PRESS);
+    }
+  }
+  const picture = render(engine, PAPER_WIDTH, false);
+  engine.comeBack();
+  return picture;
+}
+
+function renderOwnSim(engine: Engine, parseParameters: ParseParameters): HTMLCanvasElement {
+  if (!isUntouchedFigure(engine)) return render(engine, PAPER_WIDTH, false);
+  const { query } = JSON.parse(engine.link('settings')) as { query: string };
+  return renderAside(engine, meta('microsim'), parseParameters(query));
 }
 
 // Lines break differently at another pixel ratio, so measure at the one that is printed.
 export const measurePrintedHeight = (engine: Engine): number => engine.printedHeight(PAPER_WIDTH, PIXEL_RATIO);
 
 /** Replaces the sim with a picture while the page is being printed (see page.css). */
-export function printAsPicture(engine: Engine, main: HTMLElement): void {
+export function printAsPicture(engine: Engine, main: HTMLElement, parseParameters: ParseParameters): void {
   let printout: HTMLElement | undefined;
   addEventListener('beforeprint', () => {
     printout?.remove();
-    printout = render(engine, PAPER_WIDTH, false);
+    printout = renderOwnSim(engine, parseParameters);
     printout.className = 'paper';
     main.append(printout);
   });
@@ -38,7 +79,7 @@ export function printAsPicture(engine: Engine, main: HTMLElement): void {
 export function answerPrintRequests(
   engine: Engine,
   loadSim: (sim: string) => void,
-  parseParameters: (search: string) => Parameters,
+  parseParameters: ParseParameters,
 ): void {
   addEventListener('microsim-paper', ({ detail }: CustomEventInit<PrintRequest>) => {
     const url = new URL(detail!.address);
@@ -50,13 +91,7 @@ export function answerPrintRequests(
     // Render only if both sims are in English, because the other sim's translation isn't loaded.
     if (language() !== 'en' || /&lang=(?!en$)/.test(parameters.displayQuery)) return;
     loadSim(sim);
-    engine.visit(sim, parameters.seed);
-    if (!parameters.timeline) engine.leaveTimelineOut();
-    parameters.beginWith(engine);
-    parameters.play(engine);
-    parameters.openStory(engine);
-    detail!.picture = render(engine, PAPER_WIDTH, false);
-    engine.comeBack();
+    detail!.picture = renderAside(engine, sim, parameters);
   });
 }
 

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <utility>
 
+#include "stage/cast/board.hpp"
 #include "stage/diagrams/metrics.hpp"
 #include "stage/raster/rasterizer.hpp"
 #include "stage/scene/scene.hpp"
@@ -14,8 +15,36 @@ namespace {
 
 constexpr float still_margin = 12;
 
+bool is_full_figure(const Session& session, const Still& still) {
+  return still.fills_frame && session.sim().is_specified && !session.tasks().is_in_task() &&
+         session.page().panel() == Panel::none;
+}
+
+int scene_height_of(const Session& session, const Still& still) {
+  if (still.scene_height > 0) return still.scene_height;
+  if (!is_full_figure(session, still)) return height_of(session, scene_pane);
+  constexpr int narrowest_wide_board = 600;
+  const float shape = still.width < narrowest_wide_board
+                          ? cast::tallest_narrow_board / cast::narrow_board.width
+                          : cast::tallest_wide_board / cast::wide_board.width;
+  return static_cast<int>(shape * static_cast<float>(still.width));
+}
+
+// A figure's caption has the settings under its scene, and any others that aren't at their default.
+bool belongs_in_caption(const Session& session, const Control& control, const Model& by_default) {
+  if (control.prompt) return false;  // the scene shows the answer
+  const Control* original = by_default.controls().find(control.id);
+  return session.page().on_first_screen(control) ||
+         (original && original->value() != control.value());
+}
+
 // Summarizes the settings that affect the run, leaving out playback and display controls.
-std::string settings_summary(const Session& session) {
+std::string settings_summary(const Session& session, const Still& still) {
+  std::unique_ptr<Model> default_figure;
+  if (is_full_figure(session, still)) {
+    default_figure = session.sim().make_model(1);
+    (void)InitialSettings{1, session.sim().defaults}.apply_to(*default_figure);
+  }
   std::string text;
   for (const Control* control : session.controls()) {
     const bool shown =
@@ -23,6 +52,7 @@ std::string settings_summary(const Session& session) {
         (control->place == ControlPlace::explore && session.page().panel() == Panel::experiments);
     if (!shown || control->kind == ControlKind::button) continue;
     if (is_listed(control->id, "explore,question,speed,pause")) continue;
+    if (default_figure && !belongs_in_caption(session, *control, *default_figure)) continue;
     append(text, {text.empty() ? "" : "  ·  ", control->value_text
                                                    ? labeled(control->label, control->value_text())
                                                    : command_label(*control, control->value())});
@@ -60,8 +90,7 @@ float draw_answer(const Canvas& canvas, const Box& column, float y, const Answer
   return draw_answer_table(canvas, column, y, answer.table);
 }
 
-float draw_settings(const Canvas& canvas, const Box& column, float y, const Session& session) {
-  const std::string text = settings_summary(session);
+float draw_settings(const Canvas& canvas, const Box& column, float y, const std::string& text) {
   const auto lines =
       static_cast<float>(canvas.wrap_lines(text, column.width, TextSize::small).size());
   const float height = std::ceil(lines * canvas.line_height(TextSize::small) * 1.12f) + 16;
@@ -106,9 +135,11 @@ RenderOptions draw_still(DrawContext& context, const Session& session, const Sti
     y = std::ceil(draw_answer(canvas, column, y, answer_of(session, pane, still.for_print)));
     draw_pane(pane, height_of(session, pane));
   };
-  draw_pane(scene_pane, still.scene_height ? still.scene_height : height_of(session, scene_pane));
+  draw_pane(scene_pane, scene_height_of(session, still));
   draw_pane(messages_pane, height_of(session, messages_pane));
-  y = draw_settings(canvas, column, y, session);
+  const std::string settings = settings_summary(session, still);
+  if (!settings.empty() || !is_full_figure(session, still))
+    y = draw_settings(canvas, column, y, settings);
   for (Pane pane = first_question_pane; pane < scene.panes(); ++pane) {
     const Question& question = session.page().questions()[pane - first_question_pane];
     if (!question.answer || !session.page().is_open(question)) continue;

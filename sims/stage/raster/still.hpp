@@ -16,6 +16,8 @@ struct Still {
   int scene_height = 0;        // in CSS pixels; 0 for the default
   std::string_view caption{};  // replaces the status line
   bool shows_chips = false;    // see Scene::shows_chips
+  /// Gives a figure its tallest board, and leaves out the hidden settings that nobody has changed.
+  bool fills_frame = false;
 };
 
 Bitmap render_still(const Session& session, const Still& still);

@@ -400,6 +400,7 @@ export function play(engine, runFrame, width) {
   for (let frame = 0; frame < 10; ++frame) runFrame();
   engine.picture(width, 2, true, true);
   engine.picture(width, 1, false, false);
+  engine.printout(width, 1, false);
   engine.printedHeight(width, 2);
   const link = new URLSearchParams(JSON.parse(engine.link('moment')).query);
   engine.reset();

@@ -26,6 +26,10 @@ export class ViewSwitch {
     if (this.shown === view + hasSwitch + isNarrated) return;
     this.shown = view + hasSwitch + isNarrated;
     if (hasSwitch !== this.element.hasChildNodes()) this.element.replaceChildren(...(hasSwitch ? this.buttons : []));
+    const focused = this.buttons.find((button) => button === document.activeElement);
     showView(isNarrated ? 'simulation' : view, isNarrated);
+    // A figure hides the button that leads to it.
+    if (focused && !focused.checkVisibility())
+      this.buttons.find((button) => button !== focused)?.focus({ preventScroll: true });
   }
 }

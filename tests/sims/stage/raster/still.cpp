@@ -30,3 +30,14 @@ TEST_CASE("A still picture has title, sentence and settings, and grows by what i
   CHECK(still(post, "?question=price").height > plain.height + 100);
   CHECK(still(post, "?diagram=true").height == plain.height + 240);
 }
+
+TEST_CASE("A printed figure lists a hidden setting only once it has changed", "[still]") {
+  Sim figure = post;
+  figure.is_specified = true;
+  figure.first = "send";
+  const auto height = [&](std::string_view link) {
+    return still_height(*play::open(figure, link), {.fills_frame = true});
+  };
+  CHECK(height("") > 600);
+  CHECK(height("?lanes=4") > height(""));
+}
