@@ -85,7 +85,7 @@ std::vector<std::string> Figure::follow_tour() {
   std::vector<std::string> followed;
   while (true) {
     for (int second = 0; second < long_enough && link().commands.empty(); ++second) wait(1);
-    if (link().commands.empty()) return followed;
+    if (link().commands.empty() || offers_story()) return followed;
     if (followed.size() == 3) FAIL(moves_ << ": a fourth link, '" << link().label << "'");
     followed.push_back(link().label);
     follow_link();
@@ -105,7 +105,7 @@ void Figure::play_at_random(std::uint32_t seed, int moves) {
 
 void Figure::move_at_random(distributed::Generator& rng) {
   const auto one_in = [&rng](std::uint32_t n) { return distributed::uniform_below(rng, n) == 0; };
-  if (!link().commands.empty() && one_in(2)) {
+  if (!link().commands.empty() && !offers_story() && one_in(2)) {
     follow_link();
     return;
   }
@@ -123,6 +123,10 @@ void Figure::move_at_random(distributed::Generator& rng) {
 }
 
 void Figure::use_control_at_random(const std::string& id, distributed::Generator& rng) {
+  if (id == "clear-run") {
+    use(id);
+    return;
+  }
   finish_animation_before(id);
   const Control* control = session_->find(id);
   REQUIRE(control);
@@ -143,8 +147,8 @@ void Figure::finish_animation_before(const std::string& control) {
 
 std::optional<Error> Figure::give(const Command& command) {
   const std::string time = format_link_time(session_->model().now());
-  if (auto error =
-          command.value ? session_->set(command.id, *command.value) : session_->press(command.id))
+  if (auto error = command.value ? session_->set(command.id, *command.value)
+                                 : session_->follow({.commands = command.id}))
     return error;
   append(moves_, {as_logged(command), "@", time});
   INFO(moves_);

@@ -37,7 +37,7 @@ class Figure {
   /// Called with a fresh picture after each move, and whenever time has passed.
   std::function<void()> check = [] {};
   /// The controls that random play uses, at first the model's on the first screen. Add others, such
-  /// as "reset" or a setting, if the tally understands them.
+  /// as "clear-run" (the Reset button) or a setting, if the tally understands them.
   Ids controls;
 
   // Moves. As in a page, one that has to wait for an animation finishes it first.
@@ -51,8 +51,8 @@ class Figure {
   void wait(double seconds);
   /// Waits until the model is idle, or for `long_enough` if it never is.
   void settle();
-  /// Waits for each link and follows it, until none is offered. Returns their labels. More than
-  /// three fail the test.
+  /// Waits for each link and follows it, until none is left but the story's. Returns their labels.
+  /// More than three fail the test.
   std::vector<std::string> follow_tour();
   /// Uses `controls`, targets and links, at rest, during animations and twice in a row. Ends settled.
   void play_at_random(std::uint32_t seed, int moves);
@@ -62,6 +62,7 @@ class Figure {
   /// The status line, without its link.
   std::string said() const;
   microsims::Idea link() const;
+  bool offers_story() const { return link().commands == "story"; }
   /// The scene's text and pieces, in the order of drawing.
   const std::vector<microsims::Canvas::OccupiedArea>& drawn() const;
   const std::vector<microsims::Canvas::Target>& targets() const;
