@@ -45,7 +45,7 @@ struct Picture {
   void draw() const {
     draw_partition();
     for (const auto& [a, b] : model.links()) draw_link_between(a, b);
-    if (!has_receipt || (is_figure && !plan.legend)) label_heartbeats();
+    if (!has_receipt || (is_figure && !five && !plan.legend)) label_heartbeats();
     for (const int client : {0, 1}) draw_writer(client);
     for (const NodeId node : all_nodes(cluster)) draw_node(node);
     for (const int client : {0, 1}) draw_log_of(client);
