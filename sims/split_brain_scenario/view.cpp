@@ -277,6 +277,14 @@ struct Picture {
     }
   }
 
+  std::string logged_write(int client, std::int64_t balance) const {
+    // Above the banner, an entry has no room for a second line.
+    const bool is_too_long =
+        plan.logs_replace_writes &&
+        !board.fits(brief_entry(name_of(client), balance), plan.log_width - 0.9f * em);
+    return brief_entry(is_too_long ? texts::people[client] : name_of(client), balance);
+  }
+
   void draw_log_of(int client) const {
     if (!plan.log) return;
     if (!is_figure && has_receipt && model.over()) return;  // the final statement replaces the logs
@@ -288,7 +296,7 @@ struct Picture {
     for (const LogClusterEntry& entry : cluster.log(node)) {
       const int writer = entry.node == 0 ? 0 : 1;
       const bool is_lost = entry.write > 0 && model.is_lost(writer);
-      log.entries.push_back({entry.write > 0 ? brief_entry(name_of(writer), entry.value)
+      log.entries.push_back({entry.write > 0 ? logged_write(writer, entry.value)
                                              : model.description_of(entry, Length::brief),
                              is_lost || model.in_conflict() ? Color::bad : Color::write,
                              is_lost ? Icon::cross : Icon::none});
