@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "replication_topology_comparison/ledger.hpp"
 #include "stage/text/text.hpp"
 
 namespace microsims {
@@ -14,8 +15,6 @@ using distributed::simulation::Happening;
 using distributed::simulation::Latency;
 using distributed::simulation::milliseconds;
 using distributed::simulation::never;
-
-constexpr std::int64_t usual_deposit = 100;
 
 void set_latencies(Database& database, const World& world, bool has_local_clients) {
   auto& network = database.network();
@@ -53,7 +52,8 @@ Clusters::Clusters(const World& world, const Rules& rules, Generator& rng)
                    .r = rules.r,
                    .write_targets = rules.write_to_all ? World::nodes : rules.w,
                    .policy = rules.policy,
-                   .anti_entropy_interval = milliseconds(80)},
+                   .anti_entropy_interval = milliseconds(80),
+                   .skips_down_nodes = rules.skips_down_nodes},
                   Generator{rng()}) {
   for (const Topology topology : all_topologies) {
     // In a multi-leader database, each leader has its own clients nearby.
@@ -84,7 +84,7 @@ std::vector<BalanceVersion> Clusters::siblings(Topology topology, NodeId node) c
       const auto count = [&](NodeId leader) {
         return static_cast<std::uint32_t>(sibling.clock.at(leader));
       };
-      versions.push_back({sibling.write, sibling.value, {count(leaders[0]), count(leaders[1])}});
+      versions.push_back({sibling.write, {count(leaders[0]), count(leaders[1])}});
     }
   }
   if (versions.size() < 2) return {};
@@ -111,9 +111,11 @@ bool Clusters::has_undecided() const {
 
 std::string Clusters::value(Topology topology, NodeId node) const {
   const std::vector<BalanceVersion> versions = siblings(topology, node);
-  if (versions.empty()) return phrase({of(topology).value(node)});
-  const auto [less, more] = std::minmax(versions[0].value, versions[1].value);
-  return phrase({less, " | ", more});
+  const Ledger ledger{*this, topology};
+  if (versions.empty()) return phrase({ledger.balance(node)});
+  const std::int64_t first = ledger.balance_after(versions[0].write);
+  const std::int64_t second = ledger.balance_after(versions[1].write);
+  return phrase({std::min(first, second), " | ", std::max(first, second)});
 }
 
 std::span<const Conflict> Clusters::conflicts(Topology topology) const {
@@ -133,35 +135,13 @@ Figures Clusters::expected(Topology topology) const {
   return multi_.law(multi_.takers().empty() ? world_.home() : multi_.takers().back());
 }
 
-// The balance that this client's next deposit will be added to.
-std::int64_t Clusters::balance_for(Topology topology, std::size_t from) const {
-  if (topology == Topology::leaderless) return leaderless_.latest_value();
-  const bool is_single = topology == Topology::single_leader;
-  if (!is_single && rules_.policy == ConflictPolicy::crdt) return 0;  // a write is just the amount
-  const NodeId leader = is_single ? single_.leader() : leaders[from];
-  const Database& database = of(topology);
-  const Time latency = is_single ? world_.from_client(leader) : milliseconds(World::beside_ms);
-  std::int64_t balance = database.value(leader);
-  for (const WriteRecord& write : database.writes()) {
-    const bool is_for_leader = is_single || multi_.takers()[write.number - 1] == leader;
-    if (is_for_leader && write.sent_at + latency > now()) balance = std::max(balance, write.value);
-  }
-  return balance;
-}
-
-// The nth write brings the balance to at least n × $100, so no two writes store the same value.
-std::int64_t Clusters::next_amount(Topology topology, std::size_t from) const {
-  const auto number = static_cast<std::int64_t>(deposits(topology).size() + 1);
-  return std::max(number * usual_deposit - balance_for(topology, from), usual_deposit);
-}
-
 void Clusters::deposit(Topology topology, const Deposit& deposit, std::vector<NodeId> targets) {
-  const std::int64_t value = balance_for(topology, deposit.client) + deposit.amount;
   deposits_[static_cast<std::size_t>(topology)].emplace_back(deposit).single_leader =
       single_.leader();
-  if (topology == Topology::single_leader) single_.write(value);
-  if (topology == Topology::multi_leader) multi_.write(leaders[deposit.client], value);
-  if (topology == Topology::leaderless) leaderless_.write(value, std::move(targets));
+  if (topology == Topology::single_leader) single_.write(deposit.amount);
+  if (topology == Topology::multi_leader) multi_.write(leaders[deposit.client], deposit.amount);
+  if (topology == Topology::leaderless)
+    leaderless_.write(leaderless_.latest_value() + deposit.amount, std::move(targets));
 }
 
 void Clusters::write(Topology topology) {
@@ -172,24 +152,19 @@ void Clusters::write(Topology topology) {
     from = world_.regions ? world_.client_in_b : multi_.writes().size() % 2;
     if (!up(leaders[from]) && up(leaders[1 - from])) from = 1 - from;
   }
-  deposit(topology, {next_amount(topology, from), from});
+  deposit(topology, {amounts[0], from});
 }
 
 void Clusters::write_to_first_node(Topology topology) {
   std::vector<NodeId> targets{World::all.begin(), World::all.end()};
   if (!rules_.write_to_all) targets.resize(rules_.w);
-  deposit(topology, {next_amount(topology, 0), 0}, std::move(targets));
+  deposit(topology, {amounts[0], 0}, std::move(targets));
 }
 
 void Clusters::write_concurrently(Topology topology) {
-  const Deposit a{next_amount(topology, 0), 0};
-  if (topology == Topology::multi_leader) {
-    deposit(topology, a);
-    deposit(topology, {next_amount(topology, 1), 1, true});
-    return;
-  }
-  const Deposit b{a.amount + usual_deposit, 1, true};
-  if (topology == Topology::single_leader) {
+  const Deposit a{amounts[0], 0};
+  const Deposit b{amounts[1], 1, true};
+  if (topology != Topology::leaderless) {
     deposit(topology, a);
     deposit(topology, b);
     return;
@@ -230,12 +205,12 @@ Clusters::Rejection Clusters::rejection(Topology topology, std::size_t from, Nod
 }
 
 void Clusters::carry(Topology topology, std::size_t from, NodeId node) {
-  const std::int64_t amount = carried_amounts[from];
+  const std::int64_t amount = amounts[from];
   if (topology == Topology::single_leader) return deposit(topology, {amount, from});
   if (const std::size_t write = unfinished_write(from); write && topology == Topology::leaderless)
     return leaderless_.extend(static_cast<std::uint32_t>(write), from, node);
   if (topology == Topology::multi_leader) {
-    multi_.write(node, balance_for(topology, node == leaders[1]) + amount);
+    multi_.write(node, amount);
   } else {
     const std::size_t count = rules_.holds_copies   ? 1
                               : rules_.write_to_all ? World::nodes
@@ -251,14 +226,16 @@ void Clusters::keep(std::size_t which) {
   for (const Topology topology : all_topologies) {
     const std::vector<BalanceVersion> versions = undecided(topology);
     if (versions.empty()) continue;
+    const std::uint32_t chosen = versions[which].write;
     std::size_t from = 0;
     if (topology == Topology::multi_leader) {
       from = up(leaders[0]) && !siblings(topology, leaders[0]).empty() ? 0 : 1;
-      multi_.resolve(leaders[from], versions[which].value);
+      multi_.resolve(leaders[from], 0);
     } else {
-      leaderless_.write(versions[which].value);
+      leaderless_.write(leaderless_.writes()[chosen - 1].value);
     }
-    deposits_[static_cast<std::size_t>(topology)].push_back({0, from});
+    deposits_[static_cast<std::size_t>(topology)].push_back(
+        {.amount = 0, .client = from, .chosen_version = chosen});
   }
 }
 
@@ -282,7 +259,10 @@ Clusters::Payload Clusters::payload(MessageId message) const {
 }
 
 Clusters::Payload Clusters::payload_of(Topology topology, const Packet& packet) {
-  if (packet.from < client && packet.to < client) return {0, of(topology).value(packet.from)};
+  if (packet.from < client && packet.to < client) {
+    if (packet.kind != DatabaseMessageKind::data) return {};
+    return {0, Ledger{*this, topology}.balance(packet.from)};
+  }
   const bool is_request = packet.from >= client;
   const NodeId node = is_request ? packet.to : packet.from;
   const std::vector<Deposit>& all = deposits(topology);

@@ -11,6 +11,8 @@
 // A node that crashes is down in all three. Only the single-leader database fails over. All times
 // are on the network's clock.
 //
+// A leader is sent only a deposit's amount. To get a balance, ask the Ledger.
+//
 // While copies are held, the links between nodes are closed. Delivering a copy opens its link until
 // the database is idle again, so the protocols themselves run unchanged.
 
@@ -41,6 +43,8 @@ struct Rules {
   std::size_t w = 3, r = 3;   // the leaderless quorums
   bool write_to_all = false;  // whether a leaderless write goes to all nodes instead of W
   bool holds_copies = false;  // whether nodes update each other only on request
+  bool skips_down_nodes =
+      false;  // whether a leaderless client picks its W nodes among the live ones
 };
 
 /// A write as its client sees it.
@@ -49,7 +53,8 @@ struct Deposit {
   std::size_t client;   // 0 for Ann, 1 for Ben
   /// Whether it was sent together with the previous write.
   bool is_concurrent = false;
-  NodeId single_leader = 0;  // the one at the time
+  NodeId single_leader = 0;          // the one at the time
+  std::uint32_t chosen_version = 0;  // the sibling that a resolution keeps
 };
 
 class Clusters {
@@ -63,7 +68,8 @@ class Clusters {
   enum class Rejection { none, cut_off, down, not_leader };
 
   static constexpr int failover_ms = 150;
-  static constexpr std::int64_t carried_amounts[] = {100, 200};  // each client's, for carry()
+  static constexpr std::int64_t amounts[] = {
+      100, 200};  // Ann's and Ben's. A lone client deposits the first.
   static constexpr NodeId client = World::nodes;  // clients are numbered after the nodes
   static constexpr NodeId leaders[] = {0, 2};     // in the multi-leader database
 
@@ -78,6 +84,7 @@ class Clusters {
   const distributed::replication::MultiLeader& multi() const { return multi_; }
   const SiblingStore& leaderless() const { return leaderless_; }
 
+  distributed::replication::ConflictPolicy policy() const { return rules_.policy; }
   Time now() const { return single_.now(); }
   bool up(NodeId node) const { return single_.up(node); }
   /// One for each of the database's writes.
@@ -119,6 +126,7 @@ class Clusters {
   void write_concurrently(Topology topology);
   /// The application keeps the first or second sibling, wherever it has a choice.
   void keep(std::size_t which);
+  void set_skips_down_nodes(bool skips) { leaderless_.set_skips_down_nodes(skips); }
   /// Crashes or restarts a node.
   void set_up(NodeId node, bool up);
 
@@ -183,12 +191,10 @@ class Clusters {
   Database& sender(MessageId message) {
     return of(all_topologies[(message - 1) % all_topologies.size()]);
   }
-  std::int64_t balance_for(Topology topology, std::size_t from) const;
   void set_link(Topology topology, NodeId a, NodeId b, bool is_open);
   void set_links(Topology topology, bool are_open);
   void resume_replication(Topology topology);
   void close_idle_links();
-  std::int64_t next_amount(Topology topology, std::size_t from) const;
   void deposit(Topology topology, const Deposit& deposit, std::vector<NodeId> targets = {});
   Payload payload_of(Topology topology, const Packet& packet);
 

@@ -89,6 +89,9 @@ void ReplicationTopologyComparison::declare_writes() {
     self.protocol_.write_to_first_node(Topology::single_leader);
     self.protocol_.write_to_first_node(Topology::multi_leader);
   }).when([this] { return !full() && !protocol_.moving(Topology::single_leader); }, why_busy);
+  // Starting over would draw new random numbers, and every page sets this when it opens.
+  controls_.toggle("skip-down-nodes", texts::skip_down_nodes, rules_.skips_down_nodes).changed =
+      [this] { protocol_.set_skips_down_nodes(rules_.skips_down_nodes); };
   controls_.place(ControlPlace::parameter, first_hidden);
 }
 
@@ -96,10 +99,10 @@ bool ReplicationTopologyComparison::are_both_leaders_up() const {
   return protocol_.up(Clusters::leaders[0]) && protocol_.up(Clusters::leaders[1]);
 }
 
-bool ReplicationTopologyComparison::full() const {
+std::size_t ReplicationTopologyComparison::write_count() const {
   std::size_t writes = 0;
   for (const Topology topology : all_topologies) writes += protocol_.of(topology).writes().size();
-  return writes >= request_limit;
+  return writes;
 }
 
 void ReplicationTopologyComparison::declare_hands_on() {

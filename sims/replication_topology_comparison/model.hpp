@@ -2,7 +2,7 @@
 // The same write in three topologies: how long the client waits, how long the replicas lag, and
 // what happens when a node crashes or two clients write at once.
 //
-//   controls ──► Rules, World ──► Clusters (three databases) ──► TopologyOutcome ──► scene, status, description
+//   controls ──► Clusters (three databases) ──► Ledger ──► TopologyOutcome ──► scene, status, description
 
 #include <array>
 #include <string>
@@ -47,6 +47,7 @@ class ReplicationTopologyComparison
   const World& world() const { return world_; }
   const Rules& rules() const { return rules_; }
   const Clusters& clusters() const { return protocol_; }
+  Ledger ledger(Topology topology) const { return {protocol_, topology}; }
   TopologyOutcome outcome(Topology topology) const {
     return outcome_of(protocol_, rules_, topology);
   }
@@ -87,18 +88,22 @@ class ReplicationTopologyComparison
  private:
   explicit ReplicationTopologyComparison(distributed::Generator rng);
   ReplicationTopologyComparison(const World& world, distributed::Generator rng);
-  bool full() const;
+  std::size_t write_count() const;
+  bool full() const { return write_count() >= request_limit; }
+  bool is_healthy() const;
   bool are_both_leaders_up() const;
   std::optional<double> latency_ms(Topology topology) const;
-  struct Status {
-    std::string news;
-    Idea idea{};
-  };
-  Status status() const;
-  /// About all three topologies, if one sentence can cover them.
-  std::optional<Status> status_of_comparison() const;
-  Status status_of_writes() const;
-  Status status_without_quorum() const;
+  bool have_leaders_overlapped() const;
+  Idea next_stop_of_tour() const;
+  std::string news() const;
+  std::string news_of_race() const;
+  std::string news_of_comparison() const;
+  std::string news_of_write(Topology topology) const;
+  Text sentence_about_write(Topology topology) const;
+  Text sentence_in_flight(Topology topology) const;
+  Text sentence_about_loss(Topology topology) const;
+  Text sentence_with_ack(Topology topology) const;
+  Text sentence_without_ack(Topology topology) const;
   void carry(std::size_t client, NodeId node);
   void declare_hands_on();
   void declare_writes();

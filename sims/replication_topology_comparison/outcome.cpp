@@ -11,9 +11,18 @@ using distributed::replication::WriteRecord;
 
 namespace {
 
-bool is_kept(const Clusters& clusters, const WriteRecord& write) {
-  return std::any_of(World::all.begin(), World::all.end(),
-                     [&](NodeId node) { return clusters.up(node) && write.had(node); });
+bool is_gone(DepositFate fate) {
+  return fate == DepositFate::lost || fate == DepositFate::stranded;
+}
+
+std::string loss_text(const Ledger& ledger) {
+  return fill(texts::fate_lost, {{"amount", dollars_text(ledger.total(DepositFate::lost))}});
+}
+
+Text cause_of_loss(const Clusters& clusters, Topology topology) {
+  if (topology != Topology::single_leader) return texts::fate_superseded;
+  const bool is_acknowledged = clusters.single().writes().back().acknowledged_at <= clusters.now();
+  return is_acknowledged ? texts::fate_in_failover : texts::fate_never_acknowledged;
 }
 
 std::string vector_text(const BalanceVersion& version) {
@@ -25,7 +34,7 @@ std::string balance_text(std::int64_t dollars) {
 }
 
 std::optional<TopologyOutcome> conflict_outcome(const Clusters& clusters, const Rules& rules,
-                                                Topology topology) {
+                                                Topology topology, const Ledger& ledger) {
   if (const auto versions = clusters.undecided(topology); !versions.empty()) {
     return TopologyOutcome{TopologyOutcome::conflict, Tone::bad, texts::fate_conflict,
                            fill(texts::fate_vectors, {{"first", vector_text(versions[0])},
@@ -35,13 +44,9 @@ std::optional<TopologyOutcome> conflict_outcome(const Clusters& clusters, const 
   const auto* conflict = clusters.last_conflict(topology);
   if (!conflict || conflict->second != deposits.size()) return std::nullopt;
 
-  const std::string balance = balance_text(clusters.of(topology).value(conflict->found_by));
-  if (conflict->winner) {
-    return TopologyOutcome{
-        TopologyOutcome::overwritten, Tone::bad,
-        fill(texts::fate_lost, {{"amount", dollars_text(deposits[conflict->loser() - 1].amount)}}),
-        balance};
-  }
+  const std::string balance = balance_text(ledger.balance(conflict->found_by));
+  if (conflict->winner && ledger.fate(conflict->loser()) == DepositFate::lost)
+    return TopologyOutcome{TopologyOutcome::overwritten, Tone::bad, loss_text(ledger), balance};
   if (rules.policy != ConflictPolicy::crdt) return std::nullopt;
   return TopologyOutcome{TopologyOutcome::merged, Tone::good, texts::fate_merged, balance};
 }
@@ -59,11 +64,12 @@ std::string write_text(const Clusters& clusters, Topology topology, std::size_t 
 }
 
 std::string balances_text(const Clusters& clusters, Topology topology) {
+  const Ledger ledger{clusters, topology};
   std::vector<std::int64_t> balances;
   for (const NodeId node : World::all) {
-    balances.push_back(clusters.of(topology).value(node));
+    balances.push_back(ledger.balance(node));
     for (const BalanceVersion& version : clusters.siblings(topology, node))
-      balances.push_back(version.value);
+      balances.push_back(ledger.balance_after(version.write));
   }
   const auto [least, most] = std::minmax_element(balances.begin(), balances.end());
   return fill(*least == *most ? texts::all_hold : texts::balance_range,
@@ -79,50 +85,40 @@ std::optional<double> both_leaders_ms(const Clusters& clusters) {
   return distributed::simulation::to_milliseconds(both - write.sent_at);
 }
 
-bool has_latest_write(const Clusters& clusters, Topology topology, NodeId node) {
-  const auto& writes = clusters.of(topology).writes();
-  return !writes.empty() && !writes.back().lost && clusters.up(node) && writes.back().had(node);
-}
-
-int acknowledged_losses(const Clusters::Database& database) {
-  int losses = 0;
-  for (const WriteRecord& write : database.writes()) losses += write.lost && write.confirmed;
-  return losses;
-}
-
 int live_copies(const Clusters& clusters, Topology topology) {
+  const Ledger ledger{clusters, topology};
   int copies = 0;
-  for (const NodeId node : World::all) copies += has_latest_write(clusters, topology, node);
+  for (const NodeId node : World::all) copies += ledger.has_latest(node);
   return copies;
 }
 
 Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t client) {
   const std::size_t number = clusters.last_write_of(topology, client);
-  if (number == 0)
-    return {.amount = Clusters::carried_amounts[client], .remark = texts::says_please};
+  if (number == 0) return {.amount = Clusters::amounts[client], .remark = texts::says_please};
   const WriteRecord& write = clusters.of(topology).writes()[number - 1];
   const std::int64_t amount = clusters.deposits(topology)[number - 1].amount;
   const bool is_leaderless = topology == Topology::leaderless;
   // Until a failover, a write that only a crashed leader has could come back.
   const bool is_pending = topology == Topology::single_leader && clusters.is_failover_pending();
+  const Ledger ledger{clusters, topology};
+  const bool is_lost = ledger.fate(number) == DepositFate::lost;
   const bool is_stranded =
-      !is_kept(clusters, write) && write.copies(clusters.now()) > 0 && clusters.single().live() > 0;
+      ledger.fate(number) == DepositFate::stranded && clusters.single().live() > 0;
   const auto* conflict = clusters.last_conflict(topology);
-  Receipt receipt{
-      .write = number,
-      .amount = amount,
-      .before = is_leaderless ? clusters.leaderless().base(number) : write.value - amount,
-      .after = write.value,
-      .acks = is_leaderless ? clusters.leaderless().acknowledgments(number) : 0,
-      .is_in_hand = is_leaderless && clusters.unfinished_write(client) > 0 && !write.lost,
-      .is_acknowledged = write.acknowledged_at <= clusters.now(),
-      .is_gone = !is_pending && (write.lost || is_stranded),
-      .has_won = conflict && conflict->winner == number};
+  Receipt receipt{.write = number,
+                  .amount = amount,
+                  .before = ledger.balance_before(number),
+                  .after = ledger.balance_after(number),
+                  .acks = is_leaderless ? clusters.leaderless().acknowledgments(number) : 0,
+                  .is_in_hand = is_leaderless && clusters.unfinished_write(client) > 0 && !is_lost,
+                  .is_acknowledged = write.acknowledged_at <= clusters.now(),
+                  .is_gone = !is_pending && (is_lost || is_stranded),
+                  .has_won = conflict && conflict->winner == number};
   const bool is_undecided = !clusters.undecided(topology).empty();
   receipt.standing = receipt.is_gone                            ? Receipt::wronged
                      : receipt.is_acknowledged && !is_undecided ? Receipt::safe
                                                                 : Receipt::uncertain;
-  receipt.fate = write.lost && conflict    ? texts::ticket_discarded
+  receipt.fate = is_lost && conflict       ? texts::ticket_discarded
                  : receipt.is_gone         ? texts::ticket_gone
                  : receipt.has_won         ? texts::ticket_wins
                  : receipt.is_acknowledged ? texts::ticket_acknowledged
@@ -131,7 +127,7 @@ Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t clie
   receipt.remark = !receipt.is_acknowledged ? texts::says_waiting
                    : receipt.is_gone        ? texts::says_lost
                                             : texts::says_saved;
-  receipt.entry = write.lost        ? texts::entry_lower
+  receipt.entry = is_lost           ? texts::entry_lower
                   : receipt.has_won ? texts::entry_higher
                   : is_undecided    ? texts::entry_kept
                                     : texts::entry_counted;
@@ -151,9 +147,10 @@ Text part_in_deposit(const Clusters& clusters, Topology topology, NodeId node) {
 }
 
 TopologyOutcome verdict_of(const Clusters& clusters, const Rules& rules, Topology topology) {
+  const Ledger ledger{clusters, topology};
   std::int64_t missing = 0;
   for (const WriteRecord& write : clusters.of(topology).writes()) {
-    if (write.confirmed && (write.lost || !is_kept(clusters, write)))
+    if (write.confirmed && is_gone(ledger.fate(write.number)))
       missing += clusters.deposits(topology)[write.number - 1].amount;
   }
   if (missing > 0 &&
@@ -161,11 +158,11 @@ TopologyOutcome verdict_of(const Clusters& clusters, const Rules& rules, Topolog
     return {TopologyOutcome::lost, Tone::bad,
             fill(texts::fate_lost, {{"amount", dollars_text(missing)}})};
   if (const auto versions = clusters.undecided(topology); !versions.empty()) {
-    const Text question =
-        versions[0].value == versions[1].value ? texts::fate_conflict : texts::either_balance;
+    const std::int64_t first = ledger.balance_after(versions[0].write);
+    const std::int64_t second = ledger.balance_after(versions[1].write);
+    const Text question = first == second ? texts::fate_conflict : texts::either_balance;
     return {TopologyOutcome::conflict, Tone::bad,
-            fill(question, {{"first", dollars_text(versions[0].value)},
-                            {"second", dollars_text(versions[1].value)}})};
+            fill(question, {{"first", dollars_text(first)}, {"second", dollars_text(second)}})};
   }
   if (outcome_of(clusters, rules, topology).kind != TopologyOutcome::merged ||
       clusters.moving(topology))
@@ -176,37 +173,32 @@ TopologyOutcome verdict_of(const Clusters& clusters, const Rules& rules, Topolog
 TopologyOutcome outcome_of(const Clusters& clusters, const Rules& rules, Topology topology) {
   const auto& writes = clusters.of(topology).writes();
   if (writes.empty()) return {};
-  if (const auto outcome = conflict_outcome(clusters, rules, topology)) return *outcome;
+  const Ledger ledger{clusters, topology};
+  if (const auto outcome = conflict_outcome(clusters, rules, topology, ledger)) return *outcome;
 
   const auto& write = writes.back();
   const Deposit& deposit = clusters.deposits(topology).back();
-  const bool is_acknowledged = write.acknowledged_at <= clusters.now();
-  if (write.lost) {
-    return {TopologyOutcome::lost, Tone::bad,
-            fill(texts::fate_lost, {{"amount", dollars_text(deposit.amount)}}),
-            topology != Topology::single_leader ? texts::fate_superseded
-            : is_acknowledged                   ? texts::fate_in_failover
-                                                : texts::fate_never_acknowledged};
-  }
+  if (ledger.fate(write.number) == DepositFate::lost)
+    return {TopologyOutcome::lost, Tone::bad, loss_text(ledger), cause_of_loss(clusters, topology)};
   const int copies = live_copies(clusters, topology);
   const std::string where = fill(texts::fate_copies, {{"copies", copies}});
-  if (!is_acknowledged && !clusters.moving(topology) && !clusters.has_held_copies(topology)) {
+  if (ledger.is_unanswered()) {
     return {TopologyOutcome::unanswered, Tone::bad, texts::fate_unanswered, where};
   }
   if (write.copies(clusters.now()) == 0) return {};
   if (copies == 0)
     return {TopologyOutcome::stranded, Tone::plain, texts::fate_stranded, texts::fate_on_dead};
   if (deposit.amount == 0) {
-    return {TopologyOutcome::resolved, Tone::plain, texts::fate_resolved,
-            fill(texts::fate_kept, {{"balance", dollars_text(write.value)}})};
+    return {
+        TopologyOutcome::resolved, Tone::plain, texts::fate_resolved,
+        fill(texts::fate_kept, {{"balance", dollars_text(ledger.balance_after(write.number))}})};
   }
   if (deposit.is_concurrent) {
     // Elsewhere, it is too early to say: no node has seen both writes yet.
     if (topology != Topology::single_leader) return {};
-    const auto& first = writes[writes.size() - 2];
-    if (first.copies(clusters.now()) > 0 && !first.lost) {
+    if (ledger.fate(write.number - 1) == DepositFate::kept) {
       return {TopologyOutcome::ordered, Tone::good, texts::fate_no_conflict,
-              balance_text(write.value)};
+              balance_text(ledger.balance_after(write.number))};
     }
   }
   if (copies == 1) {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "replication_topology_comparison/clusters.hpp"
+#include "replication_topology_comparison/ledger.hpp"
 #include "stage/model/metric.hpp"
 
 namespace microsims {
@@ -54,10 +54,6 @@ std::string write_text(const Clusters& clusters, Topology topology, std::size_t 
 std::string balances_text(const Clusters& clusters, Topology topology);
 /// How long the last multi-leader write took to reach both leaders, if it has.
 std::optional<double> both_leaders_ms(const Clusters& clusters);
-/// Whether the node is up and holds the database's latest write.
-bool has_latest_write(const Clusters& clusters, Topology topology, NodeId node);
-/// How many acknowledged writes the database has lost.
-int acknowledged_losses(const Clusters::Database& database);
 /// How many live nodes have the database's latest write.
 int live_copies(const Clusters& clusters, Topology topology);
 

@@ -86,7 +86,22 @@ void SiblingStore::extend(std::uint32_t write, std::size_t from, NodeId node) {
   simulation_.send(client(from), node, {Kind::write, write, request.clock});
 }
 
+SiblingStore::NodeSet SiblingStore::with_live_stand_ins(NodeSet targets) const {
+  for (NodeId node = 0; node < node_count; ++node) {
+    if (!targets[node] || up(node)) continue;
+    NodeId spare = 0;
+    while (spare < node_count && (targets[spare] || !up(spare))) ++spare;
+    if (spare == node_count) break;
+    targets[node] = false;
+    targets[spare] = true;
+  }
+  return targets;
+}
+
 void SiblingStore::send_write(std::size_t from, std::int64_t value, Request request) {
+  if (options_.skips_down_nodes) request.targets = with_live_stand_ins(request.targets);
+  if (const auto read = siblings_at(request.clock); !read.empty())
+    request.parent = read.back().write;
   const std::uint32_t number = begin_write(value).number;
   ++request.clock[from];
   request.client = from;
@@ -112,7 +127,7 @@ void SiblingStore::restart(NodeId node) {
 // the newest write that a clock covers and the one before it can be siblings.
 std::vector<BalanceVersion> SiblingStore::siblings_at(const Clock& clock) const {
   const auto sibling = [this](std::size_t i) {
-    return BalanceVersion{writes_[i].number, writes_[i].value, requests_[i].clock};
+    return BalanceVersion{writes_[i].number, requests_[i].clock};
   };
   for (std::size_t i = requests_.size(); i-- > 0;) {
     if (!covers(clock, requests_[i].clock)) continue;
@@ -125,8 +140,9 @@ std::vector<BalanceVersion> SiblingStore::siblings_at(const Clock& clock) const 
 std::int64_t SiblingStore::value_at(const Clock& clock) const {
   const std::vector<BalanceVersion> versions = siblings_at(clock);
   if (versions.empty()) return 0;
-  if (versions.size() == 1 || options_.policy != ConflictPolicy::crdt) return versions.back().value;
-  return versions[0].value + versions[1].value - requests_[versions[0].write - 1].base;
+  const std::int64_t newest = writes_[versions.back().write - 1].value;
+  if (versions.size() == 1 || options_.policy != ConflictPolicy::crdt) return newest;
+  return newest + writes_[versions[0].write - 1].value - base(versions[0].write);
 }
 
 std::uint32_t SiblingStore::version(NodeId node) const {

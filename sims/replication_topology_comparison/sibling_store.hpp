@@ -30,7 +30,6 @@ using ClientCounts = std::array<std::uint32_t, 2>;
 /// One version of the balance.
 struct BalanceVersion {
   std::uint32_t write;  // its number
-  std::int64_t value;
   ClientCounts clock;
 };
 
@@ -50,6 +49,8 @@ class SiblingStore final : public distributed::replication::Cluster<SiblingStore
     std::size_t write_targets;  // how many nodes each write is sent to
     distributed::replication::ConflictPolicy policy;
     Time anti_entropy_interval;
+    bool skips_down_nodes =
+        false;  // whether a client replaces a target that is down with a live one
   };
 
   SiblingStore(const Options& options, distributed::Generator rng);
@@ -62,6 +63,7 @@ class SiblingStore final : public distributed::replication::Cluster<SiblingStore
   /// The client reads from R nodes, starting with the first target, and adds an amount. The read
   /// misses the other client's latest write whenever a read quorum can.
   void add(std::size_t from, std::int64_t amount, const std::vector<NodeId>& targets);
+  void set_skips_down_nodes(bool skips) { options_.skips_down_nodes = skips; }
   /// Sends a write to one more node.
   void extend(std::uint32_t write, std::size_t from, NodeId node);
 
@@ -85,6 +87,8 @@ class SiblingStore final : public distributed::replication::Cluster<SiblingStore
   bool differ(NodeId a, NodeId b) const { return clocks_[a] != clocks_[b]; }
   /// The value that the client read before it made this write.
   std::int64_t base(std::size_t write) const { return requests_[write - 1].base; }
+  /// The newest write that this value includes, or 0.
+  std::uint32_t parent(std::size_t write) const { return requests_[write - 1].parent; }
   /// What the node returned to that read, if add() made the write and asked this node.
   std::optional<std::int64_t> read_result(std::size_t write, NodeId node) const {
     return requests_[write - 1].read_results[node];
@@ -114,11 +118,13 @@ class SiblingStore final : public distributed::replication::Cluster<SiblingStore
     std::int64_t base;  // the value that the client read before it wrote
     NodeSet targets{}, acknowledged_by{};
     std::size_t client = 0;
+    std::uint32_t parent = 0;
     std::array<std::optional<std::int64_t>, node_count> read_results{};
   };
 
   std::size_t asked() const override { return options_.r; }
   void send_write(std::size_t from, std::int64_t value, Request request);
+  NodeSet with_live_stand_ins(NodeSet targets) const;
   bool can_miss_last_write(std::size_t from, NodeId first_asked) const;
   void acknowledge(NodeId node, std::uint32_t write);
   void merge(NodeId node, const Clock& clock);

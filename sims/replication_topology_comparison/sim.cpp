@@ -128,6 +128,7 @@ const Sim replication_topology_comparison = sim_of<ReplicationTopologyComparison
      .questions = questions,
      .tasks = replication_topology_comparison_story,
      .moments = moments,
+     .defaults = "skip-down-nodes=true",
      .has_board = true,
      .shows = show(topology_scene::Layout::compared),
      .is_specified = true});

@@ -1,4 +1,4 @@
-// The figure's status line, and the ideas that lead from a comparison to a conflict and on to a crash.
+// The figure's status line, and its tour: one write, two concurrent ones, and those two with a CRDT.
 
 #include <algorithm>
 
@@ -11,210 +11,226 @@ namespace {
 
 namespace texts = replication_topology_comparison_texts;
 
-std::vector<int> crashed_nodes(const Clusters& clusters) {
+std::string_view last_command(const Record& record, std::string_view except = "") {
+  for (auto mark = record.marks().rbegin(); mark != record.marks().rend(); ++mark) {
+    if (mark->command && mark->id != except) return mark->id;
+  }
+  return {};
+}
+
+// Whether a node has fallen behind in Multi-Leader because its leader is down.
+bool has_orphaned_replica(const Clusters& clusters) {
+  const Ledger ledger{clusters, Topology::multi_leader};
+  return std::any_of(World::all.begin(), World::all.end(), [&](NodeId node) {
+    return ledger.is_behind(node) && !clusters.up(clusters.multi().leader_of(node));
+  });
+}
+
+Text effect_of_crashes(const Clusters& clusters, Topology topology) {
+  if (topology == Topology::leaderless) return texts::no_failover_leaderless;
+  if (topology == Topology::single_leader) return clusters.failover() ? texts::now_leads : Text{};
+  return texts::leaders_left[clusters.up(Clusters::leaders[0]) + clusters.up(Clusters::leaders[1])];
+}
+
+std::string news_of_crashes(const Clusters& clusters, Topology topology) {
   std::vector<int> down;
   for (const NodeId node : World::all) {
     if (!clusters.up(node)) down.push_back(static_cast<int>(node) + 1);
   }
-  return down;
-}
-
-// The commands that set each crashed node's switch: "node-1=true,node-3=true,".
-std::string switch_crashed(const Clusters& clusters, const char* is_up) {
-  std::string commands;
-  for (const int node : crashed_nodes(clusters)) append(commands, {"node-", node, "=", is_up, ","});
-  return commands;
-}
-
-Idea restart(const Clusters& clusters) {
-  return {fill(texts::idea_restart, {{"count", crashed_nodes(clusters).size()}}),
-          switch_crashed(clusters, "true")};
-}
-
-// What to try after a write: a comparison if all nodes are up, and otherwise the end of the outage.
-Idea idea_after_write(const Clusters& clusters) {
-  return clusters.single().live() == World::nodes ? Idea{texts::write_all, "write-all"}
-                                                  : restart(clusters);
+  return joined(
+      fill(texts::nodes_down, {{"count", down.size()}, {"numbers", list_of_numbers(down)}}),
+      fill(effect_of_crashes(clusters, topology), {{"node", clusters.single().leader() + 1}}));
 }
 
 }  // namespace
 
 StatusLine ReplicationTopologyComparison::status_line() const {
   if (full()) return {.news = full_run, .control = "reset"};
-  if (record_.marks().empty() && !moving() && protocol_.single().live() == World::nodes &&
-      !protocol_.is_cable_cut())
+  if (record_.marks().empty() && !moving() && is_healthy())
     return {.news = texts::opening, .control = "simulate-write"};
-  auto [news, idea] = status();
-  return {.news = std::move(news),
-          .control = "simulate-write",
-          .idea = moving() ? Idea{} : std::move(idea)};
+  return {.news = news(), .control = "simulate-write", .idea = next_stop_of_tour()};
+}
+
+bool ReplicationTopologyComparison::is_healthy() const {
+  return protocol_.single().live() == World::nodes && !protocol_.is_cable_cut();
+}
+
+// Each stop starts from $0, so that the panels can be compared. That would also undo a crash or a
+// choice that is pending, so the tour waits for the reader to deal with those.
+[[gnu::noinline]] Idea ReplicationTopologyComparison::next_stop_of_tour() const {
+  if (moving() || !is_healthy() || rules_.holds_copies || protocol_.has_undecided()) return {};
+  if (protocol_.deposits(topology_).empty()) return {};
+  const std::vector<Deposit>& deposits = protocol_.deposits(Topology::multi_leader);
+  const bool has_raced = std::any_of(deposits.begin(), deposits.end(),
+                                     [](const Deposit& each) { return each.is_concurrent; });
+  if (has_raced && rules_.policy == distributed::replication::ConflictPolicy::crdt)
+    return {stage_texts::story_start, "story"};
+  if (has_raced) return {texts::idea_merge, "conflicts=merge,concurrent-all"};
+  for (const Topology topology : all_topologies) {
+    if (protocol_.deposits(topology).empty()) return {texts::idea_compare, "clear-run,write-all"};
+  }
+  return {texts::idea_concurrent, "clear-run,concurrent-all"};
 }
 
 // The first frame doesn't need this, so noinline lets the module splitter load it later.
-[[gnu::noinline]] ReplicationTopologyComparison::Status ReplicationTopologyComparison::status()
-    const {
-  const std::vector<Mark>& marks = record_.marks();
+[[gnu::noinline]] std::string ReplicationTopologyComparison::news() const {
   for (const NodeId node : World::all) {
-    if (rejection_by(node) != Clusters::Rejection::none) return {as_sentence(marks.back().words)};
+    if (rejection_by(node) != Clusters::Rejection::none)
+      return as_sentence(record_.marks().back().words);
   }
-  if (protocol_.single().live() == 0) return {texts::all_down, restart(protocol_)};
+  if (protocol_.single().live() == 0) return texts::all_down;
   if (topology_ == Topology::single_leader && protocol_.is_failover_pending())
-    return {texts::leader_missing};
-  if (protocol_.is_cable_cut()) return {texts::cable_is_cut};
+    return texts::leader_missing;
+  if (protocol_.is_cable_cut()) return texts::cable_is_cut;
 
-  const auto last_command = [&](std::string_view except) {
-    const auto mark = std::find_if(marks.rbegin(), marks.rend(), [&](const Mark& each) {
-      return each.command && each.id != except;
-    });
-    return mark == marks.rend() ? std::string_view{} : std::string_view{mark->id};
-  };
   // Picking a topology after a comparison asks about that one.
-  if (last_command("") == "write-all" || last_command("") == "concurrent-all") {
-    if (const std::optional<Status> all = status_of_comparison()) return *all;
+  const std::string_view command = last_command(record_);
+  if (command == "write-all" && !rules_.holds_copies) return news_of_comparison();
+  if (command == "concurrent-all" && !rules_.holds_copies) return news_of_race();
+  const Control* control = controls_.find(command);
+  if (control && control->changed && write_count() == 0) return texts::started_over;
+  if (is_healthy()) {
+    // A leader that restarts may bring back a write that conflicts.
+    if (command.starts_with("node-") && have_leaders_overlapped()) return texts::leaders_overlapped;
+    return news_of_write(topology_);
   }
   // After a crash, an earlier write is news only if it didn't get to the live nodes.
   const TopologyOutcome::Kind kind = outcome(topology_).kind;
-  const bool is_about_crash =
-      protocol_.deposits(topology_).empty() ||
-      (last_command("topology").starts_with("node-") &&
-       (kind == TopologyOutcome::replicated || kind >= TopologyOutcome::ordered));
-  const std::vector<int> down = crashed_nodes(protocol_);
-  if (down.empty() || !is_about_crash) return status_of_writes();
-  const int leaders = protocol_.up(Clusters::leaders[0]) + protocol_.up(Clusters::leaders[1]);
-  const Text effect = topology_ == Topology::leaderless     ? texts::no_failover_leaderless
-                      : topology_ == Topology::multi_leader ? texts::leaders_left[leaders]
-                      : protocol_.failover()                ? texts::now_leads
-                                                            : Text{};
-  return {
-      joined(fill(texts::nodes_down, {{"count", down.size()}, {"numbers", list_of_numbers(down)}}),
-             fill(effect, {{"node", protocol_.single().leader() + 1}})),
-      {texts::write_all, "write-all"}};
+  const bool is_unaffected =
+      kind == TopologyOutcome::replicated || kind >= TopologyOutcome::ordered;
+  const bool follows_crash = last_command(record_, "topology").starts_with("node-");
+  if (protocol_.deposits(topology_).empty() || (follows_crash && is_unaffected))
+    return news_of_crashes(protocol_, topology_);
+  return news_of_write(topology_);
 }
 
-std::optional<ReplicationTopologyComparison::Status>
-ReplicationTopologyComparison::status_of_comparison() const {
-  if (rules_.holds_copies || protocol_.deposits(Topology::leaderless).empty()) return std::nullopt;
+// The leaders take turns, so even one client's writes can conflict there.
+bool ReplicationTopologyComparison::have_leaders_overlapped() const {
+  return outcome(Topology::multi_leader).kind == TopologyOutcome::overwritten &&
+         !protocol_.deposits(Topology::multi_leader).back().is_concurrent;
+}
+
+std::string ReplicationTopologyComparison::news_of_race() const {
+  if (moving()) {
+    return fill(texts::race_running_news, {{"first", dollars_text(Clusters::amounts[0])},
+                                           {"second", dollars_text(Clusters::amounts[1])}});
+  }
+  if (protocol_.has_undecided()) return texts::decide;
   const TopologyOutcome::Kind kind = outcome(Topology::leaderless).kind;
-  const auto with_amounts = [&](Text news, Topology topology = Topology::leaderless) {
-    const auto& deposits = protocol_.deposits(topology);
-    return fill(news, {{"first", dollars_text(deposits[deposits.size() - 2].amount)},
-                       {"second", dollars_text(deposits.back().amount)}});
-  };
-  if (protocol_.deposits(Topology::leaderless).back().is_concurrent) {
-    if (moving()) return Status{with_amounts(texts::race_running_news)};
-    if (outcome(Topology::single_leader).kind != TopologyOutcome::ordered ||
-        outcome(Topology::multi_leader).kind != kind)
-      return std::nullopt;
-    if (kind == TopologyOutcome::merged)
-      return Status{with_amounts(texts::all_kept_both), {texts::idea_crash, "node-1=false"}};
-    if (kind != TopologyOutcome::overwritten) return std::nullopt;
-    return Status{with_amounts(texts::only_single_kept),
-                  {texts::idea_merge, "conflicts=merge,concurrent-all"}};
+  if (outcome(Topology::single_leader).kind == TopologyOutcome::ordered &&
+      outcome(Topology::multi_leader).kind == kind) {
+    if (kind == TopologyOutcome::merged) return texts::all_kept_both;
+    if (kind == TopologyOutcome::overwritten) return texts::only_single_kept;
   }
-  // The leaders take turns, so two comparisons in quick succession conflict there.
-  if (const auto* conflict = protocol_.last_conflict(Topology::multi_leader);
-      outcome(Topology::multi_leader).kind == TopologyOutcome::overwritten &&
-      conflict->first + 1 == conflict->second)
-    return Status{with_amounts(texts::leaders_overlapped, Topology::multi_leader)};
-  const auto single = latency_ms(Topology::single_leader),
-             quorum = latency_ms(Topology::leaderless), both = both_leaders_ms(protocol_);
-  if (single && quorum && both && are_both_leaders_up()) {
-    // The CRDT that comes next starts from an empty account, so this does too, for the same totals.
-    return Status{fill(texts::compared, {{"single", ms_text(*single)},
-                                         {"both", ms_text(*both)},
-                                         {"quorum", ms_text(*quorum)}}),
-                  {texts::idea_concurrent, "reset,concurrent-all"}};
-  }
-  if (moving()) return Status{texts::comparing};
-  if (kind == TopologyOutcome::unanswered) return status_without_quorum();
-  return std::nullopt;
+  return news_of_write(topology_);
 }
 
-ReplicationTopologyComparison::Status ReplicationTopologyComparison::status_without_quorum() const {
+std::string ReplicationTopologyComparison::news_of_comparison() const {
+  if (have_leaders_overlapped()) return texts::leaders_overlapped;
+  if (protocol_.has_undecided()) return texts::decide;
+  const auto single = latency_ms(Topology::single_leader);
+  const auto quorum = latency_ms(Topology::leaderless);
+  const auto both = both_leaders_ms(protocol_);
+  if (single && quorum && both && is_healthy()) {
+    return fill(
+        texts::compared,
+        {{"single", ms_text(*single)}, {"both", ms_text(*both)}, {"quorum", ms_text(*quorum)}});
+  }
+  if (moving()) return texts::comparing;
+  for (const Topology topology : all_topologies) {
+    if (!latency_ms(topology)) return news_of_write(topology);
+  }
+  return has_orphaned_replica(protocol_) ? texts::all_with_orphans : texts::all_despite_crash;
+}
+
+// The sentences below are chosen first and filled in here, because they share their values.
+std::string ReplicationTopologyComparison::news_of_write(Topology topology) const {
   const SiblingStore& store = protocol_.leaderless();
-  const std::vector<NodeId> targets = store.targets();
-  for (const NodeId node : World::all) {
-    if (!protocol_.up(node) || std::find(targets.begin(), targets.end(), node) != targets.end())
-      continue;
-    // Changing a setting restarts the nodes, so the idea crashes the same ones again.
-    return {
-        fill(store.live() < static_cast<std::size_t>(rules_.w) ? texts::too_few_up
-                                                               : texts::missed_quorum,
-             {{"node", node + 1}, {"w", rules_.w}}),
-        {texts::idea_write_to_all, phrase({"topology=leaderless,write-to-all=true,",
-                                           switch_crashed(protocol_, "false"), "simulate-write"})}};
-  }
-  return {fill(texts::too_few_acks,
-               {{"acks", store.acknowledgments(store.writes().size())}, {"w", rules_.w}}),
-          idea_after_write(protocol_)};
+  return fill(sentence_about_write(topology),
+              {{"topology", title_of(topology)},
+               {"description", texts::descriptions[static_cast<std::size_t>(topology)]},
+               {"node", protocol_.single().leader() + 1},
+               {"w", rules_.w},
+               {"count", store.targets().size()},
+               {"acks", store.writes().empty() ? 0 : store.acknowledgments(store.writes().size())},
+               {"time", ms_text(latency_ms(topology).value_or(0))},
+               {"both", ms_text(both_leaders_ms(protocol_).value_or(0))}});
 }
 
-ReplicationTopologyComparison::Status ReplicationTopologyComparison::status_of_writes() const {
-  const auto index = static_cast<std::size_t>(topology_);
-  const Clusters::Database& database = protocol_.of(topology_);
-  const std::optional<double> latency = latency_ms(topology_), both = both_leaders_ms(protocol_);
-  const std::string time = ms_text(latency.value_or(0)), sync = ms_text(both.value_or(0));
-  const NamedValues names = {{"topology", title_of(topology_)},
-                             {"description", texts::descriptions[index]},
-                             {"w", rules_.w},
-                             {"count", rules_.write_to_all ? World::nodes : rules_.w},
-                             {"time", time},
-                             {"both", sync}};
-  if (database.writes().empty()) return {fill(texts::status_idle, names)};
-  if (protocol_.moving(topology_)) {
-    if (note(topology_) == texts::spreading.view() &&
-        live_copies(protocol_, topology_) < static_cast<int>(database.live()) &&
-        !rules_.write_to_all)
-      return {as_sentence(texts::spreading)};
-    const bool is_usual = !rules_.holds_copies && !protocol_.has_had_crash();
-    return {fill(is_usual ? texts::flows[index] : texts::write_goes, names)};
-  }
-  const Idea next = idea_after_write(protocol_);
-  const TopologyOutcome::Kind kind = outcome(topology_).kind;
-  if ((kind == TopologyOutcome::lost || kind == TopologyOutcome::overwritten) &&
-      acknowledged_losses(database) == 0)
-    return {texts::lost_unacknowledged, next};
-  switch (kind) {
+Text ReplicationTopologyComparison::sentence_about_write(Topology topology) const {
+  if (protocol_.deposits(topology).empty()) return texts::status_idle;
+  if (protocol_.moving(topology)) return sentence_in_flight(topology);
+  switch (outcome(topology).kind) {
     case TopologyOutcome::conflict:
-      return {texts::decide};
+      return texts::decide;
     case TopologyOutcome::lost:
-      if (topology_ != Topology::single_leader) return {texts::conflict_lost, next};
-      if (outcome(Topology::multi_leader).kind == TopologyOutcome::stranded &&
-          outcome(Topology::leaderless).kind == TopologyOutcome::replicated)
-        return {texts::three_fates};
-      return {texts::lost_for_good, next};
-    case TopologyOutcome::ordered:
-      return {texts::added_in_turn, next};
     case TopologyOutcome::overwritten:
-      return {texts::conflict_lost, {texts::idea_merge, "conflicts=merge,concurrent-all"}};
+      return sentence_about_loss(topology);
+    case TopologyOutcome::ordered:
+      return texts::added_in_turn;
     case TopologyOutcome::merged:
-      return {texts::conflict_merged_news, next};
+      return texts::conflict_merged_news;
     case TopologyOutcome::resolved:
-      return {texts::conflict_kept, next};
+      return texts::conflict_kept;
     case TopologyOutcome::stranded:
-      return {texts::write_is_stranded, next};
+      return texts::write_is_stranded;
     default:
       break;
   }
-  if (protocol_.has_held_copies(topology_)) return {texts::copies_wait};
-  if (const NodeId leader = protocol_.single().leader();
-      !latency && topology_ == Topology::single_leader &&
-      protocol_.deposits(topology_).back().single_leader != leader)
-    return {fill(texts::leader_crashed, {{"node", leader + 1}}),
-            {texts::idea_retry, "simulate-write"}};
-  if (!latency)
-    return topology_ == Topology::leaderless ? status_without_quorum()
-                                             : Status{texts::client_gets_no_answer, next};
-  if (topology_ == Topology::leaderless) return {fill(texts::waited_for_w, names), next};
-  if (topology_ == Topology::multi_leader)
-    return {fill(both ? texts::waited_locally : texts::one_answered, names), next};
-  if (world_.home() == 0 && protocol_.deposits(topology_).back().single_leader != 0)
-    return {fill(texts::leader_is_farther, names), next};
-  return {fill(database.live() < World::nodes
-                   ? texts::one_answered
-                   : texts::waited_for_replicas[static_cast<std::size_t>(rules_.mode)],
-               names),
-          next};
+  if (protocol_.has_held_copies(topology)) return texts::copies_wait;
+  return latency_ms(topology) ? sentence_with_ack(topology) : sentence_without_ack(topology);
+}
+
+Text ReplicationTopologyComparison::sentence_in_flight(Topology topology) const {
+  const bool is_spreading =
+      topology == Topology::leaderless && latency_ms(topology) && !rules_.write_to_all;
+  if (is_spreading && rules_.w < World::nodes) return texts::quorum_is_spreading;
+  if (rules_.holds_copies || protocol_.has_had_crash()) return texts::write_goes;
+  if (protocol_.deposits(topology).back().is_concurrent) return texts::write_goes;
+  return texts::flows[static_cast<std::size_t>(topology)];
+}
+
+Text ReplicationTopologyComparison::sentence_about_loss(Topology topology) const {
+  if (ledger(topology).acknowledged_losses() == 0) return texts::lost_unacknowledged;
+  if (topology == Topology::multi_leader && have_leaders_overlapped())
+    return texts::leaders_overlapped;
+  if (topology != Topology::single_leader) return texts::conflict_lost;
+  if (outcome(Topology::multi_leader).kind == TopologyOutcome::stranded &&
+      outcome(Topology::leaderless).kind == TopologyOutcome::replicated)
+    return texts::three_fates;
+  return texts::lost_for_good;
+}
+
+Text ReplicationTopologyComparison::sentence_with_ack(Topology topology) const {
+  if (topology == Topology::leaderless) {
+    for (const NodeId node : World::all) {
+      if (protocol_.leaderless().updated_by(node)) return texts::quorum_then_synced;
+    }
+    return texts::waited_for_w;
+  }
+  if (topology == Topology::multi_leader) {
+    if (has_orphaned_replica(protocol_)) return texts::answered_with_orphans;
+    return both_leaders_ms(protocol_) ? texts::waited_locally : texts::one_answered;
+  }
+  if (world_.home() == 0 && protocol_.deposits(topology).back().single_leader != 0)
+    return texts::leader_is_farther;
+  if (!is_healthy()) return texts::one_answered;
+  return texts::waited_for_replicas[static_cast<std::size_t>(rules_.mode)];
+}
+
+Text ReplicationTopologyComparison::sentence_without_ack(Topology topology) const {
+  if (topology == Topology::leaderless)
+    return protocol_.leaderless().live() < rules_.w ? texts::too_few_up : texts::too_few_acks;
+  const std::vector<Deposit>& deposits = protocol_.deposits(topology);
+  if (topology == Topology::single_leader &&
+      deposits.back().single_leader != protocol_.single().leader())
+    return texts::leader_crashed;
+  if (ledger(topology).fate(deposits.size()) == DepositFate::failed)
+    return texts::reached_no_leader;
+  if (topology == Topology::single_leader && !is_healthy() &&
+      !protocol_.single().writes().back().confirmed)
+    return texts::waits_for_crashed;
+  return texts::client_gets_no_answer;
 }
 
 }  // namespace microsims

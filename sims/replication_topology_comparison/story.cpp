@@ -109,7 +109,7 @@ Status last_write_wins_goal(const Attempt& attempt, const ReplicationTopologyCom
   if (!banks.has_only_the_race()) return tasks::lost(texts::other_deposits);
   if (banks.moving()) return tasks::note(texts::race_running);
   return has_race_ended_in(banks, TopologyOutcome::overwritten) &&
-                 acknowledged_losses(banks.clusters().leaderless()) > 0
+                 banks.ledger(Topology::leaderless).acknowledged_losses() > 0
              ? tasks::won(texts::last_write_wins_result)
              : Status{};
 }
@@ -131,7 +131,8 @@ Status crdt_goal(const Attempt& attempt, const ReplicationTopologyComparison& ba
 
 Status outlive_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   const auto& bank = banks.clusters().single();
-  if (acknowledged_losses(bank) > 0) return tasks::won(texts::outlive_result);
+  if (banks.ledger(Topology::single_leader).acknowledged_losses() > 0)
+    return tasks::won(texts::outlive_result);
   if (bank.writes().front().lost) return tasks::lost(texts::lost_unacknowledged);
   if (banks.moving()) return {};
   const int crashes_left = outlive_crashes - attempt.count("node-*");
@@ -211,6 +212,7 @@ Status ocean_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
 const tasks::Story& replication_topology_comparison_story() {
   using tasks::goal;
   using topology_scene::Layout, topology_scene::Part;
+  // Saved links to a task must match its settings, and they are older than `skip-down-nodes`.
   static const tasks::Story story{
       .steps = {{.texts = texts::tasks::write(),
                  .controls = "ann-to-*",
@@ -219,20 +221,21 @@ const tasks::Story& replication_topology_comparison_story() {
                  .goal = goal<write_goal>,
                  .solution = "ann-to-1 ..."},
                 {.texts = texts::tasks::crash(),
-                 .settings = "hold-copies=true",
+                 .settings = "hold-copies=true&skip-down-nodes=false",
                  .start = "ann-to-1 ...",
                  .controls = "deliver-*,node-*",
                  .shows = show(Layout::bank),
                  .goal = goal<crash_goal>,
                  .solution = "+500 node-1=false ..."},
                 {.texts = texts::tasks::conflict(),
-                 .settings = "topology=multi-leader&conflicts=ask&hold-copies=true",
+                 .settings =
+                     "topology=multi-leader&conflicts=ask&hold-copies=true&skip-down-nodes=false",
                  .controls = "ann-to-*,ben-to-*,deliver-*",
                  .shows = show(Layout::bank, Part::ben),
                  .goal = goal<conflict_goal>,
                  .solution = "ann-to-1 ... +500 ben-to-3 ... +900 deliver-3 ..."},
                 {.texts = texts::tasks::quorum(),
-                 .settings = "topology=leaderless&hold-copies=true",
+                 .settings = "topology=leaderless&hold-copies=true&skip-down-nodes=false",
                  .start = "node-1=false ...",
                  .controls = "ann-to-*,sync",
                  .shows = show(Layout::bank),
@@ -240,12 +243,14 @@ const tasks::Story& replication_topology_comparison_story() {
                  .goal = goal<quorum_goal>,
                  .solution = "ann-to-2 +400 ann-to-3 +400 ann-to-4 ... +1200 sync ..."},
                 {.texts = texts::tasks::last_write_wins(),
+                 .settings = "skip-down-nodes=false",
                  .controls = "concurrent-all",
                  .shows = show(Layout::race),
                  .correct = 3,
                  .goal = goal<last_write_wins_goal>,
                  .solution = "concurrent-all ..."},
                 {.texts = texts::tasks::crdt(),
+                 .settings = "skip-down-nodes=false",
                  .start = "concurrent-all ...",
                  .controls = "conflicts,concurrent-all",
                  .shows = show(Layout::race),
@@ -253,7 +258,8 @@ const tasks::Story& replication_topology_comparison_story() {
                  .goal = goal<crdt_goal>,
                  .solution = "conflicts=merge +900 concurrent-all ..."}},
       .puzzles = {{.texts = texts::tasks::outlive(),
-                   .settings = "replication=semi-synchronous&hold-copies=true",
+                   .settings =
+                       "replication=semi-synchronous&hold-copies=true&skip-down-nodes=false",
                    .start = "ann-to-1 ...",
                    .controls = "deliver-*,node-*",
                    .shows = show(Layout::bank),
@@ -262,7 +268,7 @@ const tasks::Story& replication_topology_comparison_story() {
                    .budget = {"node-*", outlive_crashes},
                    .depth = 4},
                   {.texts = texts::tasks::ghost(),
-                   .settings = "topology=leaderless&hold-copies=true",
+                   .settings = "topology=leaderless&hold-copies=true&skip-down-nodes=false",
                    .start = "node-5=false ...",
                    .controls = "ann-to-1,ann-to-2,ann-to-3,ann-to-4,ben-to-1,ben-to-2,ben-to-3,"
                                "ben-to-4,sync",
@@ -272,7 +278,7 @@ const tasks::Story& replication_topology_comparison_story() {
                                "+900 sync ...",
                    .depth = 5},
                   {.texts = texts::tasks::ocean(),
-                   .settings = "r=1&hold-copies=true",
+                   .settings = "r=1&hold-copies=true&skip-down-nodes=false",
                    .controls = "topology,conflicts,w",
                    .shows = show(Layout::bank, Part::ben, Part::cable),
                    .goal = goal<ocean_goal>,
@@ -284,6 +290,7 @@ const tasks::Story& replication_topology_comparison_story() {
                    .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
+      .unrelated_controls = "skip-down-nodes",
       .drawn_controls = "topology,w,concurrent-all"};
   return story;
 }

@@ -30,21 +30,14 @@ constexpr Named keeps[] = {{"keep-first", button_keep_first}, {"keep-second", bu
 struct Score {
   const char* id;
   Text label, ratings[3], reasons[3];
-  const char* footnotes[3] = {"", "", ""};
+  Text conditions[3]{};  // without which a rating would mislead
 };
-/// The conditions without which two of the ratings would mislead.
-struct Footnote {
-  const char* mark;
-  Text in_full, in_short;
-};
-constexpr Footnote footnotes[] = {{"*", note_medium, note_medium_short},
-                                  {"**", note_quorum, note_quorum_short}};
 constexpr Score scores[] = {
     {"writeLatency",
      score_write_latency,
      {score_single_latency, score_multi_latency, score_leaderless_latency},
      {about_single_latency, about_multi_latency, about_leaderless_latency},
-     {"", "*", ""}},
+     {{}, condition_medium, {}}},
     {"readScalability",
      score_read_scalability,
      {score_single_reads, score_multi_reads, score_leaderless_reads},
@@ -53,7 +46,7 @@ constexpr Score scores[] = {
      score_conflict_handling,
      {score_single_conflicts, score_multi_conflicts, score_leaderless_conflicts},
      {about_single_conflicts, about_multi_conflicts, about_leaderless_conflicts},
-     {"", "", "**"}},
+     {{}, {}, condition_quorum}},
     {"geographicDistribution",
      score_geographic_distribution,
      {score_single_regions, score_multi_regions, score_leaderless_regions},

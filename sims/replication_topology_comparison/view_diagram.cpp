@@ -19,6 +19,7 @@ Diagram::Diagram(Board& board, const ReplicationTopologyComparison& model, Topol
       model_(model),
       clusters_(model.clusters()),
       database_(clusters_.of(topology)),
+      ledger_(clusters_, topology),
       topology_(topology),
       style_(style) {}
 
@@ -50,7 +51,7 @@ Server Diagram::server_for(NodeId node) const {
   if (!clusters_.siblings(topology_, node).empty()) {
     server.value = texts::unknown_balance;
   } else if (style_.shows_whose || !database_.writes().empty()) {
-    server.value = dollars_text(database_.value(node));
+    server.value = dollars_text(ledger_.balance(node));
   }
   if (role != Role::peer) server.detail = texts::roles[static_cast<int>(role)].label;
   return server;

@@ -59,6 +59,7 @@ class Diagram {
   const ReplicationTopologyComparison& model_;
   const Clusters& clusters_;
   const Clusters::Database& database_;
+  Ledger ledger_;
   Topology topology_;
   Style style_;
   Places seats_{};

@@ -1,4 +1,6 @@
-// The figure: three panels, a scorecard under each, and the conditions of two ratings.
+// The figure: three panels, and a scorecard under each.
+
+#include <cmath>
 
 #include "replication_topology_comparison/view_panel.hpp"
 #include "stage/model/words.hpp"
@@ -9,6 +11,8 @@ namespace {
 namespace texts = replication_topology_comparison_texts;
 using namespace cast;
 
+constexpr float pulse_seconds = 2;
+
 struct FigurePlan {
   PanelPlan panel;
   Stretch score_height;  // of one row
@@ -18,7 +22,7 @@ struct FigurePlan {
 constexpr FigurePlan wide_figure{.panel = {.gap = 14,
                                            .margin = 16,
                                            .radius = 35,
-                                           .radii = 6.2f,
+                                           .radii = 6,
                                            .shoulder = 0.88f,
                                            .neck = 0,
                                            .title = Size::subhead},
@@ -42,33 +46,66 @@ Chip crash_chip_for(const Clusters& clusters, NodeId node) {
   return crash_chip({node_id(node), !clusters.up(node)}, clusters.up(node), node_name(node));
 }
 
+bool has_two_clients(const Clusters& clusters, Topology topology) {
+  const std::vector<Deposit>& deposits = clusters.deposits(topology);
+  return !deposits.empty() && deposits.back().is_concurrent;
+}
+
+// A panel's bottom line, with a shorter wording for a narrow panel.
+struct BottomLine {
+  Text in_full;
+  Text in_short;
+  Color color;
+};
+
+BottomLine shortfall_line(const Ledger& ledger, std::int64_t missing) {
+  if (missing == ledger.total(DepositFate::lost))
+    return {texts::sum_lost, texts::fate_lost, Color::bad};
+  if (missing == ledger.total(DepositFate::stranded))
+    return {texts::sum_stranded, texts::sum_stranded_short, Color::bad};
+  if (missing == ledger.total(DepositFate::failed))
+    return {texts::sum_failed, texts::sum_failed_short, Color::bad};
+  return {texts::sum_missing, texts::sum_missing_short, Color::bad};
+}
+
 class ComparedPanel : Panel {
  public:
-  using Panel::Panel;
+  ComparedPanel(Board& board, const ReplicationTopologyComparison& model, Topology topology,
+                const PanelPlan& plan, const Box& all)
+      : Panel(board, model, topology, plan, all, has_two_clients(model.clusters(), topology)) {}
 
-  void draw() {
+  /// `pulse` goes from 0 to 1 when the figure first comes into view.
+  void draw(float pulse) {
     const bool is_highlighted = topology_ == model_.topology();
-    const Box title = draw_frame(title_of(topology_));
-    const Box client = draw_client(board_, below(title, 0.3f), texts::client);
-    if (is_highlighted || offer_highlight(client)) {
+    const bool is_race = style_.shows_whose;
+    const Box title = draw_frame(title_text());
+    Box body = box_;
+    const Box head = cut_top(body, title.bottom() + 2.3f * em_ - box_.y);
+    if (is_highlighted || offer_highlight(head, body)) {
       board_.box({box_.x, box_.y, box_.width, box_.height + 0.42f * em_}, 0.9f * em_,
                  {0, is_highlighted ? board_.theme().text : board_.theme().rail, 0.15f * em_});
     }
-    // The leaderless wires start at their label, so that it covers none of them.
-    const Box outlet =
-        topology_ != Topology::leaderless
-            ? client
-            : draw_label(board_, below(client, 0), fill(texts::badge_w, {{"w", model_.rules().w}}),
-                         Color::peer);
-    outlets_[0] = outlets_[1] = Point{outlet.bottom_middle()} + Point{0, 0.2f * em_};
-    lay_out(client.bottom(), box_.bottom() - 0.6f * em_);
-    draw_copy_wires();
-    if (clusters_.moving(topology_)) draw_anti_entropy_wires();
+    Box client;
+    if (is_race) {
+      seat_two_clients(title);
+    } else {
+      client = draw_lone_client(title);
+    }
+    const Box foot = cut_bottom(body, 1.7f * em_);
+    lay_out(body.y, body.bottom());
+    draw_copy_wires(!is_race);
+    if (clusters_.moving(topology_) && !is_race) draw_anti_entropy_wires();
     draw_write_wires();
+    if (pulse > 0 && pulse < 1 && model_.record().marks().empty()) draw_pulse(pulse);
     for (const NodeId node : World::all) draw_node(node);
+    if (is_race) {
+      client = draw_client_deposit(0);
+      draw_client_deposit(1);
+    }
     draw_messages();
     draw_held_copies(is_highlighted);
-    draw_foot(is_highlighted);
+    if (!database_.writes().empty() || clusters_.is_cable_cut())
+      draw_foot(Point{foot.center()} + Point{0, 0.1f * em_}, is_highlighted);
     if (!is_highlighted) return;
     // The client is a supply of deposits to move.
     draw_movable(board_, deposit_in(client, 0), [&](const touch::Move& move) {
@@ -77,13 +114,53 @@ class ComparedPanel : Panel {
   }
 
  private:
+  // Two clients have too many wires to put the W label on them.
+  std::string title_text() const {
+    if (!style_.shows_whose || topology_ != Topology::leaderless) return title_of(topology_);
+    return board_.fitting(
+        {fill(texts::title_with_w, {{"w", model_.rules().w}}), title_of(topology_)},
+        box_.width - 0.4f * em_, {plan_.title});
+  }
+
+  Box draw_lone_client(const Box& title) {
+    const Box client = draw_client(board_, below(title, 0.3f), texts::client);
+    Box outlet = client;
+    // The leaderless wires start at their label, so that it covers none of them.
+    if (topology_ == Topology::leaderless) {
+      outlet = draw_label(board_, below(client, 0), fill(texts::badge_w, {{"w", model_.rules().w}}),
+                          Color::peer);
+    }
+    outlets_[0] = outlets_[1] = Point{outlet.bottom_middle()} + Point{0, 0.2f * em_};
+    return client;
+  }
+
+  // An arrow that grows along the route until `phase` is 1, and has run off its end at 2.
+  void draw_pulse_along(const Route& route, float phase) const {
+    const float shaft = route.length() - 2 * wire_width(board_);
+    if (phase <= 0 || phase >= 2 || shaft <= 0) return;
+    draw_arrow(route.trimmed(std::max(0.f, phase - 1) * shaft, std::max(0.f, 1 - phase) * shaft),
+               Color::write, true);
+  }
+
+  // Shows which way writes flow, first from the client and then between the nodes.
+  [[gnu::noinline]] void draw_pulse(float pulse) const {
+    // A tween eases out, and this undoes that.
+    const float phase = 3 * (1 - std::cbrt(1 - pulse));
+    for (const NodeId from : World::all) {
+      if (clusters_.up(from) && model_.is_usual_receiver(topology_, from, std::nullopt))
+        draw_pulse_along(client_route(0, from), phase);
+      for (const NodeId to : World::all) {
+        if (clusters_.copies_to(topology_, from, to) && clusters_.can_reach(from, to))
+          draw_pulse_along(node_route(from, to), phase - 1);
+      }
+    }
+  }
+
   // The panel's head is the named target, and the rest yields to its nodes. Returns whether it is hovered.
-  bool offer_highlight(const Box& client) const {
+  bool offer_highlight(const Box& head, const Box& body) const {
     Canvas& canvas = board_.canvas();
     const Command choose{"topology", Value{id_of(topology_)}};
     if (!board_.allows(choose)) return false;
-    Box body = box_;
-    const Box head = cut_top(body, client.bottom() - body.y);
     const Interaction touch = canvas.input().reach(
         {canvas.input().unnamed_key("panel"), board_.to_canvas(body), Area::Layer::backdrop});
     if (touch.clicked) canvas.set(choose.id, *choose.value);
@@ -102,41 +179,100 @@ class ComparedPanel : Panel {
                       chip.action.command);
     }
     draw_server(board_, server);
-    // On a phone, there is room for a balance or a check mark, but not for both.
-    const bool has_room = radius_ < 1.5f * em_ || box_.width > 7 * radius_;
-    if (has_room && has_latest_write(clusters_, topology_, node) &&
-        !clusters_.deposits(topology_).back().is_concurrent)
-      draw_badge(board_, Icon::check, server.at + Point{0.76f, -0.76f} * radius_,
-                 std::max(0.45f * em_, 0.33f * radius_), Color::write);
+    if (!database_.writes().empty()) draw_node_badge(node);
   }
 
-  // On the panel's lower edge: what it is waiting for, or else anything unusual about its last write.
-  void draw_foot(bool is_highlighted) const {
-    const Point foot = Point{box_.bottom_middle()} + Point{0, 0.25f * em_};
-    const TopologyOutcome outcome = model_.outcome(topology_);
+  // On the upper corner that faces away from the arrows that end at this node.
+  Point badge_place(NodeId node) const {
+    float source = box_.center().x;
+    for (const NodeId from : World::all) {
+      if (clusters_.copies_to(topology_, from, node)) source = seats_[from].x;
+    }
+    return seats_[node] + Point{source > seats_[node].x ? -0.76f : 0.76f, -0.76f} * radius_;
+  }
+
+  [[gnu::noinline]] void draw_node_badge(NodeId node) const {
+    const float size = std::max(0.45f * em_, 0.33f * radius_);
+    if (ledger_.is_behind(node) && !clusters_.moving(topology_)) {
+      draw_badge(board_, Icon::clock, badge_place(node), size, Color::down);
+      return;
+    }
+    // On a phone, there is room for a balance or a tick, but not for both.
+    const bool has_room = radius_ < 1.5f * em_ || box_.width > 7 * radius_;
+    if (has_room && !style_.shows_whose && ledger_.has_tick(node))
+      draw_badge(board_, Icon::check, badge_place(node), size, Color::write);
+  }
+
+  // What the panel is waiting for, or else its bottom line.
+  [[gnu::noinline]] void draw_foot(Point foot, bool is_highlighted) const {
     const std::vector<BalanceVersion> versions = clusters_.undecided(topology_);
+    const Point edge = foot + Point{0, 0.2f * em_};
     if (is_highlighted && clusters_.is_cable_cut()) {
-      draw_chip(board_, foot, {texts::repair, {{"cable-cut", false}, texts::repair_cable}});
+      draw_chip(board_, edge, {texts::repair, {{"cable-cut", false}, texts::repair_cable}});
     } else if (is_highlighted && board_.allows({"sync", {}})) {
-      draw_chip(board_, foot, {texts::sync, {{"sync", {}}}});
-    } else if (is_highlighted && !versions.empty() && board_.allows({texts::keeps[0].id, {}})) {
+      draw_chip(board_, edge, {texts::sync, {{"sync", {}}}});
+    } else if (!versions.empty() && asks_for_choice() && board_.allows({texts::keeps[0].id, {}})) {
       for (const int which : {0, 1}) {
-        const std::string balance = dollars_text(versions[static_cast<std::size_t>(which)].value);
+        const std::string balance =
+            dollars_text(ledger_.balance_after(versions[static_cast<std::size_t>(which)].write));
         const std::string label = fill(texts::keep_balance, {{"balance", balance}});
-        draw_chip(board_, row(2, foot, 0.5f * box_.width)[which],
+        draw_chip(board_, row(2, edge, 0.5f * box_.width)[which],
                   {balance, {{texts::keeps[which].id, {}}, label}});
       }
-    } else if (outcome.kind > TopologyOutcome::replicated && !clusters_.moving(topology_)) {
-      draw_label(board_, foot, outcome.headline, tone_color(outcome.tone, Color::down));
-    } else if (const std::size_t count = clusters_.single().writes().size();
-               count != clusters_.multi().writes().size() ||
-               count != clusters_.leaderless().writes().size()) {
-      // Unequal balances would otherwise look like lost deposits.
-      draw_tag(board_, foot, fill(texts::writes_sent, {{"count", database_.writes().size()}}),
-               Color::down);
+    } else {
+      draw_bottom_line(foot);
+    }
+  }
+
+  // One choice resolves both databases, so only one panel offers it.
+  bool asks_for_choice() const {
+    for (const Topology topology : {model_.topology(), Topology::multi_leader}) {
+      if (!clusters_.undecided(topology).empty()) return topology == topology_;
+    }
+    return true;
+  }
+
+  BottomLine bottom_line(std::int64_t missing) const {
+    const TopologyOutcome::Kind kind = model_.outcome(topology_).kind;
+    if (kind == TopologyOutcome::conflict)
+      return {texts::fate_conflict, texts::fate_conflict, Color::bad};
+    if (missing > 0) return shortfall_line(ledger_, missing);
+    if (ledger_.is_unanswered())
+      return {texts::fate_unanswered, texts::fate_unanswered, Color::bad};
+    if (kind == TopologyOutcome::ordered)
+      return {texts::sum_ordered, texts::fate_no_conflict, Color::good};
+    if (kind == TopologyOutcome::merged)
+      return {texts::sum_merged, texts::fate_merged, Color::good};
+    return {texts::sum_deposited, texts::sum_deposited_short, Color::idle};
+  }
+
+  // Accounts for the balances: everything that was deposited, and how much of it they lack.
+  void draw_bottom_line(Point at) const {
+    const std::int64_t missing =
+        ledger_.total() - ledger_.total(DepositFate::kept) - ledger_.total(DepositFate::in_flight);
+    const BottomLine line = bottom_line(missing);
+    const std::string amount = dollars_text(missing);
+    const std::string total = dollars_text(ledger_.total());
+    const NamedValues sums = {{"amount", amount}, {"total", total}};
+    const std::string last_resort = missing > 0 ? phrase({"−", amount}) : fill(line.in_short, sums);
+    const std::string words = board_.fitting(
+        {fill(line.in_full, sums), fill(line.in_short, sums), last_resort}, box_.width - em_);
+    if (line.color == Color::idle) {
+      draw_note(board_, at, words);
+    } else {
+      draw_label(board_, at, words, line.color);
     }
   }
 };
+
+std::string score_heading(const Board& board, const FigurePlan& plan, const texts::Score& score,
+                          std::size_t column, float width) {
+  const Text label = plan.repeats_headings || column == 0 ? score.label : Text{};
+  const Text condition = score.conditions[column];
+  if (condition.empty()) return label;
+  if (label.empty()) return condition;
+  return board.fitting({phrase({label, " ", condition}), condition}, width, {.is_bold = false});
+}
 
 void draw_score(Board& board, const FigurePlan& plan, const texts::Score& score, const Box& row) {
   for (const Topology topology : all_topologies) {
@@ -147,9 +283,10 @@ void draw_score(Board& board, const FigurePlan& plan, const texts::Score& score,
     if (plan.repeats_headings || i == 0) {
       const Box rule = plan.repeats_headings ? text : row.middle(row.width, plan.indent);
       board.line({{rule.x, rule.bottom()}, rule.bottom_right()}, board.theme().board_edge, 1.5f);
-      draw_note(board, above(middle, -0.05f, Flush::start), score.label, Align::left);
     }
-    board.text(below(middle, -0.05f, Flush::start), phrase({score.ratings[i], score.footnotes[i]}),
+    draw_note(board, above(middle, -0.05f, Flush::start),
+              score_heading(board, plan, score, i, cell.right() - text.x), Align::left);
+    board.text(below(middle, -0.05f, Flush::start), score.ratings[i],
                {row.height > 2.7f * board.em() ? plan.panel.title : Size::label});
     touch::explain(
         board.canvas(), board.to_canvas(cell),
@@ -178,30 +315,25 @@ void draw_score(Board& board, const FigurePlan& plan, const texts::Score& score,
 void draw_comparison(Board& board, const ReplicationTopologyComparison& model) {
   const FigurePlan& plan = board.pick(wide_figure, narrow_figure);
   const bool has_chips = !board.canvas().hides_chips && board.offers({node_id(0), false});
-  // The chips take their room from the scorecards first.
-  const float em = board.em(),
-              row_height = std::max(plan.score_height.least,
-                                    board.stretch(plan.score_height) - (has_chips ? 0.6f * em : 0));
+  const float em = board.em();
+  const float row_height = board.stretch(plan.score_height);
+  const float chips_height = 2.3f * em;
   Box area = board.bounds().inset_by(2);
-  Box notes = cut_bottom(area, 2.7f * em).middle(area.width, plan.indent);
-  cut_top(notes, 0.3f * em);
-  for (const auto& [mark, in_full, in_short] : texts::footnotes) {
-    const std::string words =
-        board.fitting({phrase({mark, " ", in_full}), phrase({mark, " ", in_short})}, notes.width,
-                      {.is_bold = false});
-    draw_note(board, inside(cut_top(notes, 1.2f * em), Side::left, 0), words, Align::left);
-  }
+  // Room is kept for the chips, so that nothing shrinks and no node moves when they appear.
+  if (!has_chips && !board.canvas().for_print()) cut_bottom(area, chips_height);
   Box scores = cut_bottom(area, 4 * row_height);
   for (const texts::Score& score : texts::scores)
     draw_score(board, plan, score, cut_top(scores, row_height));
-  if (has_chips) draw_crash_chips(board, plan, model.clusters(), cut_bottom(area, 2.4f * em));
-  cut_bottom(area, 1.15f * em);
+  if (has_chips) draw_crash_chips(board, plan, model.clusters(), cut_bottom(area, chips_height));
+  cut_bottom(area, 0.6f * em);
+  const float pulse =
+      board.canvas().tween("pulse", board.canvas().has_been_seen ? 1 : 0, pulse_seconds);
   // The highlighted panel goes last, so that its deposit can be dragged over the others.
   for (const Topology topology : all_topologies) {
     if (topology != model.topology())
-      ComparedPanel{board, model, topology, plan.panel, area}.draw();
+      ComparedPanel{board, model, topology, plan.panel, area}.draw(pulse);
   }
-  ComparedPanel{board, model, model.topology(), plan.panel, area}.draw();
+  ComparedPanel{board, model, model.topology(), plan.panel, area}.draw(pulse);
 }
 
 }  // namespace microsims::topology_scene

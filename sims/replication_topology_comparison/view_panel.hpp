@@ -33,6 +33,22 @@ class Panel : protected Diagram {
     return board_.text(inside(box_, cast::Side::above, 0.45f), title, {plan_.title});
   }
 
+  void seat_two_clients(const Box& title) {
+    const cast::Seats seats =
+        cast::row(2, {box_.center().x, title.bottom() + 2.3f * em_}, 0.47f * box_.width);
+    for (const int client : {0, 1}) outlets_[client] = seats[client];
+  }
+
+  /// One of two clients, as a deposit in that client's color.
+  [[gnu::noinline]] Box draw_client_deposit(std::size_t client) const {
+    const std::int64_t amount = Clusters::amounts[client];
+    const std::string label = board_.fitting(
+        {phrase({name_of_client(client), " ", deposit_text(amount)}), dollars_text(amount)},
+        0.47f * box_.width - 1.1f * em_);
+    return draw_flying_envelope(board_, outlets_[client] - Point{0, 0.8f * em_}, label,
+                                color_of(client));
+  }
+
   /// Seats the nodes between two heights, and draws the wires that a write would take.
   void lay_out(float ceiling, float floor) {
     const float room = floor - ceiling;
@@ -70,9 +86,10 @@ class Panel : protected Diagram {
     const Point seat = seats_[node], outlet = outlets_[client];
     const float middle = box_.center().x, offset = outlet.x - middle, across = seat.x - middle;
     Route route{outlet + Point{offset == 0 ? 0.13f * across : 0, 0}};
-    if (topology_ == Topology::leaderless && seat.y > seats_[0].y &&
-        (plan_.neck > 0 || has_regions_))
-      route.add({middle + plan_.neck * across + 0.14f * offset, seats_[0].y + 0.3f * radius_});
+    // Straight wires from two clients would run through the upper peers.
+    const float neck = style_.shows_whose ? std::max(plan_.neck, 0.24f) : plan_.neck;
+    if (topology_ == Topology::leaderless && seat.y > seats_[0].y && (neck > 0 || has_regions_))
+      route.add({middle + neck * across + 0.14f * offset, seats_[0].y + 0.3f * radius_});
     route.add(seat + Point{across == 0 ? 0.2f * offset : 0, 0});
     const bool meets_crown = leads(node) && clusters_.up(node) && (offset == 0 || across != 0);
     return route.trimmed(0, (meets_crown ? 1.55f : 1.08f) * radius_);

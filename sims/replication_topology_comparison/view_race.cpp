@@ -49,22 +49,13 @@ class RacingPanel : Panel {
     const Box title = draw_frame(shows_details && topology_ == Topology::leaderless
                                      ? fill(texts::title_with_w, {{"w", model_.rules().w}})
                                      : std::string{title_of(topology_)});
-    const Seats clients =
-        row(2, {box_.center().x, title.bottom() + 1.5f * em_}, 0.47f * box_.width);
-    for (const int client : {0, 1}) outlets_[client] = clients[client] + Point{0, 0.8f * em_};
+    seat_two_clients(title);
     lay_out(outlets_[0].y, box_.bottom() - (shows_details ? 0.4f : 2) * em_);
     draw_copy_wires(false);
     draw_write_wires();
     draw_messages();
     for (const NodeId node : World::all) draw_server(board_, server_for(node));
-    for (const std::size_t client : {0U, 1U}) {
-      const std::int64_t amount = Clusters::carried_amounts[client];
-      draw_flying_envelope(board_, clients[static_cast<int>(client)],
-                           shows_details
-                               ? phrase({name_of_client(client), " ", deposit_text(amount)})
-                               : dollars_text(amount),
-                           color_of(client));
-    }
+    for (const std::size_t client : {0U, 1U}) draw_client_deposit(client);
     if (!shows_details)
       board_.text(inside(box_, Side::below, 0.45f), balances_text(clusters_, topology_));
   }

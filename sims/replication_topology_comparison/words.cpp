@@ -47,7 +47,7 @@ std::optional<double> ReplicationTopologyComparison::latency_ms(Topology topolog
 
 std::vector<Metric> ReplicationTopologyComparison::metrics() const {
   std::vector<Metric> metrics = measured(topology_);
-  const double lost = acknowledged_losses(protocol_.of(topology_));
+  const double lost = ledger(topology_).acknowledged_losses();
   metrics.push_back({"lostWrites", texts::confirmed_lost, lost, {stage_texts::unit_writes, 1, 0}});
   return metrics;
 }
@@ -167,7 +167,7 @@ std::string ReplicationTopologyComparison::describe() const {
         static_cast<double>(leaders.size()));
     text = joined(text, metrics_as_sentences(scorecard_of(topology)));
     if (topology != Topology::single_leader)
-      add(texts::footnotes[topology == Topology::leaderless].in_full);
+      add(topology == Topology::leaderless ? texts::note_quorum : texts::note_medium);
     const auto figures = database.figures();
     if (!figures) continue;
     add(texts::told_write, static_cast<double>(database.writes().size()));

@@ -1,7 +1,7 @@
 // The specification of Replication Topology Comparison, played through on its page.
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, button, described, openStory, paint, pressBy, showChips, simPage, tabTo, target, type Part } from './sim';
+import { advance, button, described, openStory, paint, pressBy, settle, showChips, simPage, tabTo, target, type Part } from './sim';
 import { fill, sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
 import texts from '../../sims/replication_topology_comparison/texts.json';
@@ -69,6 +69,15 @@ test('the leaders are gold and the leaderless nodes are teal', async ({ page }) 
   expect(await described(page)).toMatch(sentence(texts.all_equal, { w: 3 }));
 });
 
+test('the arrows pulse on first view, and then rest without having written anything', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await open(page);
+  // A frame covers at most a tenth of a second, and the pulse takes two seconds.
+  await page.waitForFunction(() => microsim.frames >= 20);
+  await settle(page);
+  expect(await page.evaluate(() => microsim.now)).toBe(0);
+});
+
 test('concurrent writes conflict everywhere but in Single-Leader', async ({ page }) => {
   await open(page, '?paused=1');
   await pressBy(page, 'mouse', 'concurrent-all');
@@ -83,7 +92,7 @@ test('after Compare All, the status line offers Concurrent Writes', async ({ pag
   await advance(page, 30);
   await page.getByText(texts.idea_concurrent).click();
   await advance(page, 30);
-  await expect(page.locator('#sentence')).toContainText(texts.only_single_kept.replace('{first}', '$$100').replace('{second}', '$$200'));
+  await expect(page.locator('#sentence')).toContainText(texts.only_single_kept);
 });
 
 test('Simulate Write animates only the selected panel', async ({ page }) => {

@@ -155,7 +155,7 @@ test('the topologies play as specified, and their status line stays true', async
   const WORDS = {
     'single-leader': [topologies.topology_single_leader, topologies.idle_single, topologies.flow_single, topologies.waited_for_none],
     'multi-leader': [topologies.topology_multi_leader, topologies.idle_multi, topologies.flow_multi, topologies.waited_locally],
-    leaderless: [topologies.topology_leaderless, topologies.idle_leaderless, topologies.flow_leaderless, topologies.waited_for_w],
+    leaderless: [topologies.topology_leaderless, topologies.idle_leaderless, topologies.flow_leaderless, topologies.quorum_then_synced],
   } as const;
   const sim = await openSpecified<TopologyState>(page, 'replication-topology-comparison', ({ topology, panels }, isSettled) => {
     const { writes, measured } = panels[topology]!;
@@ -163,7 +163,7 @@ test('the topologies play as specified, and their status line stays true', async
     if (writes === 0) return [sentence(topologies.opening), sentence(topologies.status_idle, { topology: name, description })];
     return [
       !isSettled && sentence(flow, topology === 'leaderless' ? { w: 3, count: 3 } : {}),
-      !isSettled && topology === 'leaderless' && sentence(`${topologies.spreading}.`),
+      !isSettled && topology === 'leaderless' && sentence(topologies.quorum_is_spreading),
       sentence(waitedFor, { time: `${measured.clientLatencyMs} ms` }),
     ];
   });

@@ -541,6 +541,10 @@ void set_spotlight(const std::string& color) {
   if (stage) stage->set_spotlight(color);
 }
 
+void mark_seen() {
+  if (stage) stage->mark_seen();
+}
+
 void show_chips(bool is_shown) {
   if (stage) stage->show_chips(is_shown);
 }
@@ -742,6 +746,7 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("setDark", &set_dark);
   function("setMoreContrast", &set_more_contrast);
   function("setReducedMotion", &set_reduced_motion);
+  function("markSeen", &mark_seen);
   function("setVisible", &set_visible);
   function("resized", &redraw_after_resize);
 }

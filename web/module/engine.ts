@@ -167,6 +167,8 @@ export interface Engine {
   setMoreContrast(more: boolean): void;
   setReducedMotion(reduced: boolean): void;
   setVisible(visible: boolean): void;
+  /** Tells the scene that the reader has it in view for the first time. */
+  markSeen(): void;
   /** Call this when the size of a pane has changed. */
   resized(): void;
 

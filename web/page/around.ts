@@ -15,6 +15,7 @@ import { closePopoversOnOutsideTap } from '../controls/popovers';
 import { Popups } from '../controls/popups';
 import { ScreenReaderView } from '../reader/reader';
 import { say } from '../controls/say';
+import { onFirstView } from '../screen/first-view';
 import type { Screen } from '../screen/screen';
 import { listenToClicker } from './story/clicker';
 import { Column } from './story/column';
@@ -112,6 +113,9 @@ export class PageUi {
     }
     if (document.querySelector('.guided')) engine.showChips(true); // an author's steps may name any of them
     requireElement('#canvas').setAttribute('aria-describedby', 'words');
+    // An opening animation is in the last part of the module.
+    const watchScene = () => onFirstView(requireElement('#canvas'), () => engine.markSeen());
+    if (!parameters.paused) sim.ready.then(watchScene, () => {});
     sim.rectOf = (control) => this.layout.rectOf(control);
   }
 

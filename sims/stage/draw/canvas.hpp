@@ -143,6 +143,8 @@ class Canvas {
   Staging staging;
   /// Whether this is the Simulation view of a specified sim, whose board fills the canvas.
   bool is_figure = false;
+  /// Turns true when the reader first has the scene in view, and never in a still picture.
+  bool has_been_seen = false;
   /// Whether hanging chips are hidden, and whether a tap in this frame has asked for them.
   bool hides_chips = false, wants_chips = false;
   /// The command that the pointing hand invites, if any.

@@ -91,6 +91,7 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
                 options.reduced_motion,
                 options.for_print};
   canvas.set_spotlight(spotlight);
+  canvas.has_been_seen = has_been_seen;
   canvas.staging = session_.sim().shows;
   if (session_.tasks().is_in_task()) stage_task(canvas, session_);
   canvas.is_figure = session_.sim().is_specified && !session_.tasks().is_in_task();

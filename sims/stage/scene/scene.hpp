@@ -104,6 +104,8 @@ class Scene {
   std::string spotlight;
   /// Whether a figure shows its chips. A tap on a node turns this on.
   bool shows_chips = false;
+  /// See Canvas::has_been_seen.
+  bool has_been_seen = false;
 
  private:
   struct PaneState {

@@ -40,6 +40,8 @@ void Stage::frame() {
   drawn_changes_ = session_.counters().changes;
   drawn_with_chips_ = scene_.shows_chips;
   for (Pane pane = 0; pane < scene_.panes(); ++pane) draw(pane);
+  // A tween needs one frame with the old value to start from.
+  scene_.has_been_seen = has_been_seen_;
   ++frame_count_;
   notify_hover();
   notify_changes();
@@ -109,6 +111,11 @@ void Stage::set_spotlight(std::string_view color) {
 
 void Stage::show_chips(bool is_shown) {
   scene_.shows_chips = is_shown;
+  wake();
+}
+
+void Stage::mark_seen() {
+  has_been_seen_ = true;
   wake();
 }
 

@@ -55,6 +55,8 @@ class Stage {
   void set_spotlight(std::string_view color);
   /// See Scene::shows_chips.
   void show_chips(bool is_shown);
+  /// See Canvas::has_been_seen.
+  void mark_seen();
   /// Closes a message's context menu. Returns false if none was open.
   bool close_menu();
 
@@ -95,6 +97,7 @@ class Stage {
   RenderOptions options_;
   HoverInfo hover_;
   bool visible_ = true;
+  bool has_been_seen_ = false;
   Milliseconds hold_at_ = Milliseconds::max();
   // How many more frames to draw even if nothing moves. Input asks for more than one, because a
   // click's effect only shows in the frame after it is handled.

@@ -15,9 +15,10 @@ std::string broken(const ReplicationTopologyComparison& sim) {
   for (const Topology topology :
        {Topology::single_leader, Topology::multi_leader, Topology::leaderless}) {
     const auto& cluster = sim.clusters().of(topology);
+    const Ledger ledger = sim.ledger(topology);
     bool agree = true;
     for (NodeId node = 1; node < cluster.size(); ++node) {
-      agree &= cluster.value(node) == cluster.value(0);
+      agree &= ledger.balance(node) == ledger.balance(0);
     }
     const bool is_apart = sim.clusters().has_held_copies(topology) || sim.clusters().is_cable_cut();
     if (!agree && !is_apart && cluster.settled() && cluster.live() == cluster.size()) {

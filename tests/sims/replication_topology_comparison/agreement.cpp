@@ -37,3 +37,18 @@ TEST_CASE("Leaderless keeps the deposit whichever node crashes while it is in fl
     }
   }
 }
+
+TEST_CASE("The ledger agrees with the databases that add up their own balances",
+          "[replication-topology-comparison]") {
+  using Comparison = ReplicationTopologyComparison;
+  play::wander<Comparison>("replication-topology-comparison", 100, [](const Comparison& sim) {
+    const bool has_counter = sim.rules().policy == distributed::replication::ConflictPolicy::crdt;
+    for (const NodeId node : World::all) {
+      REQUIRE(sim.ledger(Topology::leaderless).balance(node) ==
+              sim.clusters().leaderless().value(node));
+      if (has_counter)
+        REQUIRE(sim.ledger(Topology::multi_leader).balance(node) ==
+                sim.clusters().multi().value(node));
+    }
+  });
+}

@@ -581,10 +581,10 @@ TEST_CASE("A held copy waits until it is delivered, and so does the next one",
   CHECK_FALSE(sim.moving());
   CHECK(live_copies(sim.clusters(), single_leader) == 1);
   press_and_wait(sim, "deliver-4", long_enough);
-  CHECK(sim.clusters().single().value(3) == 100);
+  CHECK(sim.ledger(single_leader).balance(3) == 100);
   CHECK(live_copies(sim.clusters(), single_leader) == 2);
   press_and_wait(sim, "ben-to-1", long_enough);
-  CHECK(sim.clusters().single().value(3) == 100);
+  CHECK(sim.ledger(single_leader).balance(3) == 100);
   press_and_wait(sim, "sync", long_enough);
   CHECK(all_have(sim, single_leader, 2));
   for (const Message& message : sim.record().messages()) CHECK(message.fate == Delivery::arrived);
@@ -599,8 +599,8 @@ TEST_CASE("A cut cable keeps the two sides apart until it is repaired",
   CHECK(sim.clusters().multi().writes().empty());
   press_and_wait(sim, "ann-to-1", long_enough);
   press_and_wait(sim, "ben-to-3", long_enough);
-  CHECK(sim.clusters().multi().value(1) == 100);
-  CHECK(sim.clusters().multi().value(4) == 200);
+  CHECK(sim.ledger(multi_leader).balance(1) == 100);
+  CHECK(sim.ledger(multi_leader).balance(4) == 200);
   set(sim, "cable-cut", "false");
   sim.advance(long_enough);
   check_values(sim, "300");

@@ -1,6 +1,8 @@
 // Checks each task of the story against the model and the scene.
 
 #include <catch2/catch_test_macros.hpp>
+#include <cmath>
+#include <map>
 
 #include "../has_sentence.hpp"
 #include "../puzzle_search.hpp"
@@ -105,7 +107,7 @@ TEST_CASE("Two leaders conflict only if neither has seen the other's deposit",
   CHECK(attempt("ann-to-2") == texts::write_replica);
   CHECK(attempt("ann-to-3 ... ben-to-3 ...") == texts::conflict_same);
   CHECK(attempt("ann-to-1 ... deliver-3 ... ben-to-3 ...") == texts::conflict_too_soon);
-  CHECK(banks_in(session.model()).clusters().multi().value(2) == 300);
+  CHECK(banks_in(session.model()).ledger(Topology::multi_leader).balance(2) == 300);
   CHECK(attempt("simulate-write ... simulate-write ...") == texts::conflict_unaware);
   CHECK(attempt("ben-to-3 ... ann-to-1 ... deliver-1 ...") == texts::conflict_result);
   CHECK(attempt("ann-to-1 ... ben-to-3 ... deliver-3 ...") == texts::conflict_result);
@@ -283,9 +285,8 @@ TEST_CASE("The Simulation view shows all that is specified, whichever panel is h
       }
     }
     for (const ImVec2 size : topology_boards) {
-      for (const auto& [mark, in_full, in_short] : texts::footnotes)
-        CHECK((play::scene_shows(session, in_full, size) ||
-               play::scene_shows(session, in_short, size)));
+      CHECK(play::scene_shows(session, texts::condition_medium, size));
+      CHECK(play::scene_shows(session, texts::condition_quorum, size));
     }
     for (const NodeId node : World::all) check_labels(session, phrase({node + 1}), 3);
     check_labels(session, fill(texts::badge_w, {{"w", 3}}), 1);
@@ -313,7 +314,7 @@ TEST_CASE("The status line follows writes and crashes in each topology",
   status_after("simulate-write", texts::flow_single);
   status_after("...", texts::waited_for_none, {{"time", ms_text(10)}});
   status_after("topology=multi-leader simulate-write ...", texts::waited_locally);
-  status_after("topology=leaderless simulate-write ...", texts::waited_for_w, {{"w", 3}});
+  status_after("topology=leaderless simulate-write ...", texts::quorum_then_synced, {{"w", 3}});
   status_after("node-1=false ...", texts::no_failover_leaderless);
 
   session.reset();
@@ -340,73 +341,67 @@ TEST_CASE("A comparison gives Multi-Leader the wait that its rating counts",
   }
 }
 
-TEST_CASE("The ideas lead from a comparison to a conflict, its cure and a crash",
-          "[replication-topology-comparison]") {
-  Session session{topology_sim(), 1};
-  session.play_freely();
-  play::moves(session, "simulate-write ...");
-  const auto follow = [&](Text idea, Text result) {
-    REQUIRE(session.model().status_line().idea.label == idea.view());
-    REQUIRE_FALSE(session.follow(session.model().status_line().idea));
-    REQUIRE_FALSE(session.advance(60));
-    CHECK_THAT(session.model().status_line().news, play::HasSentence(result));
-  };
-  follow(texts::write_all, texts::compared);
-  follow(texts::idea_concurrent, texts::only_single_kept);
-  check_labels(session, hundred_lost(), 2);
-  const std::string total = dollars_text(300);
-  CHECK(play::scene_shows(session, total, {1000, 760}));
-  follow(texts::idea_merge, texts::all_kept_both);
-  CHECK(play::scene_shows(session, total, {1000, 760}));
-  follow(texts::idea_crash, texts::now_leads);
-}
-
-TEST_CASE("Two quick comparisons say why Multi-Leader lost a deposit",
-          "[replication-topology-comparison]") {
-  Session session{topology_sim(), 1};
-  session.play_freely();
-  play::moves(session, "write-all +250 write-all ...");
-  CHECK(session.model().status_line().news ==
-        fill(texts::leaders_overlapped,
-             {{"first", dollars_text(100)}, {"second", dollars_text(200)}}));
-}
-
 TEST_CASE("A write to a leader that has just crashed can be sent again, to its successor",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
   session.play_freely();
   play::moves(session, "node-1=false simulate-write ...");
   CHECK(session.model().status_line().news == fill(texts::leader_crashed, {{"node", 2}}));
-  REQUIRE_FALSE(session.follow(session.model().status_line().idea));
-  REQUIRE_FALSE(session.advance(60));
+  play::moves(session, "simulate-write ...");
   CHECK_THAT(session.model().status_line().news, !play::HasSentence(texts::leader_crashed));
 }
 
-TEST_CASE(
-    "A leaderless write that skipped a live node offers to send to all, with the same nodes down",
-    "[replication-topology-comparison]") {
-  for (const bool has_quorum : {true, false}) {
-    int offers = 0;
-    for (std::uint32_t seed = 1; seed <= 12; ++seed) {
-      Session session{topology_sim(), seed};
-      session.play_freely();
-      play::moves(session, phrase({"topology=leaderless node-1=false node-3=false ",
-                                   has_quorum ? "" : "node-4=false ", "... simulate-write ..."}));
-      const SiblingStore& store = banks_in(session.model()).clusters().leaderless();
-      const bool is_missed =
-          !store.writes().back().confirmed && store.acknowledgments(1) < store.live();
-      const Idea idea = session.model().status_line().idea;
-      REQUIRE((idea.label == texts::idea_write_to_all.view()) == is_missed);
-      if (!is_missed) continue;
-      ++offers;
-      REQUIRE_FALSE(session.follow(idea));
-      REQUIRE_FALSE(session.advance(60));
-      CHECK(banks_in(session.model()).clusters().leaderless().live() == (has_quorum ? 3U : 2U));
-      CHECK_THAT(session.model().status_line().news,
-                 play::HasSentence(has_quorum ? texts::waited_for_w : texts::too_few_acks));
-    }
-    CHECK(offers > 0);
+TEST_CASE("The status line explains a comparison during an outage, and a reset by a setting",
+          "[replication-topology-comparison]") {
+  for (const auto& [moves, sentence] :
+       {std::pair{"node-4=false write-all ...", texts::all_despite_crash},
+        {"node-1=false ... write-all ...", texts::all_with_orphans},
+        {"node-1=false node-3=false ... write-all ...", texts::reached_no_leader},
+        {"node-2=false node-4=false node-5=false write-all ...", texts::too_few_up},
+        {"replication=synchronous node-2=false write-all ...", texts::waits_for_crashed},
+        {"write-all ... w=2", texts::started_over}}) {
+    Session session{topology_sim(), 1};
+    session.play_freely();
+    play::moves(session, moves);
+    CHECK_THAT(session.model().status_line().news, play::HasSentence(sentence));
   }
+}
+
+TEST_CASE("The arrows pulse once when the figure comes into view, unless motion is reduced",
+          "[replication-topology-comparison]") {
+  Session session{topology_sim(), 1};
+  session.play_freely();
+  for (const bool is_reduced : {false, true}) {
+    Watched watched{session};
+    watched.options.reduced_motion = is_reduced;
+    const auto vertices_after = [&](float seconds) {
+      watched.frame(seconds);
+      return watched.context.draw_list().VtxBuffer.Size;
+    };
+    const int at_rest = vertices_after(1);
+    CHECK_FALSE(watched.scene.moving());
+    watched.scene.has_been_seen = true;
+    watched.frame();
+    CHECK((vertices_after(1) > at_rest) == !is_reduced);
+    CHECK(vertices_after(2) == at_rest);
+    CHECK_FALSE(watched.scene.moving());
+  }
+}
+
+TEST_CASE("Showing the chips moves no node and doesn't shrink the scorecard",
+          "[replication-topology-comparison]") {
+  Session session{topology_sim(), 1};
+  session.play_freely();
+  const auto measure = [&](ImVec2 size, bool shows_chips) {
+    std::map<std::string, float> tops;  // of the last text with these words
+    for (const auto& area : drawn_in_scene(session, size, shows_chips))
+      tops[area.words] = area.box.y;
+    const float scorecard =
+        tops.at(texts::score_single_regions) - tops.at(texts::score_single_latency);
+    return std::pair{std::lround(tops.at("4")), std::lround(scorecard)};
+  };
+  for (const ImVec2 size : {ImVec2{688, 490}, ImVec2{358, 455}})
+    CHECK(measure(size, true) == measure(size, false));
 }
 
 TEST_CASE("A tap on any node only reveals the chips, and a tap beside one highlights its panel",

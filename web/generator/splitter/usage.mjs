@@ -341,6 +341,8 @@ function perform(engine, show, gesture) {
 export function play(engine, runFrame, width) {
   engine.setVisible(true);
   engine.setView('simulation');
+  engine.markSeen();
+  for (let frame = 0; frame < 4; ++frame) runFrame();
   const act = ({ id, value }) => (value === undefined ? engine.press(id) : engine.set(id, value));
   const queryAll = () => {
     showPage(engine, runFrame);

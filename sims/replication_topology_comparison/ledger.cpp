@@ -1,0 +1,166 @@
+#include "replication_topology_comparison/ledger.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+namespace microsims {
+
+using distributed::replication::ConflictPolicy;
+using distributed::replication::Role;
+using distributed::replication::WriteRecord;
+
+Ledger::Ledger(const Clusters& clusters, Topology topology)
+    : clusters_(clusters),
+      database_(clusters.of(topology)),
+      topology_(topology),
+      entries_(database_.writes().size() + 1) {
+  if (!database_.writes().empty()) enter_deposits();
+}
+
+// The first frame doesn't need this, so noinline lets the module splitter load it later.
+[[gnu::noinline]] void Ledger::enter_deposits() {
+  find_parents();
+  for (std::size_t write = 1; write < entries_.size(); ++write) {
+    const Deposit& deposit = clusters_.deposits(topology_)[write - 1];
+    entries_[write].amount = deposit.amount;
+    if (deposit.chosen_version > 0) entries_[write].parent = deposit.chosen_version;
+  }
+  for (const NodeId node : World::all) find_holdings(node);
+  for (const WriteRecord& write : database_.writes())
+    entries_[write.number].fate = find_fate(write);
+}
+
+// A leader adds a deposit to the version that it has when the deposit arrives. A leaderless client
+// adds it to the version that it has read.
+void Ledger::find_parents() {
+  if (topology_ == Topology::leaderless) {
+    for (std::size_t write = 1; write < entries_.size(); ++write)
+      entries_[write].parent = clusters_.leaderless().parent(write);
+    return;
+  }
+  for (const NodeId node : World::all) {
+    if (topology_ == Topology::single_leader) {
+      const auto& log = clusters_.single().log(node);
+      for (std::size_t i = 1; i < log.size(); ++i) entries_[log[i].write].parent = log[i - 1].write;
+      continue;
+    }
+    // A version can appear again after it wins a conflict. Going backward, its first entry counts.
+    const auto& log = clusters_.multi().log(node);
+    for (std::size_t i = log.size(); i-- > 0;) {
+      if (clusters_.multi().takers()[log[i].number - 1] == node)
+        entries_[log[i].number].parent = i > 0 ? log[i - 1].number : 0;
+    }
+  }
+}
+
+void Ledger::hold_version(NodeId node, std::size_t write) {
+  for (; write > 0; write = entries_[write].parent) entries_[write].is_held_by[node] = true;
+}
+
+void Ledger::find_holdings(NodeId node) {
+  if (topology_ != Topology::single_leader && clusters_.policy() == ConflictPolicy::crdt) {
+    for (const WriteRecord& write : database_.writes())
+      entries_[write.number].is_held_by[node] = write.had(node);
+    return;
+  }
+  hold_version(node, database_.version(node));
+  for (const BalanceVersion& sibling : clusters_.siblings(topology_, node))
+    hold_version(node, sibling.write);
+}
+
+// While nodes disagree about a write, this is the one that the others will follow.
+NodeId Ledger::authority_on(const WriteRecord& write) const {
+  if (topology_ == Topology::single_leader) return clusters_.single().leader();
+  const auto rank = [&](NodeId node) {
+    return std::tuple{write.had(node), clusters_.up(node), database_.role(node) == Role::leader,
+                      database_.version(node)};
+  };
+  return *std::max_element(World::all.begin(), World::all.end(),
+                           [&](NodeId a, NodeId b) { return rank(a) < rank(b); });
+}
+
+DepositFate Ledger::find_fate(const WriteRecord& write) const {
+  if (write.copies(clusters_.now()) == 0) {
+    for (const auto& packet : database_.in_flight()) {
+      if (packet.from >= Clusters::client && packet.sent_at == write.sent_at)
+        return DepositFate::in_flight;
+    }
+    return DepositFate::failed;
+  }
+  const Entry& entry = entries_[write.number];
+  if (!entry.is_held_by[authority_on(write)]) return DepositFate::lost;
+  for (const NodeId node : World::all) {
+    if (clusters_.up(node) && entry.is_held_by[node]) return DepositFate::kept;
+  }
+  return DepositFate::stranded;
+}
+
+std::int64_t Ledger::balance(NodeId node) const {
+  if (!clusters_.siblings(topology_, node).empty()) return balance_after(database_.version(node));
+  std::int64_t sum = 0;
+  for (const Entry& entry : entries_) {
+    if (entry.is_held_by[node]) sum += entry.amount;
+  }
+  return sum;
+}
+
+std::int64_t Ledger::balance_before(std::size_t write) const {
+  if (topology_ == Topology::leaderless && entries_[write].amount > 0)
+    return clusters_.leaderless().base(write);
+  if (topology_ != Topology::leaderless && fate(write) == DepositFate::in_flight)
+    return balance(clusters_.receivers(topology_, write).front());
+  std::int64_t sum = 0;
+  for (std::size_t each = entries_[write].parent; each > 0; each = entries_[each].parent)
+    sum += entries_[each].amount;
+  return sum;
+}
+
+std::int64_t Ledger::balance_after(std::size_t write) const {
+  return balance_before(write) + entries_[write].amount;
+}
+
+std::int64_t Ledger::total() const {
+  std::int64_t sum = 0;
+  for (const Entry& entry : entries_) sum += entry.amount;
+  return sum;
+}
+
+std::int64_t Ledger::total(DepositFate fate) const {
+  std::int64_t sum = 0;
+  for (const Entry& entry : entries_) {
+    if (entry.fate == fate) sum += entry.amount;
+  }
+  return sum;
+}
+
+int Ledger::acknowledged_losses() const {
+  int losses = 0;
+  for (const WriteRecord& write : database_.writes())
+    losses += write.confirmed && fate(write.number) == DepositFate::lost;
+  return losses;
+}
+
+bool Ledger::has_latest(NodeId node) const {
+  const Entry& last = entries_.back();
+  return clusters_.up(node) && last.is_held_by[node] && last.fate == DepositFate::kept;
+}
+
+bool Ledger::is_behind(NodeId node) const {
+  const auto is_lacking = [node](const Entry& entry) {
+    return entry.fate == DepositFate::kept && !entry.is_held_by[node];
+  };
+  return clusters_.up(node) && std::any_of(entries_.begin(), entries_.end(), is_lacking);
+}
+
+bool Ledger::is_unanswered() const {
+  const auto& writes = database_.writes();
+  return !writes.empty() && writes.back().acknowledged_at > clusters_.now() &&
+         !clusters_.moving(topology_) && !clusters_.has_held_copies(topology_);
+}
+
+bool Ledger::has_tick(NodeId node) const {
+  if (!has_latest(node) || is_unanswered()) return false;
+  return topology_ != Topology::leaderless || database_.acked(node);
+}
+
+}  // namespace microsims
