@@ -142,7 +142,10 @@ export interface MicroSim {
    */
   pause(): void;
   resume(): void;
-  /** Returns to the state just after loading, with the same seed. In the Simulation view, it resets only that view. */
+  /**
+   * Returns to the state just after loading, with the same seed. In the Simulation view, it resets only that view.
+   * In the five figures, this is Restore Defaults. Their Reset button keeps the learner's settings.
+   */
   reset(): void;
   /** The current position in the run, in simulated seconds. */
   readonly now: number;

@@ -97,6 +97,7 @@ TEST_CASE("A figure's status line takes two lines at most on a phone, and its li
     const auto session = play::open(*sim, "");
     for (int step = 0; step < 12; ++step) {
       const StatusLine status = Narrator{*session}.status_line();
+      if (status.idea.commands == story_command) break;
       if (!status.idea.label.empty()) {
         REQUIRE_FALSE(session->follow(status.idea));
       } else if (play::can_follow(*session, status)) {

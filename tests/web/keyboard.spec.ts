@@ -39,10 +39,9 @@ test('the specification can be played through by keyboard alone', async ({ page 
   await page.keyboard.press('Enter');
   expect((await state(page)).lastRead).toMatchObject({ stale: true });
 
-  await button(page, controlTexts.menu).press('Enter');
   await tabTo(page, button(page, 'Reset'));
   await page.keyboard.press('Enter');
-  expect(await state(page)).toMatchObject({ n: 5, w: 3, r: 3, lastRead: null });
+  expect(await state(page)).toMatchObject({ n: 5, w: 2, r: 1, lastRead: null });
 });
 
 test('a click shows no ring, and the next key shows it where the click was', async ({ page }) => {

@@ -72,13 +72,12 @@ test('Settings moves nothing, holds the speed, and closes with Escape', async ({
 
 test('Reset is disabled until there is something to reset', async ({ page }) => {
   await openSim(page);
-  await button(page, texts.menu).click();
   await expect(button(page, stage.reset)).toBeDisabled();
   await button(page, quorum.simulate_write).click();
-  await button(page, texts.menu).click();
   await button(page, stage.reset).click();
   expect(await page.evaluate(() => microsim.history())).toEqual([]);
-  await expect(button(page, texts.menu)).toBeFocused();
+  await expect(button(page, stage.reset)).toBeDisabled();
+  await expect(button(page, stage.reset)).toBeFocused();
 });
 
 test('a prompted control appears only with its question, and never over a board', async ({ page }) => {

@@ -10,6 +10,7 @@ import type { Popups } from './popups';
 import { createTooltipNavigator, showTooltipOnFocus } from './details';
 import { Extras } from './extras';
 import { InFlightList } from './in-flight';
+import { ResetButtons } from './reset';
 import { Stage } from './stage';
 import { Targets } from './targets';
 import { TextView } from './text-view';
@@ -25,6 +26,7 @@ export class ControlLayout {
   private readonly stage: Stage;
   private readonly mainRow: Row;
   private readonly extras: Extras;
+  private readonly resetButtons: ResetButtons;
   private readonly promptRow: Row;
   private readonly promptText = element('p', { id: 'prompt' });
   private readonly prompt = element('div', { className: 'prompt', role: 'group', hidden: true }, this.promptText);
@@ -43,11 +45,12 @@ export class ControlLayout {
     popups: Popups,
   ) {
     const scene = requireElement('.scene');
+    this.resetButtons = new ResetButtons(engine, actions);
     // A figure's buttons animate its scene, which Experiments would hide.
     const press = (id: string) => {
       if (!screen.unavailable && document.querySelector('.as-figure [data-tab=experiments]'))
         actions.set('explore', false);
-      actions.press(id);
+      this.resetButtons.actions.press(id);
     };
     this.mainRow = new Row(requireElement('.controls'), { ...actions, press });
     this.promptRow = new Row(element('div', { className: 'row' }), actions);
@@ -58,7 +61,7 @@ export class ControlLayout {
     );
     this.timeline = new Timeline(engine, actions, popups);
     this.stage = new Stage(engine, screen, actions);
-    this.extras = new Extras(engine, actions, this.stage.tabList, this.timeline.element);
+    this.extras = new Extras(engine, this.resetButtons.actions, this.stage.tabList, this.timeline.element);
     this.prompt.setAttribute('aria-labelledby', this.promptText.id);
     this.prompt.append(this.promptRow.element);
     this.targets = new Targets(engine, screen);
@@ -90,12 +93,10 @@ export class ControlLayout {
 
   /** `needsTimeline` is for pages that tell their story along it, such as a guide's. */
   show(page: Page, needsTimeline: boolean): void {
-    const whyDisabled = ({ id }: Control) =>
-      page.locked[id] ?? (id === 'reset' && !page.touched ? say('nothing_to_reset') : undefined);
     let unplaced = page.controls
       .filter((control) => control.offered !== false)
       .map((control) => {
-        const why = whyDisabled(control);
+        const why = page.locked[control.id];
         return why === undefined ? control : { ...control, enabled: false, why };
       });
     /** Removes the matching controls from `unplaced`, so that every control appears once. */
@@ -104,8 +105,9 @@ export class ControlLayout {
       unplaced = unplaced.filter((control) => !taken.includes(control));
       return taken;
     };
-    // A task has Restart instead, and the editor's row has no room.
-    const reset = take(({ id }) => id === 'reset').filter(() => !page.inTask);
+    const [resetControl] = take(({ id }) => id === 'reset');
+    const { reset, restore } = this.resetButtons.update(page, resetControl, needsTimeline);
+    // The editor's row has no room.
     const isResetInMainRow = page.first.includes('reset') && !document.querySelector('.has-editor');
     // A board draws its own prompts, with targets for the answers.
     const drawsPrompts = page.hasBoard && !this.screen.unavailable;
@@ -126,6 +128,7 @@ export class ControlLayout {
     const settings = [
       ...take(({ id, place }) => place === 'panel' && id !== 'explore' && !(id in page.prompts)),
       ...CLOCK_CONTROLS.flatMap((name) => take(({ id, place }) => id === name && place === 'explore')),
+      ...restore,
     ];
     this.extras.show(page, { settings, reset: isResetInMainRow ? [] : reset, needsTimeline });
     this.targets.show(page);

@@ -457,6 +457,11 @@ void reset() {
   wake_after_command();
 }
 
+void clear_run() {
+  session->clear_run();
+  wake_after_command();
+}
+
 void pause() {
   session->playback().pause(Playback::State::paused_by_script);
   wake_after_command();
@@ -711,6 +716,7 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("facts", &run_metrics_json);
   function("leaveTimelineOut", &hide_timeline);
   function("reset", &reset);
+  function("clearRun", &clear_run);
   function("pause", &pause);
   function("resume", &resume);
   function("goToMark", &go_to_mark);

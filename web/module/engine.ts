@@ -102,6 +102,8 @@ export interface Engine {
   /** Hides the timeline and moves the Pause control to the Experiments panel. */
   leaveTimelineOut(): void;
   reset(): void;
+  /** Clears the Simulation view's run, and keeps the learner's settings. */
+  clearRun(): void;
   pause(): void;
   resume(): void;
   /** Returns the story as JSON (StoryState), or `null` if the sim has none or it is hidden, as with `only`. */
@@ -325,13 +327,17 @@ export interface Page {
   value?: Value;
   /** The label of the link that a figure offers after the status line. Empty if there is none. */
   idea: string;
+  ideaOpensStory: boolean;
   /** The definition of each glossary term in the status line. */
   terms: Record<string, string>;
   /** The notice shown while the sim has paused itself at a key event. Otherwise empty. */
   waits: string;
   /** Whether the replay started by Engine.tell() has finished. */
   told: boolean;
-  /** Whether Reset would change anything. */
+  /** Whether the Reset button calls clearRun(), and leaves reset() to Restore Defaults. */
+  keepsSettingsOnReset: boolean;
+  hasRunToClear: boolean;
+  /** Whether reset() would change anything. */
   touched: boolean;
   /** Whether time is passing, and whether it would if the sim weren't paused. */
   running: boolean;

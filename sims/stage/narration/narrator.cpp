@@ -24,7 +24,12 @@ StatusLine Narrator::status_line() const {
 }
 
 Idea Narrator::idea() const {
-  return session_.page().offers_everything() ? session_.model().status_line().idea : Idea{};
+  if (!session_.page().offers_everything()) return {};
+  Idea idea = session_.model().status_line().idea;
+  if (idea.commands != story_command) return idea;
+  if (!session_.tasks().story()) return {};
+  if (session_.tasks().index() > 0) idea.label = stage_texts::story_resume.view();
+  return idea;
 }
 
 std::string Narrator::story_sentence() const {

@@ -147,13 +147,17 @@ void write_page_state(Json& json, const Session& session) {
   json.member("words", status.words);
   json.member("control", status.control);
   if (status.value) write_value(json.key("value"), *status.value);
-  json.member("idea", Narrator{session}.idea().label);
+  const Idea idea = Narrator{session}.idea();
+  json.member("idea", idea.label);
+  json.member("ideaOpensStory", idea.commands == story_command);
   write_term_definitions(json.key("terms"), status.text());
   json.member("waits", session.playback().state() == Playback::State::at_moment
                            ? stage_texts::time_waits.view()
                            : "");
   json.member("told", session.playback().state() == Playback::State::replay_finished);
   json.member("touched", session.touched());
+  json.member("keepsSettingsOnReset", session.keeps_settings_on_reset());
+  json.member("hasRunToClear", session.has_run_to_clear());
   json.member("running", session.running());
   json.member("canAdvance",
               (session.timeline().can_advance() && !session.is_held()) || session.is_performing());

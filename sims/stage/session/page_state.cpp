@@ -86,6 +86,7 @@ bool PageState::on_first_screen(const Control& control) const {
   // so that the user can still operate it by clicking the scene.
   if (place == ControlPlace::parameter && offered_ids_ == sim_->first) return false;
   if (!offered_ids_.empty()) return is_listed(control.id, offered_ids_);
+  if (control.id == "reset" && sim_->is_specified) return true;
   const std::string_view first =
       sim_->first_screen_override.empty() ? sim_->first : sim_->first_screen_override;
   return place == ControlPlace::panel && (first.empty() || is_listed(control.id, first));

@@ -8,6 +8,15 @@
 #include "stage/texts.hpp"
 
 namespace microsims {
+namespace {
+
+// What the learner does in the scene, or answers to a prompt, belongs to the run instead.
+bool is_learner_setting(const Control& control) {
+  if (control.kind == ControlKind::button || control.prompt) return false;
+  return control.place == ControlPlace::panel || control.place == ControlPlace::explore;
+}
+
+}  // namespace
 
 Session::Session(const Sim& sim, std::uint32_t seed)
     : sim_(&sim),
@@ -122,8 +131,17 @@ std::optional<Error> Session::set_text(std::string_view id, std::string_view tex
 
 bool Session::skip_until_enabled(std::string_view id) {
   const auto wait = tasks_.locks(id) ? std::nullopt : time_until_enabled(model(), id);
+  if (wait && would_skip_own_run(id, *wait)) return false;
   if (wait > 0ms) (void)advance(seconds_of(*wait));
   return wait && find(id)->is_enabled();
+}
+
+// A figure's button can start a whole run, which a second press must not skip before anyone has seen it.
+bool Session::would_skip_own_run(std::string_view id, Milliseconds wait) const {
+  constexpr Milliseconds longest_animation = 3000ms;
+  if (!sim_->is_specified || !is_in_simulation() || wait <= longest_animation) return false;
+  const std::size_t applied = timeline_.position().applied;
+  return applied > 0 && timeline_.commands()[applied - 1].command.id == id;
 }
 
 std::optional<Error> Session::perform_gesture(std::span<const Command> commands) {
@@ -150,9 +168,21 @@ std::optional<Error> Session::follow(const Idea& idea) {
   for (std::string_view rest = idea.commands; !rest.empty();) {
     std::string_view value = take_until(rest, ',');
     const std::string_view id = take_until(value, '=');
-    if (auto error = value.empty() ? press(id) : set_text(id, value)) return error;
+    if (auto error = follow_command(id, value)) return error;
   }
   return std::nullopt;
+}
+
+std::optional<Error> Session::follow_command(std::string_view id, std::string_view value) {
+  if (id == story_command) {
+    show_story();
+    return std::nullopt;
+  }
+  if (id == clear_run_command) {
+    clear_run();
+    return std::nullopt;
+  }
+  return value.empty() ? press(id) : set_text(id, value);
 }
 
 bool Session::tick(double wall_seconds) {
@@ -241,6 +271,46 @@ void Session::reset_playback() {
 bool Session::touched() const {
   return timeline_.end() != Timeline::Position{} || playback_.speed() != 1 ||
          ((original_settings_ || has_loaded_task_settings_) && initial_ != settings_after_reset());
+}
+
+// A page with `only` may have no Settings, and so no other way back to the author's.
+bool Session::keeps_settings_on_reset() const {
+  return sim_->is_specified && is_in_simulation() && page_.offers_everything();
+}
+
+void Session::clear_run() {
+  if (!has_run_to_clear()) return;
+  tasks_.leave(false);
+  if (find(clear_run_command)) {
+    (void)press(clear_run_command);
+    count_jump();
+  } else {
+    use_settings(learner_settings());
+    restart();
+  }
+  const double speed = playback_.speed();
+  playback_.reset();
+  playback_.set_speed(speed);
+}
+
+bool Session::has_run_to_clear() const {
+  if (!is_in_simulation()) return false;
+  if (const Control* button = find(clear_run_command)) return button->is_enabled();
+  return timeline_.end() != Timeline::Position{};
+}
+
+// The author's settings, plus those that now differ. One setting can change another, so each is
+// compared with a model that has the ones before it.
+InitialSettings Session::learner_settings() const {
+  InitialSettings settings = simulation_settings();
+  auto fresh = new_model(settings);
+  for (const Control* control : controls_) {
+    if (is_builtin(control->id) || !is_learner_setting(*control)) continue;
+    if (fresh->controls().find(control->id)->value() == control->value()) continue;
+    settings.values.emplace_back(control->id, text_of(control->value()));
+    fresh = new_model(settings);
+  }
+  return settings;
 }
 
 void Session::start_over(std::uint32_t seed, std::string_view overrides, bool permanent) {

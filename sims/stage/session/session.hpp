@@ -17,6 +17,7 @@
 //   session.tick(wall_seconds);       // simulated time passes unless paused
 //   session.seek(0.5);                // rewinds; the rest of the run is kept
 //   session.press("simulate-write");  // forks the run
+//   session.clear_run();              // a new run with the same settings
 //   session.press("reset");           // back to the state after loading
 //
 // link.hpp converts sessions to and from URLs, and stage/narration describes them to the user.
@@ -35,6 +36,10 @@
 #include "stage/timeline/playback.hpp"
 
 namespace microsims {
+
+/// Besides controls, an Idea's commands can name Session::clear_run() and Session::show_story().
+inline constexpr std::string_view clear_run_command = "clear-run";
+inline constexpr std::string_view story_command = "story";
 
 class Session {
  public:
@@ -167,6 +172,13 @@ class Session {
   void reset();
   /// Whether reset() would change anything.
   bool touched() const;
+  /// Whether the page's Reset button calls clear_run(), and leaves reset() to Restore Defaults.
+  bool keeps_settings_on_reset() const;
+  /// Clears the Simulation view's run, and keeps the learner's settings. A model that keeps results for
+  /// comparison declares a "clear-run" button, which is pressed instead, so that links reproduce them.
+  void clear_run();
+  /// Whether clear_run() would change anything.
+  bool has_run_to_clear() const;
   /// Starts a new run from this seed, the current settings and `overrides` ("cut=true&lose=true").
   /// Unless it is `permanent`, reset() undoes it. A task stays on screen, and reset() undoes it there
   /// in any case.
@@ -195,6 +207,9 @@ class Session {
   std::size_t task_index(std::string_view id) const;
   InitialSettings simulation_settings() const;
   InitialSettings settings_after_reset() const;
+  InitialSettings learner_settings() const;
+  bool would_skip_own_run(std::string_view id, Milliseconds wait) const;
+  std::optional<Error> follow_command(std::string_view id, std::string_view value);
   void use_settings(InitialSettings settings);
   void set_run_aside();
   void bring_back_run(std::size_t slot);

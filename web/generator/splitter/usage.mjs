@@ -405,6 +405,8 @@ export function play(engine, runFrame, width) {
   engine.printout(width, 1, false);
   engine.printedHeight(width, 2);
   const link = new URLSearchParams(JSON.parse(engine.link('moment')).query);
+  engine.clearRun();
+  queryAll();
   engine.reset();
   queryAll();
   // In some sims, no hint leads to a message in flight, so try every button.

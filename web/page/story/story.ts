@@ -99,10 +99,12 @@ export class StoryNarrator {
       run,
     };
     setText(this.idea, page.idea);
+    // A page without navigation would have no way back from the story.
+    const showsIdea = page.idea && !(page.ideaOpensStory && this.isFigure);
     return {
       kind: 'status',
       stops: [],
-      ...(page.idea && { detail: this.idea }),
+      ...(showsIdea && { detail: this.idea }),
       eyebrow: say('early_simulation'),
       title: document.title,
       sentence: statusOf(page),

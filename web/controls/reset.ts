@@ -1,0 +1,40 @@
+// The two buttons for the `reset` control. Where Reset keeps the learner's settings, Restore Defaults does what
+// `microsim.press('reset')` does.
+
+import type { Control } from '../microsim';
+import type { Engine, Page } from '../module/engine';
+import { say } from './say';
+import type { Actions } from './widgets';
+
+const RESTORE_DEFAULTS = 'restore-defaults';
+
+const enabledIf = (condition: boolean, control: Control, why: string): Control =>
+  condition ? control : { ...control, enabled: false, why };
+
+export class ResetButtons {
+  /** The page's actions, which also handle these buttons. */
+  readonly actions: Actions;
+  private keepsSettings = false;
+
+  constructor(engine: Engine, actions: Actions) {
+    const press = (id: string) => {
+      if (id === RESTORE_DEFAULTS) actions.press('reset');
+      else if (id === 'reset' && this.keepsSettings) actions.run(() => engine.clearRun());
+      else actions.press(id);
+    };
+    this.actions = { ...actions, press };
+  }
+
+  /** Returns the buttons to show. A guide or a scenario (`isNarrated`) relies on its author's settings. */
+  update(page: Page, control: Control | undefined, isNarrated: boolean): { reset: Control[]; restore: Control[] } {
+    this.keepsSettings = page.keepsSettingsOnReset && !isNarrated;
+    // A task has Restart instead.
+    if (!control || page.inTask) return { reset: [], restore: [] };
+    const fullReset = enabledIf(page.touched, control, say('nothing_to_reset'));
+    if (!this.keepsSettings) return { reset: [fullReset], restore: [] };
+    return {
+      reset: [enabledIf(page.hasRunToClear, control, say(page.touched ? 'no_run_to_clear' : 'nothing_to_reset'))],
+      restore: [{ ...fullReset, id: RESTORE_DEFAULTS, label: say('restore_defaults') }],
+    };
+  }
+}
