@@ -205,7 +205,7 @@ class AuditedFigure : public play::Figure {
 
 TEST_CASE("Balances equal the deposits minus the stated losses, whatever is pressed",
           "[replication-topology-comparison][figure]") {
-  constexpr std::uint32_t seeds = MICROSIMS_SANITIZED ? 2 : 12;
+  constexpr std::uint32_t seeds = MICROSIMS_SANITIZED ? 2 : 24;
   constexpr std::array policies{"last-write-wins", "merge", "ask"};
   for (std::uint32_t seed = 1; seed <= seeds; ++seed) {
     DYNAMIC_SECTION("seed " << seed) {

@@ -229,14 +229,13 @@ TEST_CASE("Equal balances in conflict aren't stamped as a choice",
                                             {texts::fate_conflict}}});
 }
 
-TEST_CASE("Panels count their writes if they were sent different numbers",
+TEST_CASE("Each panel gives its total, so that unequal balances don't look like losses",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
   session.play_freely();
-  check_labels(session, fill(texts::writes_sent, {{"count", 0}}), 0);
   play::moves(session, "simulate-write ... write-all ...");
-  check_labels(session, fill(texts::writes_sent, {{"count", 2}}), 1);
-  check_labels(session, fill(texts::writes_sent, {{"count", 1}}), 2);
+  check_labels(session, fill(texts::sum_deposited, {{"total", dollars_text(200)}}), 1);
+  check_labels(session, fill(texts::sum_deposited, {{"total", dollars_text(100)}}), 2);
 }
 
 TEST_CASE("The board shows what decides each puzzle", "[replication-topology-comparison][tasks]") {
