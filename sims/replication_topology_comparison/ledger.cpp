@@ -88,7 +88,12 @@ DepositFate Ledger::find_fate(const WriteRecord& write) const {
     return DepositFate::failed;
   }
   const Entry& entry = entries_[write.number];
-  if (!entry.is_held_by[authority_on(write)]) return DepositFate::lost;
+  const NodeId authority = authority_on(write);
+  if (!entry.is_held_by[authority]) return DepositFate::lost;
+  // A crashed leader's replicas can't pass a deposit on, so the other leader carries on without it.
+  const bool is_a_leader_up =
+      clusters_.up(Clusters::leaders[0]) || clusters_.up(Clusters::leaders[1]);
+  if (database_.role(authority) == Role::replica && is_a_leader_up) return DepositFate::stranded;
   for (const NodeId node : World::all) {
     if (clusters_.up(node) && entry.is_held_by[node]) return DepositFate::kept;
   }

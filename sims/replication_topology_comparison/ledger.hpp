@@ -21,7 +21,7 @@ enum class DepositFate : std::uint8_t {
   in_flight,  // from the client to its first node
   failed,     // it never reached a node
   kept,       // a live node's balance includes it
-  stranded,   // only crashed nodes have it
+  stranded,   // it can't spread until a crashed node restarts
   lost        // a failover or a conflict discarded it
 };
 

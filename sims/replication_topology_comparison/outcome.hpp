@@ -14,7 +14,7 @@ struct TopologyOutcome {
     none,        // no write has reached a node yet
     one_copy,    // exactly one live node has it
     replicated,  // several live nodes have it
-    stranded,    // only crashed nodes have it
+    stranded,    // it can't spread until a crashed node restarts
     lost,        // a failover discarded it
     unanswered,  // the client will never get an acknowledgment
     ordered,     // the single leader applied two concurrent writes one after the other

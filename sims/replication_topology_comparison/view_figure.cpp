@@ -22,11 +22,11 @@ struct FigurePlan {
 constexpr FigurePlan wide_figure{.panel = {.gap = 14,
                                            .margin = 16,
                                            .radius = 35,
-                                           .radii = 6,
+                                           .radii = 6.2f,
                                            .shoulder = 0.88f,
                                            .neck = 0,
                                            .title = Size::subhead},
-                                 .score_height = {48, 64},
+                                 .score_height = {47, 64},
                                  .indent = 16,
                                  .chip_pitch = 58,
                                  .repeats_headings = true};

@@ -31,6 +31,9 @@ std::string broken(const ReplicationTopologyComparison& sim) {
     const auto& cluster = sim.clusters().of(topology);
     int count = 0;
     for (const NodeId node : World::all) {
+      // A replica's copy is stranded along with its leader.
+      if (topology == Topology::multi_leader && sim.clusters().multi().leader_of(node) != node)
+        continue;
       count += cluster.up(node) && cluster.version(node) == cluster.writes().size();
     }
     return count;

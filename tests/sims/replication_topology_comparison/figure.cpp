@@ -5,6 +5,7 @@
 #include <array>
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
+#include <cstdlib>
 #include <optional>
 
 #include "../figure_play.hpp"
@@ -54,9 +55,8 @@ class AuditedFigure : public play::Figure {
     return {panels_[0].stated_loss, panels_[1].stated_loss, panels_[2].stated_loss};
   }
   bool says(Text sentence) const { return play::HasSentence(sentence).match(said()); }
-  bool has_color(const Box& piece, cast::Color color) {
-    return color_at({piece.center().x, piece.y + 2}) == piece_fill(color) ||
-           color_at({piece.x + 4, piece.center().y}) == piece_fill(color);
+  bool is_written_on(const Box& text, cast::Color color) {
+    return color_at({text.x - 2, text.center().y}) == piece_fill(color);
   }
 
  private:
@@ -130,7 +130,7 @@ class AuditedFigure : public play::Figure {
     panel.says_no_ack |= text.words == texts::fate_unanswered.view();
     std::vector<int> amounts = play::whole_numbers_in(text.words);
     if (text.words.find('$') == std::string::npos) return;
-    if (text.piece.width > 0 && has_color(text.piece, cast::Color::bad)) {
+    if (is_written_on(text.box, cast::Color::bad)) {
       panel.stated_loss = amounts[0];
       amounts.erase(amounts.begin());
     }
@@ -205,7 +205,9 @@ class AuditedFigure : public play::Figure {
 
 TEST_CASE("Balances equal the deposits minus the stated losses, whatever is pressed",
           "[replication-topology-comparison][figure]") {
-  constexpr std::uint32_t seeds = MICROSIMS_SANITIZED ? 2 : 24;
+  std::uint32_t seeds = MICROSIMS_SANITIZED ? 2 : 24;
+  if (const char* asked = std::getenv("RANDOM_STORIES"))
+    seeds = static_cast<std::uint32_t>(std::stoul(asked));
   constexpr std::array policies{"last-write-wins", "merge", "ask"};
   for (std::uint32_t seed = 1; seed <= seeds; ++seed) {
     DYNAMIC_SECTION("seed " << seed) {
@@ -267,13 +269,16 @@ TEST_CASE("Leaderless gets its three ticks with any two nodes down",
 TEST_CASE("Concurrent writes have two clients in two colors in each panel",
           "[replication-topology-comparison][figure]") {
   AuditedFigure figure;
+  std::vector<Box> lone_clients;
+  for (const Canvas::OccupiedArea& text : figure.drawn()) {
+    if (text.words == texts::client.view()) lone_clients.push_back(text.piece);
+  }
+  REQUIRE(lone_clients.size() == 3);
   figure.use("concurrent-all");
   figure.wait(play::long_enough);
-  const auto count = [&](Text name, cast::Color color) {
-    return std::count_if(figure.drawn().begin(), figure.drawn().end(), [&](const auto& text) {
-      return text.words.starts_with(name.view()) && figure.has_color(text.piece, color);
-    });
-  };
-  CHECK(count(texts::ann, cast::Color::write) == 3);
-  CHECK(count(texts::ben, cast::Color::conflict) == 3);
+  for (const Box& place : lone_clients) {
+    const float under_names = place.bottom() + 1;
+    CHECK(figure.color_at({place.x, under_names}) == piece_fill(cast::Color::write));
+    CHECK(figure.color_at({place.right(), under_names}) == piece_fill(cast::Color::conflict));
+  }
 }
