@@ -55,13 +55,18 @@ class Panel : protected Diagram {
     radius_ = std::min(plan_.radius, room / plan_.radii);
     const float top = ceiling + 0.13f * room + 1.5f * radius_, span = floor - 1.25f * radius_ - top;
     const float outer = box_.width / 2 - plan_.margin - radius_;
-    const float inner = std::min(outer, 2.1f * radius_), side = (outer + inner) / 2;
+    const float inner = std::min(outer, 2.1f * radius_);
+    // In a short panel, two leaders move inward to leave room for the arrows to their replicas.
+    const bool is_short = span < 3.6f * radius_;
+    const float side = is_short ? inner : (outer + inner) / 2;
     const auto at = [&](float x, float y) { return Point{box_.center().x + x, top + y * span}; };
     if (has_regions_ || topology_ == Topology::multi_leader) {
       seats_ = {at(-side, 0), at(-outer, plan_.shoulder), at(side, 0), at(0, 1),
                 at(outer, plan_.shoulder)};
     } else if (topology_ == Topology::leaderless) {
-      seats_ = {at(-outer, 0), at(-inner, 0.6f), at(0, 1), at(inner, 0.6f), at(outer, 0)};
+      const bool is_flat = is_short && outer > 3 * radius_;
+      const Point low = is_flat ? Point{2.6f * radius_, 0.95f} : Point{inner, 0.6f};
+      seats_ = {at(-outer, 0), at(-low.x, low.y), at(0, 1), at(low.x, low.y), at(outer, 0)};
     } else {
       const float low = std::max(1.12f * radius_, 0.42f * outer);
       seats_ = {at(0, 0), at(-outer, 0.46f), at(-low, 1), at(low, 1), at(outer, 0.46f)};
