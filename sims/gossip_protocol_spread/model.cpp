@@ -63,12 +63,8 @@ void GossipProtocolSpread::declare() {
   };
   controls_.button("start", texts::start, start_or_resume)
       .when([this] { return !running() || (is_paused_ && auto_); }, texts::goes_on);
-  const auto step = [this] {
-    is_paused_ = is_paused_ || next_round_pauses_;
-    run_round(now());
-  };
-  controls_.button("next-round", texts::next_round, step)
-      .when([this] { return running(); }, texts::start_first);
+  controls_.button("next-round", texts::next_round, [this] { step(); })
+      .when([this] { return !started_ || running(); }, texts::run_is_over);
   controls_.toggle("auto", texts::automatic, auto_).changed = [this] { is_paused_ = false; };
 
   controls_.choice("exchange", texts::exchange, options_.exchange, exchanges).changed = [this] {
@@ -83,6 +79,7 @@ void GossipProtocolSpread::declare() {
     if (earlier_) earlier_->fanout = 0;
     broadcast_.reset();
     runs_by_fanout_ = {};
+    specified_rounds_ = {};
     settings_changed();
   };
   declare_steering();
@@ -101,6 +98,14 @@ void GossipProtocolSpread::declare() {
   controls_.button("clear", texts::clear, [this] { clear_run(); }).place = ControlPlace::parameter;
   controls_.button("broadcast", texts::broadcast, [this] { send_broadcast(); }).place =
       ControlPlace::parameter;
+  // The page's Reset presses this, so the curves stay and the next run picks new peers.
+  const auto clear_run_and_cuts = [this] {
+    clear_run();
+    cuts_ = 0;
+  };
+  controls_.button("clear-run", texts::reset_run, clear_run_and_cuts)
+      .when([this] { return started_ || broadcast_ || cuts_ != 0; }, texts::start_first)
+      .place = ControlPlace::parameter;
 }
 
 // Discards all results, since they no longer match the settings.
@@ -123,6 +128,7 @@ void GossipProtocolSpread::switch_style() {
   if (run_fanout_ == options_.fanout && (started_ || earlier_))
     kept = OtherStyle{started_ ? spread_.history() : earlier_->history, run_exchange_};
   start_over();
+  specified_rounds_ = {};
   other_style_ = std::move(kept);
 }
 
@@ -147,6 +153,9 @@ void GossipProtocolSpread::start(std::optional<std::uint32_t> first) {
   if (started_) clear_run();
   run_fanout_ = options_.fanout;
   run_exchange_ = options_.exchange;
+  tried_fanout_ = options_.fanout;
+  tried_loss_percent_ = loss_percent_;
+  has_run_specified_ = has_run_specified_ || options_.nodes == specified_nodes;
   has_run_large_ = has_run_large_ || !small();
   spread_ = GossipRun{options_};
   if (first) spread_.inform(*first);
@@ -163,6 +172,17 @@ void GossipProtocolSpread::start(std::optional<std::uint32_t> first) {
   clock_ = 0ms;
   expect(analytic_.expected, 0);
   if (small()) send(first_, down(), probe, now() + 50ms, request_latency).lost = true;
+}
+
+// The first step is round 0, in which a node notices the crash.
+void GossipProtocolSpread::step() {
+  if (!started_) {
+    start();
+    is_paused_ = true;
+    return;
+  }
+  is_paused_ = is_paused_ || next_round_pauses_;
+  run_round(now());
 }
 
 void GossipProtocolSpread::send_broadcast() {
@@ -248,7 +268,12 @@ void GossipProtocolSpread::settings_changed() {
   if (running()) {
     spread_.set_fanout(options_.fanout);
     spread_.set_loss(options_.loss);
-    if (!spread_.complete()) run_fanout_ = 0;
+    if (!spread_.complete()) {
+      const bool waits_for_first_round = spread_.round() == 0 && !ticking();
+      run_fanout_ = waits_for_first_round ? options_.fanout : 0;
+      tried_fanout_ = options_.fanout;
+      tried_loss_percent_ = loss_percent_;
+    }
     expect(expected_curve(options_.exchange, spread_.live(), options_.fanout, options_.loss,
                           rounds_expected, spread_.informed()),
            spread_.round());
@@ -266,11 +291,15 @@ void GossipProtocolSpread::update_analytic() {
 }
 
 // Cuts the curve off where it levels out.
-void GossipProtocolSpread::expect(std::vector<double> curve, std::uint32_t from) {
+std::vector<double> GossipProtocolSpread::until_level(std::vector<double> curve) const {
   const double limit = spread_.live() - 0.02;
   const auto there = std::find_if(curve.begin(), curve.end(), [&](double y) { return y >= limit; });
   if (there != curve.end()) curve.erase(there + 1, curve.end());
-  expected_ = std::move(curve);
+  return curve;
+}
+
+void GossipProtocolSpread::expect(std::vector<double> curve, std::uint32_t from) {
+  expected_ = until_level(std::move(curve));
   expected_from_ = from;
 }
 
@@ -363,12 +392,20 @@ void GossipProtocolSpread::record_progress(Milliseconds at) {
   }
   if (known == live) {
     record_.mark(at, MarkKind::settled, "all", texts::all_heard);
-    if (run_fanout_) runs_by_fanout_[run_fanout_ - 1] = spread_.history();
+    keep_result();
   } else if (2 * recorded_ < live && 2 * known >= live) {
     record_.mark(at, MarkKind::act, "half",
                  fill(texts::half_heard, {{"known", known}, {"live", live}}));
   }
   recorded_ = known;
+}
+
+// A run whose settings changed along the way can't be compared with others.
+void GossipProtocolSpread::keep_result() {
+  if (!run_fanout_) return;
+  runs_by_fanout_[run_fanout_ - 1] = spread_.history();
+  if (options_.nodes == specified_nodes && !is_flood_)
+    specified_rounds_[run_fanout_ - 1] = rounds_with(run_fanout_);
 }
 
 std::vector<Lane> GossipProtocolSpread::lanes() const {

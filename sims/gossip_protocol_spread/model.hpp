@@ -114,7 +114,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   struct Curve {
     std::string name;
     std::vector<double> informed;
-    std::uint32_t from = 0, fanout = 0;  // only curves_by_fanout() sets the fanout
+    std::uint32_t from = 0, fanout = 0;  // the fanout is 0 unless this run stands for it
     std::optional<std::uint32_t> converged_in{};
     bool is_current = false, is_expected = false;
   };
@@ -179,6 +179,14 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::optional<std::uint32_t> converged_in() const;
   /// Whether the last round of a run has played out.
   bool is_over() const { return started_ && !running() && is_between_rounds(); }
+  /// Whether every node already knew when this round began. It only turns the last ones green.
+  bool is_past_convergence() const {
+    return converged_in().value_or(spread_.round()) < spread_.round();
+  }
+  /// Whether the fanout or the loss rate has changed since the run converged.
+  bool has_untried_settings() const;
+  /// Whether so many of this round's messages bring no news that their arrows would make a tangle.
+  bool is_round_crowded() const;
   bool has_flood_ended() const { return is_flood_ && is_over(); }
   /// Whether every message that brought no news went to a node that already had it.
   bool is_all_waste_redundant() const {
@@ -194,7 +202,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   /// Null until the broadcast has landed.
   std::optional<Reach> broadcast_reach() const;
   Reach gossip_reach() const;
-  /// This run, the one to compare it with, and the theory, as far as there are any.
+  /// This run, the ones to compare it with, and the theory, as far as there are any.
   std::vector<Curve> curves() const;
   std::vector<Curve> curves_by_fanout() const;
 
@@ -287,12 +295,17 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::size_t index_of(const Message& message) const;  // in in_flight_
 
   Calls calls() const { return {spread_.exchanges(), spread_.informed()}; }
-  /// Whether this run and the previous one differ only in their fanout.
-  bool compares() const {
-    return run_fanout_ && earlier_ && earlier_->fanout && earlier_->fanout != run_fanout_ &&
-           earlier_->history.back() == spread_.live();
+  /// A fanout other than this one that has a finished run, preferably the latest.
+  std::optional<std::uint32_t> fanout_to_compare_with(std::uint32_t fanout) const;
+  std::uint32_t rounds_with(std::uint32_t fanout) const {
+    return rounds_until(spread_.live(), run_with_fanout(fanout));
   }
   Curve current_curve(std::string name) const;
+  std::optional<Curve> previous_curve() const;
+  std::optional<Curve> expected_band() const;
+  std::string round_summary() const;
+  std::string comparison(std::uint32_t other_fanout) const;
+  std::string invitation() const;
   std::string outcome() const;
   Idea next_idea() const;
   std::string before_start() const;
@@ -301,11 +314,14 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void clear_run();
   /// A random node notices the crash. A chosen one also waits for its peers to be picked.
   void start(std::optional<std::uint32_t> first = {});
+  void step();
+  void keep_result();
   void send_broadcast();
   void run_round(Milliseconds at);
   void run_trials();
   void settings_changed();
   void update_analytic();
+  std::vector<double> until_level(std::vector<double> curve) const;
   void expect(std::vector<double> curve, std::uint32_t from);
   void hear(std::uint32_t node, std::uint32_t from, Milliseconds at);
   void list_arrivals();
@@ -353,6 +369,10 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   Milliseconds trials_left_ = 0ms;  // trials finish gradually, so that their histogram grows
   Topic topic_ = Topic::runs;
   double threshold_ = 8;
+  // The settings with which the news last spread.
+  std::uint32_t tried_fanout_ = 0;
+  int tried_loss_percent_ = 0;
+  bool has_run_specified_ = false;
   bool has_run_large_ = false;
   bool is_paused_ = false;  // automatic rounds wait for Start Gossip
   bool next_round_pauses_ = false, start_restarts_ = false, stops_at_convergence_ = false,
@@ -362,6 +382,8 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::optional<Milliseconds> waiting_since_;
   std::uint32_t cuts_ = 0;  // a bit for each link
   std::array<std::vector<std::uint32_t>, 4> runs_by_fanout_;
+  // How many rounds the specified cluster took with each fanout, or 0. It outlasts a change of size.
+  std::array<std::uint32_t, 4> specified_rounds_{};
 };
 
 }  // namespace microsims

@@ -97,33 +97,70 @@ GossipProtocolSpread::Reach GossipProtocolSpread::gossip_reach() const {
   return reach;
 }
 
-// It has a point for every round that the counter has shown, including the one after convergence.
+bool GossipProtocolSpread::has_untried_settings() const {
+  return converged_in() &&
+         (options_.fanout != tried_fanout_ || loss_percent_ != tried_loss_percent_);
+}
+
+bool GossipProtocolSpread::is_round_crowded() const {
+  constexpr std::size_t most_gray_arrows = 8;
+  return spread_.contacts().size() > arrivals_.size() + most_gray_arrows;
+}
+
+std::optional<std::uint32_t> GossipProtocolSpread::fanout_to_compare_with(
+    std::uint32_t fanout) const {
+  const auto qualifies = [&](std::uint32_t other) {
+    return other != 0 && other != fanout && !run_with_fanout(other).empty();
+  };
+  if (started_ && qualifies(run_fanout_)) return run_fanout_;
+  if (earlier_ && qualifies(earlier_->fanout)) return earlier_->fanout;
+  for (std::uint32_t other = 1; other <= runs_by_fanout_.size(); ++other) {
+    if (qualifies(other)) return other;
+  }
+  return std::nullopt;
+}
+
 GossipProtocolSpread::Curve GossipProtocolSpread::current_curve(std::string name) const {
-  return {.name = std::move(name),
-          .informed = {spread_.history().begin(), spread_.history().end()},
-          .converged_in = converged_in(),
-          .is_current = true};
+  Curve curve = curve_of(std::move(name), spread_.history(), spread_.live());
+  curve.converged_in = converged_in();  // not until the last message has arrived
+  curve.is_current = true;
+  return curve;
+}
+
+std::optional<GossipProtocolSpread::Curve> GossipProtocolSpread::previous_curve() const {
+  if (earlier_ && earlier_->history.size() > 1)
+    return curve_of(texts::before, earlier_->history, spread_.live());
+  if (!other_style_) return std::nullopt;
+  return curve_of(exchanges[static_cast<int>(other_style_->exchange)].label, other_style_->history,
+                  spread_.live());
+}
+
+// The theory waits for the first run, so that it can't spoil a prediction. Between runs, it follows the settings.
+std::optional<GossipProtocolSpread::Curve> GossipProtocolSpread::expected_band() const {
+  if (is_flood_ || !(started_ || earlier_)) return std::nullopt;
+  if (!started_ || has_untried_settings()) {
+    return Curve{.name = fill(texts::expected_with, {{"fanout", options_.fanout}}),
+                 .informed = until_level(analytic_.expected),
+                 .is_expected = true};
+  }
+  if (expected_.size() <= 1) return std::nullopt;
+  return Curve{
+      .name = texts::predicted, .informed = expected_, .from = expected_from_, .is_expected = true};
 }
 
 std::vector<GossipProtocolSpread::Curve> GossipProtocolSpread::curves() const {
-  const bool by_fanout = earlier_ && earlier_->fanout && earlier_->fanout != run_fanout_;
-  std::vector<Curve> all;
-  if (shown_informed() > 0)
-    all.push_back(
-        current_curve(by_fanout && run_fanout_ ? fanout_name(run_fanout_) : texts::this_run));
-  if (earlier_) {
-    all.push_back(curve_of(by_fanout ? fanout_name(earlier_->fanout) : texts::before,
-                           earlier_->history, spread_.live()));
-  } else if (other_style_) {
-    all.push_back(curve_of(exchanges[static_cast<int>(other_style_->exchange)].label,
-                           other_style_->history, spread_.live()));
+  std::vector<Curve> all = curves_by_fanout();
+  const bool has_earlier_run =
+      std::any_of(all.begin(), all.end(), [](const Curve& curve) { return !curve.is_current; });
+  if (shown_informed() > 0 && !run_fanout_) all.insert(all.begin(), current_curve(texts::this_run));
+  if (auto previous = previous_curve(); previous && !has_earlier_run) {
+    if (!all.empty()) all.front().name = texts::this_run.view();
+    all.push_back(std::move(*previous));
   }
-  // The theory waits for the run, so that it can't spoil a prediction.
-  if (started_ && !is_flood_ && expected_.size() > 1)
-    all.push_back({.name = texts::predicted,
-                   .informed = expected_,
-                   .from = expected_from_,
-                   .is_expected = true});
+  // With more runs, the chart has no room for the theory.
+  constexpr std::size_t most_runs_with_theory = 2;
+  if (auto band = expected_band(); band && all.size() <= most_runs_with_theory)
+    all.push_back(std::move(*band));
   return all;
 }
 

@@ -126,6 +126,8 @@ void GossipProtocolSpread::tell_last() {
 void GossipProtocolSpread::run_round_of(Exchange exchange) {
   options_.exchange = exchange;
   settings_changed();
+  run_fanout_ = 0;
+  specified_rounds_ = {};
   spread_.switch_to(options_);
   run_round(now());
 }

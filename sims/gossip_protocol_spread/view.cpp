@@ -46,10 +46,12 @@ void draw_counter(const Drawing& drawing, const Box& line) {
   const auto& [board, plan, grid, model] = drawing;
   // The size is chosen for the widest count, so that it doesn't change during a run.
   const std::uint32_t live = model.spread().live();
-  const Type type =
-      board.shrunk_to_fit(fill(texts::counter, {{"round", 88}, {"informed", live}, {"live", live}}),
-                          line.width - board.em(),
+  const std::string widest =
+      fill(texts::counter, {{"round", 88}, {"informed", live}, {"live", live}});
+  Type type =
+      board.shrunk_to_fit(widest, line.width - board.em(),
                           {Size::subhead, model.converged_in() ? board.hue(Color::good).text : 0});
+  type = board.shrunk_to_fit(model.counter(), line.width - board.em(), type);
   board.text(inside(line, Side::left, 0.2f), model.counter(), type);
 }
 

@@ -33,30 +33,32 @@ struct Plot {
   }
 };
 
-// Where fanouts are compared, each keeps its color, whichever one ran last.
-Color curve_color(const Board& board, const Curve& curve) {
+// Each fanout keeps its color, whichever one ran last.
+Color curve_color(const Curve& curve) {
   constexpr Color by_fanout[] = {Color::conflict, Color::good, Color::read, Color::write};
-  if (board.shows(Part::fanouts)) return by_fanout[curve.fanout - 1];
-  return curve.is_expected ? Color::idle : curve.is_current ? Color::good : Color::conflict;
+  if (curve.fanout > 0) return by_fanout[curve.fanout - 1];
+  if (curve.is_expected) return Color::idle;
+  return curve.is_current ? Color::peer : Color::down;
 }
 
 ImU32 ink_of(const Board& board, const Curve& curve) {
-  return curve.is_expected ? board.theme().text_soft : board.hue(curve_color(board, curve)).text;
+  return curve.is_expected ? board.theme().text_soft : board.hue(curve_color(curve)).text;
 }
 
 [[gnu::noinline]] void draw_curve(Board& board, const Plot& plot, const Curve& curve,
                                   const GossipProtocolSpread& model) {
-  const Pen::Scope noun = board.as_noun(curve_color(board, curve));
+  const Pen::Scope noun = board.as_noun(curve_color(curve));
   const ImU32 color = ink_of(board, curve);
   const float em = board.em(), width = (curve.is_current ? 0.6f : 0.45f) * wire_width(board);
   Route route = plot.route(curve, curve.is_current);
   // A band still shows when a run follows it exactly.
   if (curve.is_expected) return board.line(route, board.theme().rail, 0.62f * em);
   // A round's point appears once its messages have arrived.
-  const bool is_in_flight = model.spread().round() > 0 && !board.canvas().reduced_motion() &&
+  const bool is_in_flight = model.spread().round() > 0 && !curve.converged_in &&
+                            !board.canvas().reduced_motion() &&
                             model.clock() < GossipProtocolSpread::request_latency;
   if (curve.is_current && !is_in_flight)
-    route.add(plot.at(model.spread().round(), model.shown_informed()));
+    route.add(plot.at(static_cast<double>(curve.informed.size() - 1), model.shown_informed()));
   board.line(route, color, width);
   for (const Point point : route.points()) {
     if (plot.box.width / plot.last_round > 0.9f * em) board.disc(point, 0.26f * em, {color});
@@ -100,20 +102,22 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
 // Labels go by the end of the round, so that they stay put while its messages arrive.
 [[gnu::noinline]] void label_curves(Board& board, Room& room, const Plot& plot,
                                     const std::vector<Curve>& curves) {
+  const bool compares = board.shows(Part::fanouts) || curves.size() > 2;
   for (const Curve& curve : curves) {
     room.trace(plot.route(curve));
     // Between fanouts, a label has to cross something, and a dashed line matters least.
-    if (const auto round = curve.converged_in; round && !board.shows(Part::fanouts))
+    if (const auto round = curve.converged_in; round && !compares)
       room.trace({plot.at(*round, 0), plot.at(*round, plot.live)});
   }
   for (const Curve& curve : curves) {
-    const Pen::Scope noun = board.as_noun(curve_color(board, curve));
-    if (curve.is_current && curve.converged_in && !board.shows(Part::fanouts)) {
+    const Pen::Scope noun = board.as_noun(curve_color(curve));
+    if (curve.is_current && curve.converged_in && !compares) {
       const Route drop{plot.at(*curve.converged_in, 0),
                        plot.at(*curve.converged_in, 0.5 * plot.live)};
       label_route(board, room, drop, texts::all_informed_mark, ink_of(board, curve));
     }
-    label_route(board, room, plot.route(curve, curve.is_current), curve.name, ink_of(board, curve));
+    label_route(board, room, plot.route(curve, curve.is_current && !curve.converged_in), curve.name,
+                ink_of(board, curve));
   }
 }
 

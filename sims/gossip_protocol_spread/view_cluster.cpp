@@ -200,7 +200,7 @@ void label_outcome(const Drawing& drawing, Room& room) {
   if (model.moving()) return;
   if (board.shows(Part::detours)) {
     if (!model.running()) label_detours(drawing, room);
-  } else if (!model.is_flood() &&
+  } else if (!model.is_flood() && shows_gray_arrows(drawing) &&
              model.options().exchange == GossipProtocolSpread::Exchange::push &&
              (model.running() || board.shows(Part::tally))) {
     label_redundancy(drawing, room);

@@ -25,6 +25,7 @@ void draw_cluster(const Drawing& drawing, const Box& area);
 
 /// An orange arrow for a message that brings news, and a thin gray one for any other.
 void draw_message_arrow(cast::Board& board, const cast::Route& route, bool brings_news);
+bool shows_gray_arrows(const Drawing& drawing);
 /// Draws the wires, then calls `draw_nodes`, then draws the envelopes. The room must have the nodes in it.
 void draw_messages(const Drawing& drawing, Room& room, const std::function<void()>& draw_nodes);
 

@@ -214,6 +214,13 @@ void draw_message_arrow(Board& board, const Route& route, bool brings_news) {
   });
 }
 
+bool shows_gray_arrows(const Drawing& drawing) {
+  // While the learner decides about held messages, the redundant ones would only be in the way.
+  if (drawing.model.held_count() > 0) return false;
+  // The story's tally counts them. In the figure, their envelopes and the status line say enough.
+  return !drawing.board.has_layout(Layout::simulation) || !drawing.model.is_round_crowded();
+}
+
 // The arrows stay until the next round, so that a paused scene shows who told whom.
 void draw_messages(const Drawing& drawing, Room& room, const std::function<void()>& draw_nodes) {
   Board& board = drawing.board;
@@ -226,8 +233,7 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
   const bool looks_back = board.shows(Part::detours) && model.converged_in() && !model.moving();
   std::vector<Transfer> transfers = looks_back ? model.drops_and_last_news() : model.transfers();
   // The round after convergence would leave the finished picture under a tangle of gray arrows.
-  if (model.is_over() && model.converged_in() && *model.converged_in() < model.spread().round())
-    transfers.clear();
+  if (model.is_over() && model.is_past_convergence()) transfers.clear();
 
   const std::vector<EnvelopeSlot> slots = slots_of(drawing, room, transfers);
   if (model.started() && (model.spread().round() == 0 || board.shows(Part::ping))) {
@@ -240,9 +246,9 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
   // Gray arrows fade if there are enough of them to make a tangle.
   const bool recedes = transfers.size() > 20;
   for (const Fate fate : {Fate::redundant, Fate::informs}) {
+    if (fate == Fate::redundant && !shows_gray_arrows(drawing)) continue;
     for (const Transfer& transfer : transfers) {
-      // While the learner decides about held messages, the redundant ones would only be in the way.
-      if (transfer.fate != fate || (fate == Fate::redundant && model.held_count() > 0)) continue;
+      if (transfer.fate != fate) continue;
       const Route& route = drawing.grid.route(transfer.from, transfer.to);
       const Pen::Scope receding = board.fade(fate == Fate::redundant && recedes ? 0.7f : 0);
       draw_message_arrow(board, route, fate == Fate::informs);

@@ -141,6 +141,12 @@ std::string GossipProtocolSpread::knowledge_in_words(std::uint32_t node) const {
 }
 
 std::string GossipProtocolSpread::counter() const {
+  // The question was how many rounds the news takes, so the counter ends on the answer.
+  if (is_past_convergence()) {
+    return fill(
+        texts::final_counter,
+        {{"live", spread_.live()}, {"rounds", rounds_until(spread_.live(), spread_.history())}});
+  }
   const Broadcast* sent = active_broadcast();
   return fill(sent ? texts::broadcast_counter : texts::counter,
               {{"round", spread_.round()},

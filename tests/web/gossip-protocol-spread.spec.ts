@@ -1,10 +1,12 @@
 // The specification of Gossip Protocol Spread, played through on its page.
 
 import { expect, test } from '@playwright/test';
-import { advance, button, described, paint, pressAndAdvance, settle, openPlain, simPage, target } from './sim';
+import { advance, button, described, paint, pressAndAdvance, settle, openPlain, openSettings, simPage, target } from './sim';
 import { sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
 import texts from '../../sims/gossip_protocol_spread/texts.json';
+import stage from '../../sims/stage/texts.json';
+import controlTexts from '../../web/controls/texts.json';
 
 interface GossipState {
   round: number;
@@ -26,7 +28,7 @@ const count = ({ nodes }: GossipState, status: string) =>
 test('the specification can be played through: Start Gossip, then Next Round until all know', async ({ page }) => {
   await open(page);
   expect(await state(page)).toMatchObject({ round: 0, informed: 0, total: 11, fanout: 2, running: false });
-  await expect(button(page, texts.next_round)).toBeDisabled();
+  await expect(button(page, texts.next_round)).toBeEnabled();
   await page.evaluate(() => {
     microsim.set('auto', false);
     microsim.set('fanout', 3);
@@ -45,7 +47,10 @@ test('the specification can be played through: Start Gossip, then Next Round unt
   }
   expect(count(await state(page), 'spread')).toBe(11);
   await button(page, 'Reset').click();
-  expect(await state(page)).toMatchObject({ round: 0, informed: 0, fanout: 2, history: [] });
+  expect(await state(page)).toMatchObject({ round: 0, informed: 0, fanout: 3, history: [] });
+  await openSettings(page);
+  await button(page, controlTexts.restore_defaults).click();
+  expect(await state(page)).toMatchObject({ fanout: 2 });
 });
 
 test('Node 4 is red, and the other nodes turn orange and then green', async ({ page }) => {
@@ -109,15 +114,17 @@ test('gossip converges on 2,000 nodes', async ({ page }) => {
   await settle(page);
 });
 
-test('after convergence, the status line leads to 1,000 nodes and back', async ({ page }) => {
+test('after convergence, the status line leads to another fanout, 1,000 nodes and the story', async ({ page }) => {
   await openPlain(page, '?paused=1', '/sims/gossip-protocol-spread/main.html');
   await pressAndAdvance(page, 'start', 60);
-  for (const [idea, total] of [[texts.idea_scale, 999], [texts.idea_back, 11]] as const) {
+  for (const [idea, total] of [[sentence(texts.idea_fanout, { fanout: 4 }), 11], [texts.idea_scale, 999]] as const) {
     await page.getByText(idea, { exact: true }).click();
     await expect.poll(async () => (await state(page)).total).toBe(total);
     await advance(page, 60);
     expect(await state(page)).toMatchObject({ informed: total, running: false });
   }
+  await button(page, stage.story_start).click();
+  await expect(page.locator('.page')).toHaveAttribute('data-view', 'story');
 });
 
 test('from a plain URL, a larger fanout converges sooner', async ({ page }) => {

@@ -212,7 +212,7 @@ test('the Quorum Calculator plays as specified, and its status line stays true',
   expect(sets(stale)).toEqual([2, 4, 0]);
   expect(stale.lastRead).toEqual({ stale: true, version: stale.latestVersion - 1 });
   await reveal(sim.frame, 'reset');
-  expect(await sim.press('reset')).toMatchObject({ n: 5, w: 3, r: 3, lastRead: null });
+  expect(await sim.press('reset')).toMatchObject({ n: 6, w: 2, r: 4, lastRead: null });
 });
 
 interface SplitBrainState {
@@ -284,14 +284,16 @@ test('Gossip plays as specified, and its status line stays true', async ({ page 
       informed === 0 && sentence(gossip.nobody_knows, { down: 4 }),
       informed > 0 && sentence(gossip.tell, { count: fanout }),
       round > 0 && sentence(gossip.round_summary, { round, senders, count: informed - senders }),
+      round > 0 && sentence(gossip.crowded_round, { round, senders, messages: fanout * senders, count: informed - senders }),
+      earlier && sentence(gossip.try_fanout, { before: earlier.fanout, earlier: convergedIn(earlier), now: fanout }),
       informed === 11 && running && sentence(gossip.newest_tell, { live: 11 }),
-      isOver && sentence(gossip.went_on, { live: 11, rounds, last: round }),
+      isOver && sentence(gossip.converged, { live: 11, rounds }),
       isOver && sentence(gossip.all_know, { live: 11, rounds, messages, vain: toldNothingNew }),
       isOver && earlier && sentence(gossip.compared, { now: fanout, rounds, before: earlier.fanout, earlier: convergedIn(earlier) }),
     ];
   });
   expect(sim.opening).toMatchObject({ informed: 0, fanout: 2 });
-  await expect(sim.button('next-round')).toBeDisabled();
+  await expect(sim.button('next-round')).toBeEnabled();
 
   await sim.click('start');
   await sim.click('next-round');
@@ -306,6 +308,7 @@ test('Gossip plays as specified, and its status line stays true', async ({ page 
     expect(await described(sim.frame)).toContain(`Round ${state.round} — Nodes informed: ${state.informed} / 11`);
   }
 
+  earlier = state;
   expect(await sim.press('reset')).toEqual(sim.opening);
   for (const fanout of [1, 4]) {
     await sim.slide('fanout', fanout);

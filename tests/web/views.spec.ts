@@ -6,8 +6,11 @@ import { FRAME, openHost, openTask, QUORUM, SITE, state, storyAction, switchTo, 
 // What release 0.6.1 returned on a plain load, which opened the story. A control is [kind, enabled, value].
 import plainLoad from './plain-load.json';
 
-/** The controls that Sim::defaults has changed since then. Stored links keep the old values. */
-const NEW_DEFAULTS: Record<string, object> = { 'quorum-calculator': { 'write-anyway': ['toggle', true, true] } };
+/** The controls that have changed since then. Stored links keep the old defaults. */
+const NEW_DEFAULTS: Record<string, object> = {
+  'quorum-calculator': { 'write-anyway': ['toggle', true, true] },
+  'gossip-protocol-spread': { 'next-round': ['button', true] },
+};
 
 async function open(page: Page, query = '', path = QUORUM): Promise<void> {
   await page.goto('about:blank');

@@ -83,10 +83,10 @@ TEST_CASE("There is a Start Gossip button, a Next Round button and a fanout slid
   CHECK(std::get<double>(fanout.value()) == 2);
 }
 
-TEST_CASE("Next Round can be pressed between the start and the end", "[gossip-protocol-spread]") {
+TEST_CASE("Next Round can be pressed until the run is over", "[gossip-protocol-spread]") {
   Gossip sim{1};
   CHECK(enabled(sim, "start"));
-  CHECK_FALSE(enabled(sim, "next-round"));
+  CHECK(enabled(sim, "next-round"));
   start_by_hand(sim);
   CHECK_FALSE(enabled(sim, "start"));
   while (sim.running()) press(sim, "next-round");

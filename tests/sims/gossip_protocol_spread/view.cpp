@@ -7,6 +7,7 @@
 #include "../task_walk.hpp"
 #include "gossip_protocol_spread/view_grid.hpp"
 #include "played.hpp"
+#include "stage/narration/narrator.hpp"
 #include "stage/texts.hpp"
 
 using namespace microsims;
@@ -89,18 +90,17 @@ TEST_CASE("The specified labels and the chart are in the scene at every size",
     CHECK(play::scene_shows(*session, texts::predicted, size));
 }
 
-TEST_CASE("The chart ends in the counter's round, and marks the one in which every node knew",
+TEST_CASE("The chart and the counter end in the round in which every node knew",
           "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "");
   play::moves(*session, "start ...");
   const Gossip::Curve run = model_in(*session).curves().at(0);
-  CHECK(run.informed == std::vector<double>{1, 3, 6, 10, 11, 11});
+  CHECK(run.informed == std::vector<double>{1, 3, 6, 10, 11});
   CHECK(run.converged_in == 4U);
-  CHECK(model_in(*session).status() ==
-        fill(texts::went_on, {{"live", 11}, {"rounds", 4}, {"last", 5}}));
+  CHECK(model_in(*session).status() == fill(texts::converged, {{"live", 11}, {"rounds", 4}}));
   for (const ImVec2 size : book_sizes) {
-    CHECK(play::scene_shows(
-        *session, fill(texts::counter, {{"round", 5}, {"informed", 11}, {"live", 11}}), size));
+    CHECK(play::scene_shows(*session, fill(texts::final_counter, {{"rounds", 4}, {"live", 11}}),
+                            size));
     CHECK(play::scene_shows(*session, texts::all_informed_mark, size));
   }
 }
@@ -146,7 +146,7 @@ TEST_CASE("The key is whole, and every curve is named, whichever fanouts are com
   }
 }
 
-TEST_CASE("The status line leads to 1,000 nodes and back, and then to fanout and loss",
+TEST_CASE("The tour leads to another fanout, to 1,000 nodes and then to the story",
           "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "");
   const auto follow = [&](const std::string& label, Text outcome) {
@@ -158,13 +158,15 @@ TEST_CASE("The status line leads to 1,000 nodes and back, and then to fanout and
     CHECK_THAT(model_in(*session).status(), HasSentence(outcome));
   };
   play::moves(*session, "start ...");
-  follow(texts::idea_scale, texts::multiplied);
-  CHECK(model_in(*session).shown_informed() == 999);
-  follow(texts::idea_back, texts::went_on);
-  CHECK(model_in(*session).shown_informed() == 11);
   follow(fill(texts::idea_fanout, {{"fanout", 4}}), texts::compared);
-  follow(texts::idea_loss, texts::despite_loss);
-  follow(texts::idea_reset, texts::nobody_knows);
+  follow(texts::idea_scale, texts::scaled);
+  CHECK_THAT(model_in(*session).status(),
+             HasSentence(texts::scaled, {{"live", 999}, {"earlier", 2}}));
+  CHECK(Narrator{*session}.idea().commands == story_command);
+  session->pin_story(false);
+  CHECK(Narrator{*session}.idea().label.empty());
+  session->clear_run();
+  follow(texts::idea_back, texts::nobody_knows);
 }
 
 TEST_CASE("Only the nodes that have just heard were informed by a message of this round",

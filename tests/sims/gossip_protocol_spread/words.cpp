@@ -43,7 +43,7 @@ TEST_CASE("The status line compares runs that differ only in their fanout",
           "[gossip-protocol-spread]") {
   Gossip sim{1};
   press_and_wait(sim, "start", 60);
-  CHECK(sim.status() == fill(texts::went_on, {{"live", 11}, {"rounds", 5}, {"last", 6}}));
+  CHECK(sim.status() == fill(texts::converged, {{"live", 11}, {"rounds", 5}}));
   set(sim, "fanout", "4");
   press_and_wait(sim, "start", 60);
   CHECK_THAT(sim.status(), HasSentence(texts::compared, {{"earlier", 5}, {"before", 2}}));
@@ -92,7 +92,8 @@ TEST_CASE("Outside the story, a screen reader hears the outcome once", "[gossip-
   std::string heard;
   for (const std::string& words : listener.heard) append(heard, {words, "\n"});
   INFO(heard);
-  REQUIRE_THAT(Narrator{*session}.status_line().news, HasSentence(texts::went_on, {{"live", 11}}));
+  REQUIRE_THAT(Narrator{*session}.status_line().news,
+               HasSentence(texts::converged, {{"live", 11}}));
   const std::string result = sentences_in(Narrator{*session}.status_line().news).front();
   REQUIRE(heard.find(result) != heard.npos);
   CHECK(heard.find(result) == heard.rfind(result));

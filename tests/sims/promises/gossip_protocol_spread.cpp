@@ -28,7 +28,7 @@ std::string broken(const GossipProtocolSpread& sim) {
     if (says(sim.status_line().news, gossip_protocol_spread_texts::newest_tell))
       return "the status line describes push during pull";
   }
-  if (says(sim.status(), gossip_protocol_spread_texts::went_on) &&
+  if (says(sim.status(), gossip_protocol_spread_texts::converged) &&
       sim.shown_informed() < spread.live()) {
     return "the status line announces convergence too early";
   }
