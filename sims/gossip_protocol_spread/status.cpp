@@ -29,7 +29,8 @@ Idea GossipProtocolSpread::next_idea() const {
 
 std::string GossipProtocolSpread::status() const {
   if (!started_) return before_start();
-  if (has_untried_settings() && !ticking()) return invitation();
+  const bool can_start_anew = !running() || (is_paused_ && auto_ && start_restarts_);
+  if (has_untried_settings() && can_start_anew) return invitation();
   if (is_over()) return outcome();
   if (is_waiting()) return fill(texts::messages_wait, {{"count", drops_left()}});
   if (is_flood_) return texts::tell_once;
@@ -42,6 +43,11 @@ std::string GossipProtocolSpread::status() const {
   const std::string first = node_name(static_cast<int>(first_));
   if (shown_informed() == 0)
     return fill(texts::no_answer, {{"node", first}, {"down", down_number()}});
+  if (converged_in() && is_round_crowded()) {
+    return fill(texts::crowded_last_round, {{"count", arrivals_.size()},
+                                            {"messages", spread_.contacts().size()},
+                                            {"live", spread_.live()}});
+  }
   if (converged_in()) return fill(texts::newest_tell, {{"live", spread_.live()}});
   if (spread_.round() == 0) return fill(texts::found_out, {{"node", first}}) + " " + rule;
   if (!is_between_rounds() || options_.exchange != Exchange::push) return rule;

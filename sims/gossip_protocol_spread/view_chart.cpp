@@ -102,7 +102,7 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
 // Labels go by the end of the round, so that they stay put while its messages arrive.
 [[gnu::noinline]] void label_curves(Board& board, Room& room, const Plot& plot,
                                     const std::vector<Curve>& curves) {
-  const bool compares = board.shows(Part::fanouts) || curves.size() > 2;
+  const bool compares = board.shows(Part::fanouts) || curves.size() > 2 || !curves[0].is_current;
   for (const Curve& curve : curves) {
     room.trace(plot.route(curve));
     // Between fanouts, a label has to cross something, and a dashed line matters least.

@@ -286,6 +286,7 @@ test('Gossip plays as specified, and its status line stays true', async ({ page 
       round > 0 && sentence(gossip.round_summary, { round, senders, count: informed - senders }),
       round > 0 && sentence(gossip.crowded_round, { round, senders, messages: fanout * senders, count: informed - senders }),
       earlier && sentence(gossip.try_fanout, { before: earlier.fanout, earlier: convergedIn(earlier), now: fanout }),
+      informed === 11 && sentence(gossip.crowded_last_round, { count: 11 - senders, messages: fanout * senders, live: 11 }),
       informed === 11 && running && sentence(gossip.newest_tell, { live: 11 }),
       isOver && sentence(gossip.converged, { live: 11, rounds }),
       isOver && sentence(gossip.all_know, { live: 11, rounds, messages, vain: toldNothingNew }),

@@ -137,6 +137,8 @@ class GossipReader {
             {{"round", tally_.round}, {"senders", tally_.senders}, {"count", gain}});
     if_said(texts::crowded_round,
             {{"senders", tally_.senders}, {"messages", tally_.messages}, {"count", gain}});
+    if_said(texts::crowded_last_round,
+            {{"count", gain}, {"messages", tally_.messages}, {"live", tally_.count()}});
     if_said(texts::newest_tell, {{"live", tally_.count()}});
     for (const Text result : {texts::converged, texts::multiplied, texts::scaled})
       if_said(result, {{"live", tally_.count()}, {"rounds", tally_.final_round}});

@@ -36,7 +36,7 @@ TEST_CASE("The status line gives nothing away before it can be seen", "[gossip-p
   while (!sim.spread().complete()) press(sim, "next-round");
   CHECK(sim.status() == fill(texts::tell, {{"count", 2}}));
   sim.advance(2);
-  CHECK_THAT(sim.status(), HasSentence(texts::newest_tell, {{"live", 11}}));
+  CHECK_THAT(sim.status(), HasSentence(texts::crowded_last_round, {{"live", 11}}));
 }
 
 TEST_CASE("The status line compares runs that differ only in their fanout",
