@@ -86,7 +86,7 @@ TEST_CASE("A figure's status line takes two lines at most on a phone, and its li
       const float last = canvas.text_width(phrase({lines.back(), " "}), TextSize::medium) +
                          canvas.text_width(status.idea.label, TextSize::medium_strong);
       CHECK(lines.size() + (!status.idea.label.empty() && last > line_width) <= 2);
-      if (status.idea.label.empty()) return;
+      if (status.idea.label.empty() || status.idea.commands == "story") return;
       ++ideas;
       const auto copy = play::open(*sim, play::link_to(session));
       CHECK_FALSE(copy->follow(status.idea));

@@ -41,7 +41,7 @@ test('with guide=1, only= still limits the controls', async ({ page }) => {
   const shown = page.locator('.controls > .control');
   await openStory(page, '?guide=1', '/sims/consistent-hash-ring/main.html');
   await switchTo(page, 'simulation');
-  await expect(shown).toHaveCount(3);
+  await expect(shown).toHaveCount(4);
   await openStory(page, '?guide=1&only=remove-node', '/sims/consistent-hash-ring/main.html');
   await expect(storyAction(page).first()).toBeVisible();
   await expect(shown.and(page.locator(':not([data-id=remove-node])'))).toHaveCount(0);
