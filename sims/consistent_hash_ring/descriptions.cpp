@@ -32,7 +32,8 @@ std::string degrees_text(ConsistentHashRing::Point point) {
 }
 
 std::string ConsistentHashRing::counter() const {
-  return fill(texts::counter, {{"moved", arrived() + change_.reassigned}, {"all", keys_.size()}});
+  const int moved = change_.kind == Kind::bound ? change_.reassigned : arrived();
+  return fill(texts::counter, {{"moved", moved}, {"all", keys_.size()}});
 }
 
 std::string ConsistentHashRing::capacity_text() const {
@@ -158,11 +159,10 @@ std::string ConsistentHashRing::describe() const {
         fill(names.empty() ? texts::owns : texts::owns_these,
              {{"node", node_label(node.id)}, {"count", held.size()}, {"keys", list_of(names)}}));
   }
-  append(text, {" ",
-                nodes().size() <= default_max_nodes
-                    ? as_sentence(list_of(parts))
-                    : fill(texts::owns_between, {{"fewest", fewest}, {"most", most}}),
-                " ", as_sentence(counter())});
+  append(text, {" ", nodes().size() <= default_max_nodes
+                         ? as_sentence(list_of(parts))
+                         : fill(texts::owns_between, {{"fewest", fewest}, {"most", most}})});
+  if (!has_moved_slider()) append(text, {" ", as_sentence(counter())});
   const std::string change = describe_change();
   if (!change.empty()) append(text, {" ", change});
   if (const auto key = followed()) append(text, {" ", describe_key(*key)});

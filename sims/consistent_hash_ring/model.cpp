@@ -37,15 +37,11 @@ Milliseconds duration_of(ConsistentHashRing::Demo demo) {
   return demo == ConsistentHashRing::Demo::pick ? 1400ms : 3000ms;
 }
 
-// The hypothetical node that the experiments add until there is a real change to compare.
-distributed::Node next_node() {
-  return {.id = ConsistentHashRing::max_nodes + 1, .name = "node:new"};
-}
-
-// All names are drawn up front, so that a node that rejoins gets its old position back.
+// All names are drawn up front, so that a node that rejoins gets its old position back. Even the
+// largest ring has a name to spare, for preview_join().
 std::vector<std::string> names_of_nodes(distributed::Generator rng) {
   std::vector<std::string> names{"", "node:1", "node:2", "node:3", "node:4"};
-  while (names.size() <= ConsistentHashRing::max_nodes) {
+  while (names.size() <= ConsistentHashRing::max_nodes + 1) {
     std::string name = "node:";
     for (int i = 0; i < 4; ++i) name += "0123456789abcdef"[distributed::uniform_below(rng, 16)];
     if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
@@ -79,6 +75,7 @@ void ConsistentHashRing::declare() {
       counted_ = Counted::background;
     } else if (std::exchange(slider_chose_background_, false)) {
       counted_ = Counted::shown;
+      change_.keeps_sample = bound() == 0;
     }
   };
   controls_.button("add-node", texts::add_node, MarkKind::heal, [this] { add_node(); })
@@ -98,6 +95,7 @@ void ConsistentHashRing::declare() {
 
   controls_.choice("replicas", texts::copies, copies_, copies_kept).changed = [this] {
     counted_ = Counted::shown;  // background keys aren't replicated
+    change_.keeps_sample = false;
   };
   controls_.explore();
   controls_.choice("bound", texts::limit, limit_, load_limits).changed = [this] {
@@ -106,7 +104,10 @@ void ConsistentHashRing::declare() {
   // Declared after the controls that change it, so that a link's value wins.
   Control& histogram = controls_.choice("histogram", texts::histogram, counted_, counted_keys);
   histogram.place = ControlPlace::panel;
-  histogram.changed = [this] { slider_chose_background_ = false; };
+  histogram.changed = [this] {
+    slider_chose_background_ = false;
+    change_.keeps_sample = false;
+  };
 
   const std::size_t parameters = controls_.all().size();
   const auto restart = [this] { this->restart(); };
@@ -180,7 +181,8 @@ void ConsistentHashRing::restart() {
   for (NodeId number = 1; number <= shown_nodes_; ++number)
     members.add({.id = number, .name = names_[number]});
   ring_ = placements_.ring_of(members, vnodes_);
-  compare(ring_, next_node(), true);
+  has_changed_nodes_ = false;
+  preview_join();
   spreads_.clear();
   change_ = {};
   total_migrated_ = 0;
@@ -211,7 +213,7 @@ void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
   if (chosen[token] == degrees) return;
   chosen[token] = degrees;
   ring_ = ring_with(vnodes_);
-  if (!has_changed_nodes()) compare(ring_, next_node(), true);
+  if (!has_changed_nodes()) preview_join();
   spreads_.clear();
   change_ = {.kind = Kind::placed, .node = node};
   change_.moved = place_keys();
@@ -271,6 +273,7 @@ void ConsistentHashRing::change_nodes(NodeId number, bool joins) {
   const auto already_leaving = std::count_if(keys_.begin(), keys_.end(), [&](const Key& key) {
     return is_moving(key) && key.from == number;
   });
+  has_changed_nodes_ = true;
   compare(ring_, {.id = number, .name = names_[number]}, joins);
   ring_ = compared_.after;
   spreads_.clear();
@@ -284,9 +287,13 @@ void ConsistentHashRing::change_nodes(NodeId number, bool joins) {
   schedule_moves();
 }
 
+void ConsistentHashRing::preview_join() {
+  compare(ring_, {.id = spare(), .name = names_[spare()]}, true);
+}
+
 void ConsistentHashRing::compare(const Ring& before, const Node& node, bool joins) {
   compared_ = {before, node, joins};
-  if (joins && placements_.has(node.id))
+  if (has_changed_nodes_ && joins && placements_.has(node.id))
     compared_.after = placements_.ring_of(compared_.after.nodes(), vnodes_);
   methods_.clear();
   background_before_ = {};
@@ -500,7 +507,7 @@ std::vector<ConsistentHashRing::Owners> ConsistentHashRing::hash_mod_owners() co
 const std::vector<distributed::MethodMoves>& ConsistentHashRing::methods() const {
   if (!methods_.empty()) return methods_;
   methods_ = compare_methods(compared_, key_names());
-  if (compared_.joined() && placements_.has(compared_.node.id)) {
+  if (has_changed_nodes_ && compared_.joined() && placements_.has(compared_.node.id)) {
     // That comparison puts the new node at its hash.
     methods_[0].moved = migration(compared_.before, compared_.after, key_names()).moves.size();
     methods_[0].max_over_mean = key_balance(compared_.after, key_names()).max_over_mean();

@@ -70,8 +70,9 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
     int moved = 0;       // keys that migrated as a result
     int reassigned = 0;  // keys that a rebuilt ring gave a new owner, relative to vnodes_before
     int vnodes_before = 0;
-    int by_hash_mod = 0;      // how many of the same keys hash % N would have moved
-    int already_leaving = 0;  // keys that were in flight from the node when it was removed
+    int by_hash_mod = 0;        // how many of the same keys hash % N would have moved
+    int already_leaving = 0;    // keys that were in flight from the node when it was removed
+    bool keeps_sample = false;  // the slider is back at 1, and its bars stay for this change
 
     bool is_membership() const { return kind == Kind::joined || kind == Kind::left; }
   };
@@ -173,9 +174,15 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   /// The same in detail. A removed node keeps its place until the next change.
   std::vector<Pile> piles() const;
   /// Whether loads() counts the 10,000 background keys instead of the keys on the ring.
-  bool counts_background() const { return counted_ == Counted::background; }
+  bool counts_background() const { return counted_ == Counted::background || change_.keeps_sample; }
   /// How many background keys each node owns, indexed by node number.
   const std::vector<double>& background_keys() const;
+  /// How many a node would own with this many virtual nodes and no load limit.
+  double background_keys_with(int vnodes, NodeId node) const;
+  /// Whether the histogram compares its bars with those for one virtual node.
+  bool compares_evenness() const;
+  /// Whether the last change was to the virtual nodes, and not just as an initial setting.
+  bool has_moved_slider() const { return change_.kind == Kind::vnodes && !record_.marks().empty(); }
   /// How many background keys a node gained in the last join or removal, without a load limit. A
   /// loss is negative.
   double background_gain(NodeId node) const;
@@ -192,9 +199,9 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   /// The fraction of the ring that a node owns, or 0 if it has left.
   double share_of_ring(NodeId node) const;
 
-  /// The last join or removal. Before the first one, a hypothetical join.
+  /// The last join or removal. Before the first one, the join that Add Node would make.
   const distributed::MembershipChange& compared_change() const { return compared_; }
-  bool has_changed_nodes() const { return compared_.node.id <= max_nodes; }
+  bool has_changed_nodes() const { return has_changed_nodes_; }
   /// Whether there are few enough keys and nodes to draw them under hash % N.
   bool can_show_hash_mod() const { return keys_.size() <= max_named_keys && nodes().size() <= 6; }
   /// What that change would do to each key under hash % N.
@@ -207,7 +214,8 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   double variation() const { return spread_with(vnodes_).variation(); }
   double expected_variation() const;
 
-  /// "Keys migrated: 3 / Total keys: 10". It counts the last change's keys as they land.
+  /// "Keys migrated: 3 / Total keys: 10". It counts the last change's keys as they land. Another number
+  /// of virtual nodes makes a different ring, which isn't a migration.
   std::string counter() const;
   /// The label of the load limit in the histogram, or empty.
   std::string capacity_text() const;
@@ -257,6 +265,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void schedule_moves();
   Pile pile_of(NodeId node) const;
   void compare(const Ring& before, const Node& node, bool joins);
+  void preview_join();
 
   std::string describe_move(Text sentence, std::size_t key) const;
   std::string describe_change() const;
@@ -285,6 +294,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   std::vector<Key> keys_;
   Change change_;
   distributed::MembershipChange compared_;
+  bool has_changed_nodes_ = false;
   int total_migrated_ = 0;
   Milliseconds clock_ = 0ms, ends_ = 0ms;
   Demo demo_ = Demo::lookup;      // the last one since the ring changed

@@ -1,5 +1,7 @@
 // What the last change did to each node.
 
+#include <cmath>
+
 #include "consistent_hash_ring/model.hpp"
 
 namespace microsims {
@@ -40,6 +42,14 @@ std::vector<Pile> ConsistentHashRing::piles() const {
     if (nodes().contains(node) || node == change_.node) piles.push_back(pile_of(node));
   }
   return piles;
+}
+
+double ConsistentHashRing::background_keys_with(int vnodes, NodeId node) const {
+  return std::round(spread_with(vnodes).shares[nodes().index(node)].share * max_keys);
+}
+
+bool ConsistentHashRing::compares_evenness() const {
+  return change_.kind == Kind::vnodes && counts_background() && bound() == 0;
 }
 
 distributed::NodeId ConsistentHashRing::fullest() const {

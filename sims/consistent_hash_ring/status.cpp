@@ -5,29 +5,26 @@
 #include "consistent_hash_ring/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "stage/model/words.hpp"
+#include "stage/texts.hpp"
 
 namespace microsims {
 
 namespace texts = consistent_hash_ring_texts;
 
-// Uses the lengths of the arcs, since ten keys are too few to show a trend.
+// Quotes only numbers that the histogram shows.
 std::string ConsistentHashRing::describe_evenness() const {
-  const auto largest = [](const Ring& ring) {
-    return distributed::arc_balance(ring).max_over_mean() /
-           static_cast<double>(ring.nodes().size());
-  };
-  const double most = largest(ring_);
-  const double alone = largest(ring_with(1));
-  const std::string now = percent_text(most, 0), before = percent_text(alone, 0);
-  if (vnodes_ == 1) return fill(texts::one_arc, {{"most", now}});
-  // Virtual nodes help on average, but a small ring can be unlucky. Claim a change only if the
-  // histogram agrees.
-  const bool bars_rose = spread_with(vnodes_).max_over_mean() > spread_with(1).max_over_mean();
-  const bool same = now == before || bars_rose != (most > alone);
-  return fill(same        ? texts::as_uneven
-              : bars_rose ? texts::by_chance
-                          : texts::many_arcs,
-              {{"count", vnodes_}, {"most", now}, {"before", before}});
+  if (!compares_evenness()) return fill(texts::arcs_each, {{"count", vnodes_}});
+  double most = 0;
+  double before = 0;
+  for (const Node& node : nodes()) {
+    most = std::max(most, background_keys()[node.id]);
+    before = std::max(before, background_keys_with(1, node.id));
+  }
+  Text sentence = texts::busiest_has;
+  if (most < before) sentence = texts::busiest_fell;
+  // Virtual nodes help on average, but a small ring can be unlucky.
+  if (most > before) sentence = texts::busiest_rose;
+  return fill(sentence, {{"most", number_text(most, 0)}, {"before", number_text(before, 0)}});
 }
 
 // The sentence about a node that has joined, left or moved.
@@ -84,7 +81,7 @@ std::string ConsistentHashRing::news() const {
   return news;
 }
 
-// Leads from one change to hash % N, then to virtual nodes, and to a removal that they soften.
+// The tour leads from one change to hash % N, then to virtual nodes, and to a join that they spread out.
 Idea ConsistentHashRing::next_idea() const {
   if (moving() || change_.kind == Kind::none || bound() != 0 || replicas() > 1) return {};
   if (vnodes_ == 1) {
@@ -92,8 +89,9 @@ Idea ConsistentHashRing::next_idea() const {
       return {texts::compare_hash_mod, "compare-hash-mod"};
     return {texts::idea_vnodes, "vnodes=50"};
   }
-  if (change_.kind == Kind::left) return {texts::idea_restart, "vnodes=1,reset"};
-  return can_remove() ? Idea{texts::idea_remove, "remove-node"} : Idea{texts::idea_add, "add-node"};
+  if (change_.kind == Kind::vnodes && nodes().size() < node_limit_)
+    return {texts::idea_add, "add-node"};
+  return {stage_texts::story_start, "story"};
 }
 
 StatusLine ConsistentHashRing::status_line() const {

@@ -2,7 +2,6 @@
 
 #include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view_parts.hpp"
-#include "hash/xxh64.hpp"
 #include "stage/draw/easing.hpp"
 
 namespace microsims::ring_scene {
@@ -42,31 +41,21 @@ std::vector<Point> levels_of(std::span<const ConsistentHashRing::Owners> owners)
   return levels;
 }
 
-// A 64-bit hash wouldn't fit on a card. These small, distinct numbers leave the same remainders for
-// any N that divides `period`.
-std::vector<std::uint64_t> short_hashes(std::size_t keys, std::uint64_t period) {
-  std::vector<std::uint64_t> hashes;
-  for (const std::string& name : key_names(keys)) {
-    std::uint64_t hash = distributed::xxh64(name) % period;
-    while (std::count(hashes.begin(), hashes.end(), hash) > 0) hash += period;
-    hashes.push_back(hash);
-  }
-  return hashes;
-}
-
-// A key, over the division that puts it in its pile.
-void draw_card(Board& board, const Box& box, std::size_t key, std::uint64_t hash, std::size_t nodes,
-               const Hue& hue, bool has_moved) {
+// A key that has landed in a new pile, and the node that had it before.
+void draw_moved_card(Board& board, const Box& box, std::size_t key, NodeId from) {
   const float em = board.em();
-  if (box.height < 2.3f * em) return draw_key(board, box, key_label(key), hue, has_moved);
-  const Pen::Scope piece = board.piece(box, has_moved ? Color::write : Color::idle);
-  board.box(box, 5, {hue.fill});
-  const std::string division = phrase({static_cast<int>(hash), " % ", nodes});
-  const std::string equation = phrase({division, " = ", static_cast<int>(hash % nodes)});
+  const Hue& hue = board.hue(Color::write);
+  const std::string origin = fill(texts::came_from, {{"node", node_label(from)}});
+  const Type plain{.color = hue.ink, .is_bold = false};
+  if (box.height < 2.3f * em || !board.fits(origin, box.width - 2, plain)) {
+    draw_key(board, box, key_label(key), hue, true);
+    return;
+  }
+  const Pen::Scope piece = board.piece(box, Color::write);
+  board.box(box, 4, {hue.fill});
   const Seats lines = column(2, box.center(), 1.15f * em);
   board.text(lines[0], key_label(key), {.color = hue.ink});
-  board.text(lines[1], board.fitting({equation, division}, box.width - em / 2),
-             {.color = hue.ink, .is_bold = false});
+  board.text(lines[1], origin, plain);
 }
 
 }  // namespace
@@ -79,7 +68,6 @@ void draw_card(Board& board, const Box& box, std::size_t key, std::uint64_t hash
             remainders = cut_bottom(piles, plan.remainders);
   const auto& change = ring.compared_change();
   const distributed::Nodes& nodes = (change.joined() ? change.after : change.before).nodes();
-  const std::size_t before = change.before.nodes().size(), after = change.after.nodes().size();
   const auto count = static_cast<int>(nodes.size());
   const float em = board.em(), middle = board.bounds().center().x, progress = rehash_progress(ring);
   const float pitch = (board.bounds().width - 0.4f * em) / static_cast<float>(count);
@@ -112,8 +100,6 @@ void draw_card(Board& board, const Box& box, std::size_t key, std::uint64_t hash
 
   const auto owners = ring.hash_mod_owners();
   const std::vector<Point> levels = levels_of(owners);
-  // One period serves four to six nodes, so that a key keeps its number.
-  const auto hashes = short_hashes(owners.size(), count <= 6 ? 60 : before * after);
   float tallest = 5;
   for (const Point level : levels) tallest = std::max({tallest, level.x + 1, level.y + 1});
   const float unit = (piles.height - 0.3f * em) / tallest;
@@ -138,10 +124,13 @@ void draw_card(Board& board, const Box& box, std::size_t key, std::uint64_t hash
         draw_flying_envelope(board, at, key_label(i), Color::write);
         continue;
       }
-      draw_card(board, Box::around(at, 0.86f * pitch, unit - 0.25f * em), i, hashes[i],
-                gone == 1 || (!moves && ring.has_changed_nodes()) ? after : before,
-                moves ? board.hue(Color::write) : owner_hue(board.theme(), owners[i].before),
-                moves);
+      const Box card = Box::around(at, 0.86f * pitch, unit - 0.25f * em);
+      if (gone == 1) {
+        draw_moved_card(board, card, i, owners[i].before);
+        continue;
+      }
+      const Hue hue = moves ? board.hue(Color::write) : owner_hue(board.theme(), owners[i].before);
+      draw_key(board, card, key_label(i), hue, moves);
     }
   }
 

@@ -58,14 +58,15 @@ Hue owner_hue(const Theme& theme, NodeId node) {
   struct Colors {
     ImU32 fill, print;
   };
-  constexpr Colors colors[] = {{rgb(0x4184ff), ink}, {rgb(0x3ce1be), ink},  {rgb(0x00845a), white},
-                               {rgb(0xc06e9a), ink}, {rgb(0xcedc73), ink},  {rgb(0x7540bc), white},
-                               {rgb(0x9dcdff), ink}, {rgb(0x734424), white}};
+  constexpr Colors colors[] = {{rgb(0x1963e2), white}, {rgb(0xffe95b), ink},
+                               {rgb(0x147c4d), white}, {rgb(0xf5a1c3), ink},
+                               {rgb(0x7fd0fe), ink},   {rgb(0x842f9a), white},
+                               {rgb(0xb5e9b1), ink},   {rgb(0x72431b), white}};
   const Colors& color = colors[(node - 1) % std::size(colors)];
   return {.fill = color.fill,
           .edge = mixed(color.fill, ink, 0.35f),
           .ink = color.print,
-          .text = mixed(color.fill, theme.text, 0.55f)};
+          .text = mixed(color.fill, theme.text, 0.58f)};
 }
 
 void draw_key(Board& board, Box box, std::string_view words, const Hue& hue, bool has_migrated,

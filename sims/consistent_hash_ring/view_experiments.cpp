@@ -28,6 +28,7 @@ void draw_methods(const Canvas& canvas, const Box& box, const ConsistentHashRing
                     .value_label = percent_text(share, 1)});
   }
   canvas.answer().lines = {model.describe_methods(), texts::methods_note};
+  if (model.bound() > 0) canvas.answer().lines.push_back(texts::without_limit);
   const float height = std::min(box.height - 24, 180.f);
   draw_bar_rows(canvas, {box.x, box.y, box.width, height}, bars);
   canvas.muted_text({box.center().x, box.y + height + 14}, texts::methods_axis, Align::center);
@@ -46,6 +47,7 @@ void draw_evenness(const Canvas& canvas, const Box& box, const ConsistentHashRin
   const ImVec2 current = measured[static_cast<std::size_t>(model.vnodes() - 1)];
   const Theme& theme = canvas.theme();
   canvas.answer().lines = {texts::spread_finding, model.describe_spread()};
+  if (model.bound() > 0) canvas.answer().lines.push_back(texts::without_limit);
   draw_line_chart(
       canvas, box,
       {.series = {{texts::spread_law, expected, theme.blue, true},

@@ -19,23 +19,34 @@ struct Reference {
   ImU32 color = 0;
 };
 
+// Whether each bar stands in the outline that it has with one virtual node.
+bool shows_outlines(const Board& board, const ConsistentHashRing& ring) {
+  return board.has_layout(Layout::specified) && ring.compares_evenness() && ring.vnodes() > 1;
+}
+
 Reference reference_of(const Board& board, const ConsistentHashRing& ring, double mean) {
   const ImU32 red = board.hue(Color::bad).text;
   if (const auto capacity = ring.capacity())
     return {static_cast<double>(*capacity), ring.capacity_text(), red};
   if (const int limit = key_limit(board); limit > 0 && !ring.counts_background())
     return {static_cast<double>(limit), fill(texts::most, {{"count", limit}}), red};
-  if (mean == 0) return {};
+  if (mean == 0 || shows_outlines(board, ring)) return {};
   return {mean, fill(texts::average, {{"count", number_text(mean, mean < 100 ? 1 : 0)}}),
           board.theme().text_soft};
+}
+
+Paint outline_paint(const Board& board) {
+  return {board.theme().board, board.theme().text_soft, 1.5f};
 }
 
 struct Histogram {
   Board& board;
   const ConsistentHashRing& ring;
   float floor, pitch, unit;  // `unit` is the height of one key
+  float evened;              // from 0 to 1, as the bars leave their outlines
 
-  float em = board.em(), width = std::min(0.84f * pitch, 4.4f * em);
+  float em = board.em();
+  float width = std::min((shows_outlines(board, ring) ? 0.78f : 0.84f) * pitch, 4.4f * em);
   bool is_figure = board.has_layout(Layout::specified);
 
   Box span(float x, double from, double keys) const {
@@ -79,10 +90,35 @@ struct Histogram {
     }
   }
 
+  Box outline_of(const Pile& pile, float x) const {
+    return span(x, 0, ring.background_keys_with(1, pile.node));
+  }
+
+  // An outline that is lower than its bar shows on both sides of it.
+  void draw_outline(const Pile& pile, float x) const {
+    const Box bar = outline_of(pile, x);
+    const Box outline = Box::around(bar.center(), std::min(0.94f * pitch, width + em), bar.height);
+    board.box(outline, 0, outline_paint(board));
+  }
+
+  // The count goes into the part of the outline that the bar has left, or else above it.
+  void label_outline(const Pile& pile, float x) const {
+    const double before = ring.background_keys_with(1, pile.node);
+    const Box emptied = span(x, pile.stored(), before - pile.stored());
+    const std::string count = number_text(before, 0);
+    const Type type{.color = board.theme().text_soft, .is_bold = false};
+    if (emptied.height <= 0 || !board.fits(count, pitch - 5, type)) return;
+    const Anchor at =
+        emptied.height >= 1.2f * em ? inside(emptied, Side::above, 0) : above(emptied, 0);
+    if (board.is_free(board.box_at(at, board.measure(count, type)))) board.text(at, count, type);
+  }
+
   [[gnu::noinline]] void draw_bar(const Pile& pile, float x, const Hue& own) const {
     const auto draw_up_to = [&](const char* part, double keys, ImU32 paint, Color noun_color) {
-      const float height =
+      float height =
           board.canvas().tween(phrase({part, pile.node}), span(x, 0, keys).height, motion_time);
+      if (shows_outlines(board, ring))
+        height += (outline_of(pile, x).height - height) * (1 - evened);
       const Pen::Scope noun = board.as_noun(noun_color);
       board.box({x - width / 2, floor - height, width, height}, 0, {paint});
     };
@@ -109,7 +145,9 @@ struct Histogram {
           {{gone.x, gone.bottom()}, gone.top_left(), {gone.right(), gone.y}, gone.bottom_right()},
           board.hue(Color::write).text, 1.5f, 0.15f * em, 0.25f * em);
     }
+    if (shows_outlines(board, ring)) draw_outline(pile, x);
     has_blocks ? draw_blocks(pile, x, own) : draw_bar(pile, x, own);
+    if (shows_outlines(board, ring)) label_outline(pile, x);
     const std::string node = node_label(pile.node);
     write(below(span(x, 0, 0), 0.25f),
           has_blocks ? phrase({node, ": ", number_text(pile.stored(), 0)}) : node,
@@ -126,9 +164,16 @@ void draw_legend(Board& board, const ConsistentHashRing& ring, const Box& box,
                      : board.shows(Part::sample) ? texts::per_node_of_10000
                                                  : texts::sample_of_10000;
   const float em = board.em(), dash = 0.9f * em;
-  const Point middle{box.x, box.center().y - (reference.name.empty() ? 0 : 0.6f * em)};
+  const bool has_entry = shows_outlines(board, ring) || !reference.name.empty();
+  const Point middle{box.x, box.center().y - (has_entry ? 0.6f * em : 0)};
   const Box heading =
       board.text(middle, title, {.align = Align::left, .width = box.width, .is_bold = false});
+  if (shows_outlines(board, ring)) {
+    const Box name = draw_note(board, below(heading, 0, Flush::start) + Point{dash, 0},
+                               texts::with_one_each, Align::left, box.width - dash);
+    board.box({name.x - dash + 1, name.y + 0.25f * em, 0.55f * em, 0.7f * em}, 0,
+              outline_paint(board));
+  }
   if (reference.name.empty()) return;
   const Box name = board.text(below(heading, 0, Flush::start) + Point{dash, 0}, reference.name,
                               {.color = reference.color,
@@ -148,6 +193,8 @@ void draw_histogram(Board& board, const ConsistentHashRing& ring, const Box& leg
   for (const Pile& pile : piles) {
     total += pile.stored();
     tallest = std::max(tallest, pile.stored() + pile.lost);
+    if (shows_outlines(board, ring))
+      tallest = std::max(tallest, ring.background_keys_with(1, pile.node));
   }
   const bool has_blocks =
       !ring.counts_background() && ring.keys().size() <= ConsistentHashRing::max_named_keys;
@@ -167,7 +214,8 @@ void draw_histogram(Board& board, const ConsistentHashRing& ring, const Box& leg
                             .ring = ring,
                             .floor = plot.bottom(),
                             .pitch = plot.width / static_cast<float>(count),
-                            .unit = std::min(plot.height / static_cast<float>(top), 2.8f * em)};
+                            .unit = std::min(plot.height / static_cast<float>(top), 2.8f * em),
+                            .evened = board.phase("evened", ring.counts_background())};
 
   draw_legend(board, ring, legend, reference);
   if (const float y = histogram.span(0, 0, reference.keys).y; reference.keys > 0)

@@ -47,6 +47,26 @@ void draw_positions(Board& board, const Dial& dial, int now) {
   if (has_chip) draw_chip(board, below(words), split);
 }
 
+// The counter breaks after its slash, in the languages that have one. Returns its first line's bounds.
+Box write_counter(Board& board, const ConsistentHashRing& ring, Point at, float width) {
+  const std::string counter = ring.counter();
+  const std::size_t slash = counter.find("/ ");
+  const std::size_t half = slash == counter.npos ? slash : slash + 1;
+  const std::string first = counter.substr(0, half);
+  const ImU32 color = ring.change().moved > 0 ? board.hue(Color::write).text : 0;
+  Type type = board.shrunk_to_fit(first, width, {Size::heading, color});
+  type.width = width + (half == counter.npos ? 0 : board.em());  // leaves room for the slash
+  const Box box = board.text(at, first, type);
+  if (half != counter.npos) board.text(below(box, 0), counter.substr(half + 1), type);
+  return box;
+}
+
+Box write_vnodes(Board& board, int vnodes, Point at, float width) {
+  const Box number = board.text(at, number_text(vnodes), {Size::heading});
+  board.text(below(number, 0), fill(texts::vnodes_each, {{"count", vnodes}}), {.width = width});
+  return number;
+}
+
 }  // namespace
 
 [[gnu::noinline]] void draw_hub(Board& board, const ConsistentHashRing& ring,
@@ -90,16 +110,8 @@ void draw_counter(Board& board, const ConsistentHashRing& ring, const RingPictur
   if (picture.planned()) return draw_hub(board, ring, picture);
   const Dial& dial = picture.dial();
   const float width = 2 * dial.radius - 8.2f * board.em();  // between the keys
-  // The counter breaks after its slash, in the languages that have one.
-  const std::string counter = ring.counter();
-  const std::size_t slash = counter.find("/ "), half = slash == counter.npos ? slash : slash + 1;
-  const std::string first = counter.substr(0, half);
-  const bool has_moved = ring.change().moved + ring.change().reassigned > 0;
-  Type type = board.shrunk_to_fit(first, width,
-                                  {Size::heading, has_moved ? board.hue(Color::write).text : 0});
-  type.width = width + (half == counter.npos ? 0 : board.em());  // leaves room for the slash
-  const Box box = board.text(dial.center, first, type);
-  if (half != counter.npos) board.text(below(box, 0), counter.substr(half + 1), type);
+  const Box box = ring.has_moved_slider() ? write_vnodes(board, ring.vnodes(), dial.center, width)
+                                          : write_counter(board, ring, dial.center, width);
   std::string above_it = note;
   if (const auto key = ring.followed()) {
     above_it = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",

@@ -5,7 +5,8 @@
 
 namespace microsims::ring_scene {
 
-/// The middle of the figure's ring: the counter, under `note` or else the name of the hash space.
+/// The middle of the figure's ring: the counter, or the slider's value if that changed last. Above it
+/// is `note`, or else the name of the hash space.
 void draw_counter(cast::Board& board, const ConsistentHashRing& ring, const RingPicture& picture,
                   Text note);
 /// The middle of a story's ring: the one number that the step is about.

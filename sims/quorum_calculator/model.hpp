@@ -61,6 +61,8 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   std::size_t customers() const { return customers_; }
   /// Whether the last write or read failed, or was rejected and still would be.
   bool has_failed(bool is_write) const;
+  /// Whether the last write was rejected unsent, so that Store::last_write() is an earlier one.
+  bool is_write_rejected() const { return is_rejected(true); }
   /// Whether a replica counted toward the last write, is part of the read, or has answered it.
   bool has_acknowledged(int node) const;
   bool is_asked(int node) const;
@@ -136,6 +138,7 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   Idea next_idea() const;
   std::string status() const;
   std::string status_after(const Request& read) const;
+  Text why_fresh(const Request& read) const;
 
   distributed::Quorum quorum_{5, 3, 3};
   Store store_;
@@ -144,8 +147,9 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   std::vector<int> picked_;
   std::vector<Sale> sales_;
   std::size_t customers_ = 0;
-  bool writes_anyway_ = false;  // whether a write is sent even if too few replicas are up
-  bool was_reset_ = false;      // whether changing N has discarded a write
+  bool writes_anyway_ = false;   // whether a write is sent even if too few replicas are up
+  bool was_reset_ = false;       // whether changing N has discarded a write
+  bool has_read_stale_ = false;  // after that, the tour no longer offers to lower R
   distributed::LatencyProfile latency_ = distributed::LatencyProfile::lnkd_ssd;
   double node_percent_ = 99;
   distributed::QuorumKind quorum_kind_ = distributed::QuorumKind::sloppy;

@@ -1,7 +1,8 @@
-// The figure's status line, and the ideas that lead from a fresh read to a stale one and on to a crash.
+// The figure's status line, and its tour: a fresh read, a stale one, and the R that fixes it.
 
 #include "quorum_calculator/model.hpp"
 #include "quorum_calculator/texts.hpp"
+#include "stage/texts.hpp"
 
 namespace microsims {
 
@@ -15,20 +16,22 @@ StatusLine QuorumCalculator::status_line() const {
 
 Idea QuorumCalculator::next_idea() const {
   const auto& [n, w, r] = quorum_;
-  const auto &write = store_.last_write(), &read = store_.last_read();
-  if (store_.busy() || store_.read_follows() || refused_ || !picked_.empty()) return {};
-  if (write && !write->succeeded)
-    return write->over && !read && n - down() >= r ? Idea{texts::idea_read, "simulate-read"}
-                                                   : Idea{};
+  const auto& write = store_.last_write();
+  const auto& read = store_.last_read();
+  if (store_.busy() || store_.letting_arrive() || !picked_.empty()) return {};
+  // The tour is about a healthy cluster.
+  if (down() > 0 || refused_ || (write && !write->succeeded)) return {};
   if (read && read->stale()) {
-    if (down() > 0 || w == n) return {};
-    return {fill(texts::idea_all, {{"n", n}}), phrase({"w=", n, ",r=1,simulate-write"})};
+    // The read has to overlap the last write, which may have used a smaller W.
+    const int safe_r = n - std::min(w, read->waited_for) + 1;
+    return {fill(texts::idea_raise_r, {{"r", safe_r}}),
+            phrase({"r=", safe_r, ",simulate-worst-read"})};
   }
   if (can_read_past()) return {texts::idea_stale, "simulate-stale-read"};
-  if (!write || down() > 0) return {};
-  if (w == n) return {texts::idea_crash, "node-1-down=true,simulate-write"};
-  if (!read) return {texts::idea_read, "simulate-read"};
-  return {fill(texts::idea_lower_r, {{"r", n - w}}), phrase({"r=", n - w})};
+  if (!write) return {};
+  if (!read || !read->succeeded) return {texts::idea_read, "simulate-read"};
+  if (has_read_stale_ || w == n) return {stage_texts::story_start, "story"};
+  return {fill(texts::idea_miss, {{"r", n - w}}), phrase({"r=", n - w, ",simulate-stale-read"})};
 }
 
 std::string QuorumCalculator::status() const {
@@ -52,7 +55,10 @@ std::string QuorumCalculator::status() const {
   if (!write->over) return fill(texts::write_goes, {{"price", price}, {"w", write->needed}});
   if (!write->succeeded) {
     const auto answers = write->answered.size();
-    return fill(texts::write_failed, {{"answers", answers}, {"needed", write->needed}});
+    // Enough replicas may be up, and then it was the delay that made the write fail.
+    const bool was_delayed = store_.late() > 0 && quorum_.n - down() >= write->needed;
+    return fill(was_delayed ? texts::write_timed_out : texts::write_failed,
+                {{"answers", answers}, {"needed", write->needed}});
   }
   if (write->needed != quorum_.w)
     return fill(texts::next_write, {{"w", quorum_.w}, {"earlier", write->needed}});
@@ -76,14 +82,17 @@ std::string QuorumCalculator::status_after(const Request& read) const {
                 {{"old", price}, {"price", price_of(read.confirmed)}, {"w", read.waited_for}});
   }
   const std::vector<int> both = overlap();
-  const bool is_unacknowledged = read.version > read.confirmed;
-  const Text news = is_unacknowledged && store_.last_write()->over ? texts::failed_but_read
-                    : is_unacknowledged                            ? texts::unfinished_but_read
-                    : needs_luck()                                 ? texts::fresh_by_luck
-                    : store_.all_have_latest()                     ? texts::fresh_everywhere
-                    : both.empty() || store_.missed().empty()      ? texts::fresh_among_confirmed
-                                                                   : texts::fresh_by_rule;
-  return fill(news, {{"price", price}, {"count", both.size()}, {"numbers", node_numbers(both)}});
+  return fill(why_fresh(read),
+              {{"price", price}, {"count", both.size()}, {"numbers", node_numbers(both)}});
+}
+
+Text QuorumCalculator::why_fresh(const Request& read) const {
+  if (read.version > read.confirmed)
+    return store_.last_write()->over ? texts::failed_but_read : texts::unfinished_but_read;
+  if (needs_luck()) return texts::fresh_by_luck;
+  if (store_.all_have_latest()) return texts::fresh_everywhere;
+  if (overlap().empty() || store_.missed().empty()) return texts::fresh_among_confirmed;
+  return has_read_stale_ && quorum_.consistent() ? texts::fresh_again : texts::fresh_by_rule;
 }
 
 }  // namespace microsims

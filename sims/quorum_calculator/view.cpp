@@ -70,8 +70,10 @@ std::string with_price(Text client, int version) {
 Box draw_writer(Board& board, const QuorumCalculator& model, const Box& area) {
   const auto& write = model.store().last_write();
   const bool has_failed = model.has_failed(true);
-  const Box client = draw_client(board, inside(area, Side::above, 0.1f),
-                                 write ? with_price(texts::writer, write->version) : texts::writer);
+  const bool has_sent = write && !model.is_write_rejected();
+  const Box client =
+      draw_client(board, inside(area, Side::above, 0.1f),
+                  has_sent ? with_price(texts::writer, write->version) : texts::writer);
   const Text outcome = has_failed                          ? texts::failed
                        : !write || !write->succeeded       ? Text{}
                        : write->needed == model.quorum().w ? texts::acknowledged
@@ -114,7 +116,7 @@ void draw_calculator(Board& board, const QuorumCalculator& model) {
     Box bars = cut_left(readouts, plan.bars_width);
     const Box caption = cut_bottom(bars, 0.18f * bars.height);
     draw_quorums(board, model, bars, true);
-    const int shared = model.write_quorum_met() + model.quorum().r - model.quorum().n;
+    const int shared = model.quorum().w + model.quorum().r - model.quorum().n;
     draw_note(board, inside(caption, Side::right, 0.1f),
               shared > 0 ? fill(texts::worst_overlap, {{"count", shared}}) : texts::worst_miss);
     cut_left(readouts, 1.3f * em);

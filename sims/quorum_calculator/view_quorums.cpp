@@ -20,7 +20,8 @@ Box cells_of(const Box& row, int all, float first, float count) {
           std::max(0.f, count * width - cell_gap), 0.8f * row.height};
 }
 
-void draw_bar(Board& board, const Box& bar, Color color, Text words, Text in_short) {
+void draw_bar(Board& board, const Box& bar, Color color, std::string_view words,
+              std::string_view in_short) {
   const Pen::Scope piece = board.piece(bar, color);
   board.box(bar, 5, {board.hue(color).fill});
   board.text(bar.center(), board.fitting({words, in_short, ""}, bar.width - 0.5f * board.em()),
@@ -46,14 +47,20 @@ void draw_quorums(Board& board, const QuorumCalculator& model, Box box, bool has
   const Box reads = start_row("r", "R", r, Color::read);
   if (!has_bars) return;
 
-  const int written = model.write_quorum_met();
+  // The figure's bars explain the verdict beside them, so they too follow from the settings alone.
+  const int written = board.has_layout(Layout::calculator) ? w : model.write_quorum_met();
   const auto eased = [&](const char* key, int cells) {
     return board.canvas().tween(key, static_cast<float>(cells));
   };
-  if (written < w)
+  const Box write_bar = cells_of(writes, n, 0, eased("written", written));
+  if (written < w) {
+    const NamedValues counts = {{"count", written}, {"needed", w}};
     board.box(cells_of(writes, n, 0, eased("w", w)), 5, {0, board.hue(Color::write).fill});
-  draw_bar(board, cells_of(writes, n, 0, eased("written", written)), Color::write,
-           written < w ? texts::acknowledged : texts::write_quorum, texts::write);
+    draw_bar(board, write_bar, Color::write, fill(texts::count_acknowledged, counts),
+             fill(texts::count_only, counts));
+  } else {
+    draw_bar(board, write_bar, Color::write, texts::write_quorum, texts::write);
+  }
   draw_bar(board, cells_of(reads, n, eased("unread", n - r), eased("r", r)), Color::read,
            texts::read_quorum, texts::read);
   for (int i = 0; i < n; ++i) {

@@ -21,7 +21,8 @@ struct Replicas {
   std::vector<Store::Packet> packets = store.in_flight();
   int count = store.size();
   float pitch = 0.94f * board.bounds().width / static_cast<float>(std::max(count, 5));
-  float radius = std::min(shelf.radius, 0.46f * pitch);
+  bool has_halos = board.has_layout(Layout::calculator);
+  float radius = std::min(shelf.radius, (has_halos ? 0.41f : 0.46f) * pitch);
   Seats seats = row(count, {shelf.writer.x, shelf.y}, pitch);
   float envelopes_y = shelf.y - radius - 1.6f * board.em();
 
@@ -47,6 +48,30 @@ struct Replicas {
 
   bool has_write(int node) const {
     return store.last_write() && store.version(node) == store.latest();
+  }
+
+  // Whether the write reached this replica, but ended without its acknowledgment.
+  bool got_write_late(int node) const {
+    return has_write(node) && store.last_write()->over && !model.has_acknowledged(node) &&
+           !model.is_write_rejected();
+  }
+
+  Hue hue_of(int node) const {
+    if (color_of(node) != Color::idle || !got_write_late(node)) return board.hue(color_of(node));
+    Hue pale = board.hue(Color::write);
+    pale.fill = mixed(pale.fill, white, 0.6f);
+    pale.edge = mixed(pale.edge, white, 0.3f);
+    return pale;
+  }
+
+  // The cast's own glow is too wide for a row this tight.
+  void draw_halo(int node) const {
+    const bool glows = store.up(node) && color_of(node) != Color::idle;
+    const float grown = board.phase(phrase({"halo ", node}), glows);
+    if (grown == 0) return;
+    const float width = std::min(0.26f * radius, 0.48f * pitch - radius);
+    board.disc(seats[node] + Point{0, 0.12f * radius}, radius + grown * width,
+               {mixed(board.theme().region, hue_of(node).fill, 0.28f)});
   }
 
   // Labels the replicas that explain what the last read returned.
@@ -115,19 +140,21 @@ struct Replicas {
     const bool is_behind = !board.has_layout(Layout::office) && store.last_write() &&
                            store.last_write()->succeeded && !has_write(node);
     const Chips chips = chips_of(node);
-    const Box token = draw_server(
-        board, {.at = seats[node],
-                .radius = radius,
-                .number = number_text(node + 1),
-                .name = node_name(node),
-                .value = has_price ? price_of(store.version(node)) : "",
-                .detail = fill(texts::version, {{"version", store.version(node)}}),
-                .color = color_of(node),
-                .health = !store.up(node) ? Health::down
-                          : is_behind     ? Health::behind
-                                          : Health::up,
-                .glows = board.has_layout(Layout::calculator) && color_of(node) != Color::idle,
-                .chips = chips});
+    const Hue hue = hue_of(node);
+    if (has_halos) draw_halo(node);
+    const Box token =
+        draw_server(board, {.at = seats[node],
+                            .radius = radius,
+                            .number = number_text(node + 1),
+                            .name = node_name(node),
+                            .value = has_price ? price_of(store.version(node)) : "",
+                            .detail = fill(texts::version, {{"version", store.version(node)}}),
+                            .color = color_of(node),
+                            .health = !store.up(node) ? Health::down
+                                      : is_behind     ? Health::behind
+                                                      : Health::up,
+                            .chips = chips,
+                            .hue = &hue});
     // A replica without an action of its own takes the envelope that waits for it.
     if (!chips.is_owner_tappable)
       touch::tap_also(board.canvas(), model, board.to_canvas(token), deliver_to(node));

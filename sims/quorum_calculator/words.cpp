@@ -87,6 +87,7 @@ void QuorumCalculator::note(const Store::News& news, Milliseconds at) {
   } else if (!request.succeeded) {
     mark(MarkKind::lost, "read-failed", text_for(texts::read_failed_mark));
   } else if (request.stale()) {
+    has_read_stale_ = true;
     // The status line begins with the words of these two marks, so a screen reader says them once.
     mark(MarkKind::conflict, "stale-read", text_for(texts::read_stale));
   } else {

@@ -20,8 +20,8 @@ const { open, state } = simPage<RingState>('consistent-hash-ring');
 
 const ORANGE = Number.parseInt(colors.light.pieces[2]!.fill.slice(1), 16);
 /** The colors of nodes A to E, and of F. */
-const OWNERS = [0x4184ff, 0x3ce1be, 0x00845a, 0xc06e9a, 0xcedc73];
-const NEWCOMER = 0x7540bc;
+const OWNERS = [0x1963e2, 0xffe95b, 0x147c4d, 0xf5a1c3, 0x7fd0fe];
+const NEWCOMER = 0x842f9a;
 
 /** The ring's square, and the histogram below it. */
 async function partsOf(page: Page) {

@@ -76,7 +76,7 @@ test('the status line offers the next idea as a link that does it', async ({ pag
   const idea = page.locator('.idea');
   await expect(idea).toHaveCount(0);
   await widget(page, 'simulate-write').click();
-  for (let links = 0; links < 3; ++links) {
+  for (let links = 0; links < 2; ++links) {
     await page.evaluate(() => microsim.advance(10));
     await settle(page);
     await idea.click();

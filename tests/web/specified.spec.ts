@@ -102,7 +102,6 @@ interface RingState {
 
 test('the ring plays as specified, and its status line stays true', async ({ page }) => {
   const largestShare = ({ nodes }: RingState) => Math.max(...nodes.map(({ share }) => share));
-  const percent = (state: RingState) => `${Math.round(100 * largestShare(state))}%`;
   const labelIn = ({ nodes }: RingState, node = '') => nodes.find(({ id }) => id === node)?.label ?? '?';
   let before: RingState | undefined;
   const sim = await openSpecified<RingState>(page, 'consistent-hash-ring', (state, isSettled) => {
@@ -127,8 +126,8 @@ test('the ring plays as specified, and its status line stays true', async ({ pag
     }
     return [
       sentence(ring.opening),
-      vnodes === 1 && sentence(ring.one_arc, { most: percent(state) }),
-      largestShare(state) < largestShare(earlier) && sentence(ring.many_arcs, { count: vnodes, before: percent(earlier), most: percent(state) }),
+      vnodes === 1 && sentence(ring.busiest_has),
+      largestShare(state) < largestShare(earlier) && sentence(ring.busiest_fell),
     ];
   });
   expect([sim.opening.nodes.length, sim.opening.keys.length]).toEqual([5, 10]);

@@ -16,11 +16,12 @@ TEST_CASE("Hints about virtual nodes match the arcs and the keys", "[consistent-
   play::wander<ConsistentHashRing>("consistent-hash-ring", 30, [&](const ConsistentHashRing& sim) {
     const StatusLine status = sim.status_line();
     double largest = 0;
-    for (const auto& node : sim.nodes()) largest = std::max(largest, sim.share_of_ring(node.id));
-    for (const Text even : {key::one_arc, key::many_arcs, key::by_chance, key::as_uneven}) {
+    for (const auto& node : sim.nodes())
+      largest = std::max(largest, sim.background_keys()[node.id]);
+    for (const Text even : {key::busiest_has, key::busiest_fell, key::busiest_rose}) {
       if (!play::says(status.news, even)) continue;
       ++evened;
-      CHECK(status.news.find(percent_text(largest, 0)) != status.news.npos);
+      CHECK(status.news.find(number_text(largest, 0)) != status.news.npos);
     }
     if (!play::says(status.news, key::shared_out)) return;
     ++shared;

@@ -78,7 +78,8 @@ TEST_CASE(
     for (distributed::NodeId node = 1; node <= ConsistentHashRing::default_max_nodes; ++node) {
       const Hue hue = ring_scene::owner_hue(*theme, node);
       INFO("node " << node_label(node) << (theme == &dark_theme() ? ", dark" : ", light"));
-      CHECK(text_contrast(hue.ink, hue.fill) >= 4.5);
+      // Dark text on a mid-tone looks weak even at 4.5:1.
+      CHECK(text_contrast(hue.ink, hue.fill) >= (hue.ink == cast::white ? 5 : 7));
       CHECK(text_contrast(hue.text, theme->region) >= 4.5);
       for (const auto& [name, vision] : visions) {
         for (std::size_t i = 0; i < earlier.size(); ++i) {

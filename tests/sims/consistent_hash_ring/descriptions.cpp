@@ -96,9 +96,6 @@ TEST_CASE("The status line says where a removed node's keys went", "[consistent-
   CHECK(sim.status_line().news ==
         fill(sentence::all_left, {{"count", 2}, {"node", "D"}, {"heir", "A"}}));
   set(sim, "vnodes", "50");
-  CHECK(sim.status_line().news ==
-        fill(sentence::many_arcs,
-             {{"count", 50}, {"before", percent_text(0.32, 0)}, {"most", percent_text(0.25, 0)}}));
   press_and_wait(sim, "remove-node-3", long_enough);
   CHECK_THAT(sim.status_line().news,
              HasSentence(sentence::shared_out, {{"heirs", 4}, {"count", 5}}));
@@ -112,22 +109,6 @@ TEST_CASE("With virtual nodes, the status line says how many nodes gave up arcs"
   int givers = 0;
   for (const auto& node : sim.nodes()) givers += sim.background_gain(node.id) < 0;
   CHECK_THAT(sim.status_line().news, HasSentence(sentence::many_joined, {{"givers", givers}}));
-}
-
-TEST_CASE("The ideas lead from hash % N to virtual nodes, and back to the start",
-          "[consistent-hash-ring]") {
-  const auto session = play::open(*find_sim("consistent-hash-ring"), "seed=1&story=0");
-  play::press(*session, "add-node");
-  for (const auto& [idea, news] : {std::pair{sentence::compare_hash_mod, sentence::versus_hash_mod},
-                                   {sentence::idea_vnodes, sentence::many_arcs},
-                                   {sentence::idea_remove, sentence::shared_out},
-                                   {sentence::idea_restart, sentence::opening}}) {
-    REQUIRE_FALSE(session->advance(long_enough));
-    REQUIRE(session->model().status_line().idea.label == idea.view());
-    REQUIRE_FALSE(session->follow(session->model().status_line().idea));
-    REQUIRE_FALSE(session->advance(long_enough));
-    CHECK_THAT(session->model().status_line().news, HasSentence(news));
-  }
 }
 
 TEST_CASE("With virtual nodes, the bars and a selected key are described",
@@ -207,7 +188,7 @@ TEST_CASE("The hint admits it when virtual nodes happen to make things worse",
   }
   set(sim, "vnodes", "50");
   REQUIRE(sim.spread_with(50).max_over_mean() > sim.spread_with(1).max_over_mean());
-  CHECK_THAT(sim.status_line().news, HasSentence(sentence::by_chance));
+  CHECK_THAT(sim.status_line().news, HasSentence(sentence::busiest_rose));
 }
 
 TEST_CASE("The load limit's label says that replicas don't count", "[consistent-hash-ring]") {

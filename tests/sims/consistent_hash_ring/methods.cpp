@@ -57,3 +57,17 @@ TEST_CASE("The comparison follows the virtual node slider", "[consistent-hash-ri
   press(changed_first, "add-node");
   CHECK(changed_later.methods().front().moved == changed_first.methods().front().moved);
 }
+
+TEST_CASE("The comparison predicts what Add Node then does", "[consistent-hash-ring]") {
+  for (const char* query : {"", "?seed=7&vnodes=9", "?nodes=4&layout=alternating", "?nodes=63",
+                            "?do=place-2=200@0&at=9"}) {
+    INFO(query);
+    const auto session = play::open(*find_sim("consistent-hash-ring"), query);
+    const auto& sim = model_of<ConsistentHashRing>(*session);
+    const auto predicted = sim.methods();
+    press(*session, "add-node");
+    for (std::size_t i = 0; i < predicted.size(); ++i)
+      CHECK(sim.methods()[i].moved == predicted[i].moved);
+    CHECK(static_cast<double>(predicted[0].moved) == sim.background_keys()[sim.change().node]);
+  }
+}

@@ -256,7 +256,7 @@ TEST_CASE("A slider sets the virtual nodes per node from 1 to 50", "[consistent-
   }
 }
 
-TEST_CASE("Changing the virtual nodes reassigns keys at once, and the counter counts them",
+TEST_CASE("Changing the virtual nodes reassigns keys at once, which isn't a migration",
           "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   press_and_wait(sim, "add-node", long_enough);
@@ -265,8 +265,7 @@ TEST_CASE("Changing the virtual nodes reassigns keys at once, and the counter co
   CHECK(sim.change().reassigned > 0);
   CHECK_FALSE(sim.moving());
   CHECK_THAT(state(sim), ContainsSubstring("\"migratedInAll\":2,"));
-  CHECK(sim.counter() ==
-        fill(sentence::counter, {{"moved", sim.change().reassigned}, {"all", 10}}));
+  CHECK(sim.counter() == fill(sentence::counter, {{"moved", 0}, {"all", 10}}));
   for (const Key& key : sim.keys()) CHECK_FALSE(sim.is_moving(key));
   set(sim, "histogram", "shown");
   CHECK_THAT(sim.describe(), HasSentence(sentence::vnodes_moved_some));

@@ -74,24 +74,13 @@ TEST_CASE("Each key's tag names the node that holds it", "[consistent-hash-ring]
   }
 }
 
-TEST_CASE("The figure calls no node a hot spot, and adds only the average to 10,000 keys",
-          "[consistent-hash-ring]") {
+TEST_CASE("The figure calls no node a hot spot", "[consistent-hash-ring]") {
   namespace texts = consistent_hash_ring_texts;
   Session session{*find_sim("consistent-hash-ring"), 1};
   session.play_freely();
   play::press(session, "remove-node-3");
   REQUIRE_FALSE(session.advance(play::long_enough));
   CHECK_FALSE(play::scene_shows(session, texts::hot_spot));
-  REQUIRE_FALSE(session.set("vnodes", 50.0));
-  std::string words;
-  for (const auto& label : taken_in_scene(session, {688, 508})) {
-    // Leave out the names of nodes and keys, and the counts on the bars.
-    if (label.words.size() > 4 || label.words == "keys") append(words, {label.words, " "});
-  }
-  CHECK(words == phrase({texts::sample_of_10000, " ",
-                         fill(texts::average, {{"count", number_text(2500, 0)}}), " ",
-                         play::model_of<ConsistentHashRing>(session).counter(), " ",
-                         texts::hash_space_range, " "}));
 }
 
 TEST_CASE("Selecting a key traces it, and selecting a bar describes its node",
@@ -187,7 +176,8 @@ TEST_CASE("No migration takes more than three seconds to watch", "[consistent-ha
   }
 }
 
-TEST_CASE("Going back to one virtual node restores the histogram", "[consistent-hash-ring]") {
+TEST_CASE("Going back to one virtual node keeps the sample only until the next change",
+          "[consistent-hash-ring]") {
   for (const char* counted : {"shown", "background"}) {
     ConsistentHashRing sim{1};
     play::set(sim, "histogram", counted);
@@ -195,6 +185,9 @@ TEST_CASE("Going back to one virtual node restores the histogram", "[consistent-
     for (const char* vnodes : {"2", "50"}) play::set(sim, "vnodes", vnodes);
     CHECK(sim.counts_background());
     play::set(sim, "vnodes", "1");
+    CHECK(sim.counts_background());
+    CHECK(sim.controls().find("histogram")->chosen() == counted);
+    play::press(sim, "add-node");
     CHECK(sim.counts_background() == before);
   }
 }

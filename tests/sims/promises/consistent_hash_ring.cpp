@@ -24,7 +24,7 @@ std::string untrue(const ConsistentHashRing& sim) {
   const bool worse =
       sim.spread_with(sim.vnodes()).max_over_mean() > sim.spread_with(1).max_over_mean();
   const std::string news = sim.status_line().news;
-  if (says(news, worse ? key::many_arcs : key::by_chance)) {
+  if (says(news, worse ? key::busiest_fell : key::busiest_rose)) {
     return "the hint is wrong about whether virtual nodes helped";
   }
   for (const auto& moved : sim.keys()) {

@@ -213,20 +213,6 @@ TEST_CASE("The bar for W is never longer than W", "[quorum-calculator]") {
   }
 }
 
-TEST_CASE("The figure's links lead from a fresh read to a stale one, and on to a failed write",
-          "[quorum-calculator]") {
-  const auto session = play::open(quorum_sim(), "");
-  play::press(*session, "simulate-write");
-  for (int links = 0; !session->advance(30) && !session->model().status_line().idea.label.empty();
-       ++links) {
-    REQUIRE(links < 8);
-    REQUIRE_FALSE(session->follow(session->model().status_line().idea));
-  }
-  CHECK(play::events(session->model()) ==
-        play::Ids{"write-acknowledged", "fresh-read", "stale-read", "copies-arrived",
-                  "write-acknowledged", "write-failed", "fresh-read"});
-}
-
 TEST_CASE("A sloppy quorum reads stale data after an outage, and a strict one fails the write",
           "[quorum-calculator]") {
   const auto sloppy = play_outage(distributed::QuorumKind::sloppy);

@@ -1,0 +1,238 @@
+// What the figure draws and says, checked as a reader with a pencil would.
+
+#include <algorithm>
+#include <catch2/catch_test_macros.hpp>
+#include <set>
+
+#include "../figure_play.hpp"
+#include "../has_sentence.hpp"
+#include "../sanitized.hpp"
+#include "quorum_calculator/texts.hpp"
+#include "stage/cast/board.hpp"
+
+using namespace microsims;
+
+namespace {
+
+namespace quorum_words = quorum_calculator_texts;
+
+struct DrawnReplica {
+  Box face;
+  int price = 0;
+  ImU32 fill = 0;
+
+  bool is(cast::Color color) const {
+    return fill == light_theme().pieces[static_cast<std::size_t>(color)].fill;
+  }
+};
+
+// The replicas that are up. They are the only round pieces with a price.
+std::vector<DrawnReplica> drawn_replicas(play::Figure& figure) {
+  std::vector<DrawnReplica> replicas;
+  for (const auto& area : figure.drawn()) {
+    const Box& face = area.piece;
+    if (!area.words.starts_with('$') || std::abs(face.width - face.height) > 0.1f) continue;
+    replicas.push_back(
+        {face, play::whole_numbers_in(area.words).at(0),
+         figure.color_at({face.x + 0.1f * face.width, face.y + 0.45f * face.height})});
+  }
+  return replicas;
+}
+
+// Follows the commands, and asks the model for nothing.
+class QuorumTally {
+ public:
+  explicit QuorumTally(play::Figure& figure) : figure_(figure) {
+    figure.after_command = [this](const Command& command) { note(command); };
+    figure.check = [this] { check(); };
+  }
+
+  int reads_checked() const { return reads_checked_; }
+
+ private:
+  static constexpr int first_price = 4;
+
+  bool says(Text sentence) const { return play::HasSentence(sentence).match(figure_.said()); }
+
+  void note(const Command& command) {
+    const auto number = [&] { return static_cast<int>(std::get<double>(*command.value)); };
+    if (command.id == "w") w_ = number();
+    if (command.id == "r") r_ = number();
+    if (command.id == "n") {
+      n_ = number();
+      w_ = std::min(w_, n_);
+      r_ = std::min(r_, n_);
+      price_ = first_price;
+      down_.clear();
+    }
+    if (command.id.ends_with("-down")) {
+      down_.erase(command.id);
+      if (std::get<bool>(*command.value)) down_.insert(command.id);
+    }
+    // A stale read may write first, but only if it says so.
+    if (command.id == "simulate-write" ||
+        (command.id == "simulate-stale-read" && says(quorum_words::new_write_first))) {
+      ++price_;
+      written_w_ = w_;
+    }
+  }
+
+  // The price beside a client's name, or 0.
+  int price_at(Text client) const {
+    for (const std::string& label : figure_.labels()) {
+      if (label.starts_with(phrase({client, ":"}))) return play::whole_numbers_in(label).at(0);
+    }
+    return 0;
+  }
+
+  void check_readouts() const {
+    const int shared = w_ + r_ - n_;
+    CHECK(figure_.shows(phrase({"W + R = ", w_ + r_, shared > 0 ? " > N" : " ≤ N"})));
+    CHECK(figure_.shows(phrase({quorum_words::consistent, shared > 0 ? ": YES" : ": NO"})));
+    CHECK(figure_.shows(fill(quorum_words::can_lose,
+                             {{"fact", quorum_words::write_tolerance}, {"count", n_ - w_}})));
+    CHECK(figure_.shows(fill(quorum_words::can_lose,
+                             {{"fact", quorum_words::read_tolerance}, {"count", n_ - r_}})));
+    if (figure_.shows(quorum_words::worst_miss)) CHECK(shared <= 0);
+    for (int count = 1; count <= n_; ++count) {
+      if (figure_.shows(fill(quorum_words::worst_overlap, {{"count", count}})))
+        CHECK(count == shared);
+    }
+  }
+
+  void check_acknowledged_write(const std::vector<DrawnReplica>& replicas) const {
+    CHECK_FALSE((says(quorum_words::write_failed) || says(quorum_words::failed_but_read)));
+    int colored = 0;
+    for (const DrawnReplica& replica : replicas) {
+      if (replica.is(cast::Color::idle)) CHECK(replica.price < price_);
+      if (!replica.is(cast::Color::write) && !replica.is(cast::Color::good)) continue;
+      ++colored;
+      CHECK(replica.price == price_);
+    }
+    // A replica that has crashed since has lost its color.
+    CHECK(colored <= written_w_);
+    CHECK(colored + std::ssize(down_) >= written_w_);
+  }
+
+  void check_read(const std::vector<DrawnReplica>& replicas) {
+    ++reads_checked_;
+    int asked = 0;
+    int newest = 0;
+    std::vector<int> green;
+    for (int i = 0; i < n_; ++i) {
+      if (replicas[i].is(cast::Color::good)) green.push_back(i + 1);
+      if (!replicas[i].is(cast::Color::read) && !replicas[i].is(cast::Color::good)) continue;
+      ++asked;
+      newest = std::max(newest, replicas[i].price);
+    }
+    CHECK(asked == r_);
+    CHECK(price_at(quorum_words::reader) == newest);
+    if (!is_acknowledged()) return;
+    CHECK(figure_.shows(quorum_words::stale_stamp) == (newest < price_));
+    CHECK(std::ssize(green) >= written_w_ + r_ - n_);
+    if (says(quorum_words::fresh_again)) CHECK(w_ + r_ > n_);
+    if (!says(quorum_words::fresh_by_rule)) return;
+    std::vector<int> price_and_nodes{newest};
+    for (const int node : green) price_and_nodes.push_back(node);
+    CHECK(play::whole_numbers_in(figure_.said()) == price_and_nodes);
+  }
+
+  bool is_acknowledged() const {
+    return figure_.shows(quorum_words::acknowledged) ||
+           figure_.shows(fill(quorum_words::acknowledged_earlier, {{"needed", written_w_}}));
+  }
+
+  void check() {
+    check_readouts();
+    CHECK(price_at(quorum_words::writer) == (price_ == first_price ? 0 : price_));
+    const std::vector<DrawnReplica> replicas = drawn_replicas(figure_);
+    REQUIRE(std::ssize(replicas) + std::ssize(down_) == n_);
+    for (const DrawnReplica& replica : replicas) CHECK(replica.price <= price_);
+    // An envelope in flight can cover a replica's color.
+    if (figure_.session().model().moving()) return;
+    if (is_acknowledged()) check_acknowledged_write(replicas);
+    if (price_at(quorum_words::reader) > 0 && down_.empty()) check_read(replicas);
+  }
+
+  play::Figure& figure_;
+  int n_ = 5;
+  int w_ = 3;
+  int r_ = 3;
+  int price_ = first_price;
+  int written_w_ = 0;
+  std::set<std::string> down_;
+  int reads_checked_ = 0;
+};
+
+}  // namespace
+
+TEST_CASE("The quorums' colors, prices and sums agree with a tally in random play",
+          "[quorum-calculator][at-random]") {
+  int reads = 0;
+  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 3 : 24); ++seed) {
+    play::Figure figure{"quorum-calculator", phrase({"?seed=", seed}),
+                        seed % 2 == 0 ? play::phone_figure : play::laptop_figure};
+    QuorumTally tally{figure};
+    for (std::uint32_t round = 0; round < 4; ++round) {
+      figure.play_at_random(4 * seed + round, 8);
+      figure.follow_tour();
+    }
+    reads += tally.reads_checked();
+  }
+  CHECK(reads > 0);
+}
+
+TEST_CASE("With any W and R, the tour changes only R, ends on a fresh read and offers the story",
+          "[quorum-calculator]") {
+  for (int w = 1; w <= 5; ++w) {
+    for (int r = 1; r <= 5; ++r) {
+      play::Figure figure{"quorum-calculator"};
+      QuorumTally tally{figure};
+      figure.use(phrase({"w=", w, ",r=", r, ",simulate-write"}));
+      figure.follow_tour();
+      CHECK(figure.offers_story());
+      CHECK(figure.session().find("w")->number() == w);
+      CHECK(play::count_events(figure.session().model(), "stale-read") == (w < 5 ? 1U : 0U));
+      CHECK_THAT(figure.said(), play::HasSentence(w < 5 ? quorum_words::fresh_again
+                                                        : quorum_words::fresh_everywhere));
+    }
+  }
+}
+
+TEST_CASE("Reading a failed write leaves the figure's bars in agreement with its verdict",
+          "[quorum-calculator]") {
+  play::Figure figure{"quorum-calculator"};
+  QuorumTally tally{figure};
+  figure.use("w=5,r=1,node-1-down=true,simulate-write,simulate-read");
+  figure.settle();
+  CHECK(figure.shows(quorum_words::failed));
+  CHECK_FALSE(figure.shows(quorum_words::acknowledged));
+}
+
+TEST_CASE("A write that fails although enough replicas are up says why", "[quorum-calculator]") {
+  play::Figure figure{"quorum-calculator"};
+  figure.use("simulate-write,node-1-down=true");
+  figure.settle();
+  CHECK_THAT(figure.said(), play::HasSentence(quorum_words::write_timed_out, {{"answers", 2}}));
+}
+
+TEST_CASE("A rejected write doesn't stamp the previous price as failed", "[quorum-calculator]") {
+  play::Figure figure{"quorum-calculator", "?w=5&write-anyway=false"};
+  figure.use("simulate-write");
+  figure.settle();
+  figure.use("node-1-down=true,simulate-write");
+  CHECK(figure.shows(quorum_words::failed));
+  CHECK_FALSE(figure.shows(phrase({quorum_words::writer, ":"})));
+}
+
+TEST_CASE("The ground shows between the halos of neighboring replicas", "[quorum-calculator]") {
+  for (const int n : {5, 6, 7}) {
+    play::Figure figure{"quorum-calculator", phrase({"?n=", n, "&w=", n})};
+    figure.use("simulate-write");
+    figure.settle();
+    const auto replicas = drawn_replicas(figure);
+    const Box& left = replicas.at(0).face;
+    const ImVec2 gap{(left.right() + replicas.at(1).face.x) / 2, left.y + 0.56f * left.height};
+    CHECK(figure.color_at(gap) == light_theme().board);
+  }
+}
