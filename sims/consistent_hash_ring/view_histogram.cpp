@@ -12,7 +12,7 @@ namespace texts = consistent_hash_ring_texts;
 
 namespace {
 
-// The dashed line. There is none if it has no name.
+// The dashed line. There is none if it has no name. Without `keys`, the name is that of the outlines.
 struct Reference {
   double keys = 0;
   std::string name{};
@@ -30,13 +30,10 @@ Reference reference_of(const Board& board, const ConsistentHashRing& ring, doubl
     return {static_cast<double>(*capacity), ring.capacity_text(), red};
   if (const int limit = key_limit(board); limit > 0 && !ring.counts_background())
     return {static_cast<double>(limit), fill(texts::most, {{"count", limit}}), red};
-  if (mean == 0 || shows_outlines(board, ring)) return {};
+  if (shows_outlines(board, ring)) return {0, texts::with_one_each, board.theme().text};
+  if (mean == 0) return {};
   return {mean, fill(texts::average, {{"count", number_text(mean, mean < 100 ? 1 : 0)}}),
           board.theme().text_soft};
-}
-
-Paint outline_paint(const Board& board) {
-  return {board.theme().board, board.theme().text_soft, 1.5f};
 }
 
 struct Histogram {
@@ -46,7 +43,7 @@ struct Histogram {
   float evened;              // from 0 to 1, as the bars leave their outlines
 
   float em = board.em();
-  float width = std::min((shows_outlines(board, ring) ? 0.78f : 0.84f) * pitch, 4.4f * em);
+  float width = std::min(0.84f * pitch, 4.4f * em);
   bool is_figure = board.has_layout(Layout::specified);
 
   Box span(float x, double from, double keys) const {
@@ -90,15 +87,25 @@ struct Histogram {
     }
   }
 
+  bool has_room_for_counts() const { return pitch >= 2.6f * em; }
+
   Box outline_of(const Pile& pile, float x) const {
     return span(x, 0, ring.background_keys_with(1, pile.node));
   }
 
-  // An outline that is lower than its bar shows on both sides of it.
-  void draw_outline(const Pile& pile, float x) const {
-    const Box bar = outline_of(pile, x);
-    const Box outline = Box::around(bar.center(), std::min(0.94f * pitch, width + em), bar.height);
-    board.box(outline, 0, outline_paint(board));
+  void draw_dashed_cap(const Box& box, ImU32 color) const {
+    board.dashes({{box.x, box.bottom()}, box.top_left(), {box.right(), box.y}, box.bottom_right()},
+                 color, 1.5f, 0.15f * em, 0.25f * em);
+  }
+
+  void draw_outline(const Pile& pile, float x, const Hue& own) const {
+    const double excess = ring.background_keys_with(1, pile.node) - pile.stored();
+    if (excess > 0) {
+      draw_dashed_cap(span(x, pile.stored(), excess).inset_by(1), board.theme().text);
+    } else {
+      const Box outline = outline_of(pile, x);
+      draw_dashed_cap(Box::around(outline.center(), width - 4, outline.height), own.ink);
+    }
   }
 
   // The count goes into the part of the outline that the bar has left, or else above it.
@@ -107,10 +114,10 @@ struct Histogram {
     const Box emptied = span(x, pile.stored(), before - pile.stored());
     const std::string count = number_text(before, 0);
     const Type type{.color = board.theme().text_soft, .is_bold = false};
-    if (emptied.height <= 0 || !board.fits(count, pitch - 5, type)) return;
-    const Anchor at =
-        emptied.height >= 1.2f * em ? inside(emptied, Side::above, 0) : above(emptied, 0);
-    if (board.is_free(board.box_at(at, board.measure(count, type)))) board.text(at, count, type);
+    if (emptied.height <= 0 || !has_room_for_counts()) return;
+    const bool fits_inside = emptied.height >= 1.2f * em;
+    const Anchor at = fits_inside ? inside(emptied, Side::above, 0.15f) : above(emptied, 0.1f);
+    draw_if_free(board, at, count, type);
   }
 
   [[gnu::noinline]] void draw_bar(const Pile& pile, float x, const Hue& own) const {
@@ -126,7 +133,32 @@ struct Histogram {
     draw_up_to("owned ", pile.kept + pile.gained,
                pile.gained > 0 ? board.hue(Color::write).fill : own.fill, Color::write);
     draw_up_to("kept ", pile.kept, own.fill, Color::idle);
-    // Inside a bar, the dashed line can't run through the number.
+  }
+
+  // In the figure, the count goes below the axis, clear of the dashes. If the node's name doesn't fit
+  // beside it, the name goes on the bar.
+  void label_below(const Pile& pile, float x, const Hue& own) const {
+    const std::string node = node_label(pile.node);
+    const std::string count = number_text(pile.stored(), 0);
+    const Anchor foot = below(span(x, 0, 0), 0.25f);
+    if (pitch >= 4.3f * em) {
+      board.text(foot, phrase({node, ": ", count}), {.color = own.text});
+      return;
+    }
+    board.text(foot, count, {.color = own.text, .is_bold = false});
+    const Box bar = span(x, 0, pile.stored());
+    const Hue& base = pile.kept == 0 && pile.gained > 0 ? board.hue(Color::write) : own;
+    if (bar.height < 1.15f * em) {
+      write(above(bar, 0.1f), node, own.text);
+      return;
+    }
+    const Box plate = Box::around({x, floor - 0.6f * em}, em, em);
+    board.box(plate, 0, {base.fill});
+    board.text(plate.center(), node, {.color = base.ink});
+  }
+
+  // Inside a bar, the dashed line can't run through the number.
+  void label_inside(const Pile& pile, float x, const Hue& own) const {
     const std::string count = number_text(pile.stored(), 0);
     const bool is_new = pile.kept == 0;
     const Box all = span(x, 0, pile.stored()), base = is_new ? all : span(x, 0, pile.kept);
@@ -139,15 +171,15 @@ struct Histogram {
 
   void draw(const Pile& pile, float x, bool has_blocks) const {
     const Hue own = owner_hue(board.theme(), pile.node);
-    if (pile.lost > 0) {
-      const Box gone = span(x, pile.stored(), pile.lost).inset_by(1);
-      board.dashes(
-          {{gone.x, gone.bottom()}, gone.top_left(), {gone.right(), gone.y}, gone.bottom_right()},
-          board.hue(Color::write).text, 1.5f, 0.15f * em, 0.25f * em);
-    }
-    if (shows_outlines(board, ring)) draw_outline(pile, x);
+    if (pile.lost > 0)
+      draw_dashed_cap(span(x, pile.stored(), pile.lost).inset_by(1), board.hue(Color::write).text);
     has_blocks ? draw_blocks(pile, x, own) : draw_bar(pile, x, own);
-    if (shows_outlines(board, ring)) label_outline(pile, x);
+    if (shows_outlines(board, ring)) draw_outline(pile, x, own);
+    if (!has_blocks && is_figure && has_room_for_counts()) {
+      label_below(pile, x, own);
+      return;
+    }
+    if (!has_blocks) label_inside(pile, x, own);
     const std::string node = node_label(pile.node);
     write(below(span(x, 0, 0), 0.25f),
           has_blocks ? phrase({node, ": ", number_text(pile.stored(), 0)}) : node,
@@ -157,23 +189,24 @@ struct Histogram {
   }
 };
 
+Text histogram_title(const Board& board, const ConsistentHashRing& ring) {
+  if (shows_outlines(board, ring)) return texts::keys_10000;  // the entry below it takes two lines
+  if (ring.counts_background())
+    return board.shows(Part::sample) ? texts::per_node_of_10000 : texts::sample_of_10000;
+  return ring.replicas() > 1 ? texts::per_node_and_copies : texts::per_node;
+}
+
 void draw_legend(Board& board, const ConsistentHashRing& ring, const Box& box,
                  const Reference& reference) {
-  const Text title = !ring.counts_background()
-                         ? ring.replicas() > 1 ? texts::per_node_and_copies : texts::per_node
-                     : board.shows(Part::sample) ? texts::per_node_of_10000
-                                                 : texts::sample_of_10000;
+  const Text title = histogram_title(board, ring);
   const float em = board.em(), dash = 0.9f * em;
-  const bool has_entry = shows_outlines(board, ring) || !reference.name.empty();
-  const Point middle{box.x, box.center().y - (has_entry ? 0.6f * em : 0)};
+  const float entry_height =
+      reference.name.empty()
+          ? 0
+          : board.measure(reference.name, {.width = box.width - dash, .is_bold = false}).y;
+  const Point middle{box.x, box.center().y - entry_height / 2};
   const Box heading =
       board.text(middle, title, {.align = Align::left, .width = box.width, .is_bold = false});
-  if (shows_outlines(board, ring)) {
-    const Box name = draw_note(board, below(heading, 0, Flush::start) + Point{dash, 0},
-                               texts::with_one_each, Align::left, box.width - dash);
-    board.box({name.x - dash + 1, name.y + 0.25f * em, 0.55f * em, 0.7f * em}, 0,
-              outline_paint(board));
-  }
   if (reference.name.empty()) return;
   const Box name = board.text(below(heading, 0, Flush::start) + Point{dash, 0}, reference.name,
                               {.color = reference.color,
@@ -188,13 +221,20 @@ void draw_legend(Board& board, const ConsistentHashRing& ring, const Box& box,
 }  // namespace
 
 void draw_histogram(Board& board, const ConsistentHashRing& ring, const Box& legend, Box plot) {
-  const std::vector<Pile> piles = ring.piles();
+  std::vector<Pile> piles = ring.piles();
+  // In the figure, a new node's bar takes the node's color once its keys have landed.
+  if (board.has_layout(Layout::specified) && !ring.is_migrating()) {
+    for (Pile& pile : piles) {
+      if (pile.kept == 0) std::swap(pile.kept, pile.gained);
+    }
+  }
   double total = 0, tallest = 0;
+  double tallest_outline = 0;
   for (const Pile& pile : piles) {
     total += pile.stored();
     tallest = std::max(tallest, pile.stored() + pile.lost);
     if (shows_outlines(board, ring))
-      tallest = std::max(tallest, ring.background_keys_with(1, pile.node));
+      tallest_outline = std::max(tallest_outline, ring.background_keys_with(1, pile.node));
   }
   const bool has_blocks =
       !ring.counts_background() && ring.keys().size() <= ConsistentHashRing::max_named_keys;
@@ -207,8 +247,8 @@ void draw_histogram(Board& board, const ConsistentHashRing& ring, const Box& leg
   cut_bottom(plot, 1.45f * em);
   // In a story, headroom holds the scale still while the bars change, if the chart can spare it.
   const bool has_headroom = !board.has_layout(Layout::specified) && plot.height > 6 * em;
-  const double top =
-      std::max({tallest, reference.keys, has_headroom && !has_blocks ? 0.47 * total : 0});
+  const double top = std::max(
+      {tallest, tallest_outline, reference.keys, has_headroom && !has_blocks ? 0.47 * total : 0});
   const auto count = static_cast<int>(piles.size());
   const Histogram histogram{.board = board,
                             .ring = ring,
@@ -223,6 +263,10 @@ void draw_histogram(Board& board, const ConsistentHashRing& ring, const Box& leg
   for (int i = 0; i < count; ++i) {
     const Point middle = row(count, whole.center(), histogram.pitch)[i];
     histogram.draw(piles[i], middle.x, has_blocks);
+    // The status line quotes the tallest outline.
+    if (shows_outlines(board, ring) &&
+        ring.background_keys_with(1, piles[i].node) == tallest_outline)
+      histogram.label_outline(piles[i], middle.x);
     touch::explain(board.canvas(),
                    board.to_canvas(Box::around(middle, histogram.pitch, whole.height)),
                    ring.node_tooltip(piles[i].node));

@@ -8,6 +8,7 @@
 #include "../puzzle_search.hpp"
 #include "../task_walk.hpp"
 #include "consistent_hash_ring/texts.hpp"
+#include "hash/xxh64.hpp"
 #include "owners.hpp"
 #include "stage/story/task_words.hpp"
 
@@ -166,42 +167,31 @@ TEST_CASE("The key to look up isn't counted against a total", "[consistent-hash-
   CHECK_FALSE(play::scene_shows(session, ring_in(session.model()).counter()));
 }
 
-TEST_CASE("Each hash on the board has the remainder of its key's node",
+TEST_CASE("Under hash % N, a key is in the pile of its remainder, and says where it came from",
           "[consistent-hash-ring][tasks]") {
   Session session{ring_sim(), 1};
   play::open_task(session, "hash-mod-n");
   for (const int nodes : {5, 6}) {
     const auto labels = taken_in_scene(session, play::scene_sizes[0]);
-    const auto owners = ring_in(session.model()).hash_mod_owners();
-    for (std::size_t key = 0; key < owners.size(); ++key) {
+    const auto names = key_names(ring_in(session.model()).keys().size());
+    for (std::size_t key = 0; key < names.size(); ++key) {
       const auto name = std::find_if(labels.begin(), labels.end(), [&](const auto& label) {
         return label.words == key_label(key);
       });
       REQUIRE(name != labels.end());
-      const std::string& equation = std::next(name)->words;
-      const int hash = std::stoi(equation);
-      CHECK(equation == phrase({hash, " % ", nodes, " = ", hash % nodes}));
-      CHECK(static_cast<NodeId>(hash % nodes + 1) ==
-            (nodes == 5 ? owners[key].before : owners[key].after));
+      const std::uint64_t hash = distributed::xxh64(names[key]);
+      const auto pile = std::find_if(labels.begin(), labels.end(), [&](const auto& label) {
+        return label.words ==
+               fill(ring_texts::remainder_is, {{"count", static_cast<int>(hash % nodes)}});
+      });
+      REQUIRE(pile != labels.end());
+      CHECK(std::abs(pile->box.center().x - name->box.center().x) < 2);
+      const std::string origin =
+          fill(ring_texts::came_from, {{"node", node_label(static_cast<NodeId>(hash % 5 + 1))}});
+      CHECK((std::next(name)->words == origin) == (hash % nodes != hash % 5));
     }
     if (nodes == 5) play::moves(session, "add-node ...");
   }
-}
-
-TEST_CASE("A key's hash is the same in comparisons of four to six nodes",
-          "[consistent-hash-ring]") {
-  const auto hashes_after = [](std::string_view change) {
-    Session session{ring_sim(), 1};
-    session.play_freely();
-    play::moves(session, phrase({change, " ... compare-hash-mod ..."}));
-    std::vector<int> hashes;
-    for (const auto& label : taken_in_scene(session, play::scene_sizes[0])) {
-      if (label.words.find(" = ") != std::string::npos) hashes.push_back(std::stoi(label.words));
-    }
-    REQUIRE(hashes.size() == 10);
-    return hashes;
-  };
-  CHECK(hashes_after("add-node") == hashes_after("remove-node"));
 }
 
 TEST_CASE("Virtual nodes even out the bars roughly, and the step says why 5 beat 15",

@@ -107,8 +107,6 @@ class RingTally {
   }
 
   void check_bars() const {
-    // On a phone, more bars than this are too narrow for their counts.
-    if (now_.nodes.size() > 5 && !figure_.shows(number_text(busiest(now_.on_ring), 0))) return;
     for (const char node : now_.nodes)
       CHECK(figure_.shows(number_text(held(now_.on_ring, node), 0)));
   }
@@ -144,8 +142,7 @@ class RingTally {
     if (most > before) expected = ring_words::busiest_rose;
     CHECK(figure_.said() ==
           fill(expected, {{"most", number_text(most, 0)}, {"before", number_text(before, 0)}}));
-    if (most < before && figure_.shows(number_text(most, 0)))
-      CHECK(figure_.shows(number_text(before, 0)));
+    if (most < before) CHECK(figure_.shows(number_text(before, 0)));
   }
 
   void check_remainders() const {

@@ -203,7 +203,10 @@ TEST_CASE("Reading a failed write leaves the figure's bars in agreement with its
           "[quorum-calculator]") {
   play::Figure figure{"quorum-calculator"};
   QuorumTally tally{figure};
-  figure.use("w=5,r=1,node-1-down=true,simulate-write,simulate-read");
+  figure.use("w=5,r=1,node-1-down=true,simulate-write");
+  figure.settle();
+  CHECK_THAT(figure.said(), play::HasSentence(quorum_words::write_failed, {{"answers", 4}}));
+  figure.use("simulate-read");
   figure.settle();
   CHECK(figure.shows(quorum_words::failed));
   CHECK_FALSE(figure.shows(quorum_words::acknowledged));

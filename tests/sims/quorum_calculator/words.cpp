@@ -48,7 +48,7 @@ TEST_CASE("A write without enough acknowledgements is reported as failed", "[quo
     return HasSentence(failed, {{"answers", 1}, {"needed", 2}, {"price", dollars(5)}});
   };
   CHECK_THAT(model.describe(), one_of_two(texts::told_write_failed));
-  CHECK_THAT(model.prompt(), HasSentence(texts::write_failed));
+  CHECK_THAT(model.prompt(), HasSentence(texts::write_timed_out));
   CHECK_THAT(play::history(*session), one_of_two(texts::write_failed_mark));
 }
 
