@@ -108,7 +108,7 @@ struct Histogram {
     }
   }
 
-  // The count goes into the part of the outline that the bar has left, or else above it.
+  // The count goes inside the outline, or above it if the bar is in the way and no node is.
   void label_outline(const Pile& pile, float x) const {
     const double before = ring.background_keys_with(1, pile.node);
     const Box emptied = span(x, pile.stored(), before - pile.stored());
@@ -116,8 +116,8 @@ struct Histogram {
     const Type type{.color = board.theme().text_soft, .is_bold = false};
     if (emptied.height <= 0 || !has_room_for_counts()) return;
     const bool fits_inside = emptied.height >= 1.2f * em;
-    const Anchor at = fits_inside ? inside(emptied, Side::above, 0.15f) : above(emptied, 0.1f);
-    draw_if_free(board, at, count, type);
+    if (!fits_inside && draw_if_free(board, above(emptied, 0.1f), count, type)) return;
+    draw_if_free(board, inside(emptied, Side::above, 0.15f), count, type);
   }
 
   [[gnu::noinline]] void draw_bar(const Pile& pile, float x, const Hue& own) const {
