@@ -4,6 +4,7 @@
 //
 // The file has the same format as the other recorded links. tests/site/program-links.test.mjs replays it.
 
+import { realpathSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { loadBuiltEngine, openLink } from '../../../web/generator/engine/engine.mjs';
 import { importEditorModule } from '../../../web/generator/engine/interpreter.mjs';
@@ -69,4 +70,4 @@ async function record() {
   }
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) await record();
+if (realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) await record();

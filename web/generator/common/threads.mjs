@@ -3,11 +3,12 @@
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { reportProgress } from './progress.mjs';
 
 /**
  * Runs the jobs in worker threads. Each thread imports `url`, calls its export `factory` with `shared` once, and passes
  * jobs to the function that it gets back. Everything that goes in or out is copied with structured cloning.
- * @param {{ url: string, factory: string, shared?: unknown }} worker
+ * @param {{ url: string, factory: string, shared?: unknown, activity: string }} worker  `activity` labels the progress lines
  * @param {unknown[]} jobs
  * @returns {Promise<any[]>} the results, in the order of the jobs
  */
@@ -19,9 +20,11 @@ export async function mapInThreads(worker, jobs) {
       results[index] = result;
     }),
   );
+  const timer = setInterval(() => reportProgress(worker.activity, Object.keys(results).length, jobs.length), 1000);
   try {
     await Promise.all(threads.map((thread) => once(thread, 'exit'))); // rejects if a thread throws
   } finally {
+    clearInterval(timer);
     for (const thread of threads) await thread.terminate();
   }
   return results;

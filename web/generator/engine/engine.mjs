@@ -6,9 +6,21 @@ import { join } from 'node:path';
 import { root, text } from '../common/files.mjs';
 import { installInterpreter } from './interpreter.mjs';
 
+/**
+ * Runs microsims.js with stand-ins for a browser's globals, and returns its factory. It hides `process`, because a build
+ * with assertions refuses to run if it detects Node.js.
+ * @type {(script: string, browser?: Record<string, unknown>) => (options: object) => Promise<any>}
+ */
+export function evaluateGlue(script, browser = {}) {
+  const globals = { window: {}, document: {}, process: undefined, ...browser };
+  // Emscripten 4 and later also look these up on globalThis.
+  globals.globalThis = new Proxy({}, { get: (_, name) => (name in globals ? globals[name] : globalThis[name]) });
+  return new Function(...Object.keys(globals), `${script}; return createMicroSims;`)(...Object.values(globals));
+}
+
 /** Instantiates the engine from the text of microsims.js and the bytes of microsims.wasm. */
 export async function openEngine(script, wasm) {
-  const createMicroSims = new Function('window', 'document', `${script}; return createMicroSims;`)({}, {});
+  const createMicroSims = evaluateGlue(script);
   const module = await WebAssembly.compile(wasm);
   const engine = await createMicroSims({
     instantiateWasm: (imports, done) => {

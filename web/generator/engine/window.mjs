@@ -1,5 +1,6 @@
 // Runs sims under Node with a simulated window. They render as in a page, and frames are passed to `paint`.
 
+import { evaluateGlue } from './engine.mjs';
 import { installInterpreter } from './interpreter.mjs';
 
 const ignore = () => {};
@@ -15,8 +16,6 @@ export function windowFactory(script, paint = ignore, onMissingGlyph = ignore) {
   let frameCallbacks = [];
   let clock = 0;
   const browser = {
-    window: {},
-    document: {},
     performance: { now: () => (clock += 16) }, // each call advances one frame (16 ms), so runs are deterministic
     requestAnimationFrame: (frame) => frameCallbacks.push(frame),
     ImageData: class {
@@ -25,11 +24,11 @@ export function windowFactory(script, paint = ignore, onMissingGlyph = ignore) {
       }
     },
   };
-  const create = new Function(...Object.keys(browser), `${script}; return createMicroSims;`)(...Object.values(browser));
+  const create = evaluateGlue(script, browser);
   return async (instantiate) => {
     let size = []; // [width, height, pixel ratio]
     let allPanes = false; // a page creates its other canvases only after the first frame
-    const engine = await create({
+    const options = {
       onChanged: ignore,
       surface: () => ({
         sizeOf: (pane) => (pane === 0 || allPanes ? size : [0, 0, 1]),
@@ -41,10 +40,13 @@ export function windowFactory(script, paint = ignore, onMissingGlyph = ignore) {
         },
         paint: (_, picture) => paint(picture),
       }),
-      instantiateWasm: (imports, done) => {
-        instantiate(imports).then(done);
+    };
+    const engine = await new Promise((resolve, reject) => {
+      const instantiateWasm = (imports, done) => {
+        instantiate(imports).then(done).catch(reject);
         return {};
-      },
+      };
+      create({ ...options, instantiateWasm }).then(resolve, reject);
     });
     await installInterpreter(engine);
     /** Runs the pending animation frame callbacks. */

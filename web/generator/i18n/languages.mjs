@@ -4,6 +4,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { serializeEntries, moduleEntries } from '../../common/module-words.mjs';
 import { json, put, root } from '../common/files.mjs';
+import { withProgress } from '../common/progress.mjs';
 import { LANGUAGES, completeTable, usableTranslation } from './tables.mjs';
 import { windowFactory } from '../engine/window.mjs';
 
@@ -97,7 +98,7 @@ export async function writeLanguages(engine, { build, script, wasm, parts }, dis
     for (const tag of ['en', ...TRANSLATED_AND_PSEUDO_TAGS])
       put(`${folder}/${tag}/${table}.json`, `${JSON.stringify(tableToShip(table, tag), null, 1)}\n`);
   }
-  for (const id of ids) {
+  for (const id of withProgress('Translating the first frames', ids)) {
     const drawnKeys = quick ? undefined : await keysInFirstFrame(script, module, id);
     const firstParts = [parts['microsims.wasm'], parts[`${id}.wasm`]];
     const isEarly = (english, key) =>

@@ -23,6 +23,8 @@ import { hashOf } from './source-hashes.mjs';
 
 const exists = (path) => existsSync(join(root, path));
 const cacheFile = (id, tag, kind) => `build/site/${tag}/${id}-${kind}.json`;
+/** Lists the images in the site's output folder. */
+const pictureRecord = (site, id, tag) => cacheFile(id, tag, `pictures-in-${site.dist.replace(/\W/g, '-')}`);
 const readCache = (file) => (exists(file) ? json(file) : undefined);
 
 /** Hashes everything that a sim's story or images in one language depend on, including `extra`. */
@@ -52,8 +54,8 @@ export function cachedStory(engine, site, sim, locale) {
  * @type {(site: Site, sim: Sim, tag: string) => boolean}
  */
 export function isDrawn(site, sim, tag) {
-  const entry = readCache(cacheFile(sim.id, tag, 'pictures'));
-  return entry?.sourceHash === site.sourceHashes[sim.id] && exists(`dist/${entry.files.at(-1)}`);
+  const entry = readCache(pictureRecord(site, sim.id, tag));
+  return entry?.sourceHash === site.sourceHashes[sim.id] && exists(`${site.dist}/${entry.files.at(-1)}`);
 }
 
 /** The scenarios of a sim that the site shows, each once. */
@@ -65,28 +67,37 @@ function scenarioShots(site, sim) {
 }
 
 /**
- * Writes the images into dist/, unless they are up to date. Returns how many it drew.
+ * Writes the images into the output folder, unless they are up to date. Returns how many it drew.
  * @type {(engine: Engine, site: Site, sim: Sim, locale: Locale) => number}
  */
 export function draw(engine, site, sim, locale) {
   const { tag, folder } = locale;
   const { id, about } = sim;
-  const shots = scenarioShots(site, sim);
-  const hash = inputHash(site, sim, locale, [about.moment, shots.map(({ name, run }) => [name, run.link])]);
-  const previous = readCache(cacheFile(id, tag, 'pictures'));
-  if (previous?.hash === hash && previous.files.every((path) => exists(`dist/${path}`))) return 0;
+  const record = pictureRecord(site, id, tag);
+  const shots = site.copy ? [] : scenarioShots(site, sim);
+  const hasStoryboard = site.copy?.storyboards ?? true;
+  const hash = inputHash(site, sim, locale, [
+    about.moment,
+    hasStoryboard,
+    shots.map(({ name, run }) => [name, run.link]),
+  ]);
+  const previous = readCache(record);
+  if (previous?.hash === hash && previous.files.every((path) => exists(`${site.dist}/${path}`))) return 0;
 
   useLanguage(engine, id, tag);
   const files = shots.flatMap((shot) => renderScenario(engine, shot, folder));
-  for (const step of playStory(engine, id)) files.push(...renderScene(engine, stepShot(sim, step), folder));
+  for (const step of hasStoryboard ? playStory(engine, id) : [])
+    files.push(...renderScene(engine, stepShot(sim, step), folder, { wide: !site.copy }));
   if (locale.isEnglish) {
     const { light, dark } = pictures(engine, id, about.moment);
     files.push([`sims/${id}/${id}.png`, light], [`sims/${id}/${id}-dark.png`, dark]);
   }
   const paths = files.map(([path]) => path);
-  for (const [path, content] of files) put(`dist/${path}`, content);
+  // If this is interrupted, the next build must redraw these images, and still know which ones to remove.
+  put(record, JSON.stringify({ files: [...(previous?.files ?? []), ...paths] }));
+  for (const [path, content] of files) put(`${site.dist}/${path}`, content);
   for (const path of previous?.files ?? [])
-    if (!paths.includes(path)) rmSync(join(root, 'dist', path), { force: true });
-  put(cacheFile(id, tag, 'pictures'), JSON.stringify({ hash, sourceHash: site.sourceHashes[id], files: paths }));
+    if (!paths.includes(path)) rmSync(join(root, site.dist, path), { force: true });
+  put(record, JSON.stringify({ hash, sourceHash: site.sourceHashes[id], files: paths }));
   return files.length;
 }

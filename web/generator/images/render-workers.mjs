@@ -13,7 +13,10 @@ import { cachedStory, draw } from './drawing.mjs';
  */
 export async function drawAll(site, tags) {
   const jobs = tags.flatMap((tag) => site.sims.map((sim) => ({ sim, tag })));
-  const counts = await mapInThreads({ url: import.meta.url, factory: 'createRenderer', shared: site }, jobs);
+  const counts = await mapInThreads(
+    { url: import.meta.url, factory: 'createRenderer', shared: site, activity: 'Illustrating the sims' },
+    jobs,
+  );
   return counts.reduce((sum, count) => sum + count, 0);
 }
 

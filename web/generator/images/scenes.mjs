@@ -66,14 +66,11 @@ export function sceneHtml(shot, { folder }, { alt = '', from = '', wide = false 
 }
 
 /**
- * Renders what the engine currently shows, in both widths and both themes.
- * @type {(engine: Engine, shot: Shot, folder: string) => File[]}
+ * Renders what the engine currently shows, in both themes: narrow, and also wide unless `wide` is false.
+ * @type {(engine: Engine, shot: Shot, folder: string, options?: { wide?: boolean }) => File[]}
  */
-export const renderScene = (engine, shot, folder) =>
-  [
-    [NARROW, narrowPath(shot, folder)],
-    [WIDE, widePath(shot, folder)],
-  ].flatMap(([size, path]) =>
+export const renderScene = (engine, shot, folder, { wide = true } = {}) =>
+  [[NARROW, narrowPath(shot, folder)], ...(wide ? [[WIDE, widePath(shot, folder)]] : [])].flatMap(([size, path]) =>
     [false, true].map((dark) => {
       const { width, data } = engine.picture(size.width, PIXEL_RATIO, dark, true);
       const [start, end] = [size.top, size.top + HEIGHT].map((y) => 4 * width * y * PIXEL_RATIO);

@@ -2,7 +2,7 @@
 // whenever one sim changes.
 
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../common/files.mjs';
 
@@ -27,6 +27,25 @@ const EXTRA_SOURCES = { 'write-a-node': ['web/node'] };
 export const hashOf = (contents) =>
   contents.reduce((sum, content) => sum.update(content), createHash('sha256')).digest('hex');
 
+/** Skips a dangling link, which is how some editors lock a file. @type {(path: string) => string[]} */
+function listFiles(path) {
+  if (!existsSync(path)) return [];
+  if (!statSync(path).isDirectory()) return [path];
+  return readdirSync(path)
+    .sort()
+    .flatMap((name) => listFiles(join(path, name)));
+}
+
+/**
+ * The contents of these files, and of the files in these folders.
+ * @type {(paths: string[], tree?: string, isWanted?: (file: string) => boolean) => Buffer[]}
+ */
+export const readFiles = (paths, tree = root, isWanted = () => true) =>
+  paths
+    .flatMap((path) => listFiles(join(tree, path)))
+    .filter(isWanted)
+    .map((file) => readFileSync(file));
+
 /**
  * One hash for each sim, by its id.
  * @param {string[]} ids
@@ -34,18 +53,8 @@ export const hashOf = (contents) =>
  * @returns {Record<string, string>}
  */
 export function sourceHashes(ids, tree = root) {
-  const listFiles = (path) =>
-    statSync(path).isDirectory()
-      ? readdirSync(path)
-          .sort()
-          .flatMap((name) => listFiles(join(path, name)))
-      : [path];
   // The few parts of about.json that affect pictures are hashed in drawing.mjs.
-  const readSources = (paths) =>
-    paths
-      .flatMap((path) => listFiles(join(tree, path)))
-      .filter((file) => !/(\.md|about\.json)$/.test(file))
-      .map((file) => readFileSync(file));
+  const readSources = (paths) => readFiles(paths, tree, (file) => !/(\.md|about\.json)$/.test(file));
   const shared = hashOf(readSources(SHARED_SOURCES));
   return Object.fromEntries(
     ids.map((id) => [

@@ -50,7 +50,7 @@ export function readModule(buildFolder) {
  * are empty.
  */
 function readParts(folder, wasm) {
-  if (existsSync(folder))
+  if (existsSync(join(folder, `${MOVES_PART}.wasm`)))
     return new Map(readdirSync(folder).map((file) => [parse(file).name, readFileSync(join(folder, file))]));
   const empty = Buffer.from('\0asm\x01\0\0\0', 'latin1');
   const others = [MOVES_PART, DEFERRED_PART, ...SIM_IDS.flatMap(ownPartsOf)];

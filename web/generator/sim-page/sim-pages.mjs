@@ -5,6 +5,7 @@ import { loadAbout } from '../common/about.mjs';
 import { bundle } from '../common/bundle.mjs';
 import { json, put } from '../common/files.mjs';
 import { withHashedNames } from '../common/hashed-names.mjs';
+import { withProgress } from '../common/progress.mjs';
 import { fill } from '../common/template.mjs';
 import { openLink, expandLink } from '../engine/engine.mjs';
 import { offlineTables } from '../i18n/languages.mjs';
@@ -29,7 +30,7 @@ import { WRITE_A_NODE } from './workbench.mjs';
  */
 export function describeSims(engine, { quick = false } = {}) {
   const { version } = json('package.json');
-  return JSON.parse(engine.simIds()).map((id) => {
+  return Array.from(withProgress('Opening the sims', JSON.parse(engine.simIds())), (id) => {
     const about = loadAbout(id);
     if (!about.drawHeight) {
       const file = `sims/${id.replaceAll('-', '_')}/about.json`;
@@ -89,14 +90,16 @@ export async function writeOfflinePages({ buildFolder, dist, minify }, { files, 
     ownModule: workbench.inlineModule,
     script: await bundlePageScript(workbench.define),
   };
-  for (const sim of sims) {
-    const wasm = module.parts[`${offlinePartOf(sim.id)}.wasm`] ?? module.wasm; // a quick build isn't split
+  const pack = (wasm, level) => gzipSync(wasm, { level }).toString('base64');
+  const partOf = ({ id }) => module.parts[`${offlinePartOf(id)}.wasm`];
+  const unsplit = sims.every(partOf) ? undefined : pack(module.wasm, 6);
+  for (const sim of withProgress('Writing the offline pages', sims)) {
     const html = fill('offline.html', {
       ...commonValues(sim),
       ...(sim.id === WRITE_A_NODE ? withEditor : withoutEditor),
       page: sim.page(false),
       languages: inlineJson({ ...offlineTables(sim.id), [`en/lessons/${sim.id}`]: englishScenarios(sim.id) }),
-      wasm: gzipSync(wasm, { level: 9 }).toString('base64'),
+      wasm: unsplit ?? pack(partOf(sim), 9),
       engine: inlineScript(module.script),
     });
     put(`${dist}/sims/${sim.id}/offline.html`, html);

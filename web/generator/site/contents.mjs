@@ -6,7 +6,7 @@ import { join, sep } from 'node:path';
 import { put, root, text } from '../common/files.mjs';
 import { isHashedName } from '../common/hashed-names.mjs';
 import { Locale } from '../i18n/locale.mjs';
-import { LANGUAGES } from '../i18n/tables.mjs';
+import { LANGUAGES, SIM_IDS } from '../i18n/tables.mjs';
 import { WRITE_A_NODE } from '../sim-page/workbench.mjs';
 import { ownPartsOf } from '../splitter/split.mjs';
 import { ANSWER_KEY, iframeHtml, neighborLink } from './lesson.mjs';
@@ -14,22 +14,22 @@ import { simsInOrder } from './path.mjs';
 
 const CONTENTS = 'shared/contents.json';
 
-/** @param {import('./path.mjs').Sim[]} sims */
-export function writeContents(sims) {
-  const folder = join(root, 'dist/sims');
+/** @param {import('./pages.mjs').Site} site */
+export function writeContents({ sims, dist }) {
+  const folder = join(root, dist, 'sims');
   const paths = readdirSync(folder, { recursive: true })
     .map((path) => path.replaceAll(sep, '/'))
     .filter((path) => path !== CONTENTS && !path.includes('.unfinished-') && statSync(join(folder, path)).isFile())
     .sort();
   const ids = sims.map(({ id }) => id);
-  const sourceOf = (isWanted) => paths.flatMap((path) => (isWanted(path) ? text(`dist/sims/${path}`) : [])).join();
+  const sourceOf = (isWanted) => paths.flatMap((path) => (isWanted(path) ? text(`${dist}/sims/${path}`) : [])).join();
   const simPages = sourceOf((path) => path.endsWith('/main.html'));
   const otherPages = sourceOf((path) => /\/(?!main\.|offline\.)[\w-]+\.html$/.test(path));
 
   /** @param {string} name  a file in shared/ */
   function conditionsOfShared(name) {
     const plainName = name.replace(/\.[0-9a-f]{8}\./, '.');
-    const owner = ids.find((id) => ownPartsOf(id).some((part) => plainName === `${part}.wasm`));
+    const owner = SIM_IDS.find((id) => ownPartsOf(id).some((part) => plainName === `${part}.wasm`));
     if (owner) return [owner];
     if (/^(workbench|quickjs)/.test(name)) return [WRITE_A_NODE];
     if (name.endsWith('.d.ts')) return ['all'];
@@ -63,7 +63,7 @@ export function writeContents(sims) {
     })),
     files: Object.fromEntries(paths.map((path) => [path, conditionsOf(path.split('/'))])),
   };
-  put(`dist/sims/${CONTENTS}`, JSON.stringify(contents));
+  put(`${dist}/sims/${CONTENTS}`, JSON.stringify(contents));
 }
 
 /**

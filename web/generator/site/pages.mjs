@@ -1,10 +1,11 @@
 // Generates the site in every language: the lessons, gallery, concept pages and chapter, along with their images.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { utimesSync } from 'node:fs';
+import { join } from 'node:path';
 import { bundle } from '../common/bundle.mjs';
 import { put, root, text } from '../common/files.mjs';
 import { withHashedNames } from '../common/hashed-names.mjs';
+import { withProgress } from '../common/progress.mjs';
 import { loadBuiltEngine, openLink } from '../engine/engine.mjs';
 import { useLanguage } from '../i18n/languages.mjs';
 import { ENGLISH, Locale } from '../i18n/locale.mjs';
@@ -27,8 +28,10 @@ import { labHtml, resultsHtml, sheetHtml, studentsHtml } from './students.mjs';
 /**
  * @typedef {import('./path.mjs').Sim} Sim
  * @typedef {import('../../module/engine').Engine} Engine
- * @typedef {{ names: Record<string, string>, minify: boolean, buildFolder: string, siteUrl?: string, quick?: boolean }} Settings
- *   `names` maps each shared file to its hashed name.
+ * @typedef {{ lessonTags: string[], storyboards: boolean, offline: boolean }} CopyPlan
+ *   What a copy needs: the languages of its lessons, whether they have pictures, and whether it has offline pages.
+ * @typedef {{ names: Record<string, string>, minify: boolean, buildFolder: string, dist: string, siteUrl?: string, quick?: boolean, copy?: CopyPlan }} Settings
+ *   `names` maps each shared file to its hashed name. With `copy`, the site is only its sims folder.
  * @typedef {Settings & { sims: Sim[], sourceHashes: Record<string, string> }} Site
  */
 
@@ -38,7 +41,7 @@ import { labHtml, resultsHtml, sheetHtml, studentsHtml } from './students.mjs';
  * @type {(sims: Sim[], settings: Settings) => Promise<Site>}
  */
 export async function prepareSite(sims, settings) {
-  const { minify } = settings;
+  const { minify, dist } = settings;
   const site = {
     ...settings,
     sims: sims.map(({ id, title, view, height, suggestedHeight, version, controls, about }) => ({
@@ -55,14 +58,15 @@ export async function prepareSite(sims, settings) {
     sourceHashes: sourceHashes(sims.map(({ id }) => id)),
   };
   const engine = await loadBuiltEngine(settings.buildFolder);
-  for (const sim of site.sims) sim.story = cachedStory(engine, site, sim, ENGLISH);
-  put('dist/.nojekyll', ''); // keeps GitHub Pages from running Jekyll on the files
+  for (const sim of withProgress('Playing the stories', site.sims)) sim.story = cachedStory(engine, site, sim, ENGLISH);
+  if (site.copy) return site;
+  put(`${dist}/.nojekyll`, ''); // keeps GitHub Pages from running Jekyll on the files
   for (const name of ['gallery', 'chapter']) {
-    put(`dist/${name}.css`, await bundle(`shell-html/styles/${name}.css`, { minify }));
-    put(`dist/${name}.js`, await bundle(`web/site/${name}.ts`, { minify }));
+    put(`${dist}/${name}.css`, await bundle(`shell-html/styles/${name}.css`, { minify }));
+    put(`${dist}/${name}.js`, await bundle(`web/site/${name}.ts`, { minify }));
   }
-  mkdirSync(dirname(join(root, LAST_BUILD)), { recursive: true });
-  writeFileSync(join(root, LAST_BUILD), JSON.stringify(site)); // put() wouldn't update the modification time
+  put(LAST_BUILD, JSON.stringify(site));
+  utimesSync(join(root, LAST_BUILD), new Date(), new Date()); // put() leaves an unchanged file alone
   return site;
 }
 
@@ -74,19 +78,20 @@ export async function prepareSite(sims, settings) {
 export async function writeSite(site, tags) {
   if (tags.length) console.log(`    Drew ${await drawAll(site, tags)} pictures (${tags.join(', ')})`);
   const engine = await loadBuiltEngine(site.buildFolder);
-  for (const tag of Object.keys(LANGUAGES)) await writePages(engine, site, tag);
+  const pageTags = site.copy?.lessonTags ?? Object.keys(LANGUAGES);
+  for (const tag of withProgress('Writing the pages in each language', pageTags)) await writePages(engine, site, tag);
   // Link previews are made from the English pictures.
   if (site.sims.every((sim) => isDrawn(site, sim, 'en')))
-    await addPreviews(join(root, 'dist'), simsInOrder(site.sims), {
+    await addPreviews(join(root, site.dist), simsInOrder(site.sims), {
       site: site.siteUrl,
       buildFolder: site.buildFolder,
     });
-  writeContents(site.sims);
+  writeContents(site);
 }
 
 /** @type {(engine: Engine, site: Site, tag: string) => Promise<void>} */
 export async function writePages(engine, site, tag) {
-  for (const [path, content] of await renderPages(engine, site, tag)) put(`dist/${path}`, content);
+  for (const [path, content] of await renderPages(engine, site, tag)) put(`${site.dist}/${path}`, content);
 }
 
 /**
@@ -104,9 +109,7 @@ export async function renderPages(engine, site, tag) {
   }));
   const lessons = sims.map((sim) => ({ ...sim, ...findNeighbors(sims, sim.id, locale) }));
   const pages = [
-    ['index.html', gallery(sims, locale)],
-    ['chapter.html', chapter(sims, locale)],
-    ...conceptPages(sims, locale),
+    ...(site.copy ? [] : pagesAroundSims(sims, locale)),
     ['sims/shared/results.html', resultsHtml(sims, locale)],
     ...sims.filter(({ transcript }) => transcript).map((sim) => [`sims/${sim.id}/lab.html`, labHtml(sim, locale)]),
     ...lessons.flatMap((sim) =>
@@ -125,6 +128,12 @@ export async function renderPages(engine, site, tag) {
   );
   return [...files, ...(locale.isEnglish ? lessons.flatMap((sim) => courseToolFiles(sim, files)) : [])];
 }
+
+const pagesAroundSims = (sims, locale) => [
+  ['index.html', gallery(sims, locale)],
+  ['chapter.html', chapter(sims, locale)],
+  ...conceptPages(sims, locale),
+];
 
 /** A sim's controls and experiments in one language. Only the engine knows their labels. */
 function translatedLabels(engine, sim, tag) {

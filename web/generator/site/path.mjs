@@ -3,6 +3,7 @@
 
 import { ENGLISH } from '../i18n/locale.mjs';
 import { json } from '../common/files.mjs';
+import { completeTable, SIM_IDS } from '../i18n/tables.mjs';
 
 /**
  * @typedef {object} Sim
@@ -21,7 +22,8 @@ import { json } from '../common/files.mjs';
  */
 
 /**
- * The sections of the learning path. Sims that the file doesn't list go in a final section.
+ * The sections of the learning path. Sims that the file doesn't list go in a final section, and sims that
+ * this build leaves out are skipped.
  * @param {Sim[]} sims
  * @returns {{ id: string, title: string, color: string, sims: PathEntry[] }[]}
  */
@@ -36,9 +38,10 @@ export function pathSections(sims, locale = ENGLISH) {
     .filter(({ id }) => !listed.includes(id))
     .map(({ id, about }) => ({ id, question: about.sentence }));
   if (others.length) path.push({ id: 'more', title: locale.say('gallery.more_title'), color: 'blue', sims: others });
+  const isLeftOut = ({ id }) => SIM_IDS.includes(id) && !sims.some((sim) => sim.id === id);
   return path.map((part) => ({
     ...part,
-    sims: part.sims.map((entry) => ({ ...requireSim(sims, entry.id), ...entry })),
+    sims: part.sims.filter((entry) => !isLeftOut(entry)).map((entry) => ({ ...requireSim(sims, entry.id), ...entry })),
   }));
 }
 
@@ -46,12 +49,18 @@ export function pathSections(sims, locale = ENGLISH) {
 export const simsInOrder = (sims, locale = ENGLISH) => pathSections(sims, locale).flatMap((part) => part.sims);
 
 /**
+ * A sim's neighbors don't depend on which sims are built, because its recap leads up to one particular next sim.
  * @param {Sim[]} sims
  * @param {string} id
  * @returns {Neighbors}
  */
 export function findNeighbors(sims, id, locale = ENGLISH) {
-  const ordered = simsInOrder(sims, locale);
+  const leftOut = SIM_IDS.filter((other) => !sims.some((sim) => sim.id === other)).map((other) => ({
+    id: other,
+    title: locale.shared[`title.${other}`],
+    about: { sentence: completeTable(`lessons/${other}`, locale.tag).sentence },
+  }));
+  const ordered = simsInOrder([...sims, ...leftOut], locale);
   const index = ordered.findIndex((sim) => sim.id === id);
   return { previous: ordered[index - 1], next: ordered[index + 1] };
 }

@@ -1,7 +1,7 @@
 // Adds the Open Graph tags and images that chat apps and social sites show for a link. They need absolute URLs, so
 // pages get previews only if the public URL is known.
 
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { conceptData } from './concept-data.mjs';
 import { localizedPath } from '../i18n/page-language.mjs';
@@ -60,11 +60,14 @@ export async function addPreviews(folder, sims, { site, buildFolder }) {
   const { HEIGHT, previewRenderer, WIDTH } = await import('../images/preview-image.mjs'); // slow to load, so only on demand
   const render = previewRenderer(buildFolder);
   for (const { image, id, title, question, pages } of listPreviews(sims)) {
+    // A build for tools/copy has only some of the pages.
+    const builtPages = pages.flatMap(localizedPaths).filter((page) => existsSync(join(folder, page)));
+    if (!builtPages.length) continue;
     writeFileSync(
       join(folder, image),
       render({ title, question, picture: readFileSync(join(folder, `sims/${id}/${id}.png`)) }),
     );
-    for (const page of pages.flatMap(localizedPaths)) {
+    for (const page of builtPages) {
       const html = readFileSync(join(folder, page), 'utf8');
       // Leave out og:url. Sites would link to it instead, and drop the parameters of a shared link.
       const tags = Object.entries({

@@ -9,21 +9,16 @@
 //   SIM-language-more    the remaining code that only translated pages need, and any that the sim could reach but didn't
 //   SIM-offline          all of the above in one, for offline.html
 //
-//   node web/generator/splitter/split.mjs microsims FOLDER    splits microsims.wasm and writes the parts to FOLDER
-//
 // The parts share one memory, function table and stack. A part calls its own functions and the first part's directly.
 // All other calls go through a table slot, which stays empty until the function's part is loaded. Calling an empty slot
 // loads that part on demand (web/module/parts.ts), so misjudging what a sim needs costs time but never changes a
 // result.
+//
+// Binaryen's wasm-split won't do: it puts each function into exactly one part, and in the versions that we build with, it
+// leaves all data in the first. Every page would then download every sim's strings before its first frame.
 
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { mapInThreads } from '../common/threads.mjs';
-import { Data, parseDataObjects } from './data.mjs';
-import { reachableSlots } from './pointers.mjs';
-import { instrument, measureUsage } from './usage.mjs';
-import { nameIn, parseWat, encodeString, readRelocations, disassemble, assemble } from './wat.mjs';
+import { Data } from './data.mjs';
+import { nameIn, parseWat, encodeString } from './wat.mjs';
 
 export const FIRST_PART = 'microsims';
 export const MOVES_PART = 'moves';
@@ -187,7 +182,7 @@ export function assignParts(
  * @param {Map<string, Set<number>>} parts
  * @param {Map<string, import('./usage.mjs').Usage>} uses
  * @param {string} wat
- * @param {ReturnType<typeof reachableSlots>} reachable
+ * @param {ReturnType<typeof import('./pointers.mjs').reachableSlots>} reachable
  * @returns {Map<string, Set<number>>}
  */
 export function completeParts(parts, uses, wat, { slotsBySim, tableSize }) {
@@ -231,7 +226,7 @@ function callGraph(functions) {
  * @param {import('./data.mjs').DataObject[]} objects
  * @returns {IndirectCalls}
  */
-function findIndirectCalls(wat, objects) {
+export function findIndirectCalls(wat, objects) {
   const { head, functions } = parseWat(wat);
   const indices = new Map(functions.map(({ name }, index) => [name, index]));
   const tableEntries = parseTableEntries(head).map((name) => indices.get(name));
@@ -433,32 +428,4 @@ function contiguousRuns(entries) {
     runs.at(-1)[1].push(each);
   });
   return runs;
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const [, , name, destination] = process.argv;
-  const folder = `${destination}-unfinished`; // an interrupted run must not leave some of the parts behind
-  for (const each of [folder, destination]) rmSync(each, { recursive: true, force: true });
-  mkdirSync(folder);
-  const wat = disassemble(`${name}.wasm`);
-  const instrumentedFile = join(folder, 'instrumented.wasm');
-  assemble(instrumentedFile, instrument(wat));
-  const { uses, calledSlots } = await measureUsage(readFileSync(`${name}.js`, 'utf8'), readFileSync(instrumentedFile));
-  rmSync(instrumentedFile);
-  const objects = parseDataObjects(readFileSync(`${name}.map`, 'utf8'), readRelocations(`${name}.wasm.lto.o`));
-  const parts = assignParts(
-    uses,
-    parseWat(wat).functions,
-    usedByScript(wat, calledSlots),
-    findIndirectCalls(wat, objects),
-  );
-  const bySim = completeParts(parts, uses, wat, reachableSlots(readFileSync(`${name}.wasm.lto.o`)));
-  const splits = [parts, ...[...bySim].map(([id, all]) => new Map([[offlinePartOf(id), all]]))];
-  const files = splits
-    .flatMap((each) => [...splitModule(wat, objects, each)])
-    .map(([part, text]) => [join(folder, `${part}.wasm`), text]);
-  await mapInThreads({ url: new URL('./wat.mjs', import.meta.url).href, factory: 'createWriter' }, files);
-  renameSync(folder, destination);
-  // Delete the linker's intermediate files, which are large.
-  for (const file of readdirSync('.')) if (/\.wasm\..*(bc|txt)$/.test(file)) rmSync(file);
 }

@@ -60,7 +60,10 @@ export function instrument(wat) {
 export async function measureUsage(script, wasm) {
   const shared = { script, module: await WebAssembly.compile(wasm) };
   const ids = JSON.parse((await instantiate(shared, new Set())).engine.simIds());
-  const results = await mapInThreads({ url: import.meta.url, factory: 'createProfiler', shared }, ids);
+  const results = await mapInThreads(
+    { url: import.meta.url, factory: 'createProfiler', shared, activity: 'Profiling the sims' },
+    ids,
+  );
   return {
     uses: new Map(results.map(({ uses }, i) => [ids[i], uses])),
     calledSlots: new Set(results.flatMap(({ calledSlots }) => [...calledSlots])),

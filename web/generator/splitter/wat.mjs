@@ -12,10 +12,22 @@ import { join } from 'node:path';
 /** Looks up a path in Emscripten's configuration. */
 const emscriptenPath = (name) => execFileSync('em-config', [name], { encoding: 'utf8' }).trim();
 
+/** Only what our browsers support. Given all features, a recent Binaryen uses encodings that they can't read. */
+const FEATURES = [
+  'bulk-memory',
+  'multivalue',
+  'mutable-globals',
+  'nontrapping-float-to-int',
+  'reference-types',
+  'sign-ext',
+  'simd',
+];
+
 let binaryenFolder = '';
 const runBinaryen = (tool, ...options) => {
-  binaryenFolder ||= join(emscriptenPath('BINARYEN_ROOT'), 'bin');
-  execFileSync(join(binaryenFolder, tool), ['--all-features', ...options], { stdio: ['ignore', 'ignore', 'pipe'] });
+  binaryenFolder ||= join(process.env.EM_BINARYEN_ROOT ?? emscriptenPath('BINARYEN_ROOT'), 'bin');
+  const features = FEATURES.map((feature) => `--enable-${feature}`);
+  execFileSync(join(binaryenFolder, tool), [...features, ...options], { stdio: ['ignore', 'ignore', 'pipe'] });
 };
 
 /** The relocations of an object file, as text. */

@@ -1,0 +1,63 @@
+// Builds the files that one copy of the sims needs. They go to build/copy/, because tools/serve may be showing dist/.
+
+import { spawnSync } from 'node:child_process';
+import { existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { put, root, text } from '../generator/common/files.mjs';
+import { publicUrl } from '../generator/common/public-url.mjs';
+import { LANGUAGES, SIM_IDS } from '../generator/i18n/tables.mjs';
+import { hashOf, readFiles } from '../generator/images/source-hashes.mjs';
+import { chosenSims } from './npm/copy/select.mjs';
+
+const DIST = 'build/copy/dist';
+/** Holds the hash of the inputs, but only while DIST is complete. */
+const STAMP = `${DIST}/inputs.txt`;
+/** What the generator reads, apart from the module. */
+const SOURCES = [
+  'LICENSE',
+  'labs/transcripts',
+  'languages',
+  'package.json',
+  'package-lock.json',
+  'shell-html',
+  'sims',
+  'web',
+];
+
+/**
+ * Returns the sims folder to copy from. Throws if the build fails.
+ * @param {import('./npm/copy/select.mjs').Choices} choices
+ */
+export function buildForCopy(choices) {
+  const ids = chosenSims({ sims: SIM_IDS.map((id) => ({ id })) }, choices).map(({ id }) => id);
+  if (!ids.length) throw new Error('a copy needs at least one sim; choose some with --sims');
+  const hasAll = ids.length === SIM_IDS.length;
+  run(join(root, 'tools/build'), [`--module=${hasAll ? 'all' : ids}`]);
+
+  const buildFolder = hasAll ? 'build/web' : 'build/web/chosen';
+  const options = [`--dist=${DIST}`, `--copy=${JSON.stringify(copyPlan(choices))}`];
+  const module = [`${buildFolder}/web/microsims.js`, `${buildFolder}/web/parts`];
+  const inputs = hashOf([...options, publicUrl() ?? '', ...readFiles([...SOURCES, ...module])]);
+  if (!existsSync(join(root, STAMP)) || text(STAMP) !== inputs) {
+    console.log('Assembling the pages');
+    rmSync(join(root, STAMP), { force: true });
+    run(process.execPath, ['web/generator/assemble.mjs', buildFolder, ...options]);
+    put(STAMP, inputs);
+  }
+  return join(root, DIST, 'sims');
+}
+
+/** @type {(choices: import('./npm/copy/select.mjs').Choices) => import('../generator/site/pages.mjs').CopyPlan} */
+export function copyPlan({ languages, extras }) {
+  const tags = new Set(['en', ...(languages.includes('all') ? Object.keys(LANGUAGES) : languages)]);
+  for (const tag of tags) tags.add(LANGUAGES[tag].fallback ?? 'en');
+  const storyboards = extras.includes('answers');
+  const hasLessons = storyboards || extras.includes('lessons');
+  return { lessonTags: hasLessons ? [...tags] : ['en'], storyboards, offline: extras.includes('offline') };
+}
+
+/** @type {(command: string, args: string[]) => void} */
+function run(command, args) {
+  const { status } = spawnSync(command, args, { cwd: root, stdio: 'inherit' });
+  if (status !== 0) throw new Error('the build failed, so nothing was copied');
+}
