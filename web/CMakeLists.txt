@@ -24,7 +24,11 @@ function(add_shipped_module name sims folder)
   # The linker places the texts of a sim together only if it does not merge texts (-O0); merging would sort them all.
   # Its map and the object files from before the link (--save-temps) say which data a function needs. Emscripten drops
   # the option -Map, but passes on a file with options. The paths are relative, so they have no spaces or commas.
-  file(RELATIVE_PATH relative_folder "${CMAKE_BINARY_DIR}" "${folder}")
+  set(linker_directory "${CMAKE_CURRENT_BINARY_DIR}")
+  if(CMAKE_GENERATOR MATCHES Ninja)
+    set(linker_directory "${CMAKE_BINARY_DIR}")
+  endif()
+  cmake_path(RELATIVE_PATH folder BASE_DIRECTORY "${linker_directory}" OUTPUT_VARIABLE relative_folder)
   file(CONFIGURE OUTPUT "${folder}/linker-options.txt" CONTENT "--Map=${relative_folder}/microsims.map")
   # Any number that equals the address of some data counts as a use of it. So the data begin above 2^18, where code and
   # tables have few numbers; lower down, rewording one sim could add half a KB to the pages of all.

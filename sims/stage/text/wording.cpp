@@ -34,15 +34,16 @@ Error key_error(std::string_view key, std::string_view why) {
   return {Error::Kind::range, phrase({in_quotes(key), " ", why})};
 }
 
-// Converts a glossary term to the form used in keys: "virtual node" to "virtual_node".
-std::string slug_of(std::string_view term) {
-  std::string slug;
-  while (!term.empty()) {
+// Whether `slug` is the form of this glossary term in keys, as "virtual_node" is for "virtual
+// node". Loading a table compares every pair, so this stops at the first difference.
+bool has_slug(std::string_view term, std::string_view slug) {
+  for (const char expected : slug) {
+    if (term.empty()) return false;
     const char32_t code_point = take_character(term);
-    slug += code_point < 0x80 && is_letter_or_digit(code_point) ? static_cast<char>(code_point | 32)
-                                                                : '_';
+    const bool is_kept = code_point < 0x80 && is_letter_or_digit(code_point);
+    if (expected != (is_kept ? static_cast<char>(code_point | 32) : '_')) return false;
   }
-  return slug;
+  return term.empty();
 }
 
 // The function that picks plural forms for this string. Null for an untranslated string, which uses
@@ -101,7 +102,7 @@ std::optional<Error> StringTable::set(std::string_view key, std::string_view sen
   std::string_view rest = key.substr(sizeof "term." - 1);
   const std::string_view slug = take_until(rest, '.');
   for (std::size_t i = 0; i < glossary().size() && (rest.empty() || rest == "means"); ++i) {
-    if (slug_of(glossary()[i].term) != slug) continue;
+    if (!has_slug(glossary()[i].term, slug)) continue;
     terms_.resize(glossary().size());
     (rest.empty() ? terms_[i].spellings : terms_[i].means) = words;
     return std::nullopt;

@@ -1,12 +1,13 @@
 // A module whose parts are loaded one after another does the same as the whole module.
 
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { after, test } from 'node:test';
 import { splitModule, assignParts } from '../../../web/generator/splitter/split.mjs';
-import { assemble } from '../../../web/generator/splitter/wat.mjs';
+import { assemble, disassemble } from '../../../web/generator/splitter/wat.mjs';
 
 // In the form of wasm-dis. The table has $double and $word.
 const WAT = `(module
@@ -69,8 +70,8 @@ const folder = mkdtempSync(join(tmpdir(), 'parts-'));
 after(() => rmSync(folder, { recursive: true }));
 
 /** The parts, each with the places of its functions, and a module that has them and fetches missing ones. */
-function begun(places) {
-  const texts = splitModule(WAT, DATA, new Map(Object.entries(places).map(([part, own]) => [part, new Set(own)])));
+function begun(places, wat = WAT) {
+  const texts = splitModule(wat, DATA, new Map(Object.entries(places).map(([part, own]) => [part, new Set(own)])));
   const asked = [];
   const given = {
     a: { log: () => {} },
@@ -118,6 +119,32 @@ test('a part that was added is not fetched', () => {
   assert.deepEqual(asked, []);
 });
 
+test("npm's current Binaryen prints a module that the splitter can read, and writes parts that Node.js can load", (t) => {
+  const file = join(folder, 'whole.wasm');
+  assemble(file, WAT);
+  const { env } = process;
+  process.env = { ...env, EM_BINARYEN_ROOT: resolve('node_modules/binaryen') };
+  t.after(() => (process.env = env));
+  const { G: ask, H: through, asked } = begun({ first: [0, 1, 2], later: [3, 4] }, disassemble(file));
+  assert.deepEqual([ask(20), through(2), asked], [41, 'w'.charCodeAt(0), ['later']]);
+});
+
+test("a module that can't be split is shipped whole, with a warning, also under a symbolic link and after an interrupted run", () => {
+  const build = join(folder, 'my build');
+  for (const leftover of ['parts', 'parts-unfinished']) {
+    mkdirSync(join(build, leftover), { recursive: true });
+    writeFileSync(join(build, leftover, 'moves.wasm'), '');
+  }
+  assemble(join(build, 'microsims.wasm'), WAT);
+  writeFileSync(join(build, 'microsims.js'), '');
+  symlinkSync(resolve('web'), join(folder, 'a link'));
+  const { status, stderr } = spawnSync('node', [join(folder, 'a link/generator/splitter/main.mjs'), build], { encoding: 'utf8' });
+  assert.equal(status, 0, stderr);
+  assert.match(stderr, /couldn't split the module: .*microsims\.map.*\n.*one whole module/);
+  assert.deepEqual(readdirSync(join(build, 'parts')), ['microsims.wasm']);
+  assert.deepEqual(readFileSync(join(build, 'parts/microsims.wasm')), readFileSync(join(build, 'microsims.wasm')));
+});
+
 /** Functions that call others, by their indices. */
 const calling = (calls, count) =>
   Array.from({ length: count }, (_, i) => ({
@@ -126,30 +153,25 @@ const calling = (calls, count) =>
     text: [` (func $${i}`, ...(calls[i] ?? []).map((to) => `  (call $${to})`), ' )'].join('\n'),
   }));
 
-test('functions that many sims need first are shared, those that few need are in their own parts, and unused ones come later', () => {
+/** The parts that aren't empty, for two sims that have function 5 in common, and `others` that need only 0 and 7. */
+function partsWith(others) {
   const uses = new Map(
-    Object.entries({
-      ring: { first: [0, 1], moves: [0, 1, 5, 7], all: [0, 1, 4, 5, 7] },
-      lag: { first: [0], moves: [0, 7], all: [0, 5, 7] },
-      vote: { first: [0], moves: [0, 7], all: [0, 7] },
-    }).map(([id, { first, moves, all }]) => [id, { first: new Set(first), moves: new Set(moves), all: new Set(all) }]),
+    [
+      ['ring', { first: [0, 1], moves: [0, 1, 5, 7], all: [0, 1, 4, 5, 7] }],
+      ['lag', { first: [0], moves: [0, 7], all: [0, 5, 7] }],
+      ...Array.from({ length: others }, (_, i) => [`vote-${i}`, { first: [0], moves: [0, 7], all: [0, 7] }]),
+    ].map(([id, { first, moves, all }]) => [id, { first: new Set(first), moves: new Set(moves), all: new Set(all) }]),
   );
-  const parts = assignParts(uses, calling({}, 8), new Set([2]));
-  const own = Object.fromEntries([...parts].map(([part, places]) => [part, [...places]]));
-  assert.deepEqual(own, {
-    microsims: [0, 2],
-    moves: [7],
-    more: [3, 6],
-    ring: [1],
-    lag: [],
-    vote: [],
-    'ring-moves': [5],
-    'lag-moves': [],
-    'vote-moves': [],
-    'ring-more': [4],
-    'lag-more': [5],
-    'vote-more': [],
-  });
+  const parts = [...assignParts(uses, calling({}, 8), new Set([2]))];
+  return Object.fromEntries(parts.filter(([, places]) => places.size).map(([part, places]) => [part, [...places]]));
+}
+
+test('functions that many sims need first are shared, those that few need are in their own parts, and unused ones come later', () => {
+  assert.deepEqual(partsWith(18), { microsims: [0, 2], moves: [7], more: [3, 6], ring: [1], 'ring-moves': [5], 'ring-more': [4], 'lag-more': [5] });
+});
+
+test("a chapter's sims download a common function once, as early as any of them needs it", () => {
+  assert.deepEqual(partsWith(3), { microsims: [0, 2], moves: [5, 7], more: [3, 6], ring: [1], 'ring-more': [4] });
 });
 
 test('a function comes with the functions that it calls, even if no sim was seen to use them', () => {
@@ -163,13 +185,13 @@ test('a function comes with the functions that it calls, even if no sim was seen
   assert.deepEqual(Object.fromEntries([...parts].map(([part, places]) => [part, [...places].sort()])), {
     microsims: [],
     moves: [],
-    more: [],
+    more: [3],
     ring: [0],
     lag: [],
     'ring-moves': [],
     'lag-moves': [],
-    'ring-more': [1, 2, 3],
-    'lag-more': [3, 4, 5],
+    'ring-more': [1, 2],
+    'lag-more': [4, 5],
   });
 });
 

@@ -13,7 +13,7 @@ import { installInterpreter } from './interpreter.mjs';
  */
 export function evaluateGlue(script, browser = {}) {
   const globals = { window: {}, document: {}, process: undefined, ...browser };
-  // Emscripten 4 and later also look these up on globalThis.
+  // Recent versions of Emscripten look these up on globalThis.
   globals.globalThis = new Proxy({}, { get: (_, name) => (name in globals ? globals[name] : globalThis[name]) });
   return new Function(...Object.keys(globals), `${script}; return createMicroSims;`)(...Object.values(globals));
 }

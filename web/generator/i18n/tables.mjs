@@ -140,11 +140,8 @@ export const usableTranslation = cached((table, tag) => {
   return { ...(table === 'shared' && defaultGrammar(tag)), ...Object.fromEntries(usable) };
 });
 
-/**
- * A complete table, in which the fallback language fills in whatever is untranslated.
- * @returns {Table}
- */
-export function completeTable(table, tag) {
+/** A complete table, in which the fallback language fills in whatever is untranslated. */
+export const completeTable = cached((table, tag) => {
   if (tag === 'en') return englishTable(table);
   const ownEntries = tag === 'long' ? pseudoLocalize(englishTable(table)) : usableTranslation(table, tag);
   const fallbackEntries = Object.entries(completeTable(table, LANGUAGES[tag]?.fallback ?? 'en'));
@@ -154,7 +151,7 @@ export function completeTable(table, tag) {
       (key[0] === '@' ? ownEntries[key] : ownEntries[key] || undefined) ?? sentence,
     ]),
   );
-}
+});
 
 /**
  * Builds the "long" pseudo-locale by doubling every second letter. The brackets expose any text that isn't in a table.

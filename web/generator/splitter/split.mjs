@@ -41,6 +41,9 @@ export const ownPartsOf = (id) => [
 // This keeps the shared parts from growing when a sim is added.
 const MAX_SIMS_NOT_USING = 6;
 const MIN_SIMS_USING = 3;
+// A module with at most this many sims is for one chapter, whose reader loads them all. It has no copies: a function that
+// two sims need goes into a shared part.
+const MAX_SIMS_IN_CHAPTER = 8;
 // A function that at most this fraction of the sims need is a clue to which sims its callers belong to.
 const FEW_SIMS = 1 / 4;
 
@@ -136,6 +139,10 @@ export function assignParts(
     if (areMostSims(first) || usedByScript.has(index)) return [FIRST_PART];
     const others = neededBy(index).filter((id) => !first.includes(id));
     const moving = others.filter((id) => uses.get(id).moves.has(index));
+    if (ids.length <= MAX_SIMS_IN_CHAPTER && first.length + others.length > 1) {
+      if (first.length) return [FIRST_PART];
+      return [moving.length ? MOVES_PART : DEFERRED_PART];
+    }
     if (areMostSims(moving)) return [...first, MOVES_PART];
     const later = others.filter((id) => !moving.includes(id));
     return [
@@ -191,8 +198,12 @@ export function completeParts(parts, uses, wat, { slotsBySim, tableSize }) {
   const indices = new Map(functions.map(({ name }, index) => [name, index]));
   const table = parseTableEntries(head).map((name) => indices.get(name));
   const calls = callGraph(functions);
-  const isExact = tableSize === table.length && slotsBySim.length === ids.length;
-  if (!isExact) console.warn("    The object file doesn't match the module's table, so each sim gets all functions");
+  // With only one sim, the optimizer removes the list of sims.
+  const slots = ids.length === 1 ? [[...table.keys()]] : slotsBySim;
+  if (slots.length !== ids.length)
+    throw new Error(`the object file lists ${slots.length} sims instead of ${ids.length}`);
+  if (ids.length > 1 && tableSize !== table.length)
+    throw new Error(`the object file accounts for ${tableSize} table slots, but the module has ${table.length}`);
   return new Map(
     ids.map((id, i) => {
       const own = [FIRST_PART, MOVES_PART, DEFERRED_PART, ...ownPartsOf(id)];
@@ -200,7 +211,7 @@ export function completeParts(parts, uses, wat, { slotsBySim, tableSize }) {
       const deferred = parts.get(deferredPartOf(id));
       const all = new Set([
         ...[...assigned].filter((index) => !deferred.has(index) || uses.get(id).all.has(index)),
-        ...(isExact ? slotsBySim[i] : [...table.keys()]).flatMap((s) => table[s] ?? []),
+        ...slots[i].flatMap((s) => table[s] ?? []),
       ]);
       for (const from of all) for (const to of calls[from]) all.add(to);
       for (const index of all) if (!assigned.has(index)) parts.get(own.at(-1)).add(index);

@@ -23,11 +23,12 @@ const FEATURES = [
   'simd',
 ];
 
-let binaryenFolder = '';
+let configuredBinaryen;
 const runBinaryen = (tool, ...options) => {
-  binaryenFolder ||= join(process.env.EM_BINARYEN_ROOT ?? emscriptenPath('BINARYEN_ROOT'), 'bin');
+  configuredBinaryen ??= emscriptenPath('BINARYEN_ROOT');
+  const binaryen = process.env.EM_BINARYEN_ROOT ?? configuredBinaryen;
   const features = FEATURES.map((feature) => `--enable-${feature}`);
-  execFileSync(join(binaryenFolder, tool), [...features, ...options], { stdio: ['ignore', 'ignore', 'pipe'] });
+  execFileSync(join(binaryen, 'bin', tool), [...features, ...options], { stdio: ['ignore', 'ignore', 'pipe'] });
 };
 
 /** The relocations of an object file, as text. */

@@ -41,7 +41,11 @@ const builtFile = (name) => readFileSync(new URL(`../../../../build/judge/${name
 
 /** @returns {Promise<import('../../../module/engine').Engine>} */
 async function loadEngine() {
-  const create = new Function('window', 'document', `${builtFile('microsims.js')}; return createMicroSims;`)({}, {});
+  // A debug build refuses to run if it sees Node's `process`.
+  const create = new Function('window', 'document', 'process', `${builtFile('microsims.js')}; return createMicroSims;`)(
+    {},
+    {},
+  );
   const module = await WebAssembly.compile(builtFile('microsims.wasm'));
   const engine = await create({
     instantiateWasm: (imports, done) => {
