@@ -118,7 +118,7 @@ test('a click in the scene is kept if a frame comes while the sim waits for the 
 });
 
 test("a sim's own parts and its offline module each have every function that it can point to, and little else", async () => {
-  const { slotsBySim, tableSize } = reachableSlots(readFileSync(join(folder, 'microsims.wasm.lto.o')));
+  const { slotsBySim, tableSize } = reachableSlots(readFileSync(join(folder, 'microsims.wasm.lto.o')), readFileSync(join(folder, 'microsims.map'), 'utf8'));
   for (const [i, id] of JSON.parse((await wholePage()).engine.simIds()).entries()) {
     assert.ok(slotsBySim[i].length > 100 && slotsBySim[i].length < tableSize / 3, id);
     for (const [first, ...others] of [[`${id}-offline`], ['microsims', 'moves', 'more', ...ownPartsOf(id)]]) {

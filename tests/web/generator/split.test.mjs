@@ -6,6 +6,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { after, test } from 'node:test';
+import { linkedChunks } from '../../../web/generator/splitter/pointers.mjs';
 import { splitModule, assignParts } from '../../../web/generator/splitter/split.mjs';
 import { assemble, disassemble } from '../../../web/generator/splitter/wat.mjs';
 
@@ -143,6 +144,14 @@ test("a module that can't be split is shipped whole, with a warning, also under 
   assert.match(stderr, /couldn't split the module: .*microsims\.map.*\n.*one whole module/);
   assert.deepEqual(readdirSync(join(build, 'parts')), ['microsims.wasm']);
   assert.deepEqual(readFileSync(join(build, 'parts/microsims.wasm')), readFileSync(join(build, 'microsims.wasm')));
+});
+
+test("code and data that the linker dropped don't count, even if its map demangles names", () => {
+  const chunk = (name, ...uses) => ({ names: [name], uses, pointers: [] });
+  const [draw, write] = [chunk('_Z4drawv'), chunk('__stdio_write')];
+  const [start, table] = [chunk('start', draw), chunk('_ZL5table')];
+  const map = ['start', 'draw()', '.rodata._ZL5table'].map((name) => `       -    73eaf      199         lto.tmp:(${name})`).join('\n');
+  assert.deepEqual(linkedChunks([draw, write, start, chunk('__stdout_FILE', write), table], map), [draw, start, table]);
 });
 
 /** Functions that call others, by their indices. */

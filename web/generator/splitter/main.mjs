@@ -60,7 +60,8 @@ function makeEmptyFolder(path) {
 async function writeParts(destination) {
   const script = readFileSync(input('js'), 'utf8');
   const wat = disassemble(input('wasm'));
-  const objects = parseDataObjects(readFileSync(input('map'), 'utf8'), readRelocations(input('wasm.lto.o')));
+  const map = readFileSync(input('map'), 'utf8');
+  const objects = parseDataObjects(map, readRelocations(input('wasm.lto.o')));
   const instrumented = join(destination, 'instrumented.wasm');
   assemble(instrumented, instrument(wat));
   const { uses, calledSlots } = await measureUsage(script, readFileSync(instrumented));
@@ -72,7 +73,7 @@ async function writeParts(destination) {
     usedByScript(wat, calledSlots),
     findIndirectCalls(wat, objects),
   );
-  const bySim = completeParts(parts, uses, wat, reachableSlots(readFileSync(input('wasm.lto.o'))));
+  const bySim = completeParts(parts, uses, wat, reachableSlots(readFileSync(input('wasm.lto.o')), map));
   const splits = [parts, ...[...bySim].map(([id, all]) => new Map([[offlinePartOf(id), all]]))];
   const files = [];
   for (const split of withProgress('Dividing the code', splits)) {

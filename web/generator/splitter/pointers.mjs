@@ -17,19 +17,20 @@ const SIM_LIST = /^_ZN9microsims12_GLOBAL__N_17entriesE/;
 
 /**
  * A function or a data object. It `uses` others, and takes the address of those in `pointers`.
- * @typedef {{ end?: number, name?: string, uses: Chunk[], pointers: Chunk[] }} Chunk
+ * @typedef {{ end?: number, names: string[], uses: Chunk[], pointers: Chunk[] }} Chunk
  */
 
 /**
  * Returns the table slots that each sim can reach, in the order of the list of sims, and the size of the table.
  * @param {Buffer} objectFile
+ * @param {string} map  the link map from wasm-ld
  * @returns {{ slotsBySim: number[][], tableSize: number }}
  */
-export function reachableSlots(objectFile) {
-  const chunks = readChunks(objectFile);
+export function reachableSlots(objectFile, map) {
+  const chunks = linkedChunks(readChunks(objectFile), map);
   // The linker numbers the pointers in the order in which it meets them, from 1.
   const slots = new Map([...new Set(chunks.flatMap(({ pointers }) => pointers))].map((chunk, i) => [chunk, i + 1]));
-  const simList = chunks.find(({ name }) => SIM_LIST.test(name));
+  const simList = chunks.find(({ names }) => names.some((name) => SIM_LIST.test(name)));
   const used = new Set(chunks.flatMap(({ uses }) => uses));
   const entryPoints = chunks.filter((chunk) => !used.has(chunk)); // exports and constructors
   const slotsBySim = (simList?.pointers ?? []).map((sim) => {
@@ -39,6 +40,18 @@ export function reachableSlots(objectFile) {
     return [...new Set([sim, ...[...reached].flatMap(({ pointers }) => pointers)])].map((chunk) => slots.get(chunk));
   });
   return { slotsBySim, tableSize: slots.size + 1 };
+}
+
+/**
+ * Leaves out the chunks that the linker dropped, such as unused parts of the C library, whose pointers get no slots.
+ * Older linkers demangle function names in the map, so whatever a listed chunk uses counts as linked too.
+ * @type {(chunks: Chunk[], map: string) => Chunk[]}
+ */
+export function linkedChunks(chunks, map) {
+  const listed = new Set(Array.from(map.matchAll(/:\((?:\.(?:rodata|data|bss)\.)?(\S+)\)$/gm), ([, name]) => name));
+  const linked = new Set(chunks.filter(({ names }) => names.some((name) => listed.has(name))));
+  for (const chunk of linked) for (const next of chunk.uses) linked.add(next);
+  return chunks.filter((chunk) => linked.has(chunk));
 }
 
 /** The functions, then the data objects. @type {(bytes: Buffer) => Chunk[]} */
@@ -73,8 +86,8 @@ function readChunks(bytes) {
     const isDefined = !(flags & UNDEFINED);
     if (kind === SYMBOL.data) return { kind, name: name(), index: isDefined ? [number(), number(), number()][0] : -1 };
     const index = number();
-    if (kind !== SYMBOL.section && (isDefined || flags & EXPLICIT_NAME)) name();
-    return { kind, index, isDefined };
+    const hasName = kind !== SYMBOL.section && (isDefined || flags & EXPLICIT_NAME);
+    return { kind, index, isDefined, name: hasName ? name() : '' };
   };
 
   const chunks = { CODE: [], DATA: [] };
@@ -83,7 +96,7 @@ function readChunks(bytes) {
     const readChunk = () => {
       if (id === SECTION.data) for (let field = 0; field < 4; ++field) number(); // flags, i32.const, address, end
       skipSized();
-      return { end: at - begin, uses: [], pointers: [] };
+      return { end: at - begin, names: [], uses: [], pointers: [] };
     };
     if (id === SECTION.code) chunks.CODE = list(readChunk);
     if (id === SECTION.data) chunks.DATA = list(readChunk);
@@ -111,6 +124,7 @@ function chunksOfSymbols(symbols, { CODE, DATA }) {
   const importCount = symbols.filter(({ kind, isDefined }) => kind === SYMBOL.function && !isDefined).length;
   return symbols.map(({ kind, index, name }) => {
     const chunk = { [SYMBOL.function]: CODE[index - importCount], [SYMBOL.data]: DATA[index] }[kind];
-    return Object.assign(chunk ?? { uses: [], pointers: [] }, { name });
+    chunk?.names.push(name);
+    return chunk ?? { names: [], uses: [], pointers: [] };
   });
 }
