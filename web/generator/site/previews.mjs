@@ -58,7 +58,7 @@ export async function addPreviews(folder, sims, { site, buildFolder }) {
     return;
   }
   const { HEIGHT, previewRenderer, WIDTH } = await import('../images/preview-image.mjs'); // slow to load, so only on demand
-  const render = previewRenderer(buildFolder);
+  const render = previewRenderer();
   for (const { image, id, title, question, pages } of listPreviews(sims)) {
     // A build for tools/copy has only some of the pages.
     const builtPages = pages.flatMap(localizedPaths).filter((page) => existsSync(join(folder, page)));
