@@ -10,7 +10,6 @@ import { publicUrl } from '../../web/generator/common/public-url.mjs';
 import { emptyFolder } from '../packages/folders.mjs';
 
 const site = 'https://a.example/course/';
-const buildFolder = join(process.env.MODULE ?? 'build/web/web', '..');
 const PAGES = ['index.html', 'chapter.html', 'concepts/pacelc.html', ...['main', 'index', 'students', 'sheet'].map((page) => `sims/cap-theorem/${page}.html`)];
 const stops = [{ id: 'cap-theorem', title: 'A & B '.repeat(9), question: 'Is "W < N" enough for everybody? '.repeat(6) }];
 const tag = (file, name) => new RegExp(`<meta property="og:${name}" content="([^"]+)">`).exec(readFileSync(file, 'utf8'))?.[1];
@@ -22,7 +21,7 @@ test('pages have previews only if they were built for a public address', () => {
 test('each page names its title, its description and an image of 1200 × 630, in which long words fit', async () => {
   const folder = emptyFolder();
   cpSync('dist', folder, { recursive: true, filter: (path) => !/offline|runs|shared/.test(path) });
-  await addPreviews(folder, stops, { site, buildFolder });
+  await addPreviews(folder, stops, { site });
   for (const page of PAGES) {
     const [title, description, image] = ['title', 'description', 'image'].map((name) => tag(join(folder, page), name));
     assert.ok(title && description && image.startsWith(site), page);
@@ -33,6 +32,6 @@ test('each page names its title, its description and an image of 1200 × 630, in
     assert.equal(colorsIn(520), 1, 'the gap beside it');
     assert.ok([700, 850, 1000].some((x) => colorsIn(x) > 9), 'the picture');
   }
-  await addPreviews(folder, stops, { buildFolder });
+  await addPreviews(folder, stops, {});
   assert.ok(!existsSync(join(folder, 'sims/cap-theorem/preview.png')));
 });

@@ -84,7 +84,6 @@ export async function writeSite(site, tags) {
   if (site.sims.every((sim) => isDrawn(site, sim, 'en')))
     await addPreviews(join(root, site.dist), simsInOrder(site.sims), {
       site: site.siteUrl,
-      buildFolder: site.buildFolder,
     });
   writeContents(site);
 }

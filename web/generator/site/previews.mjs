@@ -50,9 +50,9 @@ const localizedPaths = (page) =>
  * images left by an earlier build.
  * @param {string} folder
  * @param {{ id: string, title: string, question: string }[]} sims
- * @param {{ site?: string, buildFolder: string }} settings
+ * @param {{ site?: string }} settings
  */
-export async function addPreviews(folder, sims, { site, buildFolder }) {
+export async function addPreviews(folder, sims, { site }) {
   if (!site) {
     for (const { image } of listPreviews(sims)) rmSync(join(folder, image), { force: true });
     return;
