@@ -6,7 +6,7 @@ if(NOT EMSCRIPTEN)
 endif()
 
 # add_unit_tests(NAME SOURCES LIBRARIES...) builds one test program and registers each test case with ctest under the
-# label NAME. A sanitized program starts slowly, so there it registers 16 shards instead.
+# label NAME. A sanitized or emulated program starts slowly, so there it registers 16 shards instead.
 function(add_unit_tests name sources)
   add_executable(${name}-tests ${sources})
   target_link_libraries(${name}-tests PRIVATE own-code Catch2::Catch2WithMain ${ARGN})
@@ -16,6 +16,8 @@ function(add_unit_tests name sources)
   compile_together(${name}-tests "#pragma GCC diagnostic ignored \"-Wshadow\"")
   if(MICROSIMS_SANITIZE)
     target_compile_options(${name}-tests PRIVATE -fno-sanitize=fuzzer-no-link)  # no fuzzer runs them
+  endif()
+  if(MICROSIMS_SANITIZE OR CMAKE_CROSSCOMPILING)
     foreach(part RANGE 15)
       add_test(NAME ${name}-${part} COMMAND ${name}-tests --shard-count 16 --shard-index ${part})
       set_tests_properties(${name}-${part} PROPERTIES LABELS ${name})
