@@ -240,7 +240,9 @@ std::vector<Lane> ReplicationTopologyComparison::lanes() const {
   std::vector<Lane> names;
   for (const Topology topology : all_topologies) {
     names.push_back({fill(texts::client_lane, {{"topology", title_of(topology)}})});
-    names = lanes_of(std::move(names), static_cast<int>(World::nodes));
+    for (const NodeId node : World::all)
+      names.push_back(
+          {fill(texts::node_lane, {{"topology", title_of(topology)}, {"node", node + 1}})});
   }
   return names;
 }

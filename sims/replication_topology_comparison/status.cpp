@@ -137,6 +137,9 @@ std::string ReplicationTopologyComparison::news_of_comparison() const {
         {{"single", ms_text(*single)}, {"both", ms_text(*both)}, {"quorum", ms_text(*quorum)}});
   }
   if (moving()) return texts::comparing;
+  if (sentence_about_write(Topology::single_leader).view() == texts::leader_crashed.view() &&
+      has_orphaned_replica(protocol_))
+    return texts::crashed_with_orphans;
   for (const Topology topology : all_topologies) {
     if (!latency_ms(topology)) return news_of_write(topology);
   }

@@ -372,6 +372,10 @@ bool SplitBrainScenario::has_failed(int client) const {
   return fate == Fate::refused || fate == Fate::unanswered;
 }
 
+bool SplitBrainScenario::has_failed_safely() const {
+  return over() && (has_failed(0) || has_failed(1)) && stored_balance() == correct_balance();
+}
+
 std::optional<NodeId> SplitBrainScenario::fencer_of(NodeId node) const {
   if (!protocol_.up(node)) return protocol_.elected();
   const auto& fencing = protocol_.fencing();

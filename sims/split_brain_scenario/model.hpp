@@ -178,6 +178,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   bool has_changed_history() const {
     return over() && (outcome().lost > 0 || resolution() != Resolution::none);
   }
+  /// Whether the episode is over, and a write failed without making the balance wrong.
+  bool has_failed_safely() const;
   /// The leader's balance. Requires over().
   std::int64_t stored_balance() const { return protocol_.value(protocol_.leaders().front()); }
   /// Whether that balance is the correct one, in a few words.

@@ -125,7 +125,7 @@ constexpr Plans narrow_plans{
                 .label_x = 110, .label_width = 210, .low_label_width = 150, .lowest_label = Side::left,
                 .legend = {16, {388, 532}}, .banner = {195, {110, 134}}, .prompt = {98, {241, 350}},
                 .receipt = {90, {240, 350}}, .choose_again = {326, {270, 356}},
-                .log = {127, {6, 14}}, .log_width = 128, .log_entries = 2,
+                .log = {127, {6, 14}}, .log_width = 128,
                 .client = narrow_clients, .logs_replace_writes = true},
     .five_merging = {.node_1 = {132, {88, 104}}, .node_3 = {340, {150, 220}},
                      .node_4 = {195, {180, 290}}, .radius = {24, 32},

@@ -1,6 +1,7 @@
 // The status line, the reasons that label the nodes, and the pace at which a run is shown.
 
 #include "split_brain_scenario/model.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -26,7 +27,10 @@ double SplitBrainScenario::time_scale() const {
 StatusLine SplitBrainScenario::status_line() const {
   StatusLine line{.news = status(), .idea = next_idea()};
   // Playback would otherwise hold up the writes for each sentence about the election.
-  if (cluster().split() && !setup_.writes_by_hand() && !replies_arrived()) line.id = "failover";
+  if (cluster().split() && !setup_.writes_by_hand() && !replies_arrived()) {
+    line.id = "failover";
+    if (decided()) line.news = joined(line.news, texts::wait_for_answers);
+  }
   for (const char* id :
        {"resolve-lww", "start-timeout", "partition", "write-a", "write-b", "heal"}) {
     if (!line.control.empty() || moving()) break;
@@ -46,7 +50,8 @@ Idea SplitBrainScenario::next_idea() const {
 }
 
 std::string SplitBrainScenario::status() const {
-  if (in_conflict()) return texts::cannot_both_stay;
+  if (in_conflict())
+    return setup_.writes_by_hand() ? texts::cannot_both_stay : texts::ben_wrote_last;
   if (is_healing()) return fill(texts::still_cut, {{"count", cut_links()}});
   if (cluster().split()) return status_while_cut();
   if (is_fresh()) {
@@ -193,7 +198,9 @@ std::string SplitBrainScenario::finding() const {
   if (confirmed == 2 && resolution() == Resolution::manual) return texts::added_by_hand;
   if (confirmed != 1) return texts::no_data_lost;
   const bool by_quorum = setup_.promotion == Promotion::majority && !setup_.writes_by_hand();
-  return by_quorum ? texts::told_to_the_end : texts::only_one_told;
+  if (!by_quorum || !has_failed_safely()) return texts::only_one_told;
+  return fill(texts::turned_away, {{"balance", money(stored_balance())},
+                                   {"client", texts::people[has_failed(0) ? 0 : 1]}});
 }
 
 }  // namespace microsims

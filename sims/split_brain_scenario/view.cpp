@@ -23,6 +23,7 @@ const Plan& plan_for(const Board& board, const SplitBrainScenario& model) {
     return five ? plans.five : plans.three;
   if (five) return model.is_merging() ? plans.five_merging : plans.five_figure;
   if (board.has_layout(Layout::bank)) return plans.bank;
+  if (model.has_failed_safely()) return plans.merging;
   return model.is_merging() || model.has_changed_history() ? plans.merging : plans.figure;
 }
 
@@ -38,8 +39,9 @@ struct Picture {
   const bool is_planning = model.is_fresh() && !model.is_cutting() && !model.setup().by_hand &&
                            board.allows({"beside-2", true});
   const bool shows_damage = board.shows(Part::damage);
-  const bool has_receipt =
-      plan.receipt && (model.has_changed_history() || (shows_damage && model.has_diverged()));
+  const bool ends_well = is_figure && model.has_failed_safely();
+  const bool has_receipt = plan.receipt && (ends_well || model.has_changed_history() ||
+                                            (shows_damage && model.has_diverged()));
   const bool has_verdict = plan.verdict && cluster.split() && cluster.elected() && cluster.up(0);
 
   void draw() const {
@@ -230,6 +232,8 @@ struct Picture {
   }
 
   [[gnu::noinline]] void draw_reason(NodeId node, const Box& token, const Reason& why) const {
+    // A merged log needs this room, and it marks the discarded write itself.
+    if (plan.logs_replace_writes && model.resolution() != Resolution::none) return;
     const Color color = tone_color(why.tone, Color::lead);
     if (node < 2) {
       const float crown = (is_bare || cluster.role(node) == Role::leader ? 0.58f : 0.2f) * radius;
@@ -305,22 +309,28 @@ struct Picture {
     draw_log(board, log);
   }
 
+  bool can_retry(int client) const { return ends_well && model.has_failed(client); }
+
+  Mood mood_of(int client) const {
+    const Fate fate = model.fate_seen_by(client);
+    if (can_retry(client)) return Mood::calm;
+    if (model.is_wronged(client) || (shows_damage && model.has_diverged())) return Mood::wronged;
+    if (fate == Fate::confirmed) return Mood::pleased;
+    return fate == Fate::unsent ? Mood::calm : Mood::waiting;
+  }
+
   void draw_writer(int client) const {
     if (!shows(client)) return;
     const Mirror side = side_of(client);
     const Fate fate = model.fate_seen_by(client);
     const bool is_sent = fate != Fate::unsent;
-    if (is_sent && !model.is_syncing() && !plan.logs_replace_writes)
+    if (is_sent && !can_retry(client) && !model.is_syncing() && !plan.logs_replace_writes)
       draw_wire(board, client_route(client), Color::write, !is_figure && model.over());
     if (!is_sent && !is_figure) draw_idle_wire(board, client_route(client), true);
-    const bool is_wronged = model.is_wronged(client) || (shows_damage && model.has_diverged());
     const DrawnPerson person = draw_person(board, {.who = client == 0 ? Who::ann : Who::ben,
                                                    .feet = side(at(plan.client.feet)),
                                                    .height = board.stretch(plan.client.height),
-                                                   .mood = is_wronged                ? Mood::wronged
-                                                           : fate == Fate::confirmed ? Mood::pleased
-                                                           : is_sent                 ? Mood::waiting
-                                                                                     : Mood::calm,
+                                                   .mood = mood_of(client),
                                                    .faces_left = client == 1,
                                                    .is_bust = plan.client.is_bust});
     if (is_figure) board.text(below(person.bounds, 0.35f), texts::people[client]);
@@ -341,7 +351,7 @@ struct Picture {
                             ? texts::wonders
                             : (fate == Fate::refused ? texts::complaints : texts::claims)[client];
     const std::string request =
-        fill(texts::write_request,
+        fill(can_retry(client) ? texts::will_retry : texts::write_request,
              {{"write", name_of(client)}, {"balance", money(model.write_of(client)->balance)}});
     Box bubble = person.bounds;
     if (is_figure || model.is_first_victim(client)) {
@@ -350,7 +360,7 @@ struct Picture {
                            toward == Side::above ? Point{person.bounds.top_middle()} : person.mouth,
                            plan.client.bubble_width);
     }
-    if (fate == Fate::under_way || model.is_syncing()) return;
+    if (fate == Fate::under_way || model.is_syncing() || can_retry(client)) return;
     const Anchor reply = plan.client.reply ? side(at(plan.client.reply)) : above(bubble, 0.2f);
     if (model.has_failed(client)) {
       draw_stamp(board, reply,
@@ -379,6 +389,8 @@ struct Picture {
                 .items = {{texts::start, money(initial_balance)}},
                 .value = texts::unknown_balance};
     for (const ClientWrite& write : model.writes()) {
+      if (can_retry(write.client()))
+        paper.items.push_back({texts::people[write.client()], money(0)});
       if (write.fate != Fate::confirmed) continue;
       paper.items.push_back(
           {texts::people[write.client()], texts::amounts[write.client()], write.lost});

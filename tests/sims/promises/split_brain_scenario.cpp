@@ -41,7 +41,7 @@ std::string untrue(const SplitBrainScenario& sim) {
   if (says(news, key::added_by_hand) && cluster.value(leaders.front()) != 650) {
     return "not both writes are in the balance";
   }
-  if ((says(news, key::told_to_the_end) || says(news, key::only_one_told)) &&
+  if ((says(news, key::turned_away) || says(news, key::only_one_told)) &&
       (confirmed != 1 || gone)) {
     return "not just one write was confirmed and kept";
   }

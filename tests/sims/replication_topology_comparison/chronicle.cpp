@@ -42,7 +42,7 @@ TEST_CASE("Each topology has a client and five nodes as lanes",
   const auto lanes = play::lane_names(Comparison{1});
   REQUIRE(lanes.size() == 18);
   CHECK(lanes[6] == fill(texts::client_lane, {{"topology", texts::topology_multi_leader}}));
-  CHECK(lanes[static_cast<std::size_t>(Clusters::lane(Topology::leaderless, 4))] == "Node 5");
+  CHECK(lanes[static_cast<std::size_t>(Clusters::lane(Topology::leaderless, 4))] == "Leaderless 5");
   CHECK(Clusters::lane(Topology::leaderless, Clusters::client) == 12);
 }
 

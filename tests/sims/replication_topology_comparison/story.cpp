@@ -355,6 +355,7 @@ TEST_CASE("The status line explains a comparison during an outage, and a reset b
   for (const auto& [moves, sentence] :
        {std::pair{"node-4=false write-all ...", texts::all_despite_crash},
         {"node-1=false ... write-all ...", texts::all_with_orphans},
+        {"node-1=false write-all ...", texts::crashed_with_orphans},
         {"node-1=false node-3=false ... write-all ...", texts::reached_no_leader},
         {"node-2=false node-4=false node-5=false write-all ...", texts::too_few_up},
         {"replication=synchronous node-2=false write-all ...", texts::waits_for_crashed},

@@ -81,6 +81,12 @@ std::vector<int> drawn_balances(const play::Figure& figure, Text role) {
 // Ann stands on the left, and Ben on the right.
 int sum_of_acknowledged(const play::Figure& figure, float width) {
   int balance = 600;
+  // On a phone, the statement takes the place of the replies.
+  if (figure.shows(texts::statement)) {
+    if (figure.shows(texts::ann_amount)) balance -= 100;
+    if (figure.shows(texts::ben_amount)) balance += 150;
+    return balance;
+  }
   for (const auto& area : figure.drawn()) {
     if (area.words == texts::screen_confirmed.view())
       balance += area.box.x < width / 2 ? -100 : 150;
@@ -177,8 +183,9 @@ TEST_CASE("Split-Brain's tour ends with one leader and nothing lost, and then of
     follow(texts::idea_majority);
     follow(texts::idea_heal);
     check_agreement(figure, 750);
-    CHECK(figure.shows(texts::screen_refused));
-    CHECK_THAT(figure.said(), HasSentence(texts::told_to_the_end));
+    CHECK(figure.shows(texts::is_correct));
+    CHECK_FALSE(figure.shows(texts::screen_refused));
+    CHECK_THAT(figure.said(), HasSentence(texts::turned_away));
     CHECK(figure.link().commands == "story");
   }
 }

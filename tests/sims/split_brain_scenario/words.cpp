@@ -13,7 +13,7 @@ TEST_CASE("The status line follows an episode, and names a useful control",
   };
   follow("partition", texts::one_account);
   follow("heal", texts::both_confirmed);
-  follow("resolve-lww", texts::cannot_both_stay);
+  follow("resolve-lww", texts::ben_wrote_last);
   CHECK(sim.status_line().news == fill(texts::one_is_gone, {{"client", texts::ann}}));
 }
 
