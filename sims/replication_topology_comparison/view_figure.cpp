@@ -172,7 +172,9 @@ class ComparedPanel : Panel {
   void draw_node(NodeId node) const {
     Server server = server_for(node);
     // A small token has room for one line, and the balance says more than the node's number.
-    if (radius_ < 1.5f * em_ && clusters_.up(node) && !server.value.empty()) {
+    // Held copies would cover it, though.
+    if (radius_ < 1.5f * em_ && clusters_.up(node) && !server.value.empty() &&
+        !model_.rules().holds_copies) {
       server.group += server.number;  // keeps the nodes' animations apart
       server.number =
           board_.fitting({server.value, phrase({ledger_.balance(node)})}, 2.1f * radius_);
