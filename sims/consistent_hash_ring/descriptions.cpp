@@ -134,13 +134,17 @@ std::string ConsistentHashRing::describe_sample() const {
 }
 
 std::string ConsistentHashRing::describe() const {
+  std::string text;
+  if (is_comparing() && can_show_hash_mod())
+    text =
+        fill(texts::told_comparing, {{"count", change_.by_hash_mod}, {"all", keys_.size()}}) + " ";
   // The story draws the sample in place of the keys on the ring, so their counts would mislead.
   if (counts_background()) {
-    return phrase({fill(texts::ring_of_sample, {{"nodes", nodes().size()}}), " ",
+    return phrase({text, fill(texts::ring_of_sample, {{"nodes", nodes().size()}}), " ",
                    fill(texts::vnodes_now, {{"count", vnodes_}}), " ", describe_sample(),
                    followed() ? " " + describe_key(*followed()) : ""});
   }
-  std::string text = fill(texts::ring_now, {{"nodes", nodes().size()}, {"keys", keys_.size()}});
+  text += fill(texts::ring_now, {{"nodes", nodes().size()}, {"keys", keys_.size()}});
   if (change_.kind != Kind::vnodes)
     append(text, {" ", fill(texts::vnodes_now, {{"count", vnodes_}})});
   std::vector<std::string> parts;

@@ -203,7 +203,9 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   const distributed::MembershipChange& compared_change() const { return compared_; }
   bool has_changed_nodes() const { return has_changed_nodes_; }
   /// Whether there are few enough keys and nodes to draw them under hash % N.
-  bool can_show_hash_mod() const { return keys_.size() <= max_named_keys && nodes().size() <= 6; }
+  bool can_show_hash_mod() const {
+    return keys_.size() <= max_named_keys && nodes().size() <= default_max_nodes;
+  }
   /// What that change would do to each key under hash % N.
   std::vector<Owners> hash_mod_owners() const;
   /// What it would do to the background keys under each scheme: the ring first, hash % N last.

@@ -11,7 +11,7 @@ namespace microsims {
 
 namespace texts = consistent_hash_ring_texts;
 
-// Quotes only numbers that the histogram shows.
+// Quotes only numbers that the slider and the histogram show.
 std::string ConsistentHashRing::describe_evenness() const {
   if (!compares_evenness()) return fill(texts::arcs_each, {{"count", vnodes_}});
   double most = 0;
@@ -24,7 +24,9 @@ std::string ConsistentHashRing::describe_evenness() const {
   if (most < before) sentence = texts::busiest_fell;
   // Virtual nodes help on average, but a small ring can be unlucky.
   if (most > before) sentence = texts::busiest_rose;
-  return fill(sentence, {{"most", number_text(most, 0)}, {"before", number_text(before, 0)}});
+  return fill(
+      sentence,
+      {{"count", vnodes_}, {"most", number_text(most, 0)}, {"before", number_text(before, 0)}});
 }
 
 // The sentence about a node that has joined, left or moved.

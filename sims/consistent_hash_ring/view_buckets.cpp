@@ -2,6 +2,7 @@
 
 #include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view_parts.hpp"
+#include "hash/xxh64.hpp"
 #include "stage/draw/easing.hpp"
 
 namespace microsims::ring_scene {
@@ -12,13 +13,13 @@ namespace texts = consistent_hash_ring_texts;
 namespace {
 
 struct BucketsPlan {
-  float heading, finding, remainders, servers;  // the heights of the rows around the piles
+  float heading, finding, example, remainders, servers;  // the heights of the rows around the piles
   float radius;
 };
 constexpr BucketsPlan wide_buckets{
-    .heading = 50, .finding = 56, .remainders = 50, .servers = 86, .radius = 34};
+    .heading = 50, .finding = 38, .example = 36, .remainders = 38, .servers = 86, .radius = 34};
 constexpr BucketsPlan narrow_buckets{
-    .heading = 36, .finding = 54, .remainders = 40, .servers = 60, .radius = 22};
+    .heading = 36, .finding = 44, .example = 44, .remainders = 30, .servers = 54, .radius = 22};
 
 // How far the keys are from their old piles to their new ones, from 0 to 1.
 float rehash_progress(const ConsistentHashRing& ring) {
@@ -58,12 +59,30 @@ void draw_moved_card(Board& board, const Box& box, std::size_t key, NodeId from)
   board.text(lines[1], origin, plain);
 }
 
+// "hash % 5 = 4 (E)", which never wraps.
+std::string division_text(const distributed::Nodes& nodes, NodeId owner) {
+  return phrase({"hash\u00a0%\u00a0", nodes.size(), "\u00a0=\u00a0", nodes.index(owner), "\u00a0(",
+                 node_label(owner), ")"});
+}
+
+// The arithmetic for the first key. A hash has too many digits to go on every card.
+std::string worked_example(const ConsistentHashRing& ring, ConsistentHashRing::Owners owners) {
+  const auto& change = ring.compared_change();
+  const std::string hash = std::to_string(distributed::xxh64(key_names(1).front()));
+  std::string words = fill(texts::full_hash, {{"key", key_label(0)}, {"hash", hash}});
+  append(words, {"  ", division_text(change.before.nodes(), owners.before)});
+  if (ring.has_changed_nodes())
+    append(words, {"\u00a0→\u00a0", division_text(change.after.nodes(), owners.after)});
+  return words;
+}
+
 }  // namespace
 
 [[gnu::noinline]] void draw_buckets(Board& board, const ConsistentHashRing& ring) {
   const BucketsPlan& plan = board.pick(wide_buckets, narrow_buckets);
   Box piles = board.bounds();
   const Box heading = cut_top(piles, plan.heading), finding = cut_top(piles, plan.finding);
+  const Box example = cut_top(piles, plan.example);
   const Box servers = cut_bottom(piles, plan.servers),
             remainders = cut_bottom(piles, plan.remainders);
   const auto& change = ring.compared_change();
@@ -78,22 +97,28 @@ void draw_moved_card(Board& board, const Box& box, std::size_t key, NodeId from)
   for (const distributed::Node& node : nodes) {
     const float x = x_of(node.id);
     const Box pile{x - 0.47f * pitch, piles.y, 0.94f * pitch, piles.height};
+    const Point caption{x, remainders.center().y + 0.2f * em};
+    const Point seat{x, servers.y + 1.1f * plan.radius};
     if (!ring.nodes().contains(node.id)) {
       board.box(pile, 8, {0, board.theme().board_edge});
+      if (ring.has_changed_nodes()) {
+        draw_note(board, caption, texts::is_gone);
+        draw_note(board, seat, node_label(node.id));
+        continue;
+      }
       const std::string add = board.fitting({texts::add_node, texts::add}, pile.width - em);
-      if (!ring.has_changed_nodes())
-        draw_chip(board, pile.center(), {add, {{"add-node", {}}, texts::add_node}});
+      draw_chip(board, pile.center(), {add, {{"add-node", {}}, texts::add_node}});
       continue;
     }
     const Hue hue = owner_hue(board.theme(), node.id);
     draw_ground(board, pile, 8);
     const NamedValues remainder = {{"count", ring.nodes().index(node.id)}};
     draw_note(
-        board, {x, remainders.center().y + 0.3f * em},
+        board, caption,
         board.fitting({fill(texts::remainder_is, remainder), fill(texts::remainder, remainder)},
                       pitch));
-    draw_server(board, {.at = {x, servers.y + 1.1f * plan.radius},
-                        .radius = plan.radius,
+    draw_server(board, {.at = seat,
+                        .radius = std::min(plan.radius, 0.45f * pitch),
                         .number = node_label(node.id),
                         .hue = &hue});
   }
@@ -137,6 +162,7 @@ void draw_moved_card(Board& board, const Box& box, std::size_t key, NodeId from)
   board.text(heading.center(), fill(texts::hash_mod, {{"count", ring.nodes().size()}}),
              {Size::figure});
   const float width = board.bounds().width - em;
+  draw_note(board, example.center(), worked_example(ring, owners.front()), Align::center, width);
   // A count that is still rising would disagree with the status line.
   if (!ring.has_changed_nodes() || progress < 0.9f) {
     draw_note(board, finding.center(), texts::remainder_picks, Align::center, width);

@@ -102,6 +102,7 @@ std::string GossipProtocolSpread::describe() const {
   std::string text = fill(texts::group, {{"nodes", options_.nodes}, {"down", down_number()}}) + " ";
   if (active_broadcast()) return text + before_start();
   if (!started_) return text + fill(texts::others_unaware, {{"live", live}});
+  if (is_past_convergence()) append(text, {counter(), " "});
   append(
       text,
       {fill(texts::counter, {{"round", spread_.round()}, {"informed", informed}, {"live", live}}),

@@ -64,10 +64,11 @@ std::string QuorumCalculator::status() const {
     return fill(texts::next_write, {{"w", quorum_.w}, {"earlier", write->needed}});
   const int late = store_.late(), missed = static_cast<int>(store_.missed().size());
   const bool only_quorum_has_it = quorum_.w + missed + down() >= quorum_.n;
-  const Text news = missed >= quorum_.r              ? texts::written_can_miss
-                    : late > 0 && only_quorum_has_it ? texts::written_some
-                    : missed > 0                     ? texts::written_not_all
-                                                     : texts::written_all;
+  const bool is_late_for_the_rest = only_quorum_has_it && late > 0 && quorum_.w + late == quorum_.n;
+  const Text news = missed >= quorum_.r    ? texts::written_can_miss
+                    : is_late_for_the_rest ? texts::written_some
+                    : missed > 0           ? texts::written_not_all
+                                           : texts::written_all;
   return fill(
       news,
       {{"w", quorum_.w}, {"r", quorum_.r}, {"price", price}, {"late", late}, {"missed", missed}});
@@ -82,14 +83,16 @@ std::string QuorumCalculator::status_after(const Request& read) const {
                 {{"old", price}, {"price", price_of(read.confirmed)}, {"w", read.waited_for}});
   }
   const std::vector<int> both = overlap();
-  return fill(why_fresh(read),
-              {{"price", price}, {"count", both.size()}, {"numbers", node_numbers(both)}});
+  return fill(why_fresh(read), {{"price", price},
+                                {"w", read.waited_for},
+                                {"count", both.size()},
+                                {"numbers", node_numbers(both)}});
 }
 
 Text QuorumCalculator::why_fresh(const Request& read) const {
   if (read.version > read.confirmed)
     return store_.last_write()->over ? texts::failed_but_read : texts::unfinished_but_read;
-  if (needs_luck()) return texts::fresh_by_luck;
+  if (needs_luck()) return quorum_.consistent() ? texts::lucky_earlier_w : texts::fresh_by_luck;
   if (store_.all_have_latest()) return texts::fresh_everywhere;
   if (overlap().empty() || store_.missed().empty()) return texts::fresh_among_confirmed;
   return has_read_stale_ && quorum_.consistent() ? texts::fresh_again : texts::fresh_by_rule;

@@ -39,20 +39,29 @@ void draw_readouts(Board& board, const QuorumCalculator& model, Box box) {
   };
   draw_line(phrase({fill(texts::sum_is, {{"sum", w + r}}), w + r > n ? " > N" : " ≤ N"}), 1.3f,
             {Size::figure, verdict});
+  const auto with_crashes = [&](const std::string& words) {
+    if (model.down() == 0) return words;
+    return board.fitting(
+        {fill(texts::with_down, {{"tolerance", words}, {"down", model.down()}}), words}, box.width,
+        {.is_bold = false});
+  };
   // Both lines get the same size, which a count of nodes doesn't change.
-  const Type tolerance =
-      board.shrunk_to_fit(fill(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", 0}}),
-                          0.96f * box.width, {.size = Size::subhead, .is_bold = false});
+  const Type tolerance = board.shrunk_to_fit(
+      with_crashes(fill(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", 0}})),
+      0.96f * box.width, {.size = Size::subhead, .is_bold = false});
   for (const char* id : {"writeTolerance", "readTolerance"}) {
     const Metric& metric = find_metric(metrics, id);
     Type type = tolerance;
     if (metric.tone == Tone::bad) type.color = board.hue(Color::bad).text;
-    draw_line(QuorumCalculator::label_for(metric), 0.87f, type);
+    draw_line(with_crashes(QuorumCalculator::label_for(metric)), 0.87f, type);
   }
   draw_line(QuorumCalculator::label_for(find_metric(metrics, "consistent")), 1.16f,
             {Size::heading, verdict});
   const auto [condition, in_short] = model.guarantee_condition();
-  const Type note{.color = board.theme().text_soft, .is_bold = false};
+  Type note{.color = board.theme().text_soft, .is_bold = false};
+  // A reader who overlooked this would see the picture contradict the verdict.
+  if (condition.view() == texts::condition_next_write.view())
+    note = {.color = board.hue(Color::write).text};
   draw_line(board.fitting({condition, in_short}, box.width, note), 0.8f, note);
 }
 

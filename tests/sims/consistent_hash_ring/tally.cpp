@@ -140,8 +140,9 @@ class RingTally {
     Text expected = ring_words::busiest_has;
     if (most < before) expected = ring_words::busiest_fell;
     if (most > before) expected = ring_words::busiest_rose;
-    CHECK(figure_.said() ==
-          fill(expected, {{"most", number_text(most, 0)}, {"before", number_text(before, 0)}}));
+    CHECK(figure_.said() == fill(expected, {{"count", vnodes_},
+                                            {"most", number_text(most, 0)},
+                                            {"before", number_text(before, 0)}}));
     if (most < before) CHECK(figure_.shows(number_text(before, 0)));
   }
 
@@ -150,6 +151,14 @@ class RingTally {
                                 {"moved", differences(before_.on_ring, now_.on_ring)},
                                 {"all", shown}};
     CHECK(figure_.said() == fill(ring_words::versus_hash_mod, counts));
+    CHECK_THAT(model().describe(), play::HasSentence(ring_words::told_comparing));
+    const std::uint64_t hash = distributed::xxh64(key_names(1).front());
+    CHECK(figure_.shows(std::to_string(hash)));
+    for (const Cluster* cluster : {&before_, &now_}) {
+      const std::size_t count = cluster->nodes.size();
+      CHECK(figure_.shows(phrase({count, "\u00a0=\u00a0", static_cast<int>(hash % count), "\u00a0(",
+                                  cluster->by_remainder.substr(0, 1)})));
+    }
     if (!model().moving()) CHECK(figure_.shows(fill(ring_words::new_remainders, counts)));
   }
 
@@ -200,6 +209,15 @@ TEST_CASE("The ring's tour ends with a join that all nodes share, and then offer
         play::Ids{ring_words::compare_hash_mod, ring_words::idea_vnodes, ring_words::idea_add});
   CHECK_THAT(figure.said(), play::HasSentence(ring_words::many_joined, {{"givers", 6}}));
   CHECK(figure.offers_story());
+}
+
+TEST_CASE("The tour starts with hash % N however many nodes were added", "[consistent-hash-ring]") {
+  for (const char* presses : {"add-node,add-node", "add-node,add-node,add-node"}) {
+    play::Figure figure{"consistent-hash-ring"};
+    RingTally tally{figure};
+    figure.use(presses);
+    CHECK(figure.follow_tour().at(0) == std::string{ring_words::compare_hash_mod});
+  }
 }
 
 TEST_CASE("A ring that opens with virtual nodes has migrated no keys", "[consistent-hash-ring]") {

@@ -144,6 +144,9 @@ class QuorumTally {
 
   void check() {
     check_readouts();
+    if (says(quorum_words::fresh_by_luck)) CHECK(w_ + r_ <= n_);
+    if (says(quorum_words::written_some))
+      CHECK(play::whole_numbers_in(figure_.said()) == std::vector{w_, price_, n_ - w_});
     CHECK(price_at(quorum_words::writer) == (price_ == first_price ? 0 : price_));
     const std::vector<DrawnReplica> replicas = drawn_replicas(figure_);
     REQUIRE(std::ssize(replicas) + std::ssize(down_) == n_);
