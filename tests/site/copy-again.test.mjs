@@ -71,6 +71,18 @@ test('--keep-edits is remembered, and keeps the old styles that a kept page load
   assert.ok(!existsSync(site.at(style)));
 });
 
+test('a page that is restored after an upgrade gets the current scripts and styles, and stays edited', () => {
+  const site = newBook();
+  const page = 'paxos/students.html';
+  const edited = `${site.read(page)}Größe`;
+  const restored = edited.replace(/\.[0-9a-f]{8}\.(js|css)/g, '.00000000.$1');
+  assert.notEqual(restored, edited);
+  site.write(page, restored);
+  site.copy('--keep-edits');
+  site.copy();
+  assert.equal(site.read(page), edited);
+});
+
 test('a record without hashes, as 0.8.0 wrote it, loses no edit', () => {
   const site = newBook();
   changeRecord(site, (record) => delete record.hashes);

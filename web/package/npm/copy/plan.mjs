@@ -54,8 +54,13 @@ export function planCopy(target, files, { earlier, choices }) {
   const staying = withTheirAssets(kept, obsolete, present);
   for (const path of staying) hashes[path] = earlier.hashes[path];
   const leaving = outdated.filter((path) => !staying.has(path));
+  const writes = new Map([...files].filter(([path]) => !staying.has(path) && differs(path)));
+  for (const path of kept) {
+    const relinked = relinkMissingAssets(present.get(path), files, exists);
+    if (!relinked.equals(present.get(path))) writes.set(path, relinked);
+  }
   return {
-    writes: new Map([...files].filter(([path]) => !staying.has(path) && differs(path))),
+    writes,
     removals: leaving.filter((path) => !files.has(path)),
     edited: leaving.filter((path) => states.get(path) === 'edited'),
     unverified: leaving.filter((path) => ['unknown', 'original text'].includes(states.get(path))),
@@ -106,4 +111,21 @@ function withTheirAssets(pages, obsolete, present) {
       if (present.get(path).includes(posix.relative(posix.dirname(path), asset))) needed.add(asset);
   }
   return needed;
+}
+
+const HASHED_ASSET = /(shared\/[\w-]+)\.[0-9a-f]{8}(\.js|\.css)\b/g;
+
+/**
+ * A page that was restored from a backup may name scripts and styles that an upgrade has removed. This points it to their
+ * successors. Latin-1 preserves every other byte, whatever the page's encoding.
+ * @type {(page: Buffer, files: Files, exists: (path: string) => unknown) => Buffer}
+ */
+function relinkMissingAssets(page, files, exists) {
+  const withoutHash = (path) => path.replace(HASHED_ASSET, '$1$2');
+  const successors = new Map([...files.keys()].map((path) => [withoutHash(path), path]));
+  const relinked = page.toString('latin1').replace(HASHED_ASSET, (path) => {
+    if (exists(path)) return path;
+    return successors.get(withoutHash(path)) ?? path;
+  });
+  return Buffer.from(relinked, 'latin1');
 }

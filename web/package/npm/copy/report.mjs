@@ -82,6 +82,8 @@ function savedFiles({ isDryRun }, { target, backup, plan: { edited, unverified, 
         : 'To go on using your version of a lesson, copy it back and run the command with --keep-edits.',
     );
   if (removed.length) paragraphs.push(`${saved} your edits before removing these files:${list(removed)}`);
+  if (removed.some(isLesson))
+    paragraphs.push('If you add a lesson again, you get our version until you copy yours back.');
   if (unverified.length)
     paragraphs.push(
       `${saved} ${counted(unverified.length, 'old file')} in ${backup} as a precaution, because the earlier copy has no checksums to reveal every edit.`,
