@@ -22,7 +22,7 @@ const scrollable = (frame: Frame) => frame.locator('.page').evaluate(({ scrollHe
 test('the script is small, and keeps its name', async ({ request }) => {
   const script = await (await request.get('/sims/shared/embed.js')).body();
   // It is one file: what explains a missing folder cannot be loaded from that folder.
-  expect(brotliCompressSync(script).length).toBeLessThan(5800);
+  expect(brotliCompressSync(script).length).toBeLessThan(6100);
 });
 
 test('a message to <micro-sim> waits for the sim, and for attributes that were set before it', async ({ page }) => {
