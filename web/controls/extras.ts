@@ -66,8 +66,10 @@ export class Extras {
     this.timelineToggle.addEventListener('click', () => {
       this.isTimelineOpen = !this.isTimelineOpen;
       actions.refresh();
-      // The timeline may open below the edge of a low frame, or of the host's window.
-      if (this.isTimelineOpen) timeline.scrollIntoView({ block: 'nearest' });
+      // A board doesn't shrink below its minimum, so in a low frame the timeline opens below the edge.
+      this.page.scrollTop += Math.max(0, timeline.getBoundingClientRect().bottom - innerHeight);
+      // Only a figure's menu is far enough from the timeline to justify scrolling the host page.
+      if (this.isTimelineOpen && this.page.matches('.specified')) timeline.scrollIntoView({ block: 'nearest' });
     });
   }
 

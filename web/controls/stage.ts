@@ -109,7 +109,8 @@ export class Stage {
     if (tab === 'experiments') this.experiments.open();
     else if (tab === 'messages') this.actions.set('diagram', true);
     else this.actions.set(this.openTab === 'messages' ? 'diagram' : 'explore', false);
-    this.element.scrollIntoView({ block: 'nearest' }); // most of a frame may be off screen
+    // A figure's menu is at the top of its frame, where the rest may be off screen.
+    if (this.tabList.closest('#menu')) this.element.scrollIntoView({ block: 'nearest' });
   }
 
   private moveBetweenTabs(event: KeyboardEvent): void {
