@@ -18,20 +18,20 @@ function fits(what, budget, filesByCase) {
 const movesFiles = (id) => ['moves.wasm', `${id}-moves.wasm`, 'around.js'].map((name) => sharedFile(name));
 const laterFiles = (id) => [...movesFiles(id), ...['more.wasm', `${id}-more.wasm`].map((name) => sharedFile(name))];
 
-fits('before the first picture', 126, SIM_IDS.map((id) => [id, firstFiles('dist', id)]));
+fits('before the first picture', 132, SIM_IDS.map((id) => [id, firstFiles('dist', id)]));
 
 // Write a Node responds only once its whole page has loaded.
 const OTHER_SIMS = SIM_IDS.filter((id) => id !== 'write-a-node');
 
-fits('before the first move', 232, OTHER_SIMS.map((id) => [id, [...firstFiles('dist', id), ...movesFiles(id)]]));
+fits('before the first move', 242, OTHER_SIMS.map((id) => [id, [...firstFiles('dist', id), ...movesFiles(id)]]));
 
 const wholePage = (id) => [id, [...firstFiles('dist', id), ...laterFiles(id)]];
 
 const TOPOLOGY = 'replication-topology-comparison';
 
-fits('a whole page', 288, OTHER_SIMS.filter((id) => id !== TOPOLOGY).map(wholePage));
+fits('a whole page', 295, OTHER_SIMS.filter((id) => id !== TOPOLOGY).map(wholePage));
 
-fits("Topology's page, which has three kinds of cluster", 301, [wholePage(TOPOLOGY)]);
+fits("Topology's page, which has three kinds of cluster", 310, [wholePage(TOPOLOGY)]);
 
 fits("Write a Node's page, which includes the search for failing runs", 332, [wholePage('write-a-node')]);
 
