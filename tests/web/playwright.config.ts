@@ -14,7 +14,7 @@ export default defineConfig({
   testDir: '.',
   testMatch: '**/*.spec.ts', // Node runs the tests in build/
   outputDir: '../../test-results',
-  timeout: 60_000,
+  timeout: 120_000, // only to end a test that hangs, even on slow cores
   expect: { timeout: 10_000 },
   workers: availableParallelism() + 1, // pages spend part of their time waiting
   fullyParallel: true,
