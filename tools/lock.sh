@@ -19,7 +19,10 @@ lock() {
   esac
   if ! try_lock "$descriptor"; then
     say "Waiting for $(cat "$file"), which is using the same folders"
+    # This file asks the server's background build to make way (tools/finish-build.mjs).
+    [[ ${MICROSIMS_BACKGROUND:-} ]] || touch "$file.wanted"
     with_progress Waiting wait_for_lock "$descriptor"
+    [[ ${MICROSIMS_BACKGROUND:-} ]] || rm -f "$file.wanted"
   fi
   echo "${MICROSIMS_LOCK_HOLDER:-$lock_holder} (process $$)" >"$file"
   export MICROSIMS_LOCKS="${MICROSIMS_LOCKS:-}<$file>"

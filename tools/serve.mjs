@@ -10,8 +10,6 @@
 // as a header, so that a violation shows up during development. Browsers cache files with a hash in their names
 // forever, and revalidate all others. A change under languages/ shows after a reload.
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -20,6 +18,7 @@ import { parseArgs } from 'node:util';
 import { root } from '../web/generator/common/files.mjs';
 import { isHashedName } from '../web/generator/common/hashed-names.mjs';
 import { resolveFreshFile } from '../web/generator/i18n/translating.mjs';
+import { finishBuild } from './finish-build.mjs';
 import { answerReloader, buildAndWatch, WATCHED_DIST, withReloader } from './watch.mjs';
 
 const TYPES = {
@@ -36,9 +35,6 @@ const TYPES = {
 const POLICY =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; " +
   "style-src 'self'; img-src 'self' data:; frame-ancestors *";
-
-/** English pictures come first, so that the default pages are complete sooner. The quick module would draw them slowly. */
-const FINISHING_STEPS = ['tools/build --unsplit --pictures=english', 'tools/build'];
 
 const { port, bind, check, illustrate, watch } = options();
 const folder = watch ? WATCHED_DIST : join(root, 'dist');
@@ -68,30 +64,8 @@ server.listen(port, bind, () => {
   const host = bind.includes(':') ? `[${bind}]` : bind;
   const path = watch ? `sims/${watch}/main.html` : '';
   console.log(`The MicroSims are at http://${host}:${server.address().port}/${path}  (Ctrl+C stops)`);
-  if (illustrate) finishBuild();
+  if (illustrate) finishBuild(keepSharedFiles);
 });
-
-/**
- * Replaces the quick build step by step. A step writes the shared files before the pages that name them, so every page
- * gets the files of its own build.
- */
-async function finishBuild() {
-  console.log('The sims work now. Optimizing the module and drawing the pictures in the background');
-  let child;
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
-    process.once(signal, () => {
-      if (child.exitCode === null && child.signalCode === null) process.kill(-child.pid); // with all its child processes
-      process.kill(process.pid, signal);
-    });
-  }
-  for (const step of FINISHING_STEPS) {
-    keepSharedFiles();
-    child = spawn(step, { shell: true, cwd: root, stdio: ['ignore', 'inherit', 'inherit'], detached: true });
-    const [code] = await once(child, 'exit');
-    if (code !== 0) return console.log(`Finishing the build failed at: ${step}`);
-  }
-  console.log('The build is complete; reload to see the pictures');
-}
 
 function keepSharedFiles() {
   const shared = join(folder, 'sims/shared');

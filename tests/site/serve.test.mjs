@@ -50,3 +50,17 @@ test('an open page still gets the files of its own build, and stopping the serve
   server.kill();
   await once(server, 'close');
 });
+
+test('the background build makes way for another command, and then resumes', { timeout: 60_000 }, async (t) => {
+  const locked = '. tools/say.sh; . tools/lock.sh; lock web';
+  writeFileSync(join(copy, 'tools/build'), `#!/usr/bin/env bash\n${locked}; [ -e copied ] || { echo Linking; sleep 600; }`);
+  const server = spawn(process.execPath, ['tools/serve.mjs', '--illustrate', '--port', '0'], { cwd: copy, stdio: ['ignore', 'pipe', 'inherit'] });
+  t.after(() => server.kill());
+  const lines = [];
+  for await (const line of createInterface(server.stdout)) {
+    lines.push(line);
+    if (line === 'Linking') spawn('bash', ['-c', `${locked}; touch copied`], { cwd: copy, stdio: 'ignore' });
+    if (/is complete|failed/.test(line)) break;
+  }
+  assert.match(lines.join('\n'), /Linking.*Another command needs.*The build is complete/s);
+});
