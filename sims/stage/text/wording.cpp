@@ -1,6 +1,5 @@
 #include "stage/text/wording.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "stage/text/figures.hpp"
@@ -35,7 +34,7 @@ Error key_error(std::string_view key, std::string_view why) {
 }
 
 // Whether `slug` is the form of this glossary term in keys, as "virtual_node" is for "virtual
-// node". Loading a table compares every pair, so this stops at the first difference.
+// node".
 bool has_slug(std::string_view term, std::string_view slug) {
   for (const char expected : slug) {
     if (term.empty()) return false;
@@ -101,9 +100,12 @@ std::optional<Error> StringTable::set(std::string_view key, std::string_view sen
                                                              std::string_view words) {
   std::string_view rest = key.substr(sizeof "term." - 1);
   const std::string_view slug = take_until(rest, '.');
-  for (std::size_t i = 0; i < glossary().size() && (rest.empty() || rest == "means"); ++i) {
+  const std::size_t count = glossary().size();
+  for (std::size_t step = 0; step < count && (rest.empty() || rest == "means"); ++step) {
+    const std::size_t i = (last_term_ + step) % count;
     if (!has_slug(glossary()[i].term, slug)) continue;
-    terms_.resize(glossary().size());
+    last_term_ = i;
+    terms_.resize(count);
     (rest.empty() ? terms_[i].spellings : terms_[i].means) = words;
     return std::nullopt;
   }
@@ -114,9 +116,8 @@ std::optional<Error> StringTable::set(std::string_view key, std::string_view sen
 [[gnu::noinline]] std::optional<Error> StringTable::set_sentence(std::string_view key,
                                                                  std::string_view sentence) {
   const auto error_because = [key](std::string_view why) { return key_error(key, why); };
-  const auto entry = std::find_if(english_.begin(), english_.end(),
-                                  [key](const KeyedSentence& each) { return each.key == key; });
-  if (entry == english_.end()) return error_because("is not a key of this sim's sentences");
+  const KeyedSentence* entry = seek_sentence(key);
+  if (!entry) return error_because("is not a key of this sim's sentences");
   if (!braces_match(sentence)) return error_because("needs one } after each {");
   std::string allowed, name;
   for (std::string_view rest = entry->english; !(name = take_placeholder(rest)).empty();) {
@@ -127,8 +128,17 @@ std::optional<Error> StringTable::set(std::string_view key, std::string_view sen
     return error_because(phrase(
         {"has no value ", shortened(name), "; it has", allowed, allowed.empty() ? " none" : ""}));
   }
-  sentences_[static_cast<std::size_t>(entry - english_.begin())] = sentence;
+  sentences_[last_sentence_] = sentence;
   return std::nullopt;
+}
+
+// Moves last_sentence_ to the sentence with this key, and returns it. Null if there is none.
+const KeyedSentence* StringTable::seek_sentence(std::string_view key) {
+  for (std::size_t step = 0; step < english_.size(); ++step) {
+    if (english_[last_sentence_].key == key) return &english_[last_sentence_];
+    last_sentence_ = (last_sentence_ + 1) % english_.size();
+  }
+  return nullptr;
 }
 
 void StringTable::replace(const char* english, std::string_view sentence) {

@@ -55,6 +55,7 @@ class StringTable {
   const std::vector<Term>& terms() const { return terms_; }
 
  private:
+  const KeyedSentence* seek_sentence(std::string_view key);
   std::optional<Error> set_term(std::string_view key, std::string_view words);
   std::optional<Error> set_sentence(std::string_view key, std::string_view sentence);
 
@@ -62,6 +63,9 @@ class StringTable {
   std::vector<std::string> sentences_;  // the translations, in the same order as english_
   std::string plural_rule_ = "i = 1 and v = 0", decimal_ = ".", thousands_;
   std::vector<Term> terms_;
+  // Translations list their keys in the English order, so each search starts at the last match.
+  std::size_t last_sentence_ = 0;
+  std::size_t last_term_ = 0;
 };
 
 /// Sets the table that every Text reads from, or null for English. Returns the previous one.
