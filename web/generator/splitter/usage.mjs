@@ -23,21 +23,20 @@ const MAX_STORY_TURNS = 200;
 const MOVES_PER_TASK = 5;
 // A whole search for a failing run can take a minute, and most of its runs call the same functions.
 const SEARCH_SLICES = { brief: 2, thorough: 12, toTheEnd: 1000 };
-const BITMAP_BYTES = 4096; // one bit per function, kept in the unused memory at address 0
+const MAX_FUNCTIONS = 32_768; // each has one byte in the unused memory at address 0
 
-/** Instruments the module so that each function sets its bit in the bitmap when it runs. */
+/** Instruments the module so that each function sets its byte when it runs. */
 export function instrument(wat) {
   const { functions } = parseWat(wat);
-  if (functions.length > 8 * BITMAP_BYTES)
-    throw new Error('There are more functions than bits to record them: web/generator/splitter/usage.mjs');
+  if (functions.length > MAX_FUNCTIONS)
+    throw new Error('There are more functions than bytes to record them: web/generator/splitter/usage.mjs');
   const begin = wat.indexOf('\n (func $') + 1;
   return [
     wat.slice(0, begin),
     ...functions.map(({ text }, i) => {
       const lines = text.split('\n');
       const body = lines.findIndex((line, at) => at > 0 && !line.startsWith('  (local '));
-      const [address, bit] = [`(i32.const ${i >> 3})`, `(i32.const ${1 << (i & 7)})`];
-      lines.splice(body, 0, `  (i32.store8 ${address} (i32.or (i32.load8_u ${address}) ${bit}))`);
+      lines.splice(body, 0, `  (i32.store8 (i32.const ${i}) (i32.const 1))`);
       return `${lines.join('\n')}\n`;
     }),
     ')\n',
@@ -85,10 +84,10 @@ async function instantiate({ script, module }, calledSlots) {
     return instance;
   });
   const covered = () => {
-    const bits = new Uint8Array(memory.buffer, 0, BITMAP_BYTES);
-    return new Set(Array.from({ length: 8 * BITMAP_BYTES }, (_, i) => i).filter((i) => bits[i >> 3] & (1 << (i & 7))));
+    const hasRun = new Uint8Array(memory.buffer, 0, MAX_FUNCTIONS);
+    return new Set([...hasRun.keys()].filter((i) => hasRun[i]));
   };
-  return { ...window, covered, clearCoverage: () => new Uint8Array(memory.buffer, 0, BITMAP_BYTES).fill(0) };
+  return { ...window, covered, clearCoverage: () => new Uint8Array(memory.buffer, 0, MAX_FUNCTIONS).fill(0) };
 }
 
 /** Runs in each worker thread. Returns a function that profiles one sim. */
