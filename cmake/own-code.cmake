@@ -31,7 +31,7 @@ if(MICROSIMS_SANITIZE)
   add_compile_options(-fsanitize=address,undefined,fuzzer-no-link -fno-sanitize-recover=all -fno-omit-frame-pointer
                       "-fsanitize-ignorelist=${not_sanitized}")
   if(NOT MICROSIMS_TRACE_COMPARISONS)
-    add_compile_options(-fno-sanitize-coverage=trace-cmp)
+    add_compile_options(-fno-sanitize-coverage=trace-cmp,indirect-calls,stack-depth)
   endif()
   add_link_options(-fsanitize=address,undefined)
   add_compile_definitions(_GLIBCXX_ASSERTIONS)  # checks every index into a container, and every optional
