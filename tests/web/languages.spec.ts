@@ -3,7 +3,7 @@
 import { expect, test, type Frame, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { openDialog, openHelp, openHost, openRecap, openSim, openStory, QUORUM, SIMS, SITE, takeTurn, untilReady } from './sim';
+import { openDialog, openHelp, openHost, openRecap, openSim, openStory, QUORUM, SIMS, slowFor, SITE, takeTurn, untilReady } from './sim';
 
 const read = (path: string) => JSON.parse(readFileSync(join(__dirname, '../..', path), 'utf8'));
 const table = (tag: string, name: string): Record<string, string> => read(`dist/sims/shared/languages/${tag}/${name}.json`);
@@ -166,7 +166,7 @@ for (const id of SIMS) {
     expect([...faults].filter((fault) => !NAMES.test(fault))).toEqual([]);
   });
 
-  test(`${id}: on a phone, no translated label is cut off during the story`, async ({ page }) => {
+  test(`${id}: on a phone, no translated label is cut off during the story`, slowFor(id), async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width: 390, height: 664 });
     const faults = new Set<string>();
@@ -180,7 +180,7 @@ for (const id of SIMS) {
     expect([...faults]).toEqual([]);
   });
 
-  test(`${id}: a link to a moment means the same in every language`, async ({ page }) => {
+  test(`${id}: a link to a moment means the same in every language`, slowFor(id), async ({ page }) => {
     const { link } = read(`sims/${id.replaceAll('-', '_')}/about.json`).runs.at(-1);
     const seen = [];
     for (const tag of ['en', ...TRANSLATED_TAGS]) {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import stage from '../../sims/stage/texts.json';
 import texts from '../../web/page/story/story.texts.json';
 import { centerOf, DEVICES, INTERRUPTIONS, moved, Pointer, type Point } from './pointers';
-import { button, commands, controls, settle, SIMS, slideBy, tabTo, target, widget } from './sim';
+import { button, commands, controls, settle, SIMS, slowFor, slideBy, tabTo, target, widget } from './sim';
 import { commandsOf, pauseAndSettle, playStory, solutionsOf, type Move, type Player } from './solutions';
 
 const BOARDS = SIMS.filter((id) => / has-board\b/.test(readFileSync(join(__dirname, `../../dist/sims/${id}/main.html`), 'utf8')));
@@ -266,8 +266,8 @@ test('some sims are drawn on a board', () => {
 const WAYS = ['mouse', 'touch', 'keyboard'] as const;
 
 for (const [turn, sim] of BOARDS.entries()) {
-  // All sims share the code for gestures, so the ci tier gives each one kind of input, in turn. The release tier adds the others.
-  const tierOf = (index: number) => ({ tag: index === turn % 3 ? [] : ['@thorough'] });
+  // All sims share the code for gestures, so the ci tier gives a sim at most one kind of input, in turn.
+  const tierOf = (index: number) => (index === turn % 3 ? slowFor(sim) : { tag: ['@thorough'] });
 
   for (const [index, device] of DEVICES.entries()) {
     test.describe(() => {
@@ -316,7 +316,7 @@ for (const [turn, sim] of BOARDS.entries()) {
     });
   }
 
-  test(`${sim}: nothing opens or pulses unasked over the board`, async ({ page }) => {
+  test(`${sim}: nothing opens or pulses unasked over the board`, slowFor(sim), async ({ page }) => {
     for (const view of ['1', '0']) {
       await page.goto(`/sims/${sim}/main.html?story=${view}`);
       await page.evaluate(() => microsim.ready);

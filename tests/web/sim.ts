@@ -18,6 +18,9 @@ export const SPECIFIED = {
   'split-brain-scenario': ['partition', 'heal'],
 };
 
+/** For a slow test that every sim gets. The ci tier runs it for the specified five, and the release tier for the rest. */
+export const slowFor = (id: string): { tag: string[] } => ({ tag: id in SPECIFIED ? [] : ['@thorough'] });
+
 export const QUORUM = '/sims/quorum-calculator/main.html';
 
 /** A sim that isn't specified, so its Simulation view has things to try and a row of links. */
