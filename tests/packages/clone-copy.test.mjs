@@ -8,7 +8,10 @@ import { emptyFolder, run } from './folders.mjs';
 
 const SIMS = ['gossip-protocol-spread', 'quorum-calculator'];
 
-const filesIn = (folder) => readdirSync(folder, { recursive: true }).filter((path) => statSync(join(folder, path)).isFile()).sort();
+const filesIn = (folder) =>
+  readdirSync(folder, { recursive: true })
+    .filter((path) => statSync(join(folder, path)).isFile())
+    .sort();
 const timesIn = (folder) => filesIn(folder).map((path) => [path, statSync(join(folder, path)).mtimeMs]);
 const withoutHashes = (text) => text.replace(/\.[0-9a-f]{8}\./g, '.');
 
@@ -24,10 +27,16 @@ for (const extras of [['--answers', '--languages=es', '--offline'], []]) {
 
     run('node', ['web/package/npm/command.mjs', 'copy', theirs, ...options]);
     // The whole site also keeps the gallery's pictures of scenarios there.
-    const names = (folder) => filesIn(folder).filter((path) => !path.includes('/runs/') || path.includes('/story-')).map(withoutHashes).sort();
+    const names = (folder) =>
+      filesIn(folder)
+        .filter((path) => !path.includes('/runs/') || path.includes('/story-'))
+        .map(withoutHashes)
+        .sort();
     assert.deepEqual(names(ours), names(theirs));
     for (const path of filesIn(ours).filter((path) => /(?<!offline)\.html$/.test(path))) {
-      const [ourPage, theirPage] = [ours, theirs].map((folder) => withoutHashes(readFileSync(join(folder, path), 'utf8')));
+      const [ourPage, theirPage] = [ours, theirs].map((folder) =>
+        withoutHashes(readFileSync(join(folder, path), 'utf8')),
+      );
       assert.equal(ourPage, theirPage, path);
     }
 

@@ -18,7 +18,8 @@ function newBook(...options) {
 
 const snapshot = (site) => site.files().map((path) => [path, hashOf(site.read(path))]);
 const hasBackup = (site) => existsSync(join(site.cwd, '.microsims-backup'));
-const saved = (site, report, path) => readFileSync(join(site.cwd, /\.microsims-backup\/[\d-]+/.exec(report)[0], path), 'utf8');
+const saved = (site, report, path) =>
+  readFileSync(join(site.cwd, /\.microsims-backup\/[\d-]+/.exec(report)[0], path), 'utf8');
 
 function changeRecord(site, change) {
   const record = JSON.parse(site.read(RECORD));
@@ -39,7 +40,10 @@ test('an edited file is saved outside the site and named, whether it is replaced
   site.write(LESSON, 'second');
   const second = site.copy('--remove=paxos', '--keep-edits');
   assert.match(second, /removing these files:\n.*paxos\/index\.md/);
-  assert.deepEqual([first, second].map((report) => saved(site, report, LESSON)), ['first', 'second']);
+  assert.deepEqual(
+    [first, second].map((report) => saved(site, report, LESSON)),
+    ['first', 'second'],
+  );
 });
 
 test("nothing changes in a dry run, or if an edit can't be saved", () => {
@@ -65,7 +69,10 @@ test('--keep-edits is remembered, and keeps the old styles that a kept page load
   const edited = `${site.read(LESSON)}Mine`;
   site.write(LESSON, edited);
   site.copy('--keep-edits');
-  assert.match(site.copy('--sims=paxos', '--lessons'), /index\.md \(remove its dead links: \.\.\/quorum-calculator\/index\.html/);
+  assert.match(
+    site.copy('--sims=paxos', '--lessons'),
+    /index\.md \(remove its dead links: \.\.\/quorum-calculator\/index\.html/,
+  );
   assert.deepEqual([site.read(LESSON), site.read(style), hasBackup(site)], [edited, 'old', false]);
   assert.equal(saved(site, site.copy('--no-keep-edits'), LESSON), edited);
   assert.ok(!existsSync(site.at(style)));
@@ -132,7 +139,11 @@ test('wording changes only the page that it concerns, however the file was saved
   const before = new Map(snapshot(site));
   const { simulate_write: label } = json('sims/quorum_calculator/texts.json');
   const wording = `// Ours\r\n{"Quorum Calculator": {\r\n\u00a0"${label}": "Café // </script> $&",\r\n}}`;
-  for (const bytes of [Buffer.from(`\ufeff${wording}`), Buffer.from(`\ufeff${wording}`, 'utf16le'), Buffer.from(wording, 'latin1')]) {
+  for (const bytes of [
+    Buffer.from(`\ufeff${wording}`),
+    Buffer.from(`\ufeff${wording}`, 'utf16le'),
+    Buffer.from(wording, 'latin1'),
+  ]) {
     site.write('wording.json', bytes);
     site.copy();
     const tables = JSON.parse(/id="wording-en">(.*?)<\/script>/.exec(site.read('quorum-calculator/main.html'))[1]);

@@ -15,12 +15,16 @@ const { pack } = await load('web/node/link.ts');
 const engine = await newEngine();
 
 const page = readFileSync('dist/sims/shared/results.html', 'utf8');
-const [lessons, phrases] = ['outlines', 'phrases'].map((id) => JSON.parse(new RegExp(`id="${id}">(.*?)</script>`).exec(page)[1]));
+const [lessons, phrases] = ['outlines', 'phrases'].map((id) =>
+  JSON.parse(new RegExp(`id="${id}">(.*?)</script>`).exec(page)[1]),
+);
 
 const parse = (text) => parseHandIns(text, phrases);
-const worksIn = (text) => parse(text).flatMap(({ sections }) => sections.map((each) => compareWithLesson(each, lessons)));
+const worksIn = (text) =>
+  parse(text).flatMap(({ sections }) => sections.map((each) => compareWithLesson(each, lessons)));
 const outcomesOf = ({ puzzles }) => puzzles.map(({ outcome, replay }) => outcome ?? judge(engine, replay));
-const withoutSpaces = (data) => JSON.parse(JSON.stringify(data, (_, value) => (typeof value === 'string' ? value.replace(/\s/g, '') : value)));
+const withoutSpaces = (data) =>
+  JSON.parse(JSON.stringify(data, (_, value) => (typeof value === 'string' ? value.replace(/\s/g, '') : value)));
 
 const english = recorded('en');
 const [survive, resize] = english.match(/http\S+/g);
@@ -29,30 +33,49 @@ for (const [tag, name] of Object.entries({ en: 'Ada Lovelace', de: 'JÃ¼rgen WeiÃ
   const text = recorded(tag);
 
   test(`${tag}: a hand-in has its name, its verdicts, its answers and its unanswered question`, () => {
-    assert.deepEqual(parse(text).map((each) => [each.name, each.isCutShort]), [[name, false]]);
+    assert.deepEqual(
+      parse(text).map((each) => [each.name, each.isCutShort]),
+      [[name, false]],
+    );
     const [quorum, paxos] = worksIn(text);
     assert.deepEqual([quorum.claimedCount, ...outcomesOf(quorum)], [2, 'solved', 'solved', 'not_listed']);
     assert.equal(outcomesOf(paxos)[0], 'solved');
-    assert.deepEqual(quorum.answers.map(({ question, answer }) => [question[0], !!answer]), [['3', true], ['4', false], ['5', true]]);
+    assert.deepEqual(
+      quorum.answers.map(({ question, answer }) => [question[0], !!answer]),
+      [
+        ['3', true],
+        ['4', false],
+        ['5', true],
+      ],
+    );
     assert.equal(quorum.answers[2].answer, '<img src=x> &amp; N=50\n\n- a list');
   });
 
   test(`${tag}: mail changes nothing but white space`, () => {
     const expected = withoutSpaces(parse(text));
-    for (const [how, mangle] of Object.entries(MANGLERS)) assert.deepEqual({ [how]: withoutSpaces(parse(mangle(text))) }, { [how]: expected });
-    for (let width = 40; width <= 100; width++) assert.deepEqual({ [width]: withoutSpaces(parse(wrap(text, width))) }, { [width]: expected });
+    for (const [how, mangle] of Object.entries(MANGLERS))
+      assert.deepEqual({ [how]: withoutSpaces(parse(mangle(text))) }, { [how]: expected });
+    for (let width = 40; width <= 100; width++)
+      assert.deepEqual({ [width]: withoutSpaces(parse(wrap(text, width))) }, { [width]: expected });
   });
 }
 
 test('hand-ins from different mail programs stay apart, even with nothing between them', () => {
   const mails = Object.values(MANGLERS).map((mangle) => mangle(english));
-  for (const between of ['', '\n', '\n\n----\n']) assert.deepEqual(withoutSpaces(parse(mails.join(between))), withoutSpaces(mails.flatMap(parse)));
+  for (const between of ['', '\n', '\n\n----\n'])
+    assert.deepEqual(withoutSpaces(parse(mails.join(between))), withoutSpaces(mails.flatMap(parse)));
 });
 
 test('the solution of every puzzle in 0.8.0 is solved, and none is without its moves', () => {
   const text = recorded('every-puzzle');
-  const listed = (handIn) => worksIn(handIn).flatMap(outcomesOf).filter((outcome) => outcome !== 'not_listed');
-  assert.deepEqual(listed(quote(wrap(text, 72))), text.match(/http/g).map(() => 'solved'));
+  const listed = (handIn) =>
+    worksIn(handIn)
+      .flatMap(outcomesOf)
+      .filter((outcome) => outcome !== 'not_listed');
+  assert.deepEqual(
+    listed(quote(wrap(text, 72))),
+    text.match(/http/g).map(() => 'solved'),
+  );
   assert.ok(!listed(text.replace(/&do=[^&]*/g, '')).includes('solved'));
 });
 
@@ -69,13 +92,19 @@ test('a false claim is not solved, and a broken link is damaged', () => {
     [survive.replace('anyway=true&node', ''), 'garbled'],
     [survive.replace('w=4@', 'w=4'), 'garbled'],
   ];
-  for (const [link, outcome] of cases) assert.equal(outcomesOf(worksIn(english.replace(survive, link))[0])[0], outcome, link);
+  for (const [link, outcome] of cases)
+    assert.equal(outcomesOf(worksIn(english.replace(survive, link))[0])[0], outcome, link);
   for (let length = 8; length < survive.lastIndexOf(','); length += 23)
-    assert.deepEqual(outcomesOf(worksIn(english.replace(survive, survive.slice(0, length)))[0]), ['cut_short', 'solved', 'not_listed'], `${length}`);
+    assert.deepEqual(
+      outcomesOf(worksIn(english.replace(survive, survive.slice(0, length)))[0]),
+      ['cut_short', 'solved', 'not_listed'],
+      `${length}`,
+    );
 });
 
 test("a program with a bug isn't solved, and neither is the built-in one", () => {
-  const outcomeWith = (program) => outcomesOf(worksIn(recorded('program').replace(/(?<=program=)[^&]*/, program))[0])[0];
+  const outcomeWith = (program) =>
+    outcomesOf(worksIn(recorded('program').replace(/(?<=program=)[^&]*/, program))[0])[0];
   assert.deepEqual([pack('for (;;);'), 'solution', 'abcd.99'].map(outcomeWith), ['has_bug', 'built_in', 'garbled']);
 });
 
@@ -91,21 +120,31 @@ test('a wrapped answer gets its own lines back', () => {
 
 test('part of a hand-in is read as far as it goes', () => {
   const start = english.slice(0, english.indexOf(resize));
-  assert.deepEqual(parse(`${start}\n${quote(english)}`).map((each) => each.isCutShort), [true, false]);
+  assert.deepEqual(
+    parse(`${start}\n${quote(english)}`).map((each) => each.isCutShort),
+    [true, false],
+  );
   assert.deepEqual(outcomesOf(worksIn(wrap(`${survive}\n${resize}`, 72))[0]), ['solved', 'solved', 'not_listed']);
   const [{ answers }] = worksIn(english.replace(/^> /gm, ''));
-  assert.deepEqual(answers.filter(({ answer }) => !answer).map(({ question }) => question[0]), ['4']);
+  assert.deepEqual(
+    answers.filter(({ answer }) => !answer).map(({ question }) => question[0]),
+    ['4'],
+  );
   assert.deepEqual(parse('Hello, see https://school.example/'), []);
 });
 
 test('a sim recognizes a replay link that is cut short, and no whole link', () => {
   const released = survive.split('#')[1];
   const current = `play=1&${released}`;
-  for (let length = 'play=1'.length; length < current.length; length++) assert.ok(isCutShort(current.slice(0, length)), `${length}`);
-  for (let length = released.indexOf('do='); length < released.indexOf('&at='); length++) assert.ok(isCutShort(released.slice(0, length)), `${length}`);
-  for (const whole of [released, current, 'task=survive', 'play=1&do=simulate-write@0&at=4']) assert.ok(!isCutShort(whole), whole);
+  for (let length = 'play=1'.length; length < current.length; length++)
+    assert.ok(isCutShort(current.slice(0, length)), `${length}`);
+  for (let length = released.indexOf('do='); length < released.indexOf('&at='); length++)
+    assert.ok(isCutShort(released.slice(0, length)), `${length}`);
+  for (const whole of [released, current, 'task=survive', 'play=1&do=simulate-write@0&at=4'])
+    assert.ok(!isCutShort(whole), whole);
   for (const { id, puzzles } of lessons) {
     openLink(engine, id, `task=${puzzles[0].id}`);
-    for (const what of ['settings', 'moment']) assert.ok(!isCutShort(JSON.parse(engine.link(what)).query), engine.link(what));
+    for (const what of ['settings', 'moment'])
+      assert.ok(!isCutShort(JSON.parse(engine.link(what)).query), engine.link(what));
   }
 });

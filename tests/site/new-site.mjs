@@ -24,7 +24,10 @@ export function newSite(name = 'docs', mkdocsSettings = undefined) {
       assert.equal(status, 0, stderr);
       return stdout;
     },
-    files: () => readdirSync(at(), { recursive: true }).filter((path) => statSync(at(path)).isFile()).sort(),
+    files: () =>
+      readdirSync(at(), { recursive: true })
+        .filter((path) => statSync(at(path)).isFile())
+        .sort(),
     folders: () => readdirSync(at()).sort(),
     read: (path) => readFileSync(at(path), 'utf8'),
     write(path, content = 'mine') {

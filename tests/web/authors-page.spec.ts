@@ -18,7 +18,9 @@ for (const head of ['<script src="sims/shared/embed.js"></script>', `<html data-
 }
 
 test('data-height wins over the height that a sim asks for', async ({ page, site }) => {
-  await site.open(`${SCRIPT}<iframe src="${QUORUM}" data-height="300"></iframe>${ELEMENT.replace('>', ' data-height="50vh">')}`);
+  await site.open(
+    `${SCRIPT}<iframe src="${QUORUM}" data-height="300"></iframe>${ELEMENT.replace('>', ' data-height="50vh">')}`,
+  );
   const resized = page.locator('iframe[style*="--paper"]');
   await expect(resized).toHaveCount(2);
   expect(await resized.evaluateAll((frames) => frames.map((frame) => frame.clientHeight))).toEqual([300, 400]);

@@ -12,7 +12,9 @@ const recorded = (name: string) => readFileSync(join(ROOT, `tests/released/0.8.0
 const statuses = (page: Page) => page.locator('#checked li').evaluateAll((rows) => rows.map((row) => row.className));
 
 async function check(page: Page, text: string): Promise<void> {
-  await page.getByLabel(site['check.paste']).evaluate((box: HTMLTextAreaElement, text) => void (box.value = text), text);
+  await page
+    .getByLabel(site['check.paste'])
+    .evaluate((box: HTMLTextAreaElement, text) => void (box.value = text), text);
   await button(page, site['check.button']).click();
   await page.locator('#checked[aria-busy=false]').waitFor({ state: 'attached' });
 }
@@ -22,15 +24,38 @@ test.beforeEach(async ({ page }) => {
   await page.getByRole('link', { name: site['check.link'] }).click();
 });
 
-test('hand-ins get their verdicts from this copy alone, and their text stays text', async ({ page, context, baseURL }) => {
+test('hand-ins get their verdicts from this copy alone, and their text stays text', async ({
+  page,
+  context,
+  baseURL,
+}) => {
   const origins = new Set<string>();
   context.on('request', (request) => origins.add(new URL(request.url()).origin));
-  const wrapped = recorded('de').replace(/.{72}(?=.)/g, '$&\n').replace(/^/gm, '> ');
-  await check(page, [wrapped, recorded('en').replace('n=7@', 'n=5@'), recorded('zh').replace(/,w=4@\S*/, '')].join('\n'));
-  await expect(page.locator('#checked li:first-child')).toHaveClass(['solved', 'solved', 'unsolved', 'solved', 'damaged', 'solved']);
+  const wrapped = recorded('de')
+    .replace(/.{72}(?=.)/g, '$&\n')
+    .replace(/^/gm, '> ');
+  await check(
+    page,
+    [wrapped, recorded('en').replace('n=7@', 'n=5@'), recorded('zh').replace(/,w=4@\S*/, '')].join('\n'),
+  );
+  await expect(page.locator('#checked li:first-child')).toHaveClass([
+    'solved',
+    'solved',
+    'unsolved',
+    'solved',
+    'damaged',
+    'solved',
+  ]);
   await expect(page.locator('.tally .unsaved')).toHaveCount(2);
-  await expect(page.locator('.work').first().locator('dd')).toHaveText([/./, site['check.script.unanswered'], /^<img src=x> &amp;/]);
-  for (const origin of await page.locator('#checked a').evaluateAll((links: HTMLAnchorElement[]) => links.map((link) => link.origin))) origins.add(origin);
+  await expect(page.locator('.work').first().locator('dd')).toHaveText([
+    /./,
+    site['check.script.unanswered'],
+    /^<img src=x> &amp;/,
+  ]);
+  for (const origin of await page
+    .locator('#checked a')
+    .evaluateAll((links: HTMLAnchorElement[]) => links.map((link) => link.origin)))
+    origins.add(origin);
   expect([...origins]).toEqual([baseURL]);
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   await page.setViewportSize({ width: 320, height: 600 });
@@ -64,7 +89,10 @@ test('a replay that never ends is stopped, and the next one is checked', async (
       postMessage.call(this, job);
     };
   });
-  await Promise.all([check(page, recorded('en')), page.waitForEvent('console').then(() => page.clock.fastForward(20_000))]);
+  await Promise.all([
+    check(page, recorded('en')),
+    page.waitForEvent('console').then(() => page.clock.fastForward(20_000)),
+  ]);
   expect((await statuses(page)).slice(0, 2)).toEqual(['unchecked', 'solved']);
   await expect(page.locator('.unchecked small')).toHaveText(site['check.script.too_slow']);
 });
