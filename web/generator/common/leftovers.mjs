@@ -12,7 +12,7 @@ export function removeLeftovers(dist, leftOutIds) {
   const folder = join(root, dist);
   if (!existsSync(folder)) return;
   for (const id of leftOutIds) rmSync(join(folder, 'sims', id), { recursive: true, force: true });
-  for (const path of readdirSync(folder, { recursive: true })) {
+  for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
     if (path.includes('.unfinished-')) rmSync(join(folder, path), { force: true });
   }
 }

@@ -20,7 +20,9 @@ export const handInPhrases = () =>
  */
 export function lessonOutline(sim, locale) {
   const outline = outlineOf(sim);
+  /** @param {string} key */
   const titlesOf = (key) => inEveryLanguage(sim.id).map((table) => table[key]);
+  /** @param {string} markdown */
   const withoutEscapes = (markdown) => markdown.replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code));
   // Without its story, as in a quick build, a lesson's tasks have other numbers.
   const tasks = sim.story ? homework(sim, sim.about, locale) : [];

@@ -13,11 +13,12 @@ const MOVES = 4;
 
 /**
  * Throws unless each sim does the same with only its own parts, which are in `folder`, as with the whole module.
- * @type {(script: string, wasm: Uint8Array, folder: string, ids: string[]) => Promise<void>}
+ * @type {(script: string, wasm: BufferSource, folder: string, ids: string[]) => Promise<void>}
  */
 export async function checkParts(script, wasm, folder, ids) {
   const loader = await bundle('web/module/parts.ts', { minify: false, format: 'esm' });
   const { Parts } = await import(`data:text/javascript,${encodeURIComponent(loader)}`);
+  /** @param {string} part */
   const compile = (part) => new WebAssembly.Module(readFileSync(join(folder, `${part}.wasm`)));
   const whole = new WebAssembly.Module(wasm);
   const first = compile(FIRST_PART);
@@ -33,7 +34,12 @@ export async function checkParts(script, wasm, folder, ids) {
   }
 }
 
-/** Follows the first hints of a sim in both views, and hashes everything that it draws and says. */
+/**
+ * Follows the first hints of a sim in both views, and hashes everything that it draws and says.
+ * @param {string} script
+ * @param {string} id
+ * @param {(imports: WebAssembly.Imports) => Promise<WebAssembly.Instance>} instantiate
+ */
 async function hashOfPlay(script, id, instantiate) {
   const hash = createHash('sha1');
   const { engine, open, runFrame } = await windowFactory(script, ({ data }) => hash.update(data))(instantiate);

@@ -22,6 +22,7 @@ import { instrument, measureUsage } from './usage.mjs';
 import { assemble, disassemble, parseWat, readRelocations } from './wat.mjs';
 
 const [, , folder = ''] = process.argv;
+/** @param {string} extension */
 const input = (extension) => join(folder, `microsims.${extension}`);
 if (!existsSync(input('wasm'))) {
   console.error(`There is no ${input('wasm')}. Name the folder of a linked module, such as build/web/web.`);

@@ -17,6 +17,8 @@ import { EXTRAS } from './select.mjs';
  * @property {string[]} remove  likewise
  * @property {boolean} [keepEdits]
  * @property {boolean} isDryRun
+ *
+ * @typedef {'sims' | 'languages' | 'add' | 'remove'} ListOption
  */
 
 const OPTIONS = [
@@ -33,11 +35,12 @@ const OPTIONS = [
 /** @type {(args: string[], known: Known) => Options} */
 export function parseArguments(args, known) {
   const folders = [];
+  /** @type {Omit<Options, 'folder'>} */
   const options = { sims: [], languages: [], extras: [], add: [], remove: [], isDryRun: false };
   for (const rest = [...args]; rest.length; ) {
-    const argument = rest.shift();
+    const argument = /** @type {string} */ (rest.shift());
     const [, list, value = ''] = /^--(sims|languages|add|remove)(?:=(.*))?$/s.exec(argument) ?? [];
-    if (list) options[list].push(...takeList(value, rest));
+    if (list) options[/** @type {ListOption} */ (list)].push(...takeList(value, rest));
     else if (EXTRAS.some((extra) => argument === `--${extra}`)) options.extras.push(argument.slice(2));
     else if (argument === '--keep-edits') options.keepEdits = true;
     else if (argument === '--no-keep-edits') options.keepEdits = false;
@@ -53,6 +56,7 @@ export function parseArguments(args, known) {
   }
   const sims = ['specified', 'all', ...[...known.sims].sort()];
   const anything = [...sims, ...known.languages, ...EXTRAS];
+  /** @type {(kind: string, allowed: string[]) => (typed: string) => string} */
   const resolve = (kind, allowed) => (typed) => {
     const name = findName(typed, allowed, known.titles);
     if (!name) throw unknownName(kind, typed, allowed);
@@ -74,6 +78,7 @@ export function parseArguments(args, known) {
  */
 function takeList(start, rest) {
   let list = start;
+  /** @param {string} next */
   const continuesWith = (next) => !next.startsWith('-') && (!list || list.endsWith(',') || next.startsWith(','));
   while (rest.length && continuesWith(rest[0])) list += rest.shift();
   const names = list.split(',').flatMap((name) => name.trim() || []);
@@ -88,6 +93,7 @@ export const simplified = (name) => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu
  * @type {(typed: string, allowed: string[], titles?: Record<string, string>) => string | undefined}
  */
 export function findName(typed, allowed, titles = {}) {
+  /** @param {string} wanted */
   const find = (wanted) =>
     allowed.find((name) => [name, titles[name] ?? name].map(simplified).includes(simplified(wanted)));
   const folderName = typed.replace(/^(.*[/\\])?(sims|\.)[/\\]|[/\\]main\.html$/g, '');

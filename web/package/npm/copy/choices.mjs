@@ -8,11 +8,14 @@ import { EVERYTHING, EXTRAS, hasSim, SPECIFIED } from './select.mjs';
  * @typedef {Pick<import('./select.mjs').Choices, 'sims' | 'languages' | 'extras'>} Selection
  */
 
-const KINDS = ['sims', 'languages', 'extras'];
 const NOTHING = { sims: [], languages: [], extras: [] };
 
-/** @type {(namesOf: (kind: string) => string[]) => Selection} */
-const selection = (namesOf) => Object.fromEntries(KINDS.map((kind) => [kind, [...new Set(namesOf(kind))]]));
+/** @type {(namesOf: (kind: keyof Selection) => string[]) => Selection} */
+const selection = (namesOf) => ({
+  sims: [...new Set(namesOf('sims'))],
+  languages: [...new Set(namesOf('languages'))],
+  extras: [...new Set(namesOf('extras'))],
+});
 
 /** @type {(options: Options, earlier: Selection | undefined, known: Known) => Selection} */
 export function choose(options, earlier, known) {
@@ -73,6 +76,7 @@ function without(chosen, names, known) {
  * @type {(one: Selection, other: Selection, known: Known) => string[]}
  */
 export function difference(one, other, known) {
+  /** @param {Selection} chosen */
   const namesIn = (chosen) => Object.values(expanded(chosen, known)).flat();
   return namesIn(one).filter((name) => !namesIn(other).includes(name));
 }

@@ -31,7 +31,9 @@ export const parentFolders = (path) => [...path.matchAll(/\//g)].map(({ index })
 export function planCopy(target, files, { earlier, choices }) {
   const hashes = hashesOf(files);
   const ours = new Set(earlier?.files);
+  /** @param {string} path */
   const exists = (path) => lstatSync(join(target, path), { throwIfNoEntry: false });
+  /** @param {string} path */
   const stat = (path) => statSync(join(target, path), { throwIfNoEntry: false });
   // In this order, a file is reported before the paths below it are looked up.
   for (const folder of new Set(['', ...[...files.keys()].flatMap(parentFolders)]))
@@ -42,13 +44,22 @@ export function planCopy(target, files, { earlier, choices }) {
       .map((path) => [path, readFileSync(join(target, path))]),
   );
   const presentHashes = hashesOf(present);
+  /** @param {string} path */
   const differs = (path) => presentHashes[path] !== hashes[path];
   const outdated = [...ours].filter((path) => present.has(path) && differs(path));
   const clashes = [...files.keys()].filter((path) => exists(path) && differs(path) && !outdated.includes(path));
   if (clashes.length) throw clashError(target, clashes);
 
-  const states = new Map(outdated.map((path) => [path, stateOf(path, present.get(path), earlier)]));
-  const mayBeEdited = (path) => ['edited', 'unknown'].includes(states.get(path));
+  if (!earlier) {
+    const writes = new Map([...files].filter(([path]) => differs(path)));
+    return { writes, removals: [], edited: [], unverified: [], kept: [], hashes };
+  }
+
+  /** @param {string} path  an outdated file */
+  const contentOf = (path) => /** @type {Buffer} */ (present.get(path));
+  const states = Object.fromEntries(outdated.map((path) => [path, stateOf(path, contentOf(path), earlier)]));
+  /** @param {string} path */
+  const mayBeEdited = (path) => ['edited', 'unknown'].includes(states[path]);
   const kept = outdated.filter((path) => choices.keepEdits && isLesson(path) && files.has(path) && mayBeEdited(path));
   const obsolete = outdated.filter((path) => !files.has(path));
   const staying = withTheirAssets(kept, obsolete, present);
@@ -56,14 +67,14 @@ export function planCopy(target, files, { earlier, choices }) {
   const leaving = outdated.filter((path) => !staying.has(path));
   const writes = new Map([...files].filter(([path]) => !staying.has(path) && differs(path)));
   for (const path of kept) {
-    const relinked = relinkMissingAssets(present.get(path), files, exists);
-    if (!relinked.equals(present.get(path))) writes.set(path, relinked);
+    const relinked = relinkMissingAssets(contentOf(path), files, exists);
+    if (!relinked.equals(contentOf(path))) writes.set(path, relinked);
   }
   return {
     writes,
     removals: leaving.filter((path) => !files.has(path)),
-    edited: leaving.filter((path) => states.get(path) === 'edited'),
-    unverified: leaving.filter((path) => ['unknown', 'original text'].includes(states.get(path))),
+    edited: leaving.filter((path) => states[path] === 'edited'),
+    unverified: leaving.filter((path) => ['unknown', 'original text'].includes(states[path])),
     kept,
     hashes,
   };
@@ -108,7 +119,7 @@ function withTheirAssets(pages, obsolete, present) {
   const needed = new Set(pages);
   for (const path of needed) {
     for (const asset of assets)
-      if (present.get(path).includes(posix.relative(posix.dirname(path), asset))) needed.add(asset);
+      if (present.get(path)?.includes(posix.relative(posix.dirname(path), asset))) needed.add(asset);
   }
   return needed;
 }
@@ -121,6 +132,7 @@ const HASHED_ASSET = /(shared\/[\w-]+)\.[0-9a-f]{8}(\.js|\.css)\b/g;
  * @type {(page: Buffer, files: Files, exists: (path: string) => unknown) => Buffer}
  */
 function relinkMissingAssets(page, files, exists) {
+  /** @param {string} path */
   const withoutHash = (path) => path.replace(HASHED_ASSET, '$1$2');
   const successors = new Map([...files.keys()].map((path) => [withoutHash(path), path]));
   const relinked = page.toString('latin1').replace(HASHED_ASSET, (path) => {

@@ -70,6 +70,7 @@ function changedChoices({ added, removed, isDryRun }) {
 /** @type {(request: Request, outcome: Outcome) => string[]} */
 function savedFiles({ isDryRun }, { target, backup, plan: { edited, unverified, removals } }) {
   const saved = isDryRun ? 'Would save' : 'Saved';
+  /** @param {string[]} paths */
   const list = (paths) => indented(paths.map((path) => `${join(target, path)} -> ${join(backup, path)}`));
   const replaced = edited.filter((path) => !removals.includes(path));
   const removed = edited.filter((path) => removals.includes(path));

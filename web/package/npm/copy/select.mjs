@@ -43,7 +43,7 @@ export const hasSim = (sims, id) =>
 
 /**
  * The sims in the order of the learning path. A partial copy starts with the textbook's sims, in its order.
- * @type {(contents: Contents, choices: Choices) => Contents['sims']}
+ * @type {<Sim extends { id: string }>(contents: { sims: Sim[] }, choices: Choices) => Sim[]}
  */
 export function chosenSims(contents, { sims }) {
   const chosen = contents.sims.filter(({ id }) => hasSim(sims, id));

@@ -28,6 +28,7 @@ const withAncestors = (folder) =>
 
 /** The nearest project above the folder, or else its parent. @param {string} folder */
 export function projectAbove(folder) {
+  /** @param {string} each */
   const isProject = (each) => [...SETTINGS_FILES, 'package.json', '.git'].some((name) => existsSync(join(each, name)));
   return withAncestors(folder).slice(1).find(isProject) ?? join(folder, '..');
 }
@@ -73,6 +74,7 @@ function readBook(folder) {
   const file = SETTINGS_FILES.map((name) => join(folder, name)).find(existsSync);
   if (!file) return undefined;
   const settings = readFileSync(file, 'utf8').replace(/^\ufeff|[ \t]#.*|["']/g, '');
+  /** @param {string} name */
   const setting = (name) => new RegExp(`^${name} *[:=](.*)`, 'm').exec(settings)?.[1].trim() ?? '';
   return {
     file,

@@ -53,6 +53,7 @@ const misplacedFiles = (folder) =>
  * @param {string} text
  */
 function toStrictJson(text) {
+  /** @type {(match: string, string?: string) => string} */
   const blank = (match, string) => string ?? match.replace(/[^\n]/g, ' ');
   return text
     .replace(/\r\n?/g, '\n')
@@ -60,7 +61,10 @@ function toStrictJson(text) {
     .replace(/("(?:[^"\\\n]|\\.)*")|,(?=\s*\})/g, blank);
 }
 
-/** @param {unknown} value */
+/**
+ * @param {unknown} value
+ * @returns {value is Record<string, unknown>}
+ */
 const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** @type {(text: string, known: Known) => Section[]} */
@@ -73,12 +77,13 @@ function parseSections(text, known) {
   if (repeated) throw new Error(`"${repeated.key}" appears again in line ${repeated.line}; merge the two`);
   return Object.entries(sections).map(([name, table]) => {
     if (!isObject(table)) throw new Error(`"${name}" must be a sim with its texts, as in ${EXAMPLE}`);
-    const [, tag = 'en', id] = /^(?:([^/]+)\/(?=.))?(.*)$/s.exec(name);
+    const [, tag = 'en', id = ''] = /^(?:([^/]+)\/(?=.))?(.*)$/s.exec(name) ?? [];
     const sims = ['all', ...known.sims];
     const sim = findName(id, sims, known.titles);
     if (!sim) throw unknownName('sim', id, sims);
     const language = findName(tag, known.languages);
     if (!language) throw unknownName('language', tag, known.languages);
+    /** @type {Section['entries']} */
     const entries = Object.entries(table).map(([key, sentence]) => {
       if (typeof sentence !== 'string') throw new Error(`"${key}" needs a text in quotation marks`);
       return [key, sentence.normalize()];

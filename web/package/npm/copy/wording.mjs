@@ -28,7 +28,7 @@ export function applyWording(files, sections, { source, ids }) {
     const hasLanguage = language === 'en' || files.has(`shared/languages/${language}/shared.json`);
     const textsBySim = new Map(hasLanguage ? ids.map((id) => [id, readTexts(source, id, language)]) : []);
     const inLanguage = sections.filter((section) => section.language === language);
-    inLanguage.sort((a, b) => (b.sim === 'all') - (a.sim === 'all')); // so that a sim's own section wins
+    inLanguage.sort((a, b) => Number(b.sim === 'all') - Number(a.sim === 'all')); // so that a sim's own section wins
     for (const { name, sim, entries } of inLanguage) {
       const texts = [...textsBySim].flatMap(([id, own]) => (sim === 'all' || sim === id ? own : []));
       if (!texts.length) {
@@ -55,6 +55,7 @@ export function applyWording(files, sections, { source, ids }) {
  * @type {(source: string, id: string, language: string) => Text[]}
  */
 function readTexts(source, id, language) {
+  /** @type {(tag: string, table: string) => Record<string, string>} */
   const read = (tag, table) => {
     const file = join(source, `shared/languages/${tag}/${table}.json`);
     return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
@@ -85,6 +86,7 @@ const asTyped = (text) =>
 function reword(texts, name, sentence) {
   const wanted = asTyped(name);
   const byKey = texts.filter(({ key }) => key === wanted);
+  /** @param {Text} text */
   const readsLikeName = ({ english, current }) => [english, current].map(asTyped).includes(wanted);
   const matches = byKey.length ? byKey : texts.filter(readsLikeName);
   if (!matches.length) return `there is no such text or key.${suggestions(texts, name)}`;
@@ -137,6 +139,7 @@ function outdatedMentions(texts) {
 function addToPages(files, id, language, texts) {
   if (!texts.length) return;
   // With a table in use, the module groups digits only if the table names a separator.
+  /** @type {Record<string, Record<string, string | undefined>>} */
   const tables = { html: {}, shared: language === 'en' ? { '@thousands': ',' } : {} };
   for (const { table, key, english, reworded } of texts) {
     tables[table] = { ...tables[table], [key]: reworded };
