@@ -110,7 +110,9 @@ jobs:
       - name: Publish the packages
         run: |
           if [[ $(gh release view "v$VERSION" --json isDraft --jq .isDraft) == false ]]; then exit; fi
-          if ! gh release create "v$VERSION" built/packages/* --target "$COMMIT" --generate-notes; then
+          notes=--generate-notes # for a release that predates the changelog
+          if .ci/release-notes "$VERSION" >built/notes.md; then notes=--notes-file=built/notes.md; fi
+          if ! gh release create "v$VERSION" built/packages/* --target "$COMMIT" "$notes"; then
             # The token can't create a tag at a commit whose workflows differ from the default branch's.
             echo "::error::If GitHub refused to create the tag, push it and re-run this job: git push origin $COMMIT:refs/tags/v$VERSION"
             exit 1

@@ -82,3 +82,12 @@ test("the newest release's commit is found without a tag, until its pages and it
   release('1.2.0', '1.1.0');
   assert.match(unpublished(''), /^failed.*has another version/);
 });
+
+test("a release's notes are its own entry in the changelog, and an earlier release has none", () => {
+  const cwd = emptyFolder();
+  const notes = (version) => spawnSync(resolve('.ci/release-notes'), [version], { cwd, encoding: 'utf8' });
+  writeFileSync(join(cwd, 'CHANGELOG.md'), '# Changelog\n\n## 1.0.10\n\n### New\n\n- A sim\n\n## 1.0.1\n\nA fix\n');
+  assert.equal(notes('1.0.10').stdout, '### New\n\n- A sim\n');
+  assert.equal(notes('1.0.1').stdout, 'A fix\n');
+  assert.equal(notes('1.0.0').status, 1);
+});

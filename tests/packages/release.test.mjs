@@ -21,12 +21,13 @@ function commit() {
 const release = (version, more) =>
   spawnSync('tools/release', [version], { cwd: tree, encoding: 'utf8', env: { ...process.env, PATH: `${tree}/build:${process.env.PATH}`, ...more } });
 
-run('bash', ['-c', `cp -r --parents package*.json CITATION.cff tools/{release,say.sh,lock.sh} web languages/languages.json shell-html sims/*.json sims/*/*.json tests/released tests/golden/links/example '${tree}'`]);
+run('bash', ['-c', `cp -r --parents package*.json CITATION.cff .ci/release-notes tools/{release,say.sh,lock.sh} web languages/languages.json shell-html sims/*.json sims/*/*.json tests/released tests/golden/links/example '${tree}'`]);
 for (const folder of ['dist', 'node_modules']) symlinkSync(resolve(folder), join(tree, folder));
 for (const program of ['tools/setup', 'tools/build', 'build/cmake']) write(program, '#!/bin/sh\n');
 write('build/native/tests/golden/links/links', '#!/bin/sh\necho "$@"\n[ "$2" != "$BROKEN" ] || echo "?do=lost" >&2\n');
 write('tests/golden/links/programs.mjs', "console.log('links with programs');\n");
 for (const header of ['new/header', 'internal/header', 'partition/ring']) write(`core/${header}.hpp`, '');
+write('CHANGELOG.md', '## 100.0.0\n\nNewer.\n\n## 99.0.0\n\nOlder.\n\n## 98.0.0\n\n');
 git('init', '--quiet');
 git('config', 'user.name', 'test');
 git('config', 'user.email', 'test@localhost');
@@ -38,6 +39,11 @@ test('it refuses a wrong version and uncommitted changes', () => {
   write('notes.txt', 'mine');
   assert.match(release('99.0.0').stderr, /commit or remove.*notes\.txt/s);
   rmSync(join(tree, 'notes.txt'));
+});
+
+test('it refuses a version whose changelog entry is missing or empty', () => {
+  for (const version of ['97.0.0', '98.0.0']) assert.match(release(version).stderr, new RegExp(`CHANGELOG.md has no entry for ${version}`));
+  assert.equal(git('status', '--porcelain') + git('tag'), '');
 });
 
 test('a broken link stops it, and nothing is left behind', () => {
