@@ -40,5 +40,8 @@ export const unquote = (text: string, depth: number): string =>
 /** Mail that turns each line into a paragraph comes back with a blank line after every line. */
 export function singleSpaced(text: string): string {
   const tidy = text.replace(/^[ \t]+$/gm, '');
-  return /.\n./.test(tidy) ? tidy : tidy.replace(/\n+/g, (breaks) => (breaks.length > 2 ? '\n\n' : '\n'));
+  const hasAdjacentLines = /.\n./.test(tidy);
+  if (hasAdjacentLines) return tidy;
+  // Only a longer run of line breaks was a blank line in the original.
+  return tidy.replace(/\n+/g, (breaks) => (breaks.length > 2 ? '\n\n' : '\n'));
 }
