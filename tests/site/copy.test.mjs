@@ -74,6 +74,15 @@ test("it follows a book's settings, and warns about a folder that the book doesn
   assert.match(zensical.copy('--sims=paxos'), /src="sims\//);
 });
 
+test('it warns if a book lacks the Markdown extension that its lessons need', () => {
+  const warns = (settings, ...options) => /Warning: add attr_list/.test(newSite('docs', settings).copy('--dry-run', '--sims=paxos', ...options));
+  assert.ok(warns('site_name: A book', '--lessons'));
+  assert.ok(warns('markdown_extensions:\n  - toc\n#  - attr_list\nextra:\n  generator: false', '--answers'));
+  assert.ok(!warns('site_name: A book'));
+  for (const settings of ['markdown_extensions:\r\n- toc\r\n\r\n- attr_list', 'markdown_extensions: [pymdownx.extra]', 'INHERIT: base.yml'])
+    assert.ok(!warns(settings, '--lessons'), settings);
+});
+
 test('it accepts names as people type them', () => {
   const title = json('sims/coordination_service/texts.json').title;
   const report = newSite().copy('--dry-run', '--sims=Paxos,', `${title},`, 'sims/cap_theorem/', ',quorum-calculator/,', '--languages', 'ES,de-AT');

@@ -71,6 +71,8 @@ export function readRequest(args, known) {
       `Warning: ${folder} is itself a copy of the sims. To change it, run the command with "${join(folder, '..')}".`,
     );
   if (site.warning) warnings.push(site.warning);
+  const hasLessons = choices.extras.includes('lessons') || choices.extras.includes('answers');
+  if (hasLessons && choices.markdown && site.markdownWarning) warnings.push(site.markdownWarning);
   const before = earlier?.choices ?? choices;
   const added = difference(choices, before, known);
   const removed = difference(before, choices, known);

@@ -10,8 +10,14 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path';
  * @property {string} advice  for which pages that holds
  * @property {string} [url]  the folder's public URL, with a trailing slash
  * @property {string} [warning]  why the site won't publish the folder
+ * @property {string} [markdownWarning]  why it won't render the lessons' Markdown correctly
  *
- * @typedef {{ file: string, docs: string, url?: string, hasDirectoryUrls: boolean }} Book  the settings of MkDocs
+ * @typedef {object} Book  the settings of MkDocs
+ * @property {string} file
+ * @property {string} docs
+ * @property {string} [url]
+ * @property {boolean} hasDirectoryUrls
+ * @property {boolean} lacksAttrList
  */
 
 const SETTINGS_FILES = ['zensical.toml', 'properdocs.yml', 'mkdocs.yml', 'mkdocs.yaml'];
@@ -37,7 +43,7 @@ export function projectAbove(folder) {
 export function describeSite(folder) {
   requireFolder(folder);
   const book = findBook(folder);
-  if (book) return describeBook(folder, book);
+  if (book) return { ...describeBook(folder, book), markdownWarning: markdownWarning(book) };
   if (/^(public|static)$/.test(basename(resolve(folder)))) {
     const advice = "Paste an iframe into any page. If your site's URL has a path, put it before /sims/.";
     return { usesMarkdown: false, prefix: '/', advice };
@@ -73,7 +79,7 @@ function findBook(folder) {
 function readBook(folder) {
   const file = SETTINGS_FILES.map((name) => join(folder, name)).find(existsSync);
   if (!file) return undefined;
-  const settings = readFileSync(file, 'utf8').replace(/^\ufeff|[ \t]#.*|["']/g, '');
+  const settings = readFileSync(file, 'utf8').replace(/(^\ufeff?|[ \t])#.*|^\ufeff|["']/gm, '');
   /** @param {string} name */
   const setting = (name) => new RegExp(`^${name} *[:=](.*)`, 'm').exec(settings)?.[1].trim() ?? '';
   return {
@@ -81,7 +87,22 @@ function readBook(folder) {
     docs: join(folder, relative(folder, resolve(folder, setting('docs_dir') || 'docs'))),
     url: /https?:\/\/[^\s\]<>]+/.exec(setting('site_url'))?.[0].replace(/\/*$/, '/'),
     hasDirectoryUrls: !/^(false|no|off)/i.test(setting('use_directory_urls')),
+    lacksAttrList: lacksAttrList(file, settings),
   };
+}
+
+/** @type {(file: string, settings: string) => boolean} */
+function lacksAttrList(file, settings) {
+  // Zensical's defaults or an inherited file may turn it on.
+  if (file.endsWith('.toml') || /^INHERIT *:/m.test(settings)) return false;
+  const extensions = settings.split(/^(?=\w)/m).find((section) => section.startsWith('markdown_extensions')) ?? '';
+  return !/\b(attr_list|extra)\b/.test(extensions); // "extra" is a bundle that includes it
+}
+
+/** @type {(book: Book) => string | undefined} */
+function markdownWarning(book) {
+  if (!book.lacksAttrList) return undefined;
+  return `Warning: add attr_list to markdown_extensions in ${book.file}. Without it, the lessons show text such as "{ .md-button }", and links to their sections may break.`;
 }
 
 /** @type {(folder: string, book: Book) => Site} */
