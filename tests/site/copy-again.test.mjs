@@ -11,7 +11,7 @@ import { newSite } from './new-site.mjs';
 const LESSON = 'paxos/index.md';
 
 function newBook(...options) {
-  const site = newSite('docs', '');
+  const site = newSite('docs', 'markdown_extensions: [attr_list]');
   site.copy('--sims=paxos,quorum-calculator', '--lessons', ...options);
   return site;
 }
