@@ -43,12 +43,12 @@ const code = await bundle('web/module/parts.ts', { minify: false, format: 'esm' 
 const { Parts } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
 
 const ids = SIM_IDS;
+const wholeModule = new WebAssembly.Module(readFileSync(join(folder, 'microsims.wasm')));
 
 /** A page with the whole module; `pictures` gets a hash of each picture. */
 async function wholePage() {
   const pictures = [];
-  const module = new WebAssembly.Module(readFileSync(join(folder, 'microsims.wasm')));
-  return { pictures, ...(await windowFactory(script, noteIn(pictures))((imports) => WebAssembly.instantiate(module, imports))) };
+  return { pictures, ...(await windowFactory(script, noteIn(pictures))((imports) => WebAssembly.instantiate(wholeModule, imports))) };
 }
 
 const noteIn = (pictures) => ({ data, width, height }) =>

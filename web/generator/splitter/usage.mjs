@@ -13,11 +13,8 @@ import { windowFactory } from '../engine/window.mjs';
 // The window sizes to profile, in CSS pixels.
 const WIDTHS = [366, 736, 950, 296, 1100];
 const HEIGHTS = [220, 280, 380, 500];
-const STORY_SIZES = [
-  { width: 296, height: 220 },
-  { width: 366, height: 280 },
-  { width: 950, height: 500 },
-];
+const PHONE = { width: 366, height: 280 };
+const LAPTOP = { width: 950, height: 500 };
 const HINTS_TO_FOLLOW = 30;
 const MAX_STORY_TURNS = 200;
 const MOVES_PER_TASK = 5;
@@ -114,20 +111,16 @@ export const createProfiler = (shared) => async (id) => {
     open(id, { settings });
     showPage(engine, runFrame);
   }
-  for (const size of STORY_SIZES.slice(1))
+  for (const size of [PHONE, LAPTOP])
     for (const story of [false, true]) playFirstMoves(engine, runFrame, () => open(id, { ...size, story }));
   const moves = covered();
 
-  for (const settings of settingsToTry(controls)) open(id, { settings });
-  // Scenes draw callouts and details only where they have room.
-  for (const size of STORY_SIZES) {
-    open(id, { ...size, story: true });
-    playStory(engine, runFrame);
-  }
-  for (const width of WIDTHS.slice(0, 2)) {
-    open(id, { width });
-    play(engine, runFrame, width);
-  }
+  // One pass is enough from here on, because the last parts also get whatever the sim could call (completeParts).
+  for (const settings of singleSettings(controls.filter((control) => !isOfScene(control)))) open(id, { settings });
+  open(id, { ...LAPTOP, story: true }); // scenes draw callouts and details only where they have room
+  playStory(engine, runFrame);
+  open(id, { width: WIDTHS[0] });
+  play(engine, runFrame, WIDTHS[0]);
   playPrograms(engine, runFrame, () => open(id));
   // Scenarios reach rare cases, and most visitors start with one.
   for (const { link } of loadAbout(id).runs) {
@@ -167,16 +160,24 @@ function profileTranslated({ engine, open, runFrame, covered, clearCoverage }, t
   return { first, tables, all: new Set([...first, ...covered()]) };
 }
 
+const setting = (control, value) => [control.id, `${value}`];
+const isSettable = ({ value }) => value !== undefined;
+
+/** Lists of one URL setting each. Each control gets each of its sample values and an invalid one. */
+const singleSettings = (controls) =>
+  controls
+    .filter(isSettable)
+    .flatMap((control) => [...sampleValues(control), 'x'].map((value) => [setting(control, value)]));
+
 /**
- * Lists of URL settings to try. Each control gets each of its sample values and an invalid one. Each option of a choice
- * is also combined with the other controls at their maximum, midpoint and minimum.
+ * Lists of URL settings to try: the single ones, and each option of a choice combined with the other controls at their
+ * maximum, midpoint and minimum.
  */
 function settingsToTry(controls) {
-  const setting = (control, value) => [control.id, `${value}`];
-  const settable = controls.filter(({ value }) => value !== undefined);
+  const settable = controls.filter(isSettable);
   const choices = settable.filter(({ options }) => options);
   return [
-    ...settable.flatMap((control) => [...sampleValues(control), 'x'].map((value) => [setting(control, value)])),
+    ...singleSettings(controls),
     ...[0, 1, 2].flatMap((sampleIndex) => {
       const others = settable.map((control) =>
         setting(control, sampleValues(control)[sampleIndex % sampleValues(control).length]),
