@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 
 #include "stage/diagrams/axis.hpp"
 #include "stage/diagrams/colors.hpp"
@@ -24,11 +25,20 @@ bool is_heartbeat_kind(const std::vector<MessageKind>& kinds, const Message& mes
   return message.kind < kinds.size() && is_heartbeat(kinds[message.kind]);
 }
 
+// The messages since the model last started over. Earlier ones belong to other nodes or settings, and
+// would be misread under the current ones.
+std::span<const Message> current_messages(const Model& model, const Record& record) {
+  std::span<const Message> messages = record.messages();
+  while (!messages.empty() && messages.front().number <= model.record().last_hidden_message())
+    messages = messages.subspan(1);
+  return messages;
+}
+
 // The latest messages sent by `until`, newest first. Heartbeats count only if nothing else
 // has been sent.
 std::vector<const Message*> latest_messages(const Session& session, Microseconds until,
                                             std::size_t limit) {
-  const std::vector<Message>& messages = session.timeline().record().messages();
+  const auto messages = current_messages(session.model(), session.timeline().record());
   const std::vector<MessageKind> kinds = session.model().message_kinds();
   std::vector<const Message*> latest;
   for (const bool heartbeats : {false, true}) {
@@ -185,7 +195,7 @@ void draw_message_line(const Canvas& canvas, const MessageLine& line, const Mess
 
 // The message whose line is closest to the pointer, if it is within `max_distance` pixels.
 const Message* hovered_message(const Canvas& canvas, const SpaceTime& view, const KnownRun& run,
-                               const std::vector<Message>& messages, Milliseconds end,
+                               std::span<const Message> messages, Milliseconds end,
                                float max_distance, bool in_flight_only) {
   const Message* nearest = nullptr;
   for (const Message& message : messages) {
@@ -350,6 +360,8 @@ void draw_latest_events(const Canvas& canvas, const Session& session, const Box&
                 static_cast<float>(canvas.wrap_lines(words, column.width, TextSize::small).size());
     if (room < 8) break;
     events.insert(events.begin(), std::move(words));
+    // Anything earlier may be from before the model started over.
+    if (mark.command && session.model().record().last_hidden_message() > 0) break;
   }
   for (const std::string& words : events) {
     y += 8 + canvas.paragraph({column.center().x, y}, column.width, words,
@@ -375,6 +387,16 @@ TextSize lane_name_size(const Box& box) {
   return is_roomy(box) ? TextSize::medium_strong : TextSize::small_strong;
 }
 
+// An idle model's clock stands still, so a crash and a restart by hand can be at the same instant.
+void draw_instant_outage(const Canvas& canvas, const SpaceTime& view, ImVec2 at, Text label) {
+  const ImU32 red = canvas.theme().red.text;
+  canvas.rounded({at.x, at.y - 8, 12, 16}, faded(red, 0.3f), 4);
+  const float width = canvas.text_width(label, TextSize::small);
+  const Box words{std::min(at.x + 6, view.plot.right() - width), at.y - label_height - 7, width,
+                  label_height};
+  if (canvas.is_free(words)) canvas.text(words.left_middle(), label, {TextSize::small, red});
+}
+
 // Draws each lane with its name, and shades it while its node is down.
 void draw_lanes(const Canvas& canvas, const Session& session, const SpaceTime& view,
                 const Box& box) {
@@ -390,6 +412,8 @@ void draw_lanes(const Canvas& canvas, const Session& session, const SpaceTime& v
       const float left = std::max(view.plot.x, view.time.x(outage.from));
       const float right =
           std::min(view.plot.right(), view.time.x(outage.to.value_or(view.time.to)));
+      if (outage.to == outage.from && right >= left)
+        draw_instant_outage(canvas, view, {left, y}, label);
       if (right <= left) continue;
       const Box band{left, y - 8, right - left, 16};
       canvas.rounded(band, mixed(theme.region, theme.red.fill, 0.18f),
@@ -403,7 +427,7 @@ void draw_lanes(const Canvas& canvas, const Session& session, const SpaceTime& v
 // The lines that labels must keep clear of.
 std::vector<MessageLine> unfolded_lines(const SpaceTime& view, const KnownRun& run) {
   std::vector<MessageLine> lines;
-  for (const Message& message : run.record.messages()) {
+  for (const Message& message : current_messages(run.model, run.record)) {
     if (run.is_folded(message)) continue;
     if (const auto line = message_line_at(view, message, run.end)) lines.push_back(*line);
   }
@@ -455,21 +479,9 @@ void draw_remaining_path(const Canvas& canvas, const SpaceTime& view, const Mess
   draw_arrowhead(canvas, line.to, to, color);
 }
 
-// A faint line toward the receiver, with no ending, since the message neither arrived nor failed.
-void draw_discarded_line(const Canvas& canvas, const SpaceTime& view, const MessageLine& line,
-                         const Message& message, const Hue& hue) {
-  const ImVec2 to{view.time.x(message.due), view.y(message.to).value_or(line.to.y)};
-  const ImU32 color = faded(stroke_color(canvas.theme(), hue), future_opacity);
-  canvas.draw_list().AddLine(line.from, line.to, color,
-                             canvas.is_highlighted(message.number) ? 3.5f : 1.5f);
-  draw_dashes(canvas,
-              {line.to, clip_line_at({line.number, line.to, to, line.end}, view.plot.right())},
-              color, 1.5f, 3);
-}
-
 void draw_message_lines(Canvas& canvas, const SpaceTime& view, const KnownRun& run) {
   handle_line_click(canvas, view, run);
-  const std::vector<Message>& messages = run.record.messages();
+  const auto messages = current_messages(run.model, run.record);
   const float now_x = view.time.x(run.now);
   for (const Message& message : messages) {
     const auto line = message_line_at(view, message, run.end);
@@ -483,12 +495,8 @@ void draw_message_lines(Canvas& canvas, const SpaceTime& view, const KnownRun& r
                                  faded(stroke_color(canvas.theme(), style.hue), future_opacity),
                                  1.5f);
     } else if (was_discarded(run.record, message)) {
-      if (message.ended <= run.now) {
-        draw_discarded_line(canvas, view, *line, message, style.hue);
-      } else {
-        draw_message_line(canvas, {line->number, line->from, line->to, MessageLine::End::open},
-                          message, style, now_x);
-      }
+      draw_message_line(canvas, {line->number, line->from, line->to, MessageLine::End::open},
+                        message, style, now_x);
     } else {
       draw_remaining_path(canvas, view, *line, message, style.hue);
       draw_message_line(canvas, *line, message, style, now_x);
@@ -556,12 +564,13 @@ std::vector<Tick> time_axis_ticks(const Record& record, const TimeScale& window)
 TimeScale visible_time_window(const Session& session, float left, float width) {
   const Record& record = session.timeline().record();
   const Microseconds now = session.timeline().now();
-  if (record.messages().empty())
+  const auto messages = current_messages(session.model(), record);
+  if (messages.empty())
     return {session.timeline().now(), session.timeline().now() + 1s, left, width};
   const std::size_t limit = width >= 520 ? 24 : 14;
   // Before the first message, look ahead to it.
   std::vector<const Message*> latest =
-      latest_messages(session, std::max(now, record.messages().front().sent), limit + 1);
+      latest_messages(session, std::max(now, messages.front().sent), limit + 1);
   const Microseconds latency = typical_latency(latest);
   latest.resize(count_in_exchanges(record, latest, latency, limit));
 
@@ -675,7 +684,8 @@ std::optional<MessageLine> message_line_at(const SpaceTime& view, const Message&
 void draw_space_time(Canvas& canvas, const Session& session, const Box& box) {
   const Theme& theme = canvas.theme();
   const Timeline& timeline = session.timeline();
-  if (timeline.record().messages().empty() || has_merged_lanes(session.model()))
+  if (current_messages(session.model(), timeline.record()).empty() ||
+      has_merged_lanes(session.model()))
     return draw_latest_events(canvas, session, box);
   const SpaceTime view = lay_out_space_time(canvas, session, box);
   if (view.heading.height > 0) {
