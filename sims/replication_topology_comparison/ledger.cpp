@@ -157,6 +157,16 @@ bool Ledger::is_behind(NodeId node) const {
   return clusters_.up(node) && std::any_of(entries_.begin(), entries_.end(), is_lacking);
 }
 
+bool Ledger::has_diverged() const {
+  if (clusters_.moving(topology_)) return false;
+  for (const NodeId a : World::all) {
+    for (NodeId b = 0; b < a; ++b) {
+      if (clusters_.up(a) && clusters_.up(b) && balance(a) != balance(b)) return true;
+    }
+  }
+  return false;
+}
+
 bool Ledger::is_unanswered() const {
   const auto& writes = database_.writes();
   return !writes.empty() && writes.back().acknowledged_at > clusters_.now() &&

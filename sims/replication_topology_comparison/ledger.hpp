@@ -46,6 +46,8 @@ class Ledger {
   bool has_latest(NodeId node) const;
   /// Whether the node is up but lacks a deposit that the database has kept.
   bool is_behind(NodeId node) const;
+  /// Whether the live nodes' balances differ, although the database has nothing left to do.
+  bool has_diverged() const;
   /// Whether the last write is unacknowledged, although the database has nothing left to do.
   bool is_unanswered() const;
   /// Whether the last write's own messages brought it to this node, and it isn't unanswered.

@@ -26,20 +26,15 @@ bool has_orphaned_replica(const Clusters& clusters) {
   });
 }
 
-Text effect_of_crashes(const Clusters& clusters, Topology topology) {
-  if (topology == Topology::leaderless) return texts::no_failover_leaderless;
-  if (topology == Topology::single_leader) return clusters.failover() ? texts::now_leads : Text{};
-  return texts::leaders_left[clusters.up(Clusters::leaders[0]) + clusters.up(Clusters::leaders[1])];
-}
-
-std::string news_of_crashes(const Clusters& clusters, Topology topology) {
-  std::vector<int> down;
-  for (const NodeId node : World::all) {
-    if (!clusters.up(node)) down.push_back(static_cast<int>(node) + 1);
-  }
+// A node crashes in all three panels, so this covers them all, whichever is highlighted.
+std::string news_of_crashes(const Clusters& clusters, std::size_t w) {
+  const NodeId leader = clusters.single().leader();
+  if (!clusters.up(leader)) return texts::leader_missing;
+  const int leaders = clusters.up(Clusters::leaders[0]) + clusters.up(Clusters::leaders[1]);
+  const std::size_t live = clusters.leaderless().live();
   return joined(
-      fill(texts::nodes_down, {{"count", down.size()}, {"numbers", list_of_numbers(down)}}),
-      fill(effect_of_crashes(clusters, topology), {{"node", clusters.single().leader() + 1}}));
+      fill(texts::leaders_up, {{"node", leader + 1}, {"count", leaders}}),
+      fill(live < w ? texts::quorum_lost : texts::quorum_left, {{"w", w}, {"count", live}}));
 }
 
 }  // namespace
@@ -99,8 +94,10 @@ bool ReplicationTopologyComparison::is_healthy() const {
   const bool is_unaffected =
       kind == TopologyOutcome::replicated || kind >= TopologyOutcome::ordered;
   const bool follows_crash = last_command(record_, "topology").starts_with("node-");
-  if (protocol_.deposits(topology_).empty() || (follows_crash && is_unaffected))
-    return news_of_crashes(protocol_, topology_);
+  const bool has_lost_quorum =
+      command.starts_with("node-") && protocol_.leaderless().live() < rules_.w;
+  if (protocol_.deposits(topology_).empty() || (follows_crash && is_unaffected) || has_lost_quorum)
+    return news_of_crashes(protocol_, rules_.w);
   return news_of_write(topology_);
 }
 
@@ -119,7 +116,9 @@ std::string ReplicationTopologyComparison::news_of_race() const {
   const TopologyOutcome::Kind kind = outcome(Topology::leaderless).kind;
   if (outcome(Topology::single_leader).kind == TopologyOutcome::ordered &&
       outcome(Topology::multi_leader).kind == kind) {
-    if (kind == TopologyOutcome::merged) return texts::all_kept_both;
+    // The tour ends here, and nothing in the picture says that nodes can crash.
+    if (kind == TopologyOutcome::merged)
+      return protocol_.has_had_crash() ? texts::all_kept_both : texts::merged_try_crash;
     if (kind == TopologyOutcome::overwritten) return texts::only_single_kept;
   }
   return news_of_write(topology_);

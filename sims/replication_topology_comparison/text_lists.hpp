@@ -19,7 +19,6 @@ constexpr Text descriptions[] = {idle_single, idle_multi, idle_leaderless};
 constexpr Text flows[] = {flow_single, flow_multi, flow_leaderless};
 constexpr Text waited_for_replicas[] = {waited_for_none, waited_for_one, waited_for_all};
 /// Indexed by the number of Multi-Leader's leaders that are up.
-constexpr Text leaders_left[] = {no_leader_left, one_leader_left, both_leaders_left};
 /// These two follow the order of Clusters::Rejection, without `none`.
 constexpr Named rejection_marks[] = {
     {"cut-off", mark_cut_off}, {"no-response", mark_no_response}, {"not-leader", mark_not_leader}};

@@ -41,11 +41,11 @@ Server Diagram::server_for(NodeId node) const {
                 .radius = radius_,
                 .number = number_text(node + 1),
                 .name = style_.is_large ? node_name(node) : "",
-                .color = role == Role::leader ? Color::lead
-                         : role == Role::peer ? Color::peer
-                                              : Color::idle,
+                .color = Color::idle,
                 .health = clusters_.up(node) ? Health::up : Health::down,
                 .has_crown = role == Role::leader};
+  if (role == Role::leader) server.color = Color::lead;
+  if (role == Role::peer) server.color = Color::peer;
   server.group = id_of(topology_);
   // A node with two versions has no one balance.
   if (!clusters_.siblings(topology_, node).empty()) {
@@ -69,6 +69,8 @@ void Diagram::draw_write_wires() const {
   for (const std::size_t write : clusters_.recent_writes(topology_, style_.shows_whose)) {
     const std::size_t client = clusters_.deposits(topology_)[write - 1].client;
     for (const NodeId node : clusters_.receivers(topology_, write)) {
+      // A panel's arrows don't fade, so one to a deposed leader would look current.
+      if (!style_.is_large && database_.role(node) == Role::replica) continue;
       bool is_past = false;
       for (const Message& message : model_.record().messages()) {
         if (message.from == client_lane && message.to == Clusters::lane(topology_, node))

@@ -30,6 +30,7 @@ struct SeenPanel {
   int ticks = 0;
   bool has_two_versions = false;
   bool says_no_ack = false;
+  bool says_diverged = false;
 };
 
 ImU32 piece_fill(cast::Color color) {
@@ -128,6 +129,8 @@ class AuditedFigure : public play::Figure {
   // A red label gives what is missing first. Any other amount is the total.
   void read_foot(const Canvas::OccupiedArea& text, SeenPanel& panel) {
     panel.says_no_ack |= text.words == texts::fate_unanswered.view();
+    panel.says_diverged |=
+        text.words == texts::sum_differs.view() || text.words == texts::sum_differs_short.view();
     std::vector<int> amounts = play::whole_numbers_in(text.words);
     if (text.words.find('$') == std::string::npos) return;
     if (is_written_on(text.box, cast::Color::bad)) {
@@ -157,6 +160,10 @@ class AuditedFigure : public play::Figure {
     if (session().model().moving() || deposited == 0) return;
     REQUIRE(panel.balances.size() == 5 - down_.size());
     if (panel.says_no_ack) REQUIRE(panel.ticks == 0);
+    if (panel.says_diverged) {
+      REQUIRE(std::ranges::min(panel.balances) < std::ranges::max(panel.balances));
+      return;
+    }
     // A Multi-Leader replica falls behind while its leader is down.
     if (&panel == &panels_[1] && panel.leaders.size() < 2) {
       if (panel.leaders.empty()) return;
@@ -226,7 +233,7 @@ TEST_CASE("Topology's tour ends with every deposit kept, and the panels stay equ
   AuditedFigure figure{"?w=4&link=60&topology=multi-leader"};
   figure.use("simulate-write");
   CHECK(figure.follow_tour().size() == 3);
-  CHECK(figure.says(texts::all_kept_both));
+  CHECK(figure.says(texts::merged_try_crash));
   CHECK(figure.balances() == PerPanel{300, 300, 300});
   figure.use("write-all,write-all,write-all");
   figure.settle();
@@ -281,4 +288,15 @@ TEST_CASE("Concurrent writes have two clients in two colors in each panel",
     CHECK(figure.color_at({place.x, under_names}) == piece_fill(cast::Color::write));
     CHECK(figure.color_at({place.right(), under_names}) == piece_fill(cast::Color::conflict));
   }
+}
+
+TEST_CASE("A panel whose nodes lack different amounts names none of them",
+          "[replication-topology-comparison]") {
+  AuditedFigure figure;
+  for (const char* move :
+       {"concurrent-all", "node-1=false", "write-all", "node-3=false,write-all"}) {
+    figure.use(move);
+    figure.settle();
+  }
+  CHECK(figure.panel(Topology::multi_leader).says_diverged);
 }

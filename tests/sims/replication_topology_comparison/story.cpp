@@ -314,16 +314,17 @@ TEST_CASE("The status line follows writes and crashes in each topology",
   status_after("...", texts::waited_for_none, {{"time", ms_text(10)}});
   status_after("topology=multi-leader simulate-write ...", texts::waited_locally);
   status_after("topology=leaderless simulate-write ...", texts::quorum_then_synced, {{"w", 3}});
-  status_after("node-1=false ...", texts::no_failover_leaderless);
+  status_after("node-1=false ...", texts::quorum_left);
 
   session.reset();
   status_after("topology=single-leader node-1=false", texts::leader_missing);
-  status_after("...", texts::now_leads, {{"node", 2}});
+  status_after("...", texts::leaders_up, {{"node", 2}});
   status_after("simulate-write ...", texts::leader_is_farther);
-  status_after("topology=multi-leader", texts::one_leader_left);
-  status_after("node-3=false", texts::no_leader_left);
-  status_after("topology=leaderless", texts::no_failover_leaderless);
-  status_after("node-2=false node-4=false node-5=false", texts::all_down);
+  status_after("topology=multi-leader", texts::leaders_up, {{"count", 1}});
+  status_after("node-3=false", texts::leaders_up, {{"count", 0}});
+  status_after("topology=leaderless", texts::quorum_left);
+  status_after("topology=single-leader node-4=false", texts::quorum_lost, {{"w", 3}, {"count", 2}});
+  status_after("node-2=false node-5=false", texts::all_down);
 }
 
 TEST_CASE("A comparison gives Multi-Leader the wait that its rating counts",
