@@ -35,7 +35,8 @@ Idea QuorumCalculator::next_idea() const {
 }
 
 std::string QuorumCalculator::status() const {
-  const auto &write = store_.last_write(), &read = store_.last_read();
+  const auto& write = store_.last_write();
+  const auto& read = store_.last_read();
   const std::string price = price_of(store_.latest());
   const int sum = quorum_.w + quorum_.r;
   if (refused_) return refused_->is_write ? texts::write_refused : texts::read_refused;
@@ -46,10 +47,14 @@ std::string QuorumCalculator::status() const {
   if (read && !read->over) return fill(texts::read_goes, {{"r", read->needed}});
   if (read) return status_after(*read);
   if (!write) {
-    const Text news = down() > 0              ? texts::replicas_down
-                      : was_reset_            ? texts::new_store
-                      : !quorum_.consistent() ? texts::can_miss
-                                              : texts::opening;
+    Text news = texts::opening;
+    if (down() > 0) {
+      news = texts::replicas_down;
+    } else if (was_reset_) {
+      news = texts::new_store;
+    } else if (!quorum_.consistent()) {
+      news = texts::can_miss;
+    }
     return fill(news, {{"n", quorum_.n}, {"price", price}, {"down", down()}, {"sum", sum}});
   }
   if (!write->over) return fill(texts::write_goes, {{"price", price}, {"w", write->needed}});
@@ -62,13 +67,18 @@ std::string QuorumCalculator::status() const {
   }
   if (write->needed != quorum_.w)
     return fill(texts::next_write, {{"w", quorum_.w}, {"earlier", write->needed}});
-  const int late = store_.late(), missed = static_cast<int>(store_.missed().size());
+  const int late = store_.late();
+  const int missed = static_cast<int>(store_.missed().size());
   const bool only_quorum_has_it = quorum_.w + missed + down() >= quorum_.n;
   const bool is_late_for_the_rest = only_quorum_has_it && late > 0 && quorum_.w + late == quorum_.n;
-  const Text news = missed >= quorum_.r    ? texts::written_can_miss
-                    : is_late_for_the_rest ? texts::written_some
-                    : missed > 0           ? texts::written_not_all
-                                           : texts::written_all;
+  Text news = texts::written_all;
+  if (missed >= quorum_.r) {
+    news = texts::written_can_miss;
+  } else if (is_late_for_the_rest) {
+    news = texts::written_some;
+  } else if (missed > 0) {
+    news = texts::written_not_all;
+  }
   return fill(
       news,
       {{"w", quorum_.w}, {"r", quorum_.r}, {"price", price}, {"late", late}, {"missed", missed}});

@@ -135,10 +135,15 @@ struct Replicas {
             .is_owner_tappable = board.offers(read) || !board.allows(deliver_to(node))};
   }
 
+  Health health_of(int node) const {
+    if (!store.up(node)) return Health::down;
+    if (board.has_layout(Layout::office)) return Health::up;
+    const auto& write = store.last_write();
+    return write && write->succeeded && !has_write(node) ? Health::behind : Health::up;
+  }
+
   void draw_replica(int node) const {
     const bool has_price = board.shows(Part::prices);
-    const bool is_behind = !board.has_layout(Layout::office) && store.last_write() &&
-                           store.last_write()->succeeded && !has_write(node);
     const Chips chips = chips_of(node);
     const Hue hue = hue_of(node);
     if (has_halos) draw_halo(node);
@@ -150,9 +155,7 @@ struct Replicas {
                             .value = has_price ? price_of(store.version(node)) : "",
                             .detail = fill(texts::version, {{"version", store.version(node)}}),
                             .color = color_of(node),
-                            .health = !store.up(node) ? Health::down
-                                      : is_behind     ? Health::behind
-                                                      : Health::up,
+                            .health = health_of(node),
                             .chips = chips,
                             .hue = &hue});
     // A replica without an action of its own takes the envelope that waits for it.
