@@ -69,13 +69,16 @@ void Retries::declare() {
 }
 
 void Retries::start_order() {
+  const bool was_unfinished = status() == Status::waiting;
   start_over();
+  follows_unfinished_order_ = was_unfinished;
   ++orders_;
   act([this] { protocol_.pay(item_ != Item::none); });
 }
 
 void Retries::start_over() {
   is_by_hand_ = false;
+  follows_unfinished_order_ = false;
   stops_.clear();
   act([this] {
     retries::Settings settings = protocol_.settings();

@@ -117,6 +117,7 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   Dedupe dedupe_ = Dedupe::none;
   Item item_ = Item::none;
   int orders_ = 0;
+  bool follows_unfinished_order_ = false;
   bool has_unique_key_ = true;
   struct Stop {
     Time at = 0;

@@ -39,6 +39,10 @@ Text Retries::progress() const {
 }
 
 StatusLine Retries::status_line() const {
+  if (follows_unfinished_order_) {
+    if (moving()) return {.news = joined(texts::new_order, progress())};
+    return {.news = joined(texts::new_order, finding()), .control = "pay"};
+  }
   if (moving()) return {.news = progress()};
   if (!progress().empty()) return {.news = joined(finding(), progress()), .control = "deliver"};
   return {.news = status() ? finding() : fill(texts::ready, {{"price", dollars(price)}}),

@@ -4,7 +4,10 @@
 
 #include "../play.hpp"
 #include "../sanitized.hpp"
+#include "../task_walk.hpp"
 #include "retries_and_idempotency/view_experiment.hpp"
+#include "stage/scene/space_time.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims::retries_sim {
 namespace {
@@ -89,6 +92,24 @@ TEST_CASE("Retries: the experiment's headline holds at the ends of both sliders"
       if (MICROSIMS_SANITIZED) return;
     }
   }
+}
+
+TEST_CASE("Retries: paying during an order starts a new one, and Messages shows only that",
+          "[retries-and-idempotency]") {
+  Session session{*find_sim("retries-and-idempotency"), 1};
+  play::moves(session, "deliver ...");
+  const Milliseconds paid_at = session.model().now();
+  play::moves(session, "pay ...");
+  CHECK(session.model().status_line().news == joined(texts::new_order, texts::found_paid));
+  CHECK(visible_time_window(session, 0, 900).from == paid_at);
+  play::moves(session, "pay ...");
+  CHECK(session.model().status_line().news == texts::found_paid.view());
+}
+
+TEST_CASE("Retries: the setting that stops an overlapping retry is named as in the scene",
+          "[retries-and-idempotency]") {
+  const Retries shop{1};
+  CHECK(shop.controls().find("unique-key")->label == texts::key_lock.view());
 }
 
 }  // namespace microsims::retries_sim
