@@ -96,6 +96,8 @@ void explain_remedies(const Canvas& canvas, const Box&, const ReplicationLag& mo
   lines = {fill(texts::remedies_title, {{"share", whole_percent(model.study().trials[0].missed)},
                                         {"time", ms_text(model.read_after_ms())}}),
            texts::remedies_method};
+  if (model.set().settings().mode != ReplicationMode::asynchronous)
+    lines.emplace_back(texts::study_ignores_mode);
   table = {{{texts::remedy}}};
   for (const Text head : texts::remedy_heads) table[0].push_back({head});
   const auto bad_share = [&](double share) {

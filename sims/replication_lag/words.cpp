@@ -364,9 +364,11 @@ std::vector<Metric> ReplicationLag::averages() const {
 }
 
 std::string ReplicationLag::describe_experiments() const {
-  return fill(texts::replicas_are_busy,
-              {{"share", percent_text(utilisation(protocol_.settings().load()))}}) +
-         " " + metrics_as_sentences(averages());
+  std::string text = fill(texts::replicas_are_busy,
+                          {{"share", percent_text(utilisation(protocol_.settings().load()))}});
+  if (settings_.mode != ReplicationMode::asynchronous)
+    append(text, {" ", texts::study_ignores_mode});
+  return text + " " + metrics_as_sentences(averages());
 }
 
 }  // namespace microsims

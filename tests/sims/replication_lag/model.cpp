@@ -464,3 +464,11 @@ TEST_CASE("The failover experiment is asynchronous in every mode", "[replication
   CHECK(lag.study().mean_loss > 1);
   CHECK(lag.study().mean_loss == ReplicationLag{1}.study().mean_loss);
 }
+
+TEST_CASE("Replication Lag: the experiments say when they ignore the selected mode",
+          "[replication-lag]") {
+  CHECK_THAT(opened("?mode=synchronous").describe_experiments(),
+             HasSentence(texts::study_ignores_mode));
+  CHECK_THAT(opened("?mode=asynchronous").describe_experiments(),
+             !HasSentence(texts::study_ignores_mode));
+}
