@@ -32,6 +32,7 @@ constexpr Retries retry_policy{
 constexpr double requests_per_trial = 40'000;
 // The load test may discard its counts when a second ends, so each reading is taken just before.
 constexpr auto reading_period = milliseconds(250), reading_lead = milliseconds(1);
+constexpr std::size_t periods_per_gauge = 8;
 
 constexpr Named readers[] = {
     {"leader", texts::to_leader}, {"replicas", texts::to_replicas}, {"all", texts::to_all}};
@@ -118,6 +119,8 @@ void ReadReplicaLoad::declare_moves() {
 void ReadReplicaLoad::start() {
   test_.start();
   recent_ = {};
+  busy_times_.clear();
+  sample_busy_times();
 }
 
 void ReadReplicaLoad::apply_under_load() {
@@ -165,6 +168,8 @@ void ReadReplicaLoad::apply() {
 void ReadReplicaLoad::restart_measurement() {
   test_.change(options_);
   had_burst_ = false;
+  busy_times_.clear();
+  sample_busy_times();
   recent_.second.reset();
   if (!test_.under_load()) recent_.nodes.clear();
 }
@@ -181,10 +186,31 @@ void ReadReplicaLoad::simulate(Milliseconds time) {
   }
 }
 
+void ReadReplicaLoad::sample_busy_times() {
+  using distributed::queueing::Job;
+  const auto at = test_.database().now();
+  BusyTimes sample{.at = static_cast<double>(at)};
+  for (std::uint32_t node = 0; node <= options_.replicas; ++node) {
+    const auto& server = test_.database().server(node);
+    sample.reading[node] = static_cast<double>(server.busy_time(Job::read, at));
+    sample.writing[node] =
+        static_cast<double>(server.busy_time(Job::write, at) + server.busy_time(Job::apply, at));
+  }
+  if (busy_times_.size() > periods_per_gauge) busy_times_.erase(busy_times_.begin());
+  busy_times_.push_back(sample);
+}
+
+// The load test's own averages would still show an overload long after it has ended.
 void ReadReplicaLoad::take_readings() {
+  sample_busy_times();
+  const BusyTimes& first = busy_times_.front();
+  const BusyTimes& last = busy_times_.back();
+  const double time = last.at - first.at;
   recent_.nodes.clear();
-  for (std::uint32_t node = 0; node <= options_.replicas; ++node)
-    recent_.nodes.push_back(test_.figures(node));
+  for (std::uint32_t node = 0; node <= options_.replicas; ++node) {
+    recent_.nodes.push_back({.reading = (last.reading[node] - first.reading[node]) / time,
+                             .writing = (last.writing[node] - first.writing[node]) / time});
+  }
   if ((test_.elapsed() + reading_lead) % seconds(1) != 0) return;
   const Tally second = test_.database().tally();
   const auto finished =

@@ -49,8 +49,8 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
     struct Second {
       double throughput, errors, mean_ms;
     };
-    std::optional<Second> second;  // the last whole one
-    std::vector<distributed::queueing::LoadTest::Figures> nodes;
+    std::optional<Second> second;                                 // the last whole one
+    std::vector<distributed::queueing::LoadTest::Figures> nodes;  // over the last two seconds
   };
   const Recent& recent() const { return recent_; }
   /// The retries per second during a storm, rounded to hundreds, and otherwise 0.
@@ -143,6 +143,7 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   void apply();
   void restart_measurement();
   void start();
+  void sample_busy_times();
   void take_readings();
   void record_events(Trouble before, Milliseconds at);
   void record_measurement(const char* id, Text what, Milliseconds at);
@@ -162,6 +163,13 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   std::size_t seconds_before_burst_ = 0;
   distributed::queueing::LoadTest test_;
   Recent recent_;
+  /// How long each node had spent on reads and on writes by some time, in microseconds.
+  struct BusyTimes {
+    double at = 0;
+    double reading[max_replicas + 1]{};
+    double writing[max_replicas + 1]{};
+  };
+  std::vector<BusyTimes> busy_times_;  // oldest first
   std::vector<Trial> trials_;
   std::optional<Guess> guess_;
 };

@@ -173,7 +173,7 @@ std::optional<double> ReadReplicaLoad::predicted_busy(int node) const {
 }
 
 std::string ReadReplicaLoad::describe_node(std::uint32_t node) const {
-  const auto figures = test_.figures(node);
+  const auto figures = node < recent_.nodes.size() ? recent_.nodes[node] : test_.figures(node);
   return fill(node == 0 ? texts::leader_is_busy : texts::is_busy,
               {{"node", node_name(static_cast<int>(node))},
                {"share", percent(figures.busy())},

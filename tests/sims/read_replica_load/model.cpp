@@ -348,3 +348,16 @@ TEST_CASE("The queues of a finished load are hidden once the settings change",
   set(sim, "replicas", "6");
   CHECK(sim.queue(0).all() == 0);
 }
+
+TEST_CASE("Read Replicas: the gauges fall to the demand soon after a storm ends",
+          "[read-replica-load]") {
+  ReadReplicaLoad cluster{1};
+  play::set(cluster, "retries", "true");
+  press_and_wait(cluster, "burst", 3);
+  play::press(cluster, "add-replica");
+  play::press(cluster, "admit-4000");
+  while (cluster.moving() && cluster.test().trouble() != ReadReplicaLoad::Trouble::none)
+    cluster.advance(1);
+  cluster.advance(3);
+  CHECK_THAT(cluster.recent().nodes.at(1).busy(), WithinAbs(0.325, 0.03));
+}
