@@ -118,6 +118,8 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   void act_and_track_send(Callback<void()> action);
   /// The timestamp as state() reports it, which is the same in every language.
   std::string stamp_text(std::size_t event) const;
+  /// The write that a node compared with the one it keeps, at its latest save or arrival.
+  std::optional<std::size_t> rival_at(std::size_t latest) const;
   std::string why_lost(std::size_t lost, std::size_t kept) const;
   bool has_had_siblings() const;
   bool last_two_concurrent() const;

@@ -12,6 +12,25 @@ namespace texts = clocks_and_order_texts;
 
 using distributed::simulation::to_milliseconds;
 
+std::optional<std::size_t> ClocksAndOrder::rival_at(std::size_t latest) const {
+  const NodeId node = event(latest).node;
+  const Writes kept = protocol_.values(node, stamp_);
+  if (kept.size() > 1) return kept.back();
+  const std::optional<std::size_t> sent = event(latest).sent;
+  const std::size_t offered = sent ? stored_after(*sent) : latest;
+  if (offered != kept[0]) return offered;
+  for (std::size_t before = latest; before-- > 0;) {
+    if (event(before).node != node) continue;
+    const std::size_t replaced = stored_after(before);
+    if (replaced != offered) return replaced;
+    // The sender had the same headline, but may have brought a later write that lost to it.
+    const std::size_t newest = protocol_.known(node).back();
+    if (newest != offered) return newest;
+    break;
+  }
+  return std::nullopt;
+}
+
 std::optional<ClocksAndOrder::Decision> ClocksAndOrder::latest_decision() const {
   const StampedEvents& history = protocol_.events();
   if (history.events().empty()) return std::nullopt;
@@ -24,20 +43,17 @@ std::optional<ClocksAndOrder::Decision> ClocksAndOrder::latest_decision() const 
         .node = node, .words = fill(texts::choice_waiting, {{"time", wait}}), .is_waiting = true};
   }
   const Writes kept = protocol_.values(node, stamp_), lost = ever_lost(stamp_);
-  Writes rivals = kept.size() > 1 ? kept : protocol_.known(node);
-  std::erase(rivals, kept[0]);
-  // Before its first event, a node has no headline to compare with.
-  if (rivals.empty() || (kept.size() == 1 && event(last).vector.at(node) == 1)) return std::nullopt;
-  const std::string high = timestamp(kept[0]), low = timestamp(rivals.back());
+  const std::optional<std::size_t> rival = rival_at(last);
+  if (!rival) return std::nullopt;
+  const std::string high = timestamp(kept[0]), low = timestamp(*rival);
   const std::string_view sign = kept.size() > 1 ? texts::unordered.view() : high == low ? "=" : ">";
   const Text words = kept.size() > 2   ? texts::choice_all
                      : kept.size() > 1 ? texts::choice_both
                                        : texts::choice_winner;
-  return Decision{
-      node,
-      fill(words,
-           {{"comparison", phrase({high, " ", sign, " ", low})}, {"winner", headline(kept[0])}}),
-      std::count(lost.begin(), lost.end(), rivals.back()) > 0 ? Tone::bad : Tone::plain};
+  return Decision{node,
+                  fill(words, {{"comparison", phrase({high, " ", sign, " ", low})},
+                               {"winner", headline(kept[0])}}),
+                  std::count(lost.begin(), lost.end(), *rival) > 0 ? Tone::bad : Tone::plain};
 }
 
 std::string ClocksAndOrder::why_lost(std::size_t lost, std::size_t kept) const {

@@ -5,6 +5,7 @@
 #include "../keys.hpp"
 #include "../set_up.hpp"
 #include "clocks_and_order/texts.hpp"
+#include "stage/model/words.hpp"
 #include "stage/narration/narrator.hpp"
 #include "stage/session/session.hpp"
 
@@ -111,4 +112,25 @@ TEST_CASE("Clocks and Ordering: the displayed time skips idle periods in a link"
   }
   CHECK(play::model_of<ClocksAndOrder>(*session).event(4).at ==
         distributed::simulation::milliseconds(60));
+}
+
+TEST_CASE("Clocks and Ordering: a save is compared with the headline that it replaces",
+          "[clocks-and-order]") {
+  auto editors = model_with<ClocksAndOrder>("skew", "100");
+  for (const char* move : {"save-1", "send-1-2", "save-2", "save-2"})
+    press_and_wait(editors, move, long_enough);
+  const auto decision = editors.latest_decision();
+  REQUIRE(decision);
+  CHECK(decision->words.starts_with(ms_text(100) + " = " + ms_text(100)));
+}
+
+TEST_CASE("Clocks and Ordering: the switch for replication names the one button that obeys it",
+          "[clocks-and-order]") {
+  ClocksAndOrder editors{1};
+  CHECK(editors.controls().find("tell")->label.find(editors.controls().find("write")->label) !=
+        std::string::npos);
+  press_and_wait(editors, "save-1", long_enough);
+  CHECK(editors.sent() == 0);
+  press_and_wait(editors, "write", long_enough);
+  CHECK(editors.sent() == 2);
 }
