@@ -59,6 +59,9 @@ void IsolationLevels::declare() {
 }
 
 void IsolationLevels::start_over() {
+  // Takes the old schedule out of the space-time diagram, along with the replies that it still owes.
+  deliver(Milliseconds::max(), now());
+  record_.end_all(Delivery::arrived, now());
   schedule_ = {is_atomic_ ? tx::atomic_update() : current_case().scenario(), level_};
   verdict_.reset();
   snapshots_ = {};

@@ -3,6 +3,8 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../play.hpp"
+#include "../task_walk.hpp"
+#include "stage/scene/space_time.hpp"
 
 using namespace microsims;
 using isolation_levels_sim::IsolationLevels;
@@ -99,4 +101,18 @@ TEST_CASE("Isolation Levels: only write skew and phantoms need serializable",
       CHECK((counts.anomalous == 0) == (level >= needed));
     }
   }
+}
+
+TEST_CASE("Isolation Levels: Messages drops the old schedule when the level changes",
+          "[isolation-levels]") {
+  Session session{*find_sim("isolation-levels"), 1};
+  play::moves(
+      session,
+      "step-1 ... step-2 ... step-1 ... step-1 ... step-2 ... step-2 +100 level=serializable");
+  const Milliseconds changed_at = session.model().now();
+  play::moves(session, "...");
+  const Record& record = session.model().record();
+  CHECK(record.last_hidden_message() == record.messages().back().number);
+  play::moves(session, "step-1 ...");
+  CHECK(visible_time_window(session, 0, 900).from >= changed_at);
 }
