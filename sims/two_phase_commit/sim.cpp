@@ -7,11 +7,10 @@ namespace microsims {
 namespace two_phase_commit_sim {
 namespace {
 
-constexpr Named moments[] = {{"committed", texts::moment_committed},
-                             {"aborted", texts::moment_aborted},
-                             {"blocked", texts::moment_blocked},
-                             {"alone", texts::moment_alone},
-                             {"half", texts::moment_half}};
+constexpr Named moments[] = {
+    {"committed", texts::moment_committed}, {"aborted", texts::moment_aborted},
+    {"blocked", texts::moment_blocked},     {"learned", texts::moment_learned},
+    {"alone", texts::moment_alone},         {"half", texts::moment_half}};
 
 class TwoPhaseCommitView : public ViewOf<TwoPhaseCommit> {
   void draw(Canvas& canvas, const Box& area, const TwoPhaseCommit& model) override {

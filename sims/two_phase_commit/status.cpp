@@ -100,10 +100,16 @@ std::string TwoPhaseCommit::outcome() const {
         std::any_of(blocked.begin(), blocked.end(), [this](NodeId shard) { return up(shard); });
     const bool one_knows =
         !asks_peers_ && (!committed.empty() || !shards_in(Phase::aborted).empty());
+    Text reason = texts::must_wait;
+    if (!one_is_up) {
+      reason = texts::blocked_and_down;
+    } else if (one_knows) {
+      reason = texts::do_not_ask;
+    } else if (node(blocked[0]).has_asked) {
+      reason = texts::asked_in_vain;
+    }
     return fill(
-        !one_is_up  ? texts::blocked_and_down
-        : one_knows ? texts::do_not_ask
-                    : texts::must_wait,
+        reason,
         {{"owners", owners_of(blocked)}, {"count", blocked.size()}, {"shards", names(blocked)}});
   }
   if (self.is_partial) {
@@ -117,6 +123,9 @@ std::string TwoPhaseCommit::outcome() const {
   if (!alone.empty())
     return fill(is_decided() ? texts::commit_lost : texts::no_harm, {{"shards", names(alone)}});
   if (committed.size() < size() - 1) return {};
+  for (const NodeId shard : committed) {
+    if (node(shard).learned_from != 0) return texts::asking_paid;
+  }
   return self.has_blocked ? texts::waiting_paid : texts::all_together;
 }
 

@@ -116,11 +116,12 @@ struct CommitScene {
   Wire wire_to(NodeId shard) const {
     const Message* last = last_message(shard);
     const bool is_broken = !bank.up(0) || !bank.up(shard);
-    if (is_broken || !last || last->fate != Delivery::arrived)
+    // A waiting envelope would otherwise sit on the arrow of a vote, which points the other way.
+    if (is_broken || bank.next_message(shard) || !last || last->fate != Delivery::arrived)
       return {.route = route_to(shard), .is_dotted = is_broken};
     return {.route = last->to == 0 ? route_to(shard).reversed() : route_to(shard),
             .color = color_of(static_cast<Kind>(last->kind)),
-            .is_past = board.is_past(last->sent) || bank.next_message(shard).has_value()};
+            .is_past = board.is_past(last->sent)};
   }
 
   void draw_coordinator() const {

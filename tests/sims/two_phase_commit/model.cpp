@@ -2,9 +2,14 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../has_sentence.hpp"
 #include "../keys.hpp"
 #include "../play.hpp"
 #include "../promises.hpp"
+#include "../stage/draw/paper.hpp"
+#include "../task_walk.hpp"
+#include "stage/scene/space_time.hpp"
+#include "stage/texts.hpp"
 
 using namespace microsims;
 using namespace two_phase_commit_sim;
@@ -182,4 +187,31 @@ TEST_CASE("Two-phase commit: a blocked shard that is down is not described as wa
   CHECK(
       sim.status_line().news ==
       fill(texts::blocked_and_down, {{"owners", texts::owner_3}, {"count", 1}, {"shards", shard}}));
+}
+
+TEST_CASE("Two-phase commit: Messages shows a crash by hand, and only the current shards",
+          "[two-phase-commit]") {
+  Session session{*find_sim("two-phase-commit"), 1};
+  Paper paper;
+  const auto shows = [&](Text words) {
+    Canvas canvas = paper.canvas();
+    draw_space_time(canvas, session, {0, 0, 500, 300});
+    return std::ranges::count(canvas.occupied_areas(), words.view(), &Canvas::OccupiedArea::words) >
+           0;
+  };
+  play::moves(session, "deliver-1 deliver-2 deliver-3 ... coordinator=false coordinator=true");
+  CHECK(shows(stage_texts::stopped));
+  play::moves(session, "deliver-1 deliver-2 deliver-3 ...");
+  CHECK(shows(two_phase_commit_texts::commit));
+  play::moves(session, "nodes=5");
+  CHECK_FALSE(shows(two_phase_commit_texts::commit));
+}
+
+TEST_CASE("Two-phase commit: the status line says what came of asking the other shards",
+          "[two-phase-commit]") {
+  Session session{*find_sim("two-phase-commit"), 1};
+  play::moves(session, "ask-peers=true deliver-1 deliver-2 deliver-3 ... time-out");
+  CHECK_THAT(session.model().prompt(), play::HasSentence(two_phase_commit_texts::asked_in_vain));
+  play::moves(session, "deliver-1 ... time-out");
+  CHECK_THAT(session.model().prompt(), play::HasSentence(two_phase_commit_texts::asking_paid));
 }
