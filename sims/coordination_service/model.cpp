@@ -133,6 +133,14 @@ int CoordinationService::lost_updates() const {
   return lost;
 }
 
+const LockService::Write* CoordinationService::just_erased() const {
+  const auto& writes = protocol_.writes();
+  if (writes.empty()) return nullptr;
+  const LockService::Write* replaced = stored_before(writes.size() - 1);
+  if (!replaced || !is_lost(static_cast<std::size_t>(replaced - writes.data()))) return nullptr;
+  return replaced;
+}
+
 bool CoordinationService::has_written(NodeId worker) const {
   return std::any_of(
       protocol_.writes().begin(), protocol_.writes().end(),

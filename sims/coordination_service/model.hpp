@@ -102,6 +102,8 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   bool is_lost(std::size_t write) const;
   /// How many accepted writes are lost.
   int lost_updates() const;
+  /// The stored write that the latest one erased, or null.
+  const LockService::Write* just_erased() const;
   bool has_written(NodeId worker) const;
   /// Whether the worker has yet to ask for the lock and add its item.
   bool has_item_left(NodeId worker) const { return can_take(worker) && !has_written(worker); }

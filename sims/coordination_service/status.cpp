@@ -63,8 +63,7 @@ std::string CoordinationService::describe_last_write() const {
     return fill(texts::told_to_the_end,
                 {{"worker", worker}, {"old", last.token}, {"newer", protocol_.largest_token()}});
   }
-  const auto* replaced = stored_before(writes.size() - 1);
-  if (replaced && is_lost(static_cast<std::size_t>(replaced - writes.data())))
+  if (const auto* replaced = just_erased())
     return fill(texts::old_over_new, {{"worker", worker}, {"other", name(replaced->worker)}});
   if (!has_retried()) return {};
   return fill(texts::retried,

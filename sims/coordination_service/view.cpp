@@ -323,8 +323,11 @@ struct LockScene {
 
   // What became of the latest write, on its author's side of the invoice.
   void draw_outcome() const {
-    const News outcome = locks.write_outcome();
+    News outcome = locks.write_outcome();
     if (outcome.head.empty()) return;
+    // The middle worker has no side of its own, so its stamp would seem to blame the last one.
+    if (has_three && service.writes().back().worker == 1 && locks.just_erased())
+      outcome.head = fill(texts::verdict_erased, {{"letter", letter(1)}});
     const bool is_first = service.writes().back().worker == 0;
     const Box corner = box_around(bend(is_first ? 0 : worker_count - 1));
     draw_stamp(board, beside(corner, is_first ? plan.first_outcome_side : Side::below),

@@ -119,7 +119,7 @@ News CoordinationService::write_outcome() const {
   if (protocol_.writes().empty()) return {};
   const auto& last = protocol_.writes().back();
   if (!last.accepted) return {Tone::bad, fill(texts::verdict_rejected, {{"token", last.token}})};
-  if (lost_updates() > 0) return {Tone::bad, texts::verdict_lost};
+  if (just_erased()) return {Tone::bad, texts::verdict_lost};
   if (last.token == late_token_) return {Tone::good, texts::verdict_late};
   if (!has_retried()) return {};
   return {Tone::good, fill(texts::verdict_retry, {{"letter", letters[last.worker].label}})};

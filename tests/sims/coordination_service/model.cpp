@@ -123,3 +123,14 @@ TEST_CASE("Distributed Locks: skipping to the late write works with any settings
     }
   }
 }
+
+TEST_CASE("Distributed Locks: only the write that erased an item is blamed for it",
+          "[coordination-service]") {
+  CoordinationService locks{1};
+  for (const char* move : {"lock-a", "pause-a", "lock-b", "write-b", "resume-a"})
+    press_and_wait(locks, move, long_enough);
+  CHECK(locks.write_outcome().head == texts::verdict_lost.view());
+  for (const char* move : {"lock-c", "write-c"}) press_and_wait(locks, move, long_enough);
+  CHECK(locks.write_outcome().head.empty());
+  CHECK(locks.lost_updates() == 1);
+}

@@ -90,7 +90,7 @@ TEST_CASE("Distributed Locks: the Simulation view is played by hand, and names a
   play::moves(session, "pause-a ... lock-b ... resume-a ... write-b ...");
   const auto& model = play::model_of<CoordinationService>(session);
   CHECK(model.write_outcome().tone == Tone::bad);
-  CHECK(play::scene_shows(session, texts::verdict_lost));
+  CHECK(play::scene_shows(session, fill(texts::verdict_erased, {{"letter", "B"}})));
   CHECK(model.describe().find(texts::verdict_lost.view()) != std::string::npos);
   CHECK(model.status_line().news ==
         fill(texts::old_over_new, {{"worker", model.name(1)}, {"other", model.name(0)}}));
