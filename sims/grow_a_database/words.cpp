@@ -154,6 +154,7 @@ Text GrowADatabase::crash_finding() const {
   if (present_.survives_machine)
     return present_.survives_region ? texts::survives_both : texts::survives_machine;
   if (setup_.replicas == 0) return texts::crash_without_replica;
+  if (setup_.majority && setup_.replicas == 1) return texts::crash_loses_majority;
   const auto after = distributed::growth::gauges_after(
       setup_, demand_, distributed::growth::Failure::machine, costs_);
   return after.p99_ms > goals().p99_ms ? texts::crash_overloads : texts::survives_neither;

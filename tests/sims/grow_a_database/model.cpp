@@ -285,3 +285,12 @@ TEST_CASE("Grow a Database: the news reports a repair, and the risk of a cheaper
   CHECK(play::says(sim.news().words, texts::cheaper_but_machine));
   CHECK(sim.status_line().control == "next-challenge");
 }
+
+TEST_CASE("Grow a Database: with quorums and one replica, a crash costs the majority",
+          "[grow-a-database]") {
+  GrowADatabase store{1};
+  for (const char* move : {"toggle-index", "add-replica", "toggle-quorum"}) press(store, move);
+  CHECK(store.crash_finding().view() == texts::crash_loses_majority.view());
+  press(store, "add-replica");
+  CHECK(store.present().survives_machine);
+}
