@@ -18,7 +18,6 @@ constexpr Named policies[] = {
 constexpr Text descriptions[] = {idle_single, idle_multi, idle_leaderless};
 constexpr Text flows[] = {flow_single, flow_multi, flow_leaderless};
 constexpr Text waited_for_replicas[] = {waited_for_none, waited_for_one, waited_for_all};
-/// Indexed by the number of Multi-Leader's leaders that are up.
 /// These two follow the order of Clusters::Rejection, without `none`.
 constexpr Named rejection_marks[] = {
     {"cut-off", mark_cut_off}, {"no-response", mark_no_response}, {"not-leader", mark_not_leader}};
