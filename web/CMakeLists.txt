@@ -48,12 +48,12 @@ if(CMAKE_BUILD_TYPE STREQUAL "MinSizeRel")
   endif()
 
   # The same objects for tools/build --quick, without link-time optimization, wasm-opt or Closure. Function names would be
-  # three quarters of this module. Most of its link is code generation, which runs in one thread per partition.
+  # three quarters of this module.
   add_module(microsims-quick sims "${PROJECT_BINARY_DIR}/quick/web")
   get_target_property(options microsims-quick LINK_OPTIONS)
   list(REMOVE_ITEM options -flto)  # without it, Emscripten links system libraries that are already compiled
   set_property(TARGET microsims-quick PROPERTY LINK_OPTIONS
-    ${options} -O0 -sASSERTIONS=0 -sWASM_BIGINT "-Wl,--lto-O0,--lto-partitions=2,--disable-verify,--strip-all")
+    ${options} -O0 -sASSERTIONS=0 -sWASM_BIGINT "-Wl,--lto-O0,--strip-all")
 else()
   add_module(microsims sims "${CMAKE_CURRENT_BINARY_DIR}")
   # With WASM_BIGINT and without optimization, Emscripten doesn't rewrite the module after linking it.
