@@ -45,6 +45,10 @@ inline std::vector<Schedule> all_interleavings(const Scenario& scenario, Level l
   return finished;
 }
 
+// GCC 14 wrongly reports that copying a vector of one key reads past its end.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Warray-bounds"
+
 /// Any kind of statement, on so few keys and values that conflicts are common.
 inline Statement random_statement(Generator& rng) {
   const auto below = [&](std::uint32_t bound) {
@@ -96,6 +100,8 @@ Database random_history(std::uint64_t seed, Level level, MakeStatement make_stat
     after_step(database);
   }
 }
+
+#pragma GCC diagnostic pop
 
 inline Database random_history(std::uint64_t seed, Level level) {
   return random_history(seed, level, random_statement, [](const Database&) {});
