@@ -1,6 +1,7 @@
 #include "election/split_vote.hpp"
 
 #include <algorithm>
+#include <limits>
 
 #include "random/elementary.hpp"
 #include "text/error.hpp"
@@ -37,7 +38,9 @@ double expected_first_timeout(std::uint32_t up, double low, double high) {
   if (up < 1 || !(low <= high) || !(low > -infinity && low < infinity)) {
     throw_invalid_argument("expected_first_timeout: needs up >= 1 and a finite low <= high");
   }
-  if (high - low == infinity) return low - low / (up + 1.0) + high / (up + 1.0);
+  // Don't compare high - low with infinity: GCC 14 then returns infinity even if both are finite.
+  const bool range_overflows = high / 2 - low / 2 > std::numeric_limits<double>::max() / 2;
+  if (range_overflows) return low - low / (up + 1.0) + high / (up + 1.0);
   return low + (high - low) / (up + 1.0);
 }
 
