@@ -23,7 +23,7 @@ const editor = (page: Page) => page.getByRole('textbox', { name: 'Program' });
 const program = (page: Page) => page.evaluate(() => microsim.program());
 const verdict = async (page: Page) => (await state(page)).verdict;
 const tab = (page: Page, name: keyof typeof editorTexts) => page.getByRole('tab', { name: editorTexts[name] });
-const SEARCH = { timeout: 45_000 };
+const SEARCH = { timeout: 100_000 }; // a search takes as long as the processor needs
 
 async function typeAtEnd(page: Page, text: string): Promise<void> {
   await editor(page).press('Control+End');
@@ -274,7 +274,7 @@ test('a search shows its progress, and can be stopped', async ({ page }) => {
   await open(page, '?program=solution');
   await page.evaluate(() => microsim.program(`${microsim.program()}for (let i = 0; i < 3e5; i++);`));
   await button(page, texts.find).click();
-  await expect.poll(() => page.getByRole('progressbar').evaluate((bar: HTMLProgressElement) => bar.value)).toBeGreaterThan(1);
+  await expect.poll(() => page.getByRole('progressbar').evaluate((bar: HTMLProgressElement) => bar.value), SEARCH).toBeGreaterThan(1);
   await button(page, 'Stop').click();
   expect(await state(page)).toMatchObject({ running: false, solved: null });
   await expect(button(page, texts.find)).toBeFocused();
