@@ -137,7 +137,7 @@ const NAMES = /^(Paxos|Dynamo|Cassandra|Riak|Table|Base|Volt|Mongo)$/;
 for (const id of SIMS) {
   const path = `/sims/${id}/main.html`;
 
-  test(`${id}: with long words at 320 px no button is cut, and no English is left`, async ({ page }) => {
+  test(`${id}: with long words at 320 px no button is cut, and no English is left`, slowFor(id), async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 700 });
     const faults = new Set<string>();
     const look = async () => {

@@ -117,7 +117,7 @@ test('search works offline, from a file, and keeps the language of the page', as
 });
 
 for (const tag of ['de', 'es', 'zh']) {
-  test(`${tag}: every term is found by its translated name and by its English one`, async ({ page }) => {
+  test(`${tag}: every term is found by its translated name and by its English one`, { tag: '@translated' }, async ({ page }) => {
     test.slow();
     const names = () => page.locator('#search-index [data-kind=term]').evaluateAll((items) => items.map((item) => [item.dataset.id!, item.querySelector('b')!.textContent!] as const));
     const english = await names();
