@@ -15,8 +15,10 @@ const ignore = () => {};
 export function windowFactory(script, paint = ignore, onMissingGlyph = ignore) {
   let frameCallbacks = [];
   let clock = 0;
+  const now = () => (clock += 16); // each call advances one frame (16 ms), so runs are deterministic
   const browser = {
-    performance: { now: () => (clock += 16) }, // each call advances one frame (16 ms), so runs are deterministic
+    performance: { now },
+    Date: { now }, // SDL's clock with Emscripten 4
     requestAnimationFrame: (frame) => frameCallbacks.push(frame),
     ImageData: class {
       constructor(data, width, height) {
