@@ -48,6 +48,9 @@ inline std::vector<Schedule> all_interleavings(const Scenario& scenario, Level l
 // GCC 14 wrongly reports that copying a vector of one key reads past its end.
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Warray-bounds"
+#if __GNUC__ >= 14
+#pragma GCC diagnostic ignored "-Wstringop-overread"
+#endif
 
 /// Any kind of statement, on so few keys and values that conflicts are common.
 inline Statement random_statement(Generator& rng) {
