@@ -93,6 +93,11 @@ TEST_CASE("Each control of Experiments is in one question, and lists name what t
     };
     check_names(sim->first);
     check_names(sim->first_screen_override);
+    check_names(sim->unlisted);
+    check_names(sim->settings.apply_from_now_on);
+    check_names(sim->settings.replay_moves);
+    check_names(sim->settings.start_over);
+    check_names(sim->settings.change_view);
     std::set<std::string_view> ids{"all", "none"};
     for (const Question& question : session->page().questions()) {
       INFO(sim->id << ", " << question.id);

@@ -56,6 +56,14 @@ void Figure::use(std::string_view commands) {
   look();
 }
 
+void Figure::change(std::string_view setting) {
+  append(moves_, {" {", setting, "}"});
+  const std::string_view id = take_until(setting, '=');
+  const auto value = session_->model().controls().value_of(id, setting);
+  if (!value || session_->change_setting(id, *value)) FAIL(moves_ << ": the change was refused");
+  look();
+}
+
 void Figure::tap(std::string_view target) {
   watched_.scene.pointer(scene_pane).activate(std::string{target});
   const std::vector<Command> commands = watched_.frame();

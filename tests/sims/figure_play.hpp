@@ -44,6 +44,9 @@ class Figure {
 
   /// Gives commands, as in "w=2,simulate-write". A refusal fails the test.
   void use(std::string_view commands);
+  /// Changes a setting with its widget, as in "level=causal", which may replay the run or start over.
+  /// Unlike use(), it doesn't call `after_command`.
+  void change(std::string_view setting);
   /// Activates one of targets(), which may refuse.
   void tap(std::string_view target);
   void follow_link();

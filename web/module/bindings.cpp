@@ -286,6 +286,12 @@ std::string set(const std::string& id, const val& value) {
   return command_result(session->set(id, *converted));
 }
 
+/// See Session::change_setting().
+std::string change_setting(const std::string& id, const val& value) {
+  const auto converted = value_of(value);
+  return converted ? command_result(session->change_setting(id, *converted)) : set(id, value);
+}
+
 /// See Session::offer_only().
 std::string offer_only(const std::string& names) {
   return command_result(session->offer_only(names));
@@ -716,6 +722,7 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("facts", &run_metrics_json);
   function("leaveTimelineOut", &hide_timeline);
   function("reset", &reset);
+  function("changeSetting", &change_setting);
   function("clearRun", &clear_run);
   function("pause", &pause);
   function("resume", &resume);

@@ -110,6 +110,9 @@ class Model {
   std::string description_of(const Message& message) const;
   /// Describes a message's contents, for description_of() to append. Empty if its type says enough.
   virtual std::string payload_text(const Message&) const { return {}; }
+  /// A few words for a message's arrow in the space-time diagram: "Accept 2: tea". If empty, the arrow
+  /// shows the message's type.
+  virtual std::string arrow_label(const Message&) const { return {}; }
 
   /// Why this fault can't be injected into an in-flight message, or nullopt if it can.
   virtual std::optional<std::string> why_fault_not_allowed(const Message&, Fault) const {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "stage/model/model.hpp"
+#include "stage/model/setting_effect.hpp"
 #include "stage/model/staging.hpp"
 
 namespace microsims {
@@ -26,7 +27,7 @@ struct Question {
   const char* id;  // kebab-case; the value of the `question` URL parameter
   Text words;      // "How often is a read stale?"
   /// The ids of its controls, such as "rate,burst". Each control in Experiments belongs to one
-  /// question.
+  /// question. A listed question leaves out those in Sim::settings and Sim::unlisted.
   std::string_view controls{};
   /// Fills in Canvas::answer() and draws the chart in the box. See `draw_with_model` in draw/view.hpp.
   void (*answer)(Canvas&, const Box&, const Model&) = nullptr;
@@ -51,6 +52,10 @@ struct Sim {
   std::string_view first_screen_override{};
   /// Controls that an earlier release had in Experiments. Embeds with `only=explore` still offer them.
   std::string_view moved_from_experiments{};
+  SettingLists settings{};
+  /// Controls that have a widget only if a task, a guide or a URL asks for it, such as a button whose
+  /// action is in the scene. "diagram" stands for the Messages tab. The scene and scripts can still use them.
+  std::string_view unlisted{};
   /// Puts the main controls above the stage instead of below it.
   bool has_controls_on_top = false;
   std::span<const Question> questions{};  // empty if the sim has no Experiments

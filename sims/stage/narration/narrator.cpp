@@ -7,6 +7,24 @@
 #include "stage/texts.hpp"
 
 namespace microsims {
+namespace {
+
+std::string setting_notice(const SettingChange& change) {
+  switch (change.effect) {
+    case SettingEffect::applies_from_now_on:
+      return stage_texts::setting_applies;
+    case SettingEffect::starts_over:
+      return stage_texts::setting_started_over;
+    case SettingEffect::replays_moves:
+      return change.has_skipped_moves ? stage_texts::setting_replayed_some
+                                      : stage_texts::setting_replayed;
+    case SettingEffect::changes_view:
+      break;
+  }
+  return {};
+}
+
+}  // namespace
 
 StatusLine Narrator::status_line() const {
   const Playback::State state = session_.playback().state();
@@ -20,7 +38,12 @@ StatusLine Narrator::status_line() const {
             .control = "pause",
             .value = false};
   }
-  return with_usable_control(std::move(status));
+  status = with_usable_control(std::move(status));
+  if (const auto& change = session_.setting_change()) {
+    std::string& opening = status.news.empty() ? status.words : status.news;
+    opening = joined(setting_notice(*change), opening);
+  }
+  return status;
 }
 
 Idea Narrator::idea() const {

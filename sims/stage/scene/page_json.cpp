@@ -48,6 +48,9 @@ const Question* shown_question(const PageState& page) {
     if (page.is_open(question) && (question.is_listed || page.question() == question.id))
       return &question;
   }
+  // A URL can open Experiments in a sim that lists none.
+  if (!page.questions().empty() && page.is_open(page.questions().front()))
+    return &page.questions().front();
   return nullptr;
 }
 
@@ -139,6 +142,23 @@ void write_view(Json& json, const Session& session) {
   });
 }
 
+void write_settings(Json& json, const Session& session) {
+  // Indexed by SettingEffect.
+  constexpr const char* effects[] = {"applies", "replays", "restarts", "view"};
+  json.key("settings").object([&] {
+    for (const Control* control : session.controls()) {
+      if (const auto effect = session.sim().settings.effect_of(control->id))
+        json.member(control->id, effects[static_cast<int>(*effect)]);
+    }
+  });
+  json.key("unlisted").array([&] {
+    for (const Control* control : session.controls()) {
+      if (!session.page().lists(control->id)) json.value(control->id);
+    }
+  });
+  json.member("offersEverything", session.page().offers_everything());
+}
+
 }  // namespace
 
 void write_page_state(Json& json, const Session& session) {
@@ -163,6 +183,7 @@ void write_page_state(Json& json, const Session& session) {
               (session.timeline().can_advance() && !session.is_held()) || session.is_performing());
   json.member("caption", session.playback().caption());
   write_view(json, session);
+  write_settings(json, session);
   write_task_controls(json, session);
   json.member("hasBoard", session.sim().has_board);
   json.member("controlsOnTop", session.sim().has_controls_on_top);

@@ -21,6 +21,7 @@ PageState::PageState(const Sim& sim) : sim_(&sim) {
 void PageState::set_open(Panel panel, bool open) {
   if (open) {
     panel_ = panel;
+    if (panel == Panel::messages) ask_for("diagram");
   } else if (panel_ == panel) {
     panel_ = Panel::none;
   }
@@ -78,6 +79,15 @@ bool PageState::offers(const Control& control) const {
           is_listed(control.id, sim_->moved_from_experiments));
 }
 
+void PageState::ask_for(std::string_view control) {
+  if (!lists(control)) append(requested_ids_, {control, ","});
+}
+
+bool PageState::lists(std::string_view control) const {
+  return !offers_everything() || !is_listed(control, sim_->unlisted) ||
+         is_listed(control, requested_ids_);
+}
+
 bool PageState::on_first_screen(const Control& control) const {
   const ControlPlace place = control.place;
   if (place == ControlPlace::picture || place == ControlPlace::timeline) return false;
@@ -86,10 +96,11 @@ bool PageState::on_first_screen(const Control& control) const {
   // so that the user can still operate it by clicking the scene.
   if (place == ControlPlace::parameter && offered_ids_ == sim_->first) return false;
   if (!offered_ids_.empty()) return is_listed(control.id, offered_ids_);
-  if (control.id == "reset" && sim_->is_specified) return true;
+  if (control.id == "reset") return true;
   const std::string_view first =
       sim_->first_screen_override.empty() ? sim_->first : sim_->first_screen_override;
-  return place == ControlPlace::panel && (first.empty() || is_listed(control.id, first));
+  if (place != ControlPlace::panel && !sim_->settings.effect_of(control.id)) return false;
+  return lists(control.id) && (first.empty() || is_listed(control.id, first));
 }
 
 }  // namespace microsims

@@ -48,6 +48,10 @@ class PageState {
   /// Whether the page lets the user operate this control. See offer_only().
   bool offers(const Control& control) const;
   bool offers_everything() const { return offered_ids_.empty(); }
+  /// Gives a control in Sim::unlisted its widget.
+  void ask_for(std::string_view control);
+  /// Whether an offered control has a widget. With `only`, each one does.
+  bool lists(std::string_view control) const;
   /// Whether the control is visible below the scene without opening anything.
   bool on_first_screen(const Control& control) const;
 
@@ -56,7 +60,8 @@ class PageState {
   Panel panel_ = Panel::none, stowed_panel_ = Panel::none;
   std::vector<Question> questions_;
   std::string question_ = "all", stowed_question_;
-  std::string offered_ids_;  // comma-separated ids; empty means that all controls are offered
+  std::string offered_ids_;    // comma-separated ids; empty means that all controls are offered
+  std::string requested_ids_;  // see ask_for()
   bool shows_timeline_ = true;
 };
 

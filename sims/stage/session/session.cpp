@@ -8,15 +8,6 @@
 #include "stage/texts.hpp"
 
 namespace microsims {
-namespace {
-
-// What the learner does in the scene, or answers to a prompt, belongs to the run instead.
-bool is_learner_setting(const Control& control) {
-  if (control.kind == ControlKind::button || control.prompt) return false;
-  return control.place == ControlPlace::panel || control.place == ControlPlace::explore;
-}
-
-}  // namespace
 
 Session::Session(const Sim& sim, std::uint32_t seed)
     : sim_(&sim),
@@ -36,6 +27,7 @@ Session::Session(const Sim& sim, std::uint32_t seed)
 }
 
 void Session::ignore_defaults() {
+  is_from_generated_link_ = true;
   if (original_settings_) original_settings_->defaults = {};
   if (!std::exchange(initial_.defaults, {}).empty()) reset();
 }
@@ -65,6 +57,9 @@ std::optional<Error> Session::add_initial(std::string_view id, std::string_view 
   const Control* control = model().controls().find(id);
   const bool needs_new_model =
       !initial_.defaults.empty() && control && control->kind != ControlKind::button;
+  // A generated link spells out every setting, so there only a changed value asks for its control.
+  const bool is_asked_for = control && control->kind != ControlKind::button &&
+                            (!is_from_generated_link_ || text_of(control->value()) != text);
   initial_.values.emplace_back(id, text);
   if (auto error = needs_new_model ? initial_.apply_to(*sim_->make_model(initial_.seed))
                                    : control_set_for(id).set_text(id, text)) {
@@ -76,6 +71,7 @@ std::optional<Error> Session::add_initial(std::string_view id, std::string_view 
     drop_opening_settings();
   }
   timeline_.discard_checkpoints();
+  if (is_asked_for) page_.ask_for(id);
   if (sim_->tasks && (page_.panel() != Panel::none ||
                       !has_default_settings(model(), sim_->tasks().unrelated_controls)))
     tasks_.leave(false);
@@ -273,46 +269,6 @@ bool Session::touched() const {
          ((original_settings_ || has_loaded_task_settings_) && initial_ != settings_after_reset());
 }
 
-// A page with `only` may have no Settings, and so no other way back to the author's.
-bool Session::keeps_settings_on_reset() const {
-  return sim_->is_specified && is_in_simulation() && page_.offers_everything();
-}
-
-void Session::clear_run() {
-  if (!has_run_to_clear()) return;
-  tasks_.leave(false);
-  if (find(clear_run_command)) {
-    (void)press(clear_run_command);
-    count_jump();
-  } else {
-    use_settings(learner_settings());
-    restart();
-  }
-  const double speed = playback_.speed();
-  playback_.reset();
-  playback_.set_speed(speed);
-}
-
-bool Session::has_run_to_clear() const {
-  if (!is_in_simulation()) return false;
-  if (const Control* button = find(clear_run_command)) return button->is_enabled();
-  return timeline_.end() != Timeline::Position{};
-}
-
-// The author's settings, plus those that now differ. One setting can change another, so each is
-// compared with a model that has the ones before it.
-InitialSettings Session::learner_settings() const {
-  InitialSettings settings = simulation_settings();
-  auto fresh = new_model(settings);
-  for (const Control* control : controls_) {
-    if (is_builtin(control->id) || !is_learner_setting(*control)) continue;
-    if (fresh->controls().find(control->id)->value() == control->value()) continue;
-    settings.values.emplace_back(control->id, text_of(control->value()));
-    fresh = new_model(settings);
-  }
-  return settings;
-}
-
 void Session::start_over(std::uint32_t seed, std::string_view overrides, bool permanent) {
   if (permanent && !tasks_.is_in_task()) {
     original_settings_.reset();
@@ -391,6 +347,7 @@ void Session::rebuild_control_list() {
 }
 
 void Session::count_jump() {
+  setting_change_.reset();
   ++counters_.changes;
   ++counters_.jumps;
 }
@@ -425,6 +382,7 @@ std::optional<Error> Session::execute(Command command) {
   if (auto error = tasks_.is_in_task() ? validate_command(model(), command) : std::nullopt)
     return error;
   const ControlKind kind = find(command.id)->kind;
+  setting_change_.reset();
   playback_.execute(std::move(command), kind);
   check_story();
   return std::nullopt;

@@ -41,6 +41,14 @@ namespace microsims {
 inline constexpr std::string_view clear_run_command = "clear-run";
 inline constexpr std::string_view story_command = "story";
 
+/// A setting that the learner has changed in the middle of a run.
+struct SettingChange {
+  SettingEffect effect;
+  std::vector<TimedCommand> commands{};  // the run before the change
+  Milliseconds end = 0ms;
+  bool has_skipped_moves = false;  // whether a replay had to leave any out
+};
+
 class Session {
  public:
   Session(const Sim& sim, std::uint32_t seed);
@@ -98,6 +106,11 @@ class Session {
   std::optional<Error> set(std::string_view id, const Value& value);
   /// Like set(), but parses the value from text as it appears in a URL.
   std::optional<Error> set_text(std::string_view id, std::string_view text);
+  /// Like set(), for a widget that the learner uses. In the Simulation view, a control in Sim::settings
+  /// then has its declared effect on the run.
+  std::optional<Error> change_setting(std::string_view id, const Value& value);
+  /// The latest such change, until the next command or jump.
+  const std::optional<SettingChange>& setting_change() const { return setting_change_; }
   /// Cuts short the animation that a control of the model is waiting for, so that a press isn't lost.
   /// Returns whether the control can now be used.
   bool skip_until_enabled(std::string_view id);
@@ -208,6 +221,7 @@ class Session {
   InitialSettings simulation_settings() const;
   InitialSettings settings_after_reset() const;
   InitialSettings learner_settings() const;
+  void replay_moves(SettingChange& change);
   bool would_skip_own_run(std::string_view id, Milliseconds wait) const;
   std::optional<Error> follow_command(std::string_view id, std::string_view value);
   void use_settings(InitialSettings settings);
@@ -248,6 +262,8 @@ class Session {
   StoryRecord record_;
   TaskPlayer tasks_;
   bool is_story_pinned_ = false, is_replaying_ = false;
+  bool is_from_generated_link_ = false;
+  std::optional<SettingChange> setting_change_;
   std::string loaded_task_;                // the task in the URL
   bool has_loaded_task_settings_ = false;  // whether the URL's settings are that task's own
   // One slot for each task, then one for the Simulation view. Empty until it is needed.

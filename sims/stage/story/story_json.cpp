@@ -132,13 +132,18 @@ std::string task_action(const TaskPlayer& player) {
   return {};
 }
 
+bool keeps_loss_in_view(const TaskPlayer& player) {
+  return player.is_puzzle() && player.has_played_on() &&
+         player.status().kind == tasks::Status::Kind::lost;
+}
+
 // A quick learner may have played on without reading the verdict, so it stays within reach here.
 void write_why(Json& json, const TaskPlayer& player) {
   const tasks::Sentences texts = player.task().sentences();
   const bool is_won = player.screen() == TaskPlayer::Screen::result;
   Text question = texts.why_question;
   std::string_view answer = is_won ? texts.why.view() : "";
-  if (player.has_played_on()) {
+  if (player.has_played_on() && !keeps_loss_in_view(player)) {
     question = stage_texts::task_earlier_result;
     answer = player.status().sentence;
   }
@@ -159,6 +164,7 @@ void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& w
   json.member("goal", task_goal(player));
   json.member("note", words.note);
   json.member("hasPlayedOn", player.has_played_on());
+  if (keeps_loss_in_view(player)) json.member("loss", player.status().sentence);
   json.member("tone", player.hides_loss() ? "" : tones[static_cast<int>(player.status().kind)]);
   json.member("hasMoves", player.has_moves());
   json.member("canUndo", player.can_undo());
@@ -169,7 +175,7 @@ void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& w
   json.member("canAttack", task.attack && screen == TaskPlayer::Screen::task);
   if (screen == TaskPlayer::Screen::question) write_answers(json, texts.answers);
   if (player.answer()) json.member("predicted", texts.answers[*player.answer()].view());
-  if (task.budget.most > 0 && !player.has_played_on()) {
+  if (task.budget.most > 0 && (!player.has_played_on() || keeps_loss_in_view(player))) {
     const int used = tasks::Attempt{player.attempt().moves}.count(task.budget.counts);
     json.member("budget", fill(texts.budget, {{"used", used}, {"most", task.budget.most}}));
     json.member("budgetUsed", used);

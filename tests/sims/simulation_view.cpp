@@ -1,0 +1,154 @@
+// What every Simulation view has in common: where its controls are, what its settings do, and Reset.
+
+#include <catch2/catch_test_macros.hpp>
+#include <map>
+
+#include "play.hpp"
+#include "random/distributions.hpp"
+#include "random_input.hpp"
+#include "sanitized.hpp"
+#include "tested_sims.hpp"
+
+using namespace microsims;
+
+namespace {
+
+std::map<std::string, std::string> setting_values(const Session& session) {
+  std::map<std::string, std::string> values;
+  for (const Control& control : session.model().controls().all()) {
+    if (session.sim().settings.effect_of(control.id) && control.is_enabled())
+      values[control.id] = text_of(control.value());
+  }
+  return values;
+}
+
+std::optional<Value> another_value(const Control& control, distributed::Generator& rng) {
+  const auto draw = [&rng](std::uint32_t bound) { return distributed::uniform_below(rng, bound); };
+  for (int attempt = 0; attempt < 40; ++attempt) {
+    auto value = random_value(control, draw);
+    if (value != control.value()) return value;
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+TEST_CASE("Settings holds only settings, and each declares its effect", "[all-sims]") {
+  for (const Sim* sim : tested_sims()) {
+    const auto session = play::open(*sim, "");
+    for (const Control& control : session->model().controls().all()) {
+      INFO(sim->id << ", " << control.id);
+      const bool is_setting = sim->settings.effect_of(control.id).has_value();
+      if (control.place != ControlPlace::panel || control.prompt ||
+          !session->page().lists(control.id))
+        continue;
+      if (control.kind == ControlKind::button) {
+        CHECK(session->page().on_first_screen(control));
+      } else {
+        CHECK(is_setting);
+      }
+    }
+  }
+}
+
+TEST_CASE("A setting that is changed during a run has its declared effect", "[all-sims]") {
+  for (const Sim* sim : tested_sims()) {
+    if (sim->is_specified || sim->make_editor) continue;
+    const auto declared = sim->make_model(1);
+    for (const Control& control : declared->controls().all()) {
+      const auto effect = sim->settings.effect_of(control.id);
+      if (!effect) continue;
+      const auto session = play::open(*sim, "");
+      session->show_simulation();
+      distributed::Generator rng{1};
+      for (int move = 0; move < 8; ++move) {
+        play::use_any(*session, rng);
+        REQUIRE_FALSE(session->advance(0.5));
+      }
+      const auto value = another_value(*session->find(control.id), rng);
+      if (!value || !session->find(control.id)->is_enabled()) continue;
+      INFO(sim->id << play::link_to(*session) << ", " << control.id << "=" << text_of(*value));
+      const MessageNumber hidden = session->model().record().last_hidden_message();
+      const std::size_t commands = session->timeline().position().applied;
+
+      REQUIRE_FALSE(session->change_setting(control.id, *value));
+      CHECK(text_of(session->find(control.id)->value()) == text_of(*value));
+      CHECK(play::open(*sim, play::link_to(*session))->model().describe() ==
+            session->model().describe());
+      if (*effect == SettingEffect::starts_over) {
+        CHECK_FALSE(session->has_run_to_clear());
+      } else if (*effect != SettingEffect::replays_moves) {
+        CHECK(session->timeline().position().applied == commands + 1);
+        CHECK(session->model().record().last_hidden_message() == hidden);
+      }
+    }
+  }
+}
+
+TEST_CASE(
+    "An unlisted control appears if the URL names it, unless a generated link only spells it out",
+    "[all-sims]") {
+  for (const Sim* sim : tested_sims()) {
+    if (sim->id != "clocks-and-order") continue;
+    const auto plain = play::open(*sim, "");
+    CHECK_FALSE(plain->page().lists("node"));
+    CHECK_FALSE(plain->page().lists("diagram"));
+    CHECK_FALSE(play::open(*sim, play::link_to(*plain))->page().lists("node"));
+    CHECK(play::open(*sim, "?node=" + text_of(plain->find("node")->value()))->page().lists("node"));
+    CHECK(play::open(*sim, "?diagram=true")->page().lists("diagram"));
+    REQUIRE_FALSE(plain->offer_only("node,write"));
+    CHECK(plain->page().lists("node"));
+  }
+}
+
+TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's",
+          "[all-sims][at-random]") {
+  constexpr std::uint32_t seeds = MICROSIMS_SANITIZED ? 1 : 6;
+  for (const Sim* sim : tested_sims()) {
+    if (sim->make_editor) continue;
+    for (std::uint32_t seed = 1; seed <= seeds; ++seed) {
+      const auto session = play::open(*sim, "");
+      const std::string opening = play::link_to(*session);
+      CHECK(session->page().on_first_screen(*session->find("reset")));
+      CHECK_FALSE(session->has_run_to_clear());
+      distributed::Generator rng{seed};
+      for (int move = 0; move < 20; ++move) {
+        play::use_any(*session, rng);
+        REQUIRE_FALSE(session->advance(0.5));
+      }
+      INFO(sim->id << play::link_to(*session));
+      const auto settings = setting_values(*session);
+      play::set(*session, "speed", "2");
+
+      session->clear_run();
+      CHECK(setting_values(*session) == settings);
+      CHECK(session->playback().speed() == 2);
+      CHECK_FALSE(session->has_run_to_clear());
+      CHECK(play::open(*sim, play::link_to(*session))->model().describe() ==
+            session->model().describe());
+
+      REQUIRE_FALSE(session->follow({.commands = std::string{story_command}}));
+      CHECK(session->current_task() == session->task_ids().front());
+      session->show_simulation();
+      CHECK(setting_values(*session) == settings);
+
+      play::press(*session, "reset");
+      CHECK(play::link_to(*session) == opening);
+    }
+  }
+}
+
+TEST_CASE("Reset undoes a crash, and keeps the URL's settings along with the learner's",
+          "[all-sims]") {
+  for (const Sim* sim : tested_sims()) {
+    if (sim->id != "quorum-calculator") continue;
+    const auto session = play::open(*sim, "?n=7");
+    REQUIRE_FALSE(session->follow({.commands = "w=6,node-2-down=true,simulate-write,clear-run"}));
+    CHECK(play::link_to(*session) == play::link_to(*play::open(*sim, "?n=7&w=6")));
+    session->reset();
+    CHECK(play::link_to(*session) == play::link_to(*play::open(*sim, "?n=7")));
+    CHECK(session->keeps_settings_on_reset());
+    REQUIRE_FALSE(session->offer_only("w,reset"));
+    CHECK_FALSE(session->keeps_settings_on_reset());
+  }
+}
