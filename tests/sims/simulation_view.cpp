@@ -25,7 +25,7 @@ std::map<std::string, std::string> setting_values(const Session& session) {
 std::optional<Value> another_value(const Control& control, distributed::Generator& rng) {
   const auto draw = [&rng](std::uint32_t bound) { return distributed::uniform_below(rng, bound); };
   for (int attempt = 0; attempt < 40; ++attempt) {
-    auto value = random_value(control, draw);
+    auto value = play::random_value(control, draw);
     if (value != control.value()) return value;
   }
   return std::nullopt;
@@ -43,7 +43,8 @@ TEST_CASE("Settings holds only settings, and each declares its effect", "[all-si
           !session->page().lists(control.id))
         continue;
       if (control.kind == ControlKind::button) {
-        CHECK(session->page().on_first_screen(control));
+        // A figure has its other buttons in the menu.
+        CHECK((sim->is_specified || session->page().on_first_screen(control)));
       } else {
         CHECK(is_setting);
       }

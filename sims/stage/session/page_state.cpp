@@ -84,8 +84,9 @@ void PageState::ask_for(std::string_view control) {
 }
 
 bool PageState::lists(std::string_view control) const {
-  return !offers_everything() || !is_listed(control, sim_->unlisted) ||
-         is_listed(control, requested_ids_);
+  if (!offers_everything() || is_listed(control, requested_ids_)) return true;
+  if (control == "step") return !shows_timeline_;  // the timeline has Next event
+  return !is_listed(control, sim_->unlisted);
 }
 
 bool PageState::on_first_screen(const Control& control) const {
