@@ -13,7 +13,7 @@ namespace {
 constexpr Question questions[] = {
     {"methods", texts::ask_methods, "", draw_with_model<ring_experiments::draw_methods>, 160},
     {"evenness", texts::ask_evenness, "", draw_with_model<ring_experiments::draw_evenness>, 220},
-    {"limit", texts::ask_limit, "bound", draw_with_model<ring_experiments::draw_limit>, 200},
+    {"limit", texts::ask_limit, "bound", draw_with_model<ring_experiments::draw_limit>, 200, false},
     {"copies", texts::ask_copies, "", draw_with_model<ring_experiments::list_replicas>, 0, false}};
 
 constexpr Named moments[] = {{"moved", texts::moment_moved}};
@@ -30,6 +30,7 @@ const Sim consistent_hash_ring = sim_of<ConsistentHashRing, ConsistentHashRingVi
              "remove-node-6,remove-node-7,remove-node-8",
     .first_screen_override = "add-node,remove-node,vnodes",
     .moved_from_experiments = "replicas,histogram",
+    .settings = {.apply_from_now_on = "vnodes,replicas,bound", .change_view = "histogram"},
     .questions = questions,
     .tasks = consistent_hash_ring_story,
     .moments = moments,

@@ -44,21 +44,25 @@ void draw_cost_of_waiting(const Canvas& canvas, const Box& box,
 
 void draw_cost_of_distance(const Canvas& canvas, const Box& box,
                            const ReplicationTopologyComparison& model) {
-  const World& world = model.world();
+  World world = model.world();
+  // One region has no distance to show.
+  if (!world.regions) world.regions = world.client_in_b = true;
   std::vector<Bar> bars;
   for (const Topology topology : all_topologies) {
     bars.push_back({title_of(topology),
                     std::round(mean_write_latency(world, model.rules(), topology)),
                     canvas.theme().orange});
   }
-  const bool is_far = world.regions && world.client_in_b;
+  const bool is_far = world.client_in_b;
   const Text mode = texts::modes[static_cast<std::size_t>(model.rules().mode)].label;
-  canvas.answer().lines = {fill(is_far ? texts::distance_finding : texts::distance_near,
-                                {{"single", ms_text(bars[0].value)},
-                                 {"multi", ms_text(bars[1].value)},
-                                 {"leaderless", ms_text(bars[2].value)},
-                                 {"mode", mode}}),
-                           is_far ? texts::distance_note : texts::distance_suggestion};
+  canvas.answer().lines = {
+      fill(is_far ? texts::distance_finding : texts::distance_near,
+           {{"single", ms_text(bars[0].value)},
+            {"multi", ms_text(bars[1].value)},
+            {"leaderless", ms_text(bars[2].value)},
+            {"mode", mode}}),
+      fill(texts::distance_setup, {{"latency", ms_text(world.between_ms)}, {"mode", mode}}),
+      texts::distance_note};
   draw_latency_chart(canvas, box, std::move(bars), texts::topology);
 }
 
@@ -124,6 +128,11 @@ const Sim replication_topology_comparison = sim_of<ReplicationTopologyComparison
      .first = "topology,simulate-write,reset",
      .first_screen_override = "topology,simulate-write,write-all",
      .moved_from_experiments = "replication,conflicts,keep-first,keep-second,w,r,write-to-all,link",
+     .settings =
+         {.start_over =
+              "replication,conflicts,w,r,write-to-all,link,hold-copies,regions,between,client-in-b",
+          .change_view = "topology"},
+     .unlisted = "keep-first,keep-second",
      .has_controls_on_top = true,
      .questions = questions,
      .tasks = replication_topology_comparison_story,

@@ -60,7 +60,7 @@ void list_guarantees(const Canvas& canvas, const Box&, const SplitBrainScenario&
 
 constexpr Question questions[] = {
     {"rules", texts::ask_rules, "compare-rules,nodes", draw_with_model<compare_policies>},
-    {"promises", texts::ask_promises, "", draw_with_model<list_guarantees>}};
+    {"promises", texts::ask_promises, "", draw_with_model<list_guarantees>, 0, false}};
 
 constexpr Named moments[] = {{"elected", texts::moment_elected},
                              {"powered-off", texts::moment_fenced},
@@ -78,6 +78,8 @@ const Sim split_brain_scenario = sim_of<SplitBrainScenario, split_brain::SceneVi
      .first = "partition,heal,reset",
      .first_screen_override =
          "partition,heal,resolve-lww,resolve-manual,manual-balance,promotion,reset",
+     .settings = {.start_over = "promotion,nodes,by-hand"},
+     .unlisted = "compare-rules",
      .questions = questions,
      .tasks = split_brain_scenario_story,
      .moments = moments,
