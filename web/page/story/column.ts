@@ -9,6 +9,7 @@ import { HintList } from './hint-list';
 import { richText, sentenceMarkup, withoutMarkup } from './markup';
 import type { Action, Narration } from './narration';
 import { RecapView } from './recap';
+import { Rules } from './rules';
 import { say } from './say';
 import { markAsStoryAction } from './story-action';
 import { Stops } from './stops';
@@ -36,6 +37,7 @@ export class Column {
   private readonly liveRegion = element('p', { id: 'narration', className: 'unseen', role: 'status' });
   private readonly stops = new Stops();
   private readonly hints = new HintList(this.element);
+  private readonly rules = new Rules(this.element);
   private readonly suggestions = new SuggestionList();
   private readonly recap = new RecapView(this.element);
   private narration: Narration | undefined;
@@ -53,7 +55,7 @@ export class Column {
     readonly refresh: () => void,
     private readonly spotlight: (color: string) => void,
   ) {
-    this.words.append(this.hints.element);
+    this.words.append(this.rules.opener, this.rules.element, this.hints.element);
     this.buttons.before(this.why, this.history, this.hints.opener);
     this.card.append(this.suggestions.element, this.dismiss);
     this.card.tabIndex = -1;
@@ -86,7 +88,8 @@ export class Column {
     // The reason may lie over the scene, so it closes as a popover does.
     addEventListener('pointerdown', ({ target }) => (target as Element).closest?.('.stage') && (this.why.open = false));
     this.why.addEventListener('keydown', ({ key }) => key === 'Escape' && (this.why.open = false));
-    for (const part of [this.why, this.hints.element]) part.addEventListener('toggle', () => this.fit());
+    for (const part of [this.why, this.rules.element, this.hints.element])
+      part.addEventListener('toggle', () => this.fit());
     addEventListener('resize', () => this.fit());
   }
 
@@ -125,6 +128,7 @@ export class Column {
     const { kind, state, title, eyebrow, recap, detail, dismiss, lang } = narration;
     const focused = document.activeElement;
     this.stops.show(narration.stops ?? []);
+    this.rules.show(narration.isPuzzle && narration.note ? narration.sentence : '');
     this.hints.show(narration.hints);
     this.suggestions.show(narration.suggestions);
     // Whether an action can run is part of the content.
@@ -174,9 +178,9 @@ export class Column {
   }
 
   private showSentence(narration: Narration, before: Narration | undefined): void {
-    const { state, verdict, stars, sentence, question, note, budget } = narration;
+    const { state, verdict, stars, sentence, question, note, latest, budget } = narration;
     if (before) setText(this.liveRegion, narration.isAnnounced ? announcement(narration, before) : '');
-    const content = JSON.stringify([state, verdict, stars, sentence, question, note, budget]);
+    const content = JSON.stringify([state, verdict, stars, sentence, question, note, latest, budget]);
     if (!contentChanged(this.sentence, content)) return;
     this.sentence.replaceChildren(...sentenceMarkup(createElement, narration));
     this.hasNewSentence = true;
@@ -236,14 +240,15 @@ export class Column {
   private fit(): void {
     const { words, card } = this;
     const overflows = () => words.scrollHeight > words.clientHeight + 2;
-    // Open hints float, so measuring would leave them out.
-    if (!this.hints.element.matches(':popover-open')) {
+    // Open hints and rules float, so measuring would leave them out.
+    if (!words.querySelector(':popover-open')) {
       const fitType = () => {
         words.classList.remove('tight');
         words.classList.toggle('tight', overflows());
       };
-      card.classList.remove('folded');
+      card.classList.remove('crowded', 'folded');
       fitType();
+      if (card.classList.toggle('crowded', !this.rules.element.hidden && overflows())) fitType();
       if (card.classList.toggle('folded', !this.hints.element.hidden && overflows())) fitType();
     }
     if (this.hasNewSentence) words.scrollTop = 0;
@@ -295,8 +300,8 @@ export class Column {
 
 /** What a screen reader says when the narration changes: only the news. */
 function announcement(narration: Narration, before: Narration): string {
-  const { title, verdict, sentence, question, note, hints } = narration;
+  const { title, verdict, sentence, question, note, latest, hints } = narration;
   const newHint = title === before.title && before.hints && hints?.shown[before.hints.shown.length];
   const text = [verdict && `${verdict.text}.`, verdict?.explanation, sentence, !isResult(narration) && question];
-  return withoutMarkup(newHint || note?.text || text.filter(Boolean).join(' '));
+  return withoutMarkup(newHint || latest || note?.text || text.filter(Boolean).join(' '));
 }

@@ -39,7 +39,17 @@ const MAX_PIPS = 6;
 
 export function sentenceMarkup<Result>(
   h: ElementFactory<Result>,
-  { kind, state, verdict, stars, sentence, question, note, budget }: Pick<Narration, 'sentence'> & Partial<Narration>,
+  {
+    kind,
+    state,
+    verdict,
+    stars,
+    sentence,
+    question,
+    note,
+    latest,
+    budget,
+  }: Pick<Narration, 'sentence'> & Partial<Narration>,
 ): (Result | string)[] {
   // An author's text is shown as written.
   const span = (name: string | false, text: string) =>
@@ -60,6 +70,7 @@ export function sentenceMarkup<Result>(
   if (verdict?.explanation) parts.push(span('remark', verdict.explanation));
   if (note?.lead) parts.push(judged(note.lead, false));
   parts.push(note ? span('reason', note.text) : span(!isResult && 'setup', sentence));
+  if (latest) parts.push(span('latest', latest));
   const role = isResult && /[?？]$/.test(question ?? '') ? 'question asks' : 'question';
   if (question) parts[state && state !== 'predict' ? 'unshift' : 'push'](span(role, question));
   return parts.flatMap((part, i) => (i ? [' ', part] : [part]));

@@ -91,6 +91,8 @@ export interface Narration {
   question?: string | undefined;
   /** A remark on the learner's last move, which replaces the sentence. `lead` introduces the reason for a failure. */
   note?: { text: string; lead: string } | undefined;
+  /** What has happened since the failure in `note`. It is shown if there is room. */
+  latest?: string | undefined;
   why?: { question: string; answer: string } | undefined;
   /** More content below the sentence. It stays in place for as long as it is the same element. */
   detail?: HTMLElement;

@@ -145,11 +145,12 @@ export class StoryNarrator {
       stars: hasStar ? say('story_stars', stars) : undefined,
       sentence: story.sentence || statusOf(page),
       question: story.question || story.goal,
-      note: story.note ? { text: story.note, lead: leadOf(story) } : undefined,
+      note: noteOf(story),
+      latest: story.loss && story.note,
       // The student page asks for this puzzle's reason in writing.
       why: task?.id === frameElement?.getAttribute('data-explained') ? undefined : story.why,
       budget: budget ? { text: budget, used: budgetUsed, most: budgetMost } : undefined,
-      hints: current >= steps.length && screen !== 'result' && !story.hasPlayedOn ? this.hintsOf(story) : undefined,
+      hints: current >= steps.length && screen !== 'result' ? this.hintsOf(story) : undefined,
       actions: this.actionsOf(story),
       history: state !== 'predict' ? this.historyOf(story) : [],
     };
@@ -197,7 +198,7 @@ export class StoryNarrator {
     if (tone === 'lost')
       return [
         { label: say('story_try_again'), kind: 'primary', isMove: true, isRetry: true, run: () => this.act('restart') },
-        ...(story.hasPlayedOn ? [] : [help]), // the reason for the loss takes its place
+        ...(story.why ? [] : [help]), // in a step, the reason for the loss takes its place
       ];
     return [help];
   }
@@ -276,6 +277,11 @@ function stateOf({ screen, answers, isSolved, tone }: StoryState): NonNullable<N
   if (answers) return 'predict';
   if (screen === 'result') return isSolved ? 'solved' : 'won';
   return tone === 'lost' ? 'lost' : 'open';
+}
+
+function noteOf(story: StoryState): Narration['note'] {
+  if (story.loss) return { text: story.loss, lead: say('story_was_lost') };
+  return story.note ? { text: story.note, lead: leadOf(story) } : undefined;
 }
 
 function leadOf({ tone, canAttack, hasPlayedOn }: StoryState): string {
