@@ -25,6 +25,7 @@ export class Experiments {
   private readonly charts = new Map<number, HTMLElement>();
   /** The id of the question that was open last. */
   private lastId = 'all';
+  private readonly openedIds = new Set<string>();
 
   constructor(
     private readonly engine: Engine,
@@ -42,6 +43,11 @@ export class Experiments {
     addEventListener('resize', () => (this.headline.style.minHeight = ''));
   }
 
+  /** A question that a URL or a script has asked for stays on offer. */
+  offers({ id, listed }: QuestionState): boolean {
+    return listed || this.openedIds.has(id);
+  }
+
   /** Opens the tab at the question where the user left it. */
   open(): void {
     this.actions.run(() => {
@@ -51,12 +57,13 @@ export class Experiments {
   }
 
   /** Without `questions`, closes the tab. See Stage.show() for `takeControls`. */
-  show(questions: QuestionState[] | undefined, takeControls: (ids: string[]) => Control[]): void {
+  show(questions: QuestionState[] | undefined, takeControls: (question: QuestionState) => Control[]): void {
     setHidden(this.element, !questions);
     if (!questions) return;
     const index = questions.findIndex(({ open }) => open);
     const question = questions[index];
-    this.showPicker(questions.filter(({ listed, open }) => listed || open));
+    if (question) this.openedIds.add(question.id);
+    this.showPicker(questions.filter((each) => this.offers(each)));
     setHidden(this.figure, !question);
     if (!question) return;
     if (question.id !== this.lastId) {
@@ -73,7 +80,7 @@ export class Experiments {
     this.figure.ariaLabel = question.words;
     setText(this.headline, finding);
     syncChildren(this.notes, notes, () => element('p'), setText);
-    this.row.show(takeControls(question.controls.split(',')));
+    this.row.show(takeControls(question));
     this.showTable(question.table ?? []);
     const hasChart = question.height > 0 && !this.screen.unavailable;
     if (hasChart && !this.charts.has(index))
@@ -99,7 +106,6 @@ export class Experiments {
     if (this.picker.selectedIndex !== index) this.picker.selectedIndex = index;
     const position = { number: index + 1, count: questions.length };
     setHidden(this.next, questions.length < 2);
-    setHidden(this.picker, this.next.hidden && index >= 0);
     this.next.ariaLabel = say('next_experiment', position);
     setText(this.next, `${say('experiment_number', position)} ›`);
   }

@@ -1,4 +1,4 @@
-// What the Simulation view keeps one press away: the stage's tabs, the timeline, Settings and Reset. They are a row of
+// What the Simulation view keeps one press away: the stage's tabs, the timeline and Settings. They are a row of
 // links, which folds into a More menu where the page has no room for it. A specified sim has them in the header's menu.
 
 import { element, requireElement, setHidden } from '../common/element';
@@ -11,13 +11,13 @@ import { Row, type Actions } from './widgets';
 
 interface Content {
   settings: Control[];
-  reset: Control[];
+  /** Those for which the main row has no room. */
+  buttons: Control[];
   /** Whether the timeline stays open, and so needs no button. */
   needsTimeline: boolean;
 }
 
 export class Extras {
-  readonly rows: Row[];
   private readonly page = requireElement('.page');
   private readonly element = requireElement('.extras');
   private readonly links = element('div', { id: 'more', popover: 'auto' });
@@ -33,9 +33,9 @@ export class Extras {
   );
   private readonly chipsToggle = element('button', { type: 'button', className: 'chips-toggle' }, say('node_actions'));
   private readonly settings: Settings;
-  private readonly resetRow: Row;
+  private readonly buttonRow: Row;
   private isTimelineOpen = false;
-  private hadReasonToOpen = false;
+  private hadReasonToOpen: boolean | undefined;
 
   constructor(
     engine: Engine,
@@ -44,11 +44,10 @@ export class Extras {
     private readonly timeline: HTMLElement,
   ) {
     this.settings = new Settings(actions);
-    this.resetRow = new Row(element('div', { className: 'reset' }), actions);
-    this.rows = [this.resetRow, this.settings.row];
+    this.buttonRow = new Row(element('div', { className: 'reset' }), actions);
     // Beside an editor, which has tabs too, the stage's stay on top of it.
     (this.page.matches('.has-editor') ? requireElement('.strip') : this.links).append(tabs);
-    this.links.append(this.timelineToggle, this.settings.button, this.resetRow.element);
+    this.links.append(this.timelineToggle, this.settings.button, this.buttonRow.element);
     this.element.after(this.settings.popover);
     requireElement('.foot').append(timeline);
     if (this.page.matches('.specified')) {
@@ -73,13 +72,18 @@ export class Extras {
     });
   }
 
+  get rows(): Row[] {
+    return [this.buttonRow, ...this.settings.groups.values()];
+  }
+
   /** Call this after the tabs and the timeline have been updated. */
-  show(page: Page, { settings, reset, needsTimeline }: Content): void {
+  show(page: Page, { settings, buttons, needsTimeline }: Content): void {
     const hasTimeline = !this.timeline.hidden;
     const inTask = this.page.matches('.in-task');
-    // A paused sim needs Play, and the diagram of messages is read along the timeline. Once open, it stays open.
-    const hasReasonToOpen =
-      !inTask && (page.paused || page.controls.some(({ id, value }) => id === 'diagram' && value));
+    // A paused sim needs Play, and a URL that opens Messages gets the timeline too. Once open, it stays open.
+    const opensAtMessages =
+      this.hadReasonToOpen === undefined && page.controls.some(({ id, value }) => id === 'diagram' && value);
+    const hasReasonToOpen = !inTask && (page.paused || opensAtMessages);
     if (hasReasonToOpen && !this.hadReasonToOpen) this.isTimelineOpen = true;
     this.hadReasonToOpen = hasReasonToOpen;
     const isOpen = hasTimeline && (inTask ? page.paused : needsTimeline || this.isTimelineOpen);
@@ -88,11 +92,11 @@ export class Extras {
     this.timelineToggle.ariaExpanded = `${isOpen}`;
     setHidden(this.chipsToggle, !page.hasSwitch || inTask || !page.targets.some(({ kind }) => kind === 'tap'));
     this.chipsToggle.ariaPressed = `${page.showsChips}`;
-    this.settings.show(settings);
-    this.resetRow.show(reset);
+    this.settings.show(settings, page.settings);
+    this.buttonRow.show(buttons);
     // Without a timeline, a paused task needs Settings, which then has Pause.
     setHidden(this.element, inTask && hasTimeline);
     const items = [this.tabs, this.timelineToggle, this.settings.button];
-    setHidden(this.opener, !reset.length && items.every(({ hidden }) => hidden));
+    setHidden(this.opener, !buttons.length && items.every(({ hidden }) => hidden));
   }
 }

@@ -46,13 +46,13 @@ export class ControlLayout {
   ) {
     const scene = requireElement('.scene');
     this.resetButtons = new ResetButtons(engine, actions);
-    // A figure's buttons animate its scene, which Experiments would hide.
+    // These buttons act on the scene, which Experiments would hide.
     const press = (id: string) => {
-      if (!screen.unavailable && document.querySelector('.as-figure [data-tab=experiments]'))
-        actions.set('explore', false);
+      if (document.querySelector('.in-experiment:not(.status-only)')) actions.set('explore', false);
       this.resetButtons.actions.press(id);
     };
-    this.mainRow = new Row(requireElement('.controls'), { ...actions, press });
+    const sceneActions = { ...this.resetButtons.actions, press };
+    this.mainRow = new Row(requireElement('.controls'), sceneActions);
     this.promptRow = new Row(element('div', { className: 'row' }), actions);
     this.hotspots = new Row(
       element('div', { className: 'spots', role: 'group', ariaLabel: say('in_picture') }),
@@ -61,7 +61,7 @@ export class ControlLayout {
     );
     this.timeline = new Timeline(engine, actions, popups);
     this.stage = new Stage(engine, screen, actions);
-    this.extras = new Extras(engine, this.resetButtons.actions, this.stage.tabList, this.timeline.element);
+    this.extras = new Extras(engine, sceneActions, this.stage.tabList, this.timeline.element);
     this.prompt.setAttribute('aria-labelledby', this.promptText.id);
     this.prompt.append(this.promptRow.element);
     this.targets = new Targets(engine, screen);
@@ -124,13 +124,30 @@ export class ControlLayout {
       isAsText?.({ id: 'drop', place: 'timeline' }) ? (limit) => this.engine.messages(limit) : undefined,
     );
     this.timeline.show(page);
-    this.stage.show(page, (ids) => take(({ id, place }) => ids.includes(id) && place !== 'timeline'));
+    // A guide may name any control or view, and the text-only view has no scene to stand in for them.
+    const listsAll = !page.offersEverything || !!document.querySelector('.guided, .in-words');
+    const hasWidget = (id: string) => listsAll || !page.unlisted.includes(id);
+    const isSetting = (id: string) => id in page.settings;
+    this.stage.show(page, listsAll, ({ controls, listed }) =>
+      take(({ id, place }) => {
+        if (!controls.split(',').includes(id) || place === 'timeline') return false;
+        return listsAll || !listed || (hasWidget(id) && !isSetting(id));
+      }),
+    );
+    const isOffScreen = ({ id, place }: Control) =>
+      (place === 'panel' || isSetting(id)) && hasWidget(id) && id !== 'explore' && !(id in page.prompts);
+    const buttons = [
+      ...take((control) => page.isSpecified && !listsAll && control.kind === 'button' && isOffScreen(control)),
+      ...(isResetInMainRow ? [] : reset),
+    ];
     const settings = [
-      ...take(({ id, place }) => place === 'panel' && id !== 'explore' && !(id in page.prompts)),
-      ...CLOCK_CONTROLS.flatMap((name) => take(({ id, place }) => id === name && place === 'explore')),
+      ...take(isOffScreen),
+      ...CLOCK_CONTROLS.filter(hasWidget).flatMap((name) =>
+        take(({ id, place }) => id === name && place === 'explore'),
+      ),
       ...restore,
     ];
-    this.extras.show(page, { settings, reset: isResetInMainRow ? [] : reset, needsTimeline });
+    this.extras.show(page, { settings, buttons, needsTimeline });
     this.targets.show(page);
     take(({ id }) => page.targets.some(({ control }) => control === id));
     this.showHotspots(asText ?? take(({ rect }) => rect));

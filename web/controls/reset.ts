@@ -1,7 +1,7 @@
 // The two buttons for the `reset` control. Where Reset keeps the learner's settings, Restore Defaults does what
-// `microsim.press('reset')` does.
+// `microsim.press('reset')` does, and a changed setting can start over or replay the run.
 
-import type { Control } from '../microsim';
+import type { Control, Value } from '../microsim';
 import type { Engine, Page } from '../module/engine';
 import { say } from './say';
 import type { Actions } from './widgets';
@@ -15,6 +15,7 @@ export class ResetButtons {
   /** The page's actions, which also handle these buttons. */
   readonly actions: Actions;
   private keepsSettings = false;
+  private settings: Page['settings'] = {};
 
   constructor(engine: Engine, actions: Actions) {
     const press = (id: string) => {
@@ -22,12 +23,17 @@ export class ResetButtons {
       else if (id === 'reset' && this.keepsSettings) actions.run(() => engine.clearRun());
       else actions.press(id);
     };
-    this.actions = { ...actions, press };
+    const set = (id: string, value: Value) => {
+      if (this.keepsSettings && id in this.settings) actions.changeSetting(id, value);
+      else actions.set(id, value);
+    };
+    this.actions = { ...actions, press, set };
   }
 
   /** Returns the buttons to show. A guide or a scenario (`isNarrated`) relies on its author's settings. */
   update(page: Page, control: Control | undefined, isNarrated: boolean): { reset: Control[]; restore: Control[] } {
     this.keepsSettings = page.keepsSettingsOnReset && !isNarrated;
+    this.settings = page.settings;
     // A task has Restart instead.
     if (!control || page.inTask) return { reset: [], restore: [] };
     const fullReset = enabledIf(page.touched, control, say('nothing_to_reset'));

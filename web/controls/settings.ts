@@ -1,53 +1,60 @@
-// The Settings button and its popover, which holds the controls that aren't in the main row.
+// The Settings button and its popover, which groups the settings by what they do to the run.
 
 import { element, requireElement, setHidden } from '../common/element';
 import type { Control } from '../microsim';
-import { close, openAbove } from './popovers';
+import type { Page, SettingEffect } from '../module/engine';
+import { close } from './popovers';
 import { say } from './say';
 import { Row, type Actions } from './widgets';
 
 export class Settings {
-  readonly row: Row;
   readonly button = element('button', { type: 'button', className: 'subtle settings-opener' }, say('settings'));
   readonly popover = element('div', {
     id: 'settings',
     popover: 'auto',
     role: 'group',
     ariaLabel: say('settings'),
+    tabIndex: -1,
   });
+  readonly groups = new Map<SettingEffect, Row>();
   private controls: Control[] = [];
+  private effects: Page['settings'] = {};
 
-  constructor(actions: Actions) {
+  constructor(private readonly actions: Actions) {
     const { button, popover } = this;
-    this.row = new Row(popover, actions);
     button.popoverTargetElement = popover;
-    if (document.querySelector('.specified')) this.addHeading();
     popover.addEventListener('beforetoggle', (event) => {
       const opens = (event as ToggleEvent).newState === 'open';
       if (opens) {
-        this.row.show(this.controls);
+        this.render();
         this.measureStage();
       }
       requireElement('.layout').classList.toggle('settings-open', opens);
     });
-    // Over a figure, the popover would hide what its buttons set in motion.
-    const starts = '.as-figure .button:not([data-id=step]) > [aria-disabled=false]';
-    popover.addEventListener('click', ({ target }) => (target as Element).matches(starts) && close(popover), true);
-    addEventListener('resize', () => popover.matches(':popover-open') && this.measureStage());
-    if (document.querySelector('.specified')) openAbove(popover, requireElement('.stage'), 'bottom');
-    else openAbove(popover, requireElement('.extras'));
+    // The Settings button may disappear with its menu, so the popover takes the focus.
+    popover.addEventListener('toggle', () => this.isOpen && popover.focus({ preventScroll: true }));
+    addEventListener('resize', () => this.isOpen && this.measureStage());
   }
 
-  show(controls: Control[]): void {
+  show(controls: Control[], effects: Page['settings']): void {
     this.controls = controls;
+    this.effects = effects;
     setHidden(this.button, !controls.length);
-    if (!this.popover.matches(':popover-open')) return;
-    this.row.show(controls);
-    if (!controls.length) this.popover.hidePopover();
+    if (!controls.length) close(this.popover);
+    if (this.isOpen) this.render();
   }
 
-  /** A figure's Settings button disappears with its menu, so the popover takes the focus and has a close button. */
-  private addHeading(): void {
+  private get isOpen(): boolean {
+    return this.popover.matches(':popover-open');
+  }
+
+  private render(): void {
+    if (!this.groups.size) this.build();
+    for (const [effect, row] of this.groups)
+      row.show(this.controls.filter(({ id }) => (this.effects[id] ?? 'view') === effect));
+  }
+
+  private build(): void {
     const { popover } = this;
     const closeButton = element(
       'button',
@@ -55,16 +62,24 @@ export class Settings {
       '×',
     );
     popover.append(element('div', { className: 'heading' }, say('settings'), closeButton));
-    popover.tabIndex = -1;
-    popover.addEventListener(
-      'toggle',
-      () => popover.matches(':popover-open') && popover.focus({ preventScroll: true }),
-    );
+    const headings: [SettingEffect, string | null][] = [
+      ['applies', say('settings_apply')],
+      ['replays', say('settings_replay')],
+      ['restarts', say('settings_restart')],
+      ['view', null],
+    ];
+    for (const [effect, ariaLabel] of headings) {
+      const group = popover.appendChild(element('div', { className: 'group', role: 'group', ariaLabel }));
+      this.groups.set(effect, new Row(group, this.actions));
+    }
   }
 
-  /** In a low frame, popups.css puts the popover beside the stage. */
+  /** Where there is room, settings.css puts the popover beside the stage. */
   private measureStage(): void {
     const { top, bottom } = requireElement('.stage').getBoundingClientRect();
-    this.popover.style.setProperty('--stage', `${Math.max(0, top)}px ${Math.max(0, innerHeight - bottom) + 6}px`);
+    const { style } = this.popover;
+    style.setProperty('--stage-top', `${top}px`);
+    style.setProperty('--stage-bottom', `${innerHeight - bottom}px`);
+    style.setProperty('--margin', `${requireElement('.layout').getBoundingClientRect().left}px`);
   }
 }

@@ -65,16 +65,18 @@ export class Stage {
     return id === 'diagram' ? this.tabs.messages : id === 'explore' ? this.tabs.experiments : undefined;
   }
 
-  /** `takeControls` returns the available controls with these ids, which then appear nowhere else. */
-  show(page: Page, takeControls: (ids: string[]) => Control[]): void {
+  /** `takeControls` returns a question's controls, which then appear nowhere else. */
+  show(page: Page, listsAll: boolean, takeControls: (question: QuestionState) => Control[]): void {
     const find = (id: string) => page.controls.find((control) => control.id === id);
     const [diagram, explore] = [find('diagram'), find('explore')];
     const open: Tab = explore?.value ? 'experiments' : diagram?.value ? 'messages' : 'scene';
     const questions = page.panes.slice(Pane.firstQuestion) as QuestionState[];
-    const hasExperiments = explore?.offered !== false && questions.some(({ listed }) => listed);
+    if (listsAll) for (const question of questions) question.listed = question.id !== 'time';
+    const hasMessages = diagram?.place === 'timeline' && (listsAll || !page.unlisted.includes('diagram'));
+    const hasExperiments = explore?.offered !== false && questions.some((each) => this.experiments.offers(each));
     const labels = {
       scene: say('scene'),
-      messages: (open === 'messages' || diagram?.place === 'timeline') && diagram!.label,
+      messages: (open === 'messages' || hasMessages) && diagram!.label,
       experiments: (open === 'experiments' || hasExperiments) && explore!.label,
     };
     for (const tab of TABS) {

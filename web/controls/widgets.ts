@@ -13,6 +13,8 @@ import { locale } from '../common/words';
 /** The commands that widgets send to the sim. */
 export interface Actions {
   set(id: string, value: Value): void;
+  /** See Engine.changeSetting(). */
+  changeSetting(id: string, value: Value): void;
   press(id: string): void;
   skipUntilEnabled: Engine['skipUntilEnabled'];
   /** Runs any other command of the user's, and updates the page. */

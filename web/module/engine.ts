@@ -56,6 +56,8 @@ export interface Engine {
   /** Returns what the pointer is over, as JSON (PointerTarget). */
   pointed(): string;
   set(id: string, value: unknown): string;
+  /** Like set(), but also replays the run or starts over, as Page.settings says. */
+  changeSetting(id: string, value: unknown): string;
   press(id: string): string;
   /** Cuts short the animation that a disabled control is waiting for, if any. Returns whether it can now be used. */
   skipUntilEnabled(id: string): boolean;
@@ -293,6 +295,8 @@ export interface StoryState {
   isSolved?: boolean;
   /** Whether the learner has made moves since the verdict. */
   hasPlayedOn?: boolean;
+  /** Why the puzzle was lost, while the learner plays on. */
+  loss?: string;
   steps: TaskState[];
   puzzles: TaskState[];
   recap: Record<'rule' | 'tradeOff' | 'finePrint' | 'realSystems' | 'question' | 'answer', string> & {
@@ -316,6 +320,9 @@ export interface Target {
   hasHand: boolean;
   rect: number[];
 }
+
+/** What changing a setting by hand does to the run. */
+export type SettingEffect = 'applies' | 'replays' | 'restarts' | 'view';
 
 /** The state of all the HTML around the canvases, except the timeline. */
 export interface Page {
@@ -371,6 +378,11 @@ export interface Page {
   warnings: Record<string, string>;
   /** The ids of the main controls or, in a hands-on task, of that task's own. */
   first: string[];
+  settings: Record<string, SettingEffect>;
+  /** The controls that get no widget. See Sim::unlisted. */
+  unlisted: string[];
+  /** False if `only` is in use. */
+  offersEverything: boolean;
   panes: [scene: PaneState, messages: PaneState, ...questions: QuestionState[]];
   controls: Control[];
 }

@@ -6,7 +6,7 @@ import { requireElement } from '../common/element';
 import type { MicroSimApi } from './api/microsim-api';
 import { STORY_ACTION, STORY_TASK, takeEarlyCommands, VIEW } from './boot/early';
 import { embedded } from '../common/host-page';
-import type { Engine, Page, View } from '../module/engine';
+import type { Engine, Page, QuestionState, View } from '../module/engine';
 import { Help } from './help/help';
 import { ignoreStrayRepeats } from './input/repeats';
 import { simSummary } from './lesson';
@@ -86,6 +86,11 @@ export class PageUi {
     };
     this.actions = {
       set: (id, value) => confirmAndRun(id, () => sim.set(id, value)),
+      changeSetting: (id, value) =>
+        confirmAndRun(id, () => {
+          // A rejected value changes nothing, and set() then throws the error.
+          if (engine.changeSetting(id, value)) sim.set(id, value);
+        }),
       press: (id) => confirmAndRun(id, () => sim.press(id)),
       skipUntilEnabled: (id) => engine.skipUntilEnabled(id),
       run,
@@ -184,6 +189,15 @@ export class PageUi {
     // With `only`, the author's prose is the story, so the page shows just the status line.
     const told = borrowed ?? this.story.narrate(page);
     requireElement('.page').classList.toggle('status-only', !!only && !told);
-    return told ?? narrateStatusLine(page, only ? undefined : this.actions);
+    const narration = told ?? narrateStatusLine(page, only ? undefined : this.actions);
+    // The status line and the suggestions are about the scene, which an experiment hides.
+    const experiment =
+      narration.kind === 'status' &&
+      !document.querySelector('.in-words') &&
+      (page.panes as QuestionState[]).find(({ open }) => open);
+    requireElement('.page').classList.toggle('in-experiment', !!experiment);
+    if (!experiment) return narration;
+    const { detail, suggestions, question, ...rest } = narration;
+    return { ...rest, sentence: experiment.words, actions: [] };
   }
 }

@@ -229,7 +229,7 @@ function playFirstMoves(engine, runFrame, open) {
     show();
   };
   begin();
-  const { controls, targets, view } = JSON.parse(engine.page());
+  const { controls, targets, view, settings } = JSON.parse(engine.page());
   engine.showChips(true);
   show();
   for (const gesture of gesturesFor(targets)) {
@@ -249,6 +249,8 @@ function playFirstMoves(engine, runFrame, open) {
     engine.controls();
     engine.look(0, control.id, 0);
     if (control.value === undefined) engine.press(control.id);
+    else if (view === 'simulation' && control.id in settings)
+      engine.changeSetting(control.id, sampleValues(control)[0]);
     else engine.set(control.id, sampleValues(control)[0]);
     watch();
     engine.skipUntilEnabled(control.id);
@@ -408,6 +410,11 @@ export function play(engine, runFrame, width) {
   engine.printout(width, 1, false);
   engine.printedHeight(width, 2);
   const link = new URLSearchParams(JSON.parse(engine.link('moment')).query);
+  const { controls: changeable, settings } = JSON.parse(engine.page());
+  for (const control of changeable.filter(({ id }) => id in settings)) {
+    engine.changeSetting(control.id, control.value);
+    engine.page();
+  }
   engine.clearRun();
   queryAll();
   engine.reset();
