@@ -233,7 +233,8 @@ export async function reveal(page: Page | Frame, id: string): Promise<void> {
     if (find(id)!.place === 'timeline' && id !== 'diagram')
       document.querySelector<HTMLElement>('.timeline-toggle[aria-expanded=false]')?.click();
     const opener = document.querySelector<HTMLButtonElement>('.more-opener, .specified .dots')!;
-    if (['reset', 'diagram', 'explore'].includes(id) && opener.checkVisibility())
+    const isInMenu = ['diagram', 'explore'].includes(id) || document.querySelector(`.reset > [data-id="${id}"]`);
+    if (isInMenu && opener.checkVisibility())
       (opener.popoverTargetElement as HTMLElement).showPopover();
     if (find(id)!.rect) return;
     if (find(id)!.place === 'explore') {

@@ -55,19 +55,19 @@ test('a URL can open a tab, or an experiment that is not listed', async ({ page 
   }
 });
 
-test('Settings moves nothing, holds the speed, and closes with Escape', async ({ page }) => {
+test('Settings holds the speed, and closes with Escape', async ({ page }) => {
   await openSim(page, '?timeline=0', LAG);
   const before = await places(page);
   await button(page, texts.settings).press('Enter');
   await expect(page.locator('#settings')).toBeInViewport({ ratio: 1 });
   await expect(widget(page, 'pause')).toBeVisible();
-  expect(await places(page)).toEqual(before);
   await tabTo(page, widget(page, 'speed').locator(':checked'));
   await page.keyboard.press('ArrowRight');
   expect((await controls(page)).find(({ id }) => id === 'speed')).toMatchObject({ value: '2' });
   await page.keyboard.press('Escape');
   await expect(page.locator('#settings')).toBeHidden();
   await expect(button(page, texts.settings)).toBeFocused();
+  expect(await places(page)).toEqual(before);
 });
 
 test('Reset is disabled until there is something to reset', async ({ page }) => {
@@ -95,22 +95,7 @@ test('a prompted control appears only with its question, and never over a board'
   await expect(page.locator('.prompt')).toBeHidden();
 });
 
-test('in a low frame, Settings opens beside the scene', async ({ page }) => {
-  await page.setViewportSize({ width: 690, height: 520 });
-  await openSim(page, '', '/sims/replica-repair/main.html');
-  const box = async (selector: string) => (await page.locator(selector).boundingBox())!;
-  const before = await box('#canvas');
-  await openSettings(page);
-  const [scene, settings, status] = [await box('#canvas'), await box('#settings'), await box('#sentence')];
-  expect(scene.x + scene.width).toBeLessThanOrEqual(settings.x);
-  expect(scene.width).toBeGreaterThan(360);
-  expect(settings.y + settings.height).toBeLessThanOrEqual(status.y);
-  await page.keyboard.press('Escape');
-  await expect(page.locator(':popover-open')).toHaveCount(0);
-  expect(await box('#canvas')).toEqual(before);
-});
-
-test("a figure's Settings shows a refusal in front of itself, and closes when a button starts something", async ({ page }) => {
+test("a figure's Settings shows a refusal in front of itself, and its menu has the buttons", async ({ page }) => {
   await openSim(page, '', '/sims/replication-topology-comparison/main.html');
   await openSettings(page);
   await page.locator('#settings button[aria-disabled=true]').first().click({ force: true });
@@ -122,17 +107,19 @@ test("a figure's Settings shows a refusal in front of itself, and closes when a 
     return stack[0] === tip && stack.some(({ id }) => id === 'settings');
   };
   expect(await page.getByRole('tooltip').evaluate(isInFront)).toBe(true);
+  await page.locator('.dots').click();
   await widget(page, 'concurrent-all').click();
-  await expect(page.locator('#settings')).toBeHidden();
+  await expect(page.locator('#menu')).toBeHidden();
+  expect((await page.evaluate(() => microsim.history()))[0]).toMatchObject({ id: 'concurrent-all' });
 });
 
-test('a low frame keeps the tabs, the timeline, Settings and Reset under More', async ({ page }) => {
+test('a low frame keeps the tabs, the timeline and Settings under More', async ({ page }) => {
   await page.setViewportSize({ width: 690, height: 520 });
   await openSim(page, '', LAG);
   const more = button(page, texts.more_options);
   await expect(tab(page, stage.diagram)).toBeHidden();
   await more.click();
-  await expect(page.locator('#more').getByRole('button')).toHaveText([texts.timeline, texts.settings, stage.reset]);
+  await expect(page.locator('#more').getByRole('button')).toHaveText([texts.timeline, texts.settings]);
   await button(page, texts.settings).click();
   await expect(page.locator(':popover-open')).toHaveId('settings');
   await expect(page.locator('#settings')).toBeInViewport({ ratio: 1 });
@@ -152,7 +139,7 @@ test('a sim can put its controls above the stage', async ({ page }) => {
 });
 
 test('a command that would discard work asks first, and Cancel keeps the work', async ({ page }) => {
-  await openSim(page, '?paused=1', '/sims/grow-a-database/main.html');
+  await openSim(page, '?paused=1&only=next-challenge', '/sims/grow-a-database/main.html');
   const shop = () => page.evaluate(() => microsim.state());
   await pressAndAdvance(page, 'grow', 60);
   const built = await shop();

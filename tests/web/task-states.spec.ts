@@ -87,17 +87,20 @@ for (const [name, viewport] of Object.entries(SIZES)) {
       await expect(hints(page)).toBeVisible();
     });
 
-    test('after a loss, the learner plays on and can still read the reason', async ({ page }) => {
+    test('after a loss, the learner plays on and still has the reason, the rules and Hint', async ({ page }) => {
       await openStory(page, '?task=race', '/sims/cap-theorem/main.html');
+      const rules = (await page.locator('.setup').textContent())!;
       await play(page, 'read-a', 'write-a');
       await expect(page.locator('.verdict')).toHaveText(texts.story_lost);
       const reason = (await page.locator('.reason').textContent())!;
       await page.locator('[data-target=read-b]').click();
-      await expect(page.locator('.verdict')).toHaveText(texts.story_free_play);
-      await expect(page.locator('.reason')).not.toHaveText(reason);
+      await expect(page.locator('.verdict')).toHaveText(texts.story_was_lost);
+      await expect(page.locator('.reason')).toHaveText(reason);
       await expect(button(page, texts.story_try_again)).toBeInViewport({ ratio: 1 });
-      await page.locator('.why summary').click();
-      await expect(page.locator('.why p')).toContainText(reason);
+      await expect(hintKey(page)).toBeInViewport({ ratio: 1 });
+      if (name !== 'laptop' && (await button(page, texts.story_rules).isVisible())) await button(page, texts.story_rules).click();
+      await expect(page.locator('.rules')).toBeInViewport();
+      await expect(page.locator('.rules')).toHaveText(rules);
     });
 
     test('a puzzle counts its moves in pips, and solving it earns a star', async ({ page }) => {

@@ -34,7 +34,8 @@ export function reportHeight(sim: MicroSim, getPrintHeight: () => number): void 
   const [layout, stage] = [requireElement('.layout'), requireElement('.stage')];
   const measure = () => {
     const height = Math.ceil(wantedHeight(layout, stage) - 0.05); // 0.05 absorbs rounding errors
-    if (height <= 0 || document.fullscreenElement) return;
+    // Settings takes a share of whatever height the frame has, so it mustn't ask for more.
+    if (height <= 0 || document.fullscreenElement || layout.matches('.settings-open')) return;
     const paper = root.classList.contains('in-words') ? height : getPrintHeight(); // a text-only page prints as it is
     if (height === lastNeededSize.height && paper === lastNeededSize.paper) return;
     if (height !== lastNeededSize.height) postToHost({ subject: 'lti.frameResize', height });

@@ -1,0 +1,78 @@
+// What all Simulation views share: one run, and one place for each control.
+
+import { expect, test } from '@playwright/test';
+import stage from '../../sims/stage/texts.json';
+import texts from '../../web/controls/texts.json';
+import {
+  button,
+  chooseBy,
+  commands,
+  LAG,
+  openSettings,
+  openSim,
+  openTab,
+  pressAndAdvance,
+  QUORUM,
+  tab,
+  widget,
+} from './sim';
+
+const RETRIES = '/sims/retries-and-idempotency/main.html';
+
+for (const [width, height] of [
+  [1366, 700],
+  [688, 642],
+  [390, 664],
+] as const) {
+  test(`at ${width} px, Settings covers neither the scene nor the status line`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    for (const path of [LAG, QUORUM]) {
+      await openSim(page, '', path);
+      await openSettings(page);
+      await expect(page.locator('#settings')).toBeInViewport({ ratio: 1 });
+      const settings = (await page.locator('#settings').boundingBox())!;
+      for (const part of ['#canvas', '#sentence']) {
+        const box = (await page.locator(part).boundingBox())!;
+        const isClear =
+          box.x + box.width <= settings.x || box.y + box.height <= settings.y || box.y >= settings.y + settings.height;
+        expect(isClear, `${path} ${part}`).toBe(true);
+      }
+    }
+  });
+}
+
+test('a setting that starts over says so, and Reset keeps it', async ({ page }) => {
+  await openSim(page, '', RETRIES);
+  const chosen = widget(page, 'dedupe').locator(':checked');
+  await pressAndAdvance(page, 'pay', 60);
+  await chooseBy(page, 'mouse', 'dedupe', 'key');
+  await expect(page.locator('#sentence')).toContainText(stage.setting_started_over);
+  expect(await commands(page)).toBe(0);
+  await pressAndAdvance(page, 'pay', 60);
+  await expect(page.locator('#sentence')).not.toContainText(stage.setting_started_over);
+  await button(page, stage.reset).click();
+  await expect(chosen).toHaveValue('key');
+  await openSettings(page);
+  await button(page, texts.restore_defaults).click();
+  await expect(chosen).not.toHaveValue('key');
+});
+
+test('Messages stays on offer in a sim that leaves it out, once the URL has asked for it', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 700 });
+  await openSim(page, '', RETRIES);
+  await expect(tab(page, texts.scene)).toBeVisible();
+  await expect(tab(page, stage.diagram)).toHaveCount(0);
+  await openSim(page, '?diagram=true', RETRIES);
+  await openTab(page, 'scene');
+  await expect(tab(page, stage.diagram)).toBeVisible();
+});
+
+test('Messages leaves the timeline alone, and an experiment replaces the words about the scene', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 700 });
+  await openSim(page, '', LAG);
+  await openTab(page, 'messages');
+  await expect(button(page, texts.timeline)).toHaveAttribute('aria-expanded', 'false');
+  await openTab(page, 'experiments');
+  await expect(page.locator('#sentence')).toHaveText((await page.locator('.picker option:checked').textContent())!);
+  await expect(page.locator('.tries')).toBeHidden();
+});
