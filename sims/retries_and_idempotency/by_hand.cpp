@@ -35,14 +35,32 @@ void Retries::declare_moves_by_hand() {
       .place = ControlPlace::picture;
   controls_.toggle("pause-write", texts::pause_write, pauses_write_).place =
       ControlPlace::parameter;
+  const auto can_reach_server = [this] {
+    if (!protocol_.up(retries::payment_server)) return false;
+    const Message* waiting = waiting_message();
+    return !status() || (waiting && waiting->to == int{retries::payment_server});
+  };
+  controls_.button("deliver-and-crash", texts::deliver_and_crash, [this] { deliver_and_crash(); })
+      .when(can_reach_server, texts::nothing_to_crash)
+      .place = ControlPlace::picture;
+}
+
+void Retries::start_order_by_hand() {
+  start_order();
+  is_by_hand_ = true;
+  add_stops();
+}
+
+void Retries::deliver_and_crash() {
+  if (!status()) start_order_by_hand();
+  for (const auto& flight : protocol_.in_flight()) {
+    if (flight.id == next_stop()->message) crash_at_ = flight.arrives_at + into_write;
+  }
+  decide(std::nullopt);
 }
 
 void Retries::decide(std::optional<Fault> fault) {
-  if (!status()) {
-    start_order();
-    is_by_hand_ = true;
-    add_stops();
-  }
+  if (!status()) start_order_by_hand();
   act([&] {
     Stop& stop = stops_[static_cast<std::size_t>(next_stop() - stops_.data())];
     stop.is_passed = true;
@@ -85,9 +103,10 @@ const Retries::Stop* Retries::next_stop() const {
 
 Time Retries::next_event_time() const {
   const Stop* stop = next_stop();
-  if (!stop) return protocol_.next_event();
-  return stop->at <= protocol_.now() ? distributed::simulation::never
-                                     : std::min(stop->at, protocol_.next_event());
+  const Time next = std::min(crash_at_, protocol_.next_event());
+  if (!stop) return next;
+  if (stop->at <= protocol_.now()) return distributed::simulation::never;
+  return std::min(stop->at, next);
 }
 
 const Message* Retries::waiting_message() const {

@@ -80,6 +80,7 @@ void Retries::start_over() {
   is_by_hand_ = false;
   follows_unfinished_order_ = false;
   stops_.clear();
+  crash_at_ = distributed::simulation::never;
   act([this] {
     retries::Settings settings = protocol_.settings();
     settings.dedupe = dedupe_;
@@ -217,7 +218,17 @@ double Retries::time_scale() const {
   return protocol_.in_flight().empty() ? 1.5 : 0.9;
 }
 
+void Retries::crash_if_due() {
+  if (protocol_.now() < crash_at_) return;
+  crash_at_ = distributed::simulation::never;
+  if (!protocol_.up(retries::payment_server)) return;
+  protocol_.crash(retries::payment_server, downtime);
+  mark(MarkKind::cut, "crashed", texts::event_crashed, retries::payment_server);
+  record_messages();
+}
+
 void Retries::record_new_events(Milliseconds /*at*/) {
+  crash_if_due();
   for (const retries::Event& event : protocol_.take_events()) record_event(event);
   add_stops();
 }

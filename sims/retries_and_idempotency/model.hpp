@@ -103,13 +103,18 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   void declare_moves_by_hand();
   void start_over();
   void start_order();
+  void start_order_by_hand();
   /// Applies the fault, if any, to the waiting message, and restarts the clock.
   void decide(std::optional<Fault> fault);
+  /// Delivers the waiting request, and schedules a crash for the middle of its write.
+  void deliver_and_crash();
+  void crash_if_due();
   /// Notes where time must stop for the messages and writes that have just begun.
   void add_stops();
   void record_event(const retries::Event& event);
   void record_write(const Attempt& attempt);
 
+  Text waiting_text(const Message& waiting) const;
   Text progress() const;
   std::string finding() const;
 
@@ -128,6 +133,7 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   const Stop* next_stop() const;
   const Stop* stop_for(retries::MessageId message) const;
   std::vector<Stop> stops_;
+  Time crash_at_ = distributed::simulation::never;
   bool is_by_hand_ = false, pauses_write_ = false;
   int loss_rate_ = 10, crash_rate_ = 5;
 };

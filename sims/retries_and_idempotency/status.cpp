@@ -20,9 +20,18 @@ std::string Retries::finding() const {
   return fill(findings[static_cast<std::size_t>(outcome())], {{"total", dollars(total())}});
 }
 
+Text Retries::waiting_text(const Message& waiting) const {
+  if (!protocol_.up(retries::payment_server)) return texts::down_while_waiting;
+  if (outcome() != Outcome::none) return texts::message_waits;
+  const Attempt& attempt = protocol_.attempts().back();
+  if (attempt.number > 1 && message(attempt.request) == &waiting) return texts::retrying;
+  if (attempt.was_replayed && message(attempt.replies.back()) == &waiting) return texts::key_found;
+  return texts::message_waits;
+}
+
 // Empty if nothing is in progress.
 Text Retries::progress() const {
-  if (waiting_message()) return texts::message_waits;
+  if (const Message* waiting = waiting_message()) return waiting_text(*waiting);
   if (is_write_paused())
     return dedupe_ == Dedupe::key_in_transaction ? texts::before_commit : texts::before_reply;
   if (!moving()) return {};

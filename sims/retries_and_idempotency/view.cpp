@@ -32,6 +32,8 @@ constexpr CheckoutPlan narrow_checkout{.server = {238, 47},
                                        .ledger_width = 120,
                                        .min_row_pitch = 31};
 
+constexpr float chip_pitch = 2.2f;  // from one row of chips to the next, in ems
+
 // A message in the diagram. A request slants if something else happened while it was in flight.
 struct Line {
   const Message* message;
@@ -86,6 +88,7 @@ struct CheckoutScene {
   const std::vector<Attempt>& attempts = model.checkout().attempts();
   std::vector<Line> lines = lines_of(model);
   const Message* waiting = model.waiting_message();
+  Command crash{"deliver-and-crash", {}};
   float em = board.em(), width = wire_width(board);
   bool has_stock = model.item() != Item::none, has_keys = model.dedupe() != Dedupe::none;
   float client = has_stock ? plan.client_x_with_stock : plan.client_x;
@@ -93,10 +96,10 @@ struct CheckoutScene {
   Box ledger{server.right() + plan.ledger_gap, server.y, plan.ledger_width,
              board.bounds().bottom() - 0.5f * em - server.y};
   // The rows leave room for the headings above them and for an envelope's chips below.
-  float first_y = server.bottom() + 2 * plan.min_row_pitch - 0.6f * em,
-        last_y = ledger.bottom() - 3.5f * em;
+  float first_y = server.bottom() + 2 * plan.min_row_pitch - 0.6f * em;
+  float last_y = ledger.bottom() - (board.offers(crash) ? 3.5f + chip_pitch : 3.5f) * em;
   int last_row = find_last_row();
-  // The total is level with `last_y`, so a request that has arrived needs a spare row below it.
+  // The total can be level with `last_y`, so a request that has arrived needs a spare row below it.
   int gaps = last_row + std::any_of(lines.begin(), lines.end(), [this](const Line& line) {
                return line.is_request && line.to_row == last_row && !line.message->is_in_flight();
              });
@@ -396,6 +399,9 @@ struct CheckoutScene {
     for (const Chip& chip : chips.all) half += (chip_size(board, chip.text).x + 0.5f * em) / 2;
     const float x = std::max(half, std::min(box.center().x, ledger.x - half));
     hang_chips(board, moved(box, {x - box.center().x, 0}), chips);
+    if (!board.allows(crash)) return;
+    chips.all = {{texts::deliver_and_crash, board.action_for(crash)}};
+    hang_chips(board, moved(box, {x - box.center().x, chip_pitch * em}), chips);
   }
 
   void draw_moves() const {

@@ -16,7 +16,7 @@ const { open, state } = simPage<State>('retries-and-idempotency');
 const MID_WRITE = 1.3;
 
 test('a lost reply charges the card twice, unless the server keeps keys', async ({ page }) => {
-  await open(page, '?paused=1&lose=reply');
+  await open(page, '?paused=1&lose=reply&only=first');
   await button(page, texts.pay).click();
   expect(await state(page)).toMatchObject({ client: 'waiting', attempts: 1, charges: 0 });
   await advance(page, 10);
