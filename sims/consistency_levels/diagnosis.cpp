@@ -20,11 +20,6 @@ const StoreCall* judged_read(const ConsistencyLevels& model, NodeId client) {
   return is_pair && !model.missed_by(*last) && model.missed_by(*first) ? first : last;
 }
 
-const StoreCall* latest_read(const ConsistencyLevels& model) {
-  const auto& calls = model.store().calls();
-  return calls.empty() ? nullptr : judged_read(model, model.client_of(calls.back()));
-}
-
 bool sees_only(const ConsistencyLevels& model, NodeId client, std::uint32_t key) {
   const ConsistencyLevels::Feed feed = model.feed(client);
   const StoreCall *seen = feed.known[key], *unseen = feed.known[1 - key];
@@ -37,6 +32,11 @@ bool has_two_orders(const ConsistencyLevels& model) {
 }
 
 }  // namespace
+
+const StoreCall* latest_read(const ConsistencyLevels& model) {
+  const auto& calls = model.store().calls();
+  return calls.empty() ? nullptr : judged_read(model, model.client_of(calls.back()));
+}
 
 bool is_stalled(const ConsistencyLevels& model, const StoreCall& call) {
   return !call.answered() && call.service != Service::eventual && !model.is_served(call) &&

@@ -25,5 +25,7 @@ bool is_read_outdated(const ConsistencyLevels& model, NodeId client);
 bool is_behind(const ConsistencyLevels& model, NodeId node, std::uint32_t key);
 /// Whether a call is held up at its node.
 bool is_stalled(const ConsistencyLevels& model, const StoreCall& call);
+/// The read that the scene judges, or null unless the latest call is a finished read.
+const StoreCall* latest_read(const ConsistencyLevels& model);
 
 }  // namespace microsims

@@ -188,6 +188,7 @@ void ConsistencyLevels::declare_moves() {
   for (const NodeId author : {0u, 1u}) {
     const auto write = [this, author] {
       set_holding(true);
+      if (author == 1) has_replied_ = !uses_reply_;
       act([&] { call(author, author, Operation::write, author); });
     };
     controls_
@@ -356,8 +357,9 @@ void ConsistencyLevels::call(NodeId client, NodeId node, Operation::Kind kind, s
 
 // A feed with replies takes two reads.
 void ConsistencyLevels::reload(NodeId client, NodeId node) {
-  call(client, node, Operation::read, key());
-  if (uses_reply_) reloads_.push_back(waiting_.back());
+  const bool has_replies = uses_reply_ || has_replied_;
+  call(client, node, Operation::read, has_replies ? 1 : 0);
+  if (has_replies) reloads_.push_back(waiting_.back());
 }
 
 bool ConsistencyLevels::should_hold(const Message& message) const {
@@ -382,6 +384,7 @@ void ConsistencyLevels::restart_protocol() {
     replace(std::move(fresh));
     waiting_.clear();
     reloads_.clear();
+    has_replied_ = false;
     converged_at_ = Operation::none;
     live_ = {};
     live_.judge();

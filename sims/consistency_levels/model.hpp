@@ -138,6 +138,7 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
+  std::string arrow_label(const Message& message) const override;
 
  protected:
   void declare() override;
@@ -176,6 +177,7 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   Client client_ = Client::a;
   Node node_ = Node::one;
   bool uses_reply_ = false, cut_ = false;
+  bool has_replied_ = false;  // in the scene, without switching registers
   int lag_ms_ = initial_lag_ms;
   std::vector<std::size_t> waiting_;  // calls still awaiting a response
   std::vector<std::size_t> reloads_;  // reads of the reply, after which the client reads the post

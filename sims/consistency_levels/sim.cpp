@@ -36,6 +36,8 @@ const Sim consistency_levels = sim_of<ConsistencyLevels, ConsistencyLevelsView>(
      .first = "write,node,read",
      .first_screen_override = "level,reset",
      .moved_from_experiments = "lag,second-register,cut",
+     .settings = {.replay_moves = "level"},
+     .unlisted = "node,write,read,lag,second-register,cut,hold",
      .questions = questions,
      .tasks = consistency_levels_story,
      .moments = moments,

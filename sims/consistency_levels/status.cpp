@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "consistency_levels/diagnosis.hpp"
 #include "consistency_levels/model.hpp"
 #include "consistency_levels/text_lists.hpp"
 
@@ -22,7 +23,8 @@ double ConsistencyLevels::time_scale() const {
 }
 
 std::string ConsistencyLevels::describe_wait(const StoreCall& call) const {
-  if (!moving() && !waits_for_delivery()) return t::unreachable;
+  const bool is_cut_off = cut_ && call.node == 2;
+  if (!moving() && (is_cut_off || !waits_for_delivery())) return t::unreachable;
   const Text strong = call.kind == Operation::write ? t::waits_for_majority : t::asks_majority;
   if (level_ == Service::strong && !is_served(call)) return fill(strong, {{"node", call.node + 1}});
   return fill(t::waits, {{"name", t::people[client_of(call)]}, {"node", call.node + 1}});
@@ -32,11 +34,12 @@ std::string ConsistencyLevels::describe_wait(const StoreCall& call) const {
 std::string ConsistencyLevels::describe_miss(const StoreCall& read) const {
   const StoreCall* post = missed_by(read);
   if (!post || live_.is(rung("linearizable"))) return {};
-  const Text name = t::people[client_of(read)];
-  if (post->client == read.client)
-    return fill(t::missed, {{"name", name}, {"node", read.node + 1}});
-  return fill(t::missed_other,
-              {{"name", name}, {"author", t::people[client_of(*post)]}, {"node", read.node + 1}});
+  // Indexed by Anomaly.
+  constexpr Text sentences[] = {"", t::missed, t::missed_seen, t::missed_cause, t::missed_other};
+  return fill(sentences[static_cast<std::size_t>(anomaly_of(read))],
+              {{"name", t::people[client_of(read)]},
+               {"author", t::people[client_of(*post)]},
+               {"node", read.node + 1}});
 }
 
 StatusLine ConsistencyLevels::status_line() const {
@@ -49,9 +52,15 @@ StatusLine ConsistencyLevels::status_line() const {
     return {.news = promises[static_cast<std::size_t>(level_)], .control = "write"};
   }
   if (!is_written(0) && !is_written(1)) return {.news = t::nothing_written, .control = "write"};
+  for (NodeId node = 0; node < nodes; ++node) {
+    if (level_ == Service::causal && is_holding_reply(node))
+      return {.news = fill(t::hides_reply, {{"node", node + 1}}), .control = "read"};
+  }
+  if (const StoreCall* read = latest_read(*this)) {
+    if (std::string miss = describe_miss(*read); !miss.empty())
+      return {.news = std::move(miss), .control = "level"};
+  }
   const StoreCall& last = protocol_.calls().back();
-  if (std::string miss = describe_miss(last); !miss.empty())
-    return {.news = std::move(miss), .control = "level"};
   return {.news = protocol_.agrees() ? t::all_have_it : t::some_lack_it,
           .control = last.kind == Operation::write ? "read" : "write"};
 }

@@ -100,6 +100,12 @@ struct FeedScene {
     return last->write != 0 ? Mood::pleased : Mood::calm;
   }
 
+  // Only the Write and Read buttons act on the selected client. The phones have their own actions.
+  bool uses_selection() const {
+    const bool has_used_write = model.is_written(0) && !model.is_holding();
+    return has_used_write || !board.offers({"post", {}});
+  }
+
   Box draw_owner(NodeId client) const {
     const DrawnPerson owner =
         draw_person(board, {.who = static_cast<Who>(client),
@@ -107,6 +113,7 @@ struct FeedScene {
                             .height = plan.person_height,
                             .mood = mood_of(client),
                             .is_bust = true});
+    if (!uses_selection()) return owner.bounds;
     touch::tap(board.canvas(), model, board.to_canvas(owner.bounds),
                {{"client", Value{std::string(1, static_cast<char>('a' + client))}},
                 fill(texts::take_client, {{"name", texts::people[client]}})});
@@ -116,7 +123,8 @@ struct FeedScene {
   void draw_phone(NodeId client) const {
     const Box body = plan.phone(client);
     const float rim = 0.25f * em;
-    const bool is_selected = client == model.client() && board.offers({"write", {}});
+    const bool is_selected =
+        client == model.client() && uses_selection() && board.offers({"write", {}});
     const ImU32 shell = is_selected ? board.hue(Color::read).fill : board.theme().cloth;
     board.explain_inert(body);
     {
@@ -127,10 +135,10 @@ struct FeedScene {
     }
     const bool is_excused = verdict.at == client && verdict.tone == Tone::good;
     for (const std::uint32_t key : {0u, 1u}) {
-      // Ann writes the post and Ben the reply, if replies are on, each where it will appear.
+      // Ann writes the post and Ben the reply, each where it will appear.
       const Command write{key == 0 ? "post" : "reply", {}};
       const Point at = row_of(client, first_write_row + key);
-      if (key == client && key <= model.key() && board.offers(write) && !model.is_written(key)) {
+      if (key == client && board.offers(write) && !model.is_written(key)) {
         draw_chip(board, at - Point{0, 0.2f * em},
                   {key == 0 ? texts::message_post : texts::message_reply, board.action_for(write),
                    color_of(key)});

@@ -139,6 +139,16 @@ struct Wiring {
               model.is_holding() ? "" : fill(texts::took, {{"time", time_taken(*last)}}));
   }
 
+  // Marks the way to a client's own node if it may write there but has to read elsewhere.
+  void draw_write_only_rule(NodeId client) const {
+    const auto may_read = [&](NodeId node) {
+      return board.offers({model.read_id(client, node), {}});
+    };
+    if (may_read(client) || !may_read(2) || pinned_node(board, client)) return;
+    const Route route = request_route(client, client, /*is_write=*/true);
+    draw_caption(route.at(0.35f), texts::wire_writes_only, Color::idle);
+  }
+
   void draw_update(NodeId from, NodeId to) const {
     const Route route = link(from, to);
     const auto done = progress(from, to);
@@ -208,6 +218,7 @@ void draw_network(Board& board, const Plan& plan, const ConsistencyLevels& model
     wiring.draw_last_call((latest + i) % ConsistencyLevels::clients);
   for (const auto& [from, to] : directions) wiring.draw_direction(from, to);
   wiring.draw_majority_answer();
+  for (const NodeId author : {0u, 1u}) wiring.draw_write_only_rule(author);
 }
 
 void draw_envelopes(Board& board, const Plan& plan, const ConsistencyLevels& model) {

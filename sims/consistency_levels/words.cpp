@@ -60,6 +60,23 @@ std::vector<MessageKind> ConsistencyLevels::message_kinds() const {
   return kinds;
 }
 
+// An update says which write it carries, and the response to a read says what it found.
+std::string ConsistencyLevels::arrow_label(const Message& message) const {
+  const auto kind = static_cast<DatabaseMessageKind>(message.kind);
+  if (kind == DatabaseMessageKind::data) {
+    const auto carried = key_sent_by(static_cast<NodeId>(message.from) - clients);
+    if (!carried) return {};
+    return *carried == 0 ? t::message_post : t::message_reply;
+  }
+  if (kind != DatabaseMessageKind::reply) return {};
+  const double sent = record_.displayed_time(in_milliseconds(message.sent));
+  for (const StoreCall& read : protocol_.calls()) {
+    if (static_cast<int>(client_of(read)) != message.to || !read.answered()) continue;
+    if (sent < to_milliseconds(read.answered_at)) return name_of_post(read.write, read.key);
+  }
+  return {};
+}
+
 void ConsistencyLevels::record_response(Milliseconds at, const StoreCall& call) {
   const NodeId client = call.client - nodes;
   const bool writes = call.kind == Operation::write;

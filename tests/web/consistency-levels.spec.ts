@@ -44,7 +44,7 @@ test('the arrow keys move to the next stronger level', async ({ page }) => {
 });
 
 test("clicking a person selects that client", async ({ page }) => {
-  await open(page, '?paused=1');
+  await open(page, '?paused=1&only=client,write,read');
   const { x, y } = await centerOf(target(page, 'client=b'));
   await page.mouse.click(x, y);
   await expect.poll(async () => (await controls(page)).find(({ id }) => id === 'client')!.value).toBe('b');

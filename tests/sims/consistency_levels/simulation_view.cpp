@@ -1,0 +1,66 @@
+// Plays the Simulation view by hand.
+
+#include <catch2/catch_test_macros.hpp>
+
+#include "../figure_play.hpp"
+#include "../has_sentence.hpp"
+#include "consistency_levels/texts.hpp"
+
+namespace microsims::consistency_by_hand {
+namespace {
+
+namespace texts = consistency_levels_texts;
+using play::HasSentence;
+
+void make_moves(play::Figure& figure, std::initializer_list<const char*> targets) {
+  for (const char* target : targets) {
+    figure.tap(target);
+    figure.settle();
+  }
+}
+
+void change_and_settle(play::Figure& figure, std::string_view setting) {
+  figure.change(setting);
+  figure.settle();
+}
+
+}  // namespace
+
+TEST_CASE("Consistency Levels: the three things to try work in order", "[consistency-levels]") {
+  play::Figure figure{"consistency-levels"};
+  make_moves(figure, {"post", "reload-0", "read-a-3"});
+  CHECK_THAT(figure.said(), HasSentence(texts::missed));
+  change_and_settle(figure, "level=session");
+  CHECK(figure.shows(texts::reason_catching_up));
+  make_moves(figure, {"deliver-1-3"});
+  CHECK(figure.shows(texts::reason_waited));
+
+  figure.use("clear-run");
+  make_moves(figure, {"post", "deliver-1-2", "reload-1", "read-b-2", "reply", "deliver-2-3",
+                      "reload-2", "read-c-3"});
+  CHECK_THAT(figure.said(), HasSentence(texts::missed_cause));
+  const Model& model = figure.session().model();
+  std::vector<std::string> read_by_cleo;
+  for (const Message& message : model.record().messages()) {
+    if (message.to == 2) read_by_cleo.push_back(model.arrow_label(message));
+  }
+  CHECK(read_by_cleo ==
+        std::vector<std::string>{fill(texts::reply, {{"number", 1}}), texts::no_post});
+  change_and_settle(figure, "level=causal");
+  CHECK_THAT(figure.said(), HasSentence(texts::hides_reply));
+  CHECK(figure.shows(texts::stamp_in_order));
+}
+
+TEST_CASE("Consistency Levels: only Eventual answers Ann's reload across a partition",
+          "[consistency-levels]") {
+  play::Figure figure{"consistency-levels"};
+  make_moves(figure, {"cut", "post", "deliver-1-2", "reload-0", "read-a-3"});
+  for (const char* level : {"level=session", "level=causal", "level=strong"}) {
+    change_and_settle(figure, level);
+    CHECK_THAT(figure.said(), HasSentence(texts::unreachable));
+  }
+  change_and_settle(figure, "level=eventual");
+  CHECK_THAT(figure.said(), HasSentence(texts::missed));
+}
+
+}  // namespace microsims::consistency_by_hand
