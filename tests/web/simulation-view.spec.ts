@@ -41,13 +41,18 @@ for (const [width, height] of [
   });
 }
 
-test('a setting that starts over says so, and Reset keeps it', async ({ page }) => {
+test('a setting says that it replayed the moves or started over, and Reset keeps it', async ({ page }) => {
   await openSim(page, '', RETRIES);
   const chosen = widget(page, 'dedupe').locator(':checked');
   await pressAndAdvance(page, 'pay', 60);
   await chooseBy(page, 'mouse', 'dedupe', 'key');
+  await expect(page.locator('#sentence')).toContainText(stage.setting_replayed);
+  expect(await commands(page)).toBe(1);
+  await openSettings(page);
+  await page.getByRole('group', { name: texts.settings_restart }).getByRole('radio').last().click();
   await expect(page.locator('#sentence')).toContainText(stage.setting_started_over);
   expect(await commands(page)).toBe(0);
+  await page.keyboard.press('Escape');
   await pressAndAdvance(page, 'pay', 60);
   await expect(page.locator('#sentence')).not.toContainText(stage.setting_started_over);
   await button(page, stage.reset).click();

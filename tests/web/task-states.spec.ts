@@ -87,20 +87,33 @@ for (const [name, viewport] of Object.entries(SIZES)) {
       await expect(hints(page)).toBeVisible();
     });
 
-    test('after a loss, the learner plays on and still has the reason, the rules and Hint', async ({ page }) => {
-      await openStory(page, '?task=race', '/sims/cap-theorem/main.html');
+    test('a lost puzzle keeps its reason, its rules and its hints while the learner plays on', async ({ page }) => {
+      await openStory(page, '?task=unfenced', LOCKS);
       const rules = (await page.locator('.setup').textContent())!;
+      await play(page, 'lock-a', 'write-a');
+      await hintKey(page).click();
+      await page.keyboard.press('Escape');
+      const reason = (await page.locator('.reason').textContent())!;
+      await play(page, 'lock-b');
+      await expect(page.locator('.verdict')).toHaveText(texts.story_was_lost);
+      await expect(page.locator('.reason')).toHaveText(reason);
+      await expect(page.locator('.card .key:visible')).toBeInViewport({ ratio: 1 });
+      if (await button(page, texts.story_rules).isVisible()) await button(page, texts.story_rules).click();
+      await expect(page.locator('.rules')).toBeInViewport();
+      await expect(page.locator('.rules')).toHaveText(rules);
+    });
+
+    test('after a loss, the learner plays on and can still read the reason', async ({ page }) => {
+      await openStory(page, '?task=race', '/sims/cap-theorem/main.html');
       await play(page, 'read-a', 'write-a');
       await expect(page.locator('.verdict')).toHaveText(texts.story_lost);
       const reason = (await page.locator('.reason').textContent())!;
       await page.locator('[data-target=read-b]').click();
-      await expect(page.locator('.verdict')).toHaveText(texts.story_was_lost);
-      await expect(page.locator('.reason')).toHaveText(reason);
+      await expect(page.locator('.verdict')).toHaveText(texts.story_free_play);
+      await expect(page.locator('.reason')).not.toHaveText(reason);
       await expect(button(page, texts.story_try_again)).toBeInViewport({ ratio: 1 });
-      await expect(hintKey(page)).toBeInViewport({ ratio: 1 });
-      if (name !== 'laptop' && (await button(page, texts.story_rules).isVisible())) await button(page, texts.story_rules).click();
-      await expect(page.locator('.rules')).toBeInViewport();
-      await expect(page.locator('.rules')).toHaveText(rules);
+      await page.locator('.why summary').click();
+      await expect(page.locator('.why p')).toContainText(reason);
     });
 
     test('a puzzle counts its moves in pips, and solving it earns a star', async ({ page }) => {
