@@ -35,8 +35,16 @@ void answer_levels(Canvas& canvas, const Box&, const IsolationLevels&) {
 }
 
 void answer_sql(Canvas& canvas, const Box&, const IsolationLevels& model) {
-  canvas.answer().lines = {model.database().log().empty() ? texts::sql_empty : texts::sql_finding,
-                           IsolationLevels::with_cast_names(tx::psql_script(model.schedule()))};
+  tx::Schedule schedule = model.schedule();
+  const bool needs_example = model.database().log().empty();
+  if (needs_example) {
+    // T2 runs inside T1, and finishes afterward if it had to wait for a lock.
+    for (const int client : {0, 1, 1, 1, 0, 0, 1}) {
+      if (schedule.can_step(client)) schedule.step(client);
+    }
+  }
+  canvas.answer().lines = {needs_example ? texts::sql_example : texts::sql_finding,
+                           IsolationLevels::with_cast_names(tx::psql_script(schedule))};
 }
 
 constexpr Question questions[] = {{"levels", texts::ask_levels, "", draw_with_model<answer_levels>},
@@ -71,7 +79,9 @@ const Sim isolation_levels =
         .texts = isolation_levels_texts::all_texts,
         .step = 0.4,
         .first = "step-1,step-2,retry,start-over,level,scenario,reset",
-        .first_screen_override = "start-over,level,reset",
+        .first_screen_override = "level,scenario,reset",
+        .settings = {.replay_moves = "level", .start_over = "scenario,atomic"},
+        .unlisted = "step-1,step-2,retry,start-over,diagram",
         .questions = isolation_levels_sim::questions,
         .tasks = isolation_levels_sim::isolation_story,
         .moments = isolation_levels_sim::moments,

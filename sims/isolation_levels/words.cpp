@@ -126,7 +126,10 @@ std::string IsolationLevels::ending_text() const {
                   as_sentence(abort_reason(*client)));
   }
   if (!verdict_) return {};
-  if (shows_anomaly()) return fill(current_case().explanation, {{"outcome", outcome_text()}});
+  if (shows_anomaly()) {
+    return fill(current_case().explanation,
+                {{"outcome", outcome_text()}, {"name", name(first_writer())}});
+  }
   if (is_atomic_ && level_ == tx::Level::read_committed) return texts::explain_atomic;
   return fill(texts::explain_serializable, {{"first", runner(verdict_->order.front())},
                                             {"second", runner(verdict_->order.back())}});
