@@ -50,7 +50,9 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   bool is_logical() const { return stamp_ == Stamp::lamport || stamp_ == Stamp::vector; }
   NodeId chosen() const { return static_cast<NodeId>(node_); }
   int skew() const { return skew_; }
-  distributed::StampStudies studies() const;
+  /// In milliseconds. A wall clock can only reverse causality if its skew exceeds a message's delay.
+  static constexpr int study_skew = 250;
+  static const distributed::StampStudies& studies();
   /// The name of the editor who uses this node.
   static Text editor(NodeId node);
   /// The value that a write saved.
@@ -125,6 +127,7 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   bool last_two_concurrent() const;
   NodeId second_writer() const;
   Text writer(std::size_t write) const { return editor(event(write).node); }
+  std::string commit_wait_text(std::size_t write) const;
   std::string status_at_rest() const;
   std::string status() const;
   void record_change(Milliseconds at, NodeId of, const Writes& before);

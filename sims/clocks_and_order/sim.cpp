@@ -35,22 +35,20 @@ void list_known_writes(const Canvas& canvas, const Box&, const ClocksAndOrder& m
   canvas.answer() = {{texts::messages_finding}, std::move(table)};
 }
 
-void compare_clocks(const Canvas& canvas, const Box&, const ClocksAndOrder& model) {
-  Table table{{{texts::stamp}, {texts::study_column_lost}, {texts::study_column_reversed}}};
-  const auto failures = [](double share) {
-    return Cell{percent_text(share), share > 0 ? Tone::bad : Tone::plain};
-  };
+Cell failure_rate(double share) {
+  if (share == 0) return {texts::study_never, Tone::good};
+  return {percent_text(share), Tone::bad};
+}
+
+void compare_clocks(const Canvas& canvas, const Box&, const ClocksAndOrder&) {
+  Table table{{{texts::stamp}, {texts::study_column_reversed}, {texts::study_column_lost}}};
   const Text* name = texts::clock_names;
-  for (const distributed::StampStudy& study : model.studies()) {
-    table.push_back({{*name++}, failures(study.lost), failures(study.reversed)});
+  for (const distributed::StampStudy& study : ClocksAndOrder::studies()) {
+    table.push_back({{*name++}, failure_rate(study.reversed), failure_rate(study.lost)});
   }
-  // Only wall clocks can reverse causality, and only if the skew exceeds the message delay.
-  if (model.studies()[0].reversed == 0) {
-    for (auto& row : table) row.pop_back();
-  }
-  canvas.answer() = {
-      {model.skew() > 0 ? texts::study_finding : texts::study_no_skew, texts::study_words},
-      std::move(table)};
+  canvas.answer() = {{texts::study_finding,
+                      fill(texts::study_words, {{"time", ms_text(ClocksAndOrder::study_skew)}})},
+                     std::move(table)};
 }
 
 void draw_gap_chart(const Canvas& canvas, const Box& box, const ClocksAndOrder& model) {
@@ -84,9 +82,13 @@ void draw_wait_chart(const Canvas& canvas, const Box& box, const ClocksAndOrder&
 }
 
 constexpr Question questions[] = {
-    {"stamps", texts::ask_stamps, "skew", draw_with_model<compare_clocks>},
+    {"stamps", texts::ask_stamps, "", draw_with_model<compare_clocks>},
     {"gap", texts::ask_gap, "skew", draw_with_model<draw_gap_chart>, 220},
-    {"messages", texts::ask_messages, "tell,to,send", draw_with_model<list_known_writes>},
+    {.id = "messages",
+     .words = texts::ask_messages,
+     .controls = "tell,to,send",
+     .answer = draw_with_model<list_known_writes>,
+     .is_listed = false},
     {.id = "wait",
      .words = texts::ask_wait,
      .answer = draw_with_model<draw_wait_chart>,
@@ -110,6 +112,8 @@ const Sim clocks_and_order = sim_of<ClocksAndOrder, ClocksView>(
      .step = 0.4,
      .first = "node,write,stamp,reset",
      .first_screen_override = "stamp,skew,reset",
+     .settings = {.replay_moves = "stamp,skew"},
+     .unlisted = "node,write,diagram",
      .questions = questions,
      .tasks = clocks_and_order_story,
      .moments = moments,

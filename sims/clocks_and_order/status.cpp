@@ -76,6 +76,11 @@ std::string ClocksAndOrder::why_lost(std::size_t lost, std::size_t kept) const {
                {"ahead", ms_text(std::round(to_milliseconds(lead(earlier) - lead(later))))}});
 }
 
+std::string ClocksAndOrder::commit_wait_text(std::size_t write) const {
+  const double wait = to_milliseconds(protocol_.events().done(stamp_, write) - event(write).at);
+  return fill(texts::wait_is_sure, {{"time", ms_text(std::round(wait))}});
+}
+
 // For when all nodes agree and no later write is lost.
 std::string ClocksAndOrder::status_at_rest() const {
   const StampedEvents& events = protocol_.events();
@@ -88,10 +93,7 @@ std::string ClocksAndOrder::status_at_rest() const {
                 {{"later", writer(last)}, {"earlier", writer(kept[0])}, {"gap", ms_text(gap)}});
   }
   if (last_two_concurrent()) return texts::stays_this_time;
-  if (stamp_ == Stamp::bounded && writes.size() > 1) {
-    const double wait = to_milliseconds(events.done(stamp_, last) - event(last).at);
-    return fill(texts::wait_is_sure, {{"time", ms_text(std::round(wait))}});
-  }
+  if (stamp_ == Stamp::bounded && writes.size() > 1) return commit_wait_text(last);
   return has_had_siblings() ? texts::merged : fill(texts::last_stays, {{"editor", writer(last)}});
 }
 
@@ -120,6 +122,9 @@ std::string ClocksAndOrder::status() const {
   if (agree && participants() == nodes) return status_at_rest();
   const std::size_t siblings = protocol_.events().kept(stamp_, writes).size();
   if (siblings > 1) return fill(texts::some_kept, {{"count", siblings}});
+  const bool has_just_saved = last + 1 == protocol_.events().events().size();
+  if (has_just_saved && has_had_siblings()) return texts::merged;
+  if (has_just_saved && stamp_ == Stamp::bounded) return commit_wait_text(last);
   return agree ? texts::two_agree : texts::copies_differ;
 }
 

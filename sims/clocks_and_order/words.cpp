@@ -154,13 +154,10 @@ std::string ClocksAndOrder::describe() const {
   return phrase({text, " ", metrics_as_sentences(metrics())});
 }
 
-distributed::StampStudies ClocksAndOrder::studies() const {
-  static int known = -1;  // cached, because every frame needs it and it takes milliseconds
-  static distributed::StampStudies last;
-  if (known != skew_)
-    last = distributed::study_stamps(distributed::simulation::milliseconds(skew_));
-  known = skew_;
-  return last;
+const distributed::StampStudies& ClocksAndOrder::studies() {
+  static const distributed::StampStudies all =
+      distributed::study_stamps(distributed::simulation::milliseconds(study_skew));
+  return all;
 }
 
 std::string ClocksAndOrder::describe_experiments() const {
@@ -172,7 +169,7 @@ std::string ClocksAndOrder::describe_experiments() const {
                                      {"lost", percent_text(study.lost)}});
     text += " ";
   }
-  return text + (skew_ > 0 ? texts::study_finding : texts::study_no_skew);
+  return text + texts::study_finding;
 }
 
 }  // namespace microsims
