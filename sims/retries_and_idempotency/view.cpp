@@ -32,7 +32,7 @@ constexpr CheckoutPlan narrow_checkout{.server = {238, 47},
                                        .ledger_width = 120,
                                        .min_row_pitch = 31};
 
-constexpr float chip_pitch = 2.2f;  // from one row of chips to the next, in ems
+constexpr float chip_pitch = 2.5f;  // from one row of chips to the next, in ems
 
 // A message in the diagram. A request slants if something else happened while it was in flight.
 struct Line {
@@ -400,8 +400,8 @@ struct CheckoutScene {
     const float x = std::max(half, std::min(box.center().x, ledger.x - half));
     hang_chips(board, moved(box, {x - box.center().x, 0}), chips);
     if (!board.allows(crash)) return;
-    chips.all = {{texts::deliver_and_crash, board.action_for(crash)}};
-    hang_chips(board, moved(box, {x - box.center().x, chip_pitch * em}), chips);
+    draw_chip(board, Point{x, box.bottom() + 1.5f * chip_pitch * em},
+              {texts::deliver_and_crash, board.action_for(crash)});
   }
 
   void draw_moves() const {
