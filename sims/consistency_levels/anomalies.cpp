@@ -19,6 +19,20 @@ bool precedes(const StoreCall& earlier, const StoreCall& later) {
   return earlier.client == later.client && earlier.answered_at <= later.sent_at;
 }
 
+// A strong read sends its value to the other replicas, unless a majority already has it.
+bool may_have_written_back(const Record& record, const StoreCall& read) {
+  using distributed::simulation::to_milliseconds;
+  if (read.service != Service::strong || read.write == 0) return false;
+  for (const Message& message : record.messages()) {
+    if (message.kind != static_cast<std::uint8_t>(DatabaseMessageKind::data) ||
+        message.from != ConsistencyLevels::lane_of_node(read.node))
+      continue;
+    const double sent = record.displayed_time(in_milliseconds(message.sent));
+    if (sent > to_milliseconds(read.sent_at) + 1) return sent < to_milliseconds(read.answered_at);
+  }
+  return false;
+}
+
 }  // namespace
 
 const StoreCall* ConsistencyLevels::seen_newer_before(const StoreCall& call,
@@ -63,17 +77,16 @@ ConsistencyLevels::Anomaly ConsistencyLevels::anomaly_of(const StoreCall& read) 
 std::optional<std::uint32_t> ConsistencyLevels::key_sent_by(NodeId node) const {
   std::optional<std::uint32_t> carried;
   for (const StoreCall& call : protocol_.calls()) {
-    // A strong read also sends data, to repair the other replicas.
-    const bool sends = call.kind == Operation::write || call.service == Service::strong;
-    if (!sends || call.node != node) continue;
-    if (carried && *carried != call.key) return std::nullopt;
+    if (call.node != node || carried == call.key) continue;
+    if (call.kind == Operation::read && !may_have_written_back(record(), call)) continue;
+    if (carried) return std::nullopt;
     carried = call.key;
   }
   return carried;
 }
 
 bool ConsistencyLevels::is_holding_reply(NodeId node) const {
-  return protocol_.latest(node, 1) == 0 &&
+  return level_ != Service::strong && protocol_.latest(node, 1) == 0 &&
          std::any_of(record().messages().begin(), record().messages().end(),
                      [&](const Message& message) {
                        return message.number > record().last_hidden_message() &&

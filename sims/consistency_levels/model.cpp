@@ -188,7 +188,6 @@ void ConsistencyLevels::declare_moves() {
   for (const NodeId author : {0u, 1u}) {
     const auto write = [this, author] {
       set_holding(true);
-      if (author == 1) has_replied_ = !uses_reply_;
       act([&] { call(author, author, Operation::write, author); });
     };
     controls_
@@ -213,6 +212,13 @@ void ConsistencyLevels::declare_moves() {
                 t::nothing_held);
     }
   }
+  // Unlike "reply", this makes later reloads read the reply even without "second-register".
+  const auto reply_to_post = [this] {
+    has_replied_ = true;
+    (void)controls_.press("reply");
+  };
+  controls_.button("reply-to-post", t::do_reply_to_post, MarkKind::write, reply_to_post)
+      .when([this] { return controls_.find("reply")->is_enabled(); }, t::written_already);
   controls_.place(ControlPlace::picture, first);
 }
 

@@ -25,9 +25,10 @@ double ConsistencyLevels::time_scale() const {
 std::string ConsistencyLevels::describe_wait(const StoreCall& call) const {
   const bool is_cut_off = cut_ && call.node == 2;
   if (!moving() && (is_cut_off || !waits_for_delivery())) return t::unreachable;
-  const Text strong = call.kind == Operation::write ? t::waits_for_majority : t::asks_majority;
-  if (level_ == Service::strong && !is_served(call)) return fill(strong, {{"node", call.node + 1}});
-  return fill(t::waits, {{"name", t::people[client_of(call)]}, {"node", call.node + 1}});
+  const NamedValues values = {{"name", t::people[client_of(call)]}, {"node", call.node + 1}};
+  if (level_ != Service::strong || is_served(call)) return fill(t::waits, values);
+  if (call.kind == Operation::write) return fill(t::waits_for_majority, values);
+  return fill(call.write == 0 ? t::asks_majority : t::writes_back, values);
 }
 
 // Empty unless the read is stale.

@@ -134,9 +134,10 @@ struct FeedScene {
       board.box(board.box_at(inside(body, Side::above, 0), {2 * em, 2 * rim}), rim, {shell});
     }
     const bool is_excused = verdict.at == client && verdict.tone == Tone::good;
+    const char* reply = model.key() == 1 ? "reply" : "reply-to-post";
     for (const std::uint32_t key : {0u, 1u}) {
       // Ann writes the post and Ben the reply, each where it will appear.
-      const Command write{key == 0 ? "post" : "reply", {}};
+      const Command write{key == 0 ? "post" : reply, {}};
       const Point at = row_of(client, first_write_row + key);
       if (key == client && board.offers(write) && !model.is_written(key)) {
         draw_chip(board, at - Point{0, 0.2f * em},

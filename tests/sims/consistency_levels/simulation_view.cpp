@@ -36,7 +36,7 @@ TEST_CASE("Consistency Levels: the three things to try work in order", "[consist
   CHECK(figure.shows(texts::reason_waited));
 
   figure.use("clear-run");
-  make_moves(figure, {"post", "deliver-1-2", "reload-1", "read-b-2", "reply", "deliver-2-3",
+  make_moves(figure, {"post", "deliver-1-2", "reload-1", "read-b-2", "reply-to-post", "deliver-2-3",
                       "reload-2", "read-c-3"});
   CHECK_THAT(figure.said(), HasSentence(texts::missed_cause));
   const Model& model = figure.session().model();
@@ -49,6 +49,15 @@ TEST_CASE("Consistency Levels: the three things to try work in order", "[consist
   change_and_settle(figure, "level=causal");
   CHECK_THAT(figure.said(), HasSentence(texts::hides_reply));
   CHECK(figure.shows(texts::stamp_in_order));
+}
+
+TEST_CASE(
+    "Consistency Levels: a strong read waits to store its value, and updates keep their names",
+    "[consistency-levels]") {
+  play::Figure figure{"consistency-levels", "?level=strong"};
+  make_moves(figure, {"post", "reply-to-post", "reload-2", "read-c-1"});
+  CHECK_THAT(figure.said(), HasSentence(texts::writes_back));
+  CHECK_FALSE(figure.shows(texts::message_copy));
 }
 
 TEST_CASE("Consistency Levels: only Eventual answers Ann's reload across a partition",
