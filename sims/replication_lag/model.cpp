@@ -47,7 +47,7 @@ void ReplicationLag::declare() {
   action("write", texts::write, &ReplicaSet::write);
   controls_.group(texts::group_read);
   controls_.choice("read-from", texts::read_from, from_, sources);
-  const auto read = [this] { act([this] { protocol_.read(read_from()); }); };
+  const auto read = [this] { send_read(read_from()); };
   controls_.button("read", texts::read, MarkKind::read, read)
       .when([this] { return !full(); }, texts::run_is_full);
   controls_.group({});
@@ -118,7 +118,7 @@ void ReplicationLag::declare_moves() {
     controls_
         .button(phrase({"read-", node}),
                 fill(texts::read_node, {{"node", node == 0 ? texts::leader : name}}),
-                MarkKind::read, [this, node] { act([&] { protocol_.read(node); }); })
+                MarkKind::read, [this, node] { send_read(node); })
         .when(has_room, texts::run_is_full);
     const int lane = lane_of(node, node);
     controls_
@@ -129,6 +129,11 @@ void ReplicationLag::declare_moves() {
               texts::nothing_held);
   }
   controls_.place(ControlPlace::picture, first);
+}
+
+void ReplicationLag::send_read(std::optional<NodeId> node) {
+  chosen_node_ = node;
+  act([&] { protocol_.read(node); });
 }
 
 // Entries that the learner is holding haven't left the leader yet, so they go down with it.

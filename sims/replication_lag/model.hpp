@@ -123,6 +123,7 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override { return database_message_kinds(); }
+  std::string arrow_label(const Message& message) const override;
   void inject_fault(const Message& message, Fault fault) override;
 
  protected:
@@ -142,6 +143,7 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   bool full() const;
   void declare_faults();
   void declare_moves();
+  void send_read(std::optional<NodeId> node);
   void crash_or_restart(NodeId node, bool up);
   /// Names a comment the way the scene does: “Cute!”, “Aww” (C).
   std::string comment_name(std::uint32_t write) const;
@@ -153,6 +155,9 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   bool is_back(const distributed::replication::WriteRecord& own) const;
   /// How many replicas the leader currently waits for.
   int acks_needed() const;
+  Text status_at_start() const;
+  /// Explains what the read strategy did with the latest read. Empty if it did nothing.
+  std::string strategy_note() const;
   std::string status_without_write() const;
   std::string status_before_ack(const distributed::replication::WriteRecord& own) const;
   std::string status_after_loss(const distributed::replication::WriteRecord& own) const;
@@ -171,7 +176,8 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   From from_ = From::replica_2;
   distributed::replication::Remedy remedy_ = distributed::replication::Remedy::none;
   int read_after_ms_ = 60;
-  std::uint32_t loaded_ = 0;  // the latest answered read, or 0
+  std::optional<NodeId> chosen_node_;  // for the latest read, which a strategy may send elsewhere
+  std::uint32_t loaded_ = 0;           // the latest answered read, or 0
   std::vector<std::uint32_t> loaded_comments_{1, 2};
 };
 

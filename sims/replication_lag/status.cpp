@@ -5,6 +5,7 @@
 #include "replication_lag/model.hpp"
 #include "replication_lag/text_lists.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -101,6 +102,22 @@ std::optional<NodeId> ReplicationLag::blocker_of(const WriteRecord& write) const
   return std::nullopt;
 }
 
+Text ReplicationLag::status_at_start() const {
+  const ReplicaSet::Settings defaults;
+  const bool has_ack_settings =
+      settings_.acks != defaults.acks || settings_.ack_timeout_ms != defaults.ack_timeout_ms;
+  if (has_ack_settings && settings_.mode != ReplicationMode::semi_synchronous)
+    return texts::ack_settings_unused;
+  return texts::begin;
+}
+
+std::string ReplicationLag::strategy_note() const {
+  const NodeRead& read = protocol_.cluster().reads().back();
+  if (chosen_node_ && chosen_node_ != read.node) return texts::read_rerouted;
+  if (read.answered_at != never && read.waited() > 0) return texts::read_waited;
+  return {};
+}
+
 // The user hasn't written anything, though other visitors may have.
 std::string ReplicationLag::status_without_write() const {
   const NodeRead* read = loaded_ ? &protocol_.cluster().reads()[loaded_ - 1] : nullptr;
@@ -110,8 +127,10 @@ std::string ReplicationLag::status_without_write() const {
     return fill(texts::visitors_lost, {{"count", lost}});
   if (protocol_.failovers() > 0)
     return fill(texts::none_lost, {{"node", name(protocol_.leader())}});
-  if (read) return fill(texts::page_came, {{"node", name(read->node)}});
-  return shows_visitors() ? texts::visitors_comment : texts::begin;
+  if (const NodeRead* latest = current_read(); latest && is_pending(*latest))
+    return fill(texts::read_goes, {{"node", name(latest->node)}});
+  if (read) return joined(strategy_note(), fill(texts::page_came, {{"node", name(read->node)}}));
+  return shows_visitors() ? texts::visitors_comment : status_at_start();
 }
 
 std::string ReplicationLag::status_before_ack(const WriteRecord& own) const {
@@ -180,7 +199,7 @@ StatusLine ReplicationLag::status_line() const {
   if (read && read->number == loaded_ && protocol_.outcome(*read).early)
     return {.news = fill(texts::read_too_soon, {{"node", name(read->node)}}), .control = "read"};
   if (read && protocol_.outcome(*read).own == own->number)
-    return {.news = status_after_read(*own), .control = "write"};
+    return {.news = joined(strategy_note(), status_after_read(*own)), .control = "write"};
   const bool could_crash = !moment().empty() && moment() != "written-not-copied";
   return {.news = status_after_write(*own), .control = could_crash ? "crash-leader" : "read"};
 }

@@ -10,6 +10,7 @@
 #include "stage/diagrams/metrics.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 namespace {
@@ -87,7 +88,10 @@ void draw_losses(const Canvas& canvas, const Box& box, const ReplicationLag& mod
 
 void explain_remedies(const Canvas& canvas, const Box&, const ReplicationLag& model) {
   auto& [lines, table] = canvas.answer();
-  lines = {texts::overload};
+  const ReplicaSet::Settings& settings = model.set().settings();
+  const std::string load =
+      fill(texts::remedies_load, {{"rate", settings.rate}, {"time", ms_text(settings.apply_ms)}});
+  lines = {texts::overload, load};
   if (!model.study().steady) return;
   const auto whole_percent = [](double share) {
     return share > 0 && share < 0.01 ? percent_text(share)
@@ -95,9 +99,8 @@ void explain_remedies(const Canvas& canvas, const Box&, const ReplicationLag& mo
   };
   lines = {fill(texts::remedies_title, {{"share", whole_percent(model.study().trials[0].missed)},
                                         {"time", ms_text(model.read_after_ms())}}),
-           texts::remedies_method};
-  if (model.set().settings().mode != ReplicationMode::asynchronous)
-    lines.emplace_back(texts::study_ignores_mode);
+           joined(load, texts::remedies_method)};
+  if (settings.mode != ReplicationMode::asynchronous) lines.emplace_back(texts::study_ignores_mode);
   table = {{{texts::remedy}}};
   for (const Text head : texts::remedy_heads) table[0].push_back({head});
   const auto bad_share = [&](double share) {

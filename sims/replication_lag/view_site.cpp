@@ -61,11 +61,27 @@ constexpr SitePlan narrow_site{
               .ann_height = 60,
               .outcome = {.side = Side::right, .flush = Flush::end}}};
 
+// Moves the logs down, to make room for a chip between each node and its log.
+constexpr SitePlan with_chip_row(SitePlan plan, float row_height) {
+  const float usual_height = plan.first_row.height;
+  plan.first_row.y += 1.3f * usual_height;
+  plan.first_row.height = row_height;
+  plan.plate.height += 3.4f * row_height - 2.3f * usual_height;
+  plan.log_wire_y += 0.25f * usual_height;
+  return plan;
+}
+
+constexpr SitePlan wide_site_with_chips = with_chip_row(wide_site, 30);
+constexpr SitePlan narrow_site_with_chips = with_chip_row(narrow_site, 19);
+
 struct SiteScene {
   Board& board;
   const ReplicationLag& model;
 
-  const SitePlan& plan = board.pick(wide_site, narrow_site);
+  const bool offers_reads = board.offers({"read-2", {}});
+  const bool has_two_chips = offers_reads && board.offers({"leader-1", false});
+  const SitePlan& plan = has_two_chips ? board.pick(wide_site_with_chips, narrow_site_with_chips)
+                                       : board.pick(wide_site, narrow_site);
   const ReplicaSet& set = model.set();
   const distributed::replication::SingleLeader& cluster = set.cluster();
   const distributed::replication::NodeRead* read = model.current_read();
@@ -73,9 +89,6 @@ struct SiteScene {
   const float em = board.em();
   const bool shows_timings = board.shows(Part::timings) && !model.is_holding();
   const std::size_t columns = model.has_visitor_writes() ? plan.letters_per_row : 1;
-  // If nodes have both Read and Crash chips, Crash takes the place of each log's first row.
-  const bool offers_reads = board.offers({"read-2", {}});
-  const bool has_two_chips = offers_reads && board.offers({"leader-1", false});
 
   Point seat(NodeId node) const { return plan.nodes[static_cast<int>(node)]; }
   Box plate(NodeId node) const { return moved(plan.plate, seat(node)); }
@@ -158,8 +171,9 @@ struct SiteScene {
   void draw_log_of(NodeId node, const CommentGrid& grid) const {
     const auto& log = cluster.log(node);
     const auto& wanted = cluster.log(leader);
-    std::size_t place = has_two_chips ? columns : 0;
-    const std::size_t room = 3 * columns - place, end = set.longest_log();
+    std::size_t place = 0;
+    const std::size_t room = 3 * columns;
+    const std::size_t end = set.longest_log();
     for (std::size_t i = end - std::min(end, room); i < std::max(log.size(), wanted.size()); ++i) {
       if (i >= log.size()) {
         draw_comment(board, model, grid, place++, wanted[i].write,
@@ -207,7 +221,7 @@ struct SiteScene {
     const Box first_row = moved(plan.first_row, seat(node));
     draw_log_of(node, {first_row, columns});
     if (has_two_chips) {
-      draw_chip(board, inside(first_row, Side::below, 0), crash);
+      draw_chip(board, above(first_row, 0.3f), crash);
       touch::explain(board.canvas(), board.to_canvas(token), stage_texts::choose_action);
     }
     const ReplicationLag::Caption caption = model.node_caption(node);

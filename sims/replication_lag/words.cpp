@@ -83,6 +83,32 @@ std::vector<Lane> ReplicationLag::lanes() const {
   return {{texts::you}, {name(0)}, {name(1)}, {name(2)}, {name(3)}};
 }
 
+// A message has no payload, so its comment is the one that the sender got at that instant.
+std::string ReplicationLag::arrow_label(const Message& message) const {
+  const auto kind = static_cast<DatabaseMessageKind>(message.kind);
+  if (kind == DatabaseMessageKind::answer) return texts::phone_saved;
+  const double sent_ms = record_.displayed_time(in_milliseconds(message.sent));
+  const auto is_send_time = [&](Time at) {
+    return at != never && std::abs(ms(at) - sent_ms) < 0.001;
+  };
+  const auto sender = static_cast<NodeId>(message.from - 1);
+  if (kind == DatabaseMessageKind::reply) {
+    for (const NodeRead& read : protocol_.cluster().reads()) {
+      if (read.node == sender && is_send_time(read.served_at) && protocol_.outcome(read).stale)
+        return texts::phone_gone;
+    }
+  }
+  if (kind != DatabaseMessageKind::write && kind != DatabaseMessageKind::data) return {};
+  std::string label;
+  for (const WriteRecord& write : protocol_.cluster().writes()) {
+    if (!is_send_time(kind == DatabaseMessageKind::write ? write.sent_at : write.had_at[sender]))
+      continue;
+    if (!label.empty()) return {};
+    label = comment_name(write.number);
+  }
+  return label;
+}
+
 void ReplicationLag::record_event(Milliseconds at, const ReplicaSetEvent& event) {
   const EventText& how = event_texts[event.kind];
   const bool is_read = event.kind == ReplicaSetEvent::read;
