@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 
 #include "queueing/read_ceiling.hpp"
 #include "queueing/read_replicas_law.hpp"
@@ -52,6 +53,17 @@ ReadReplicasOptions initial_options() {
   options.line_limit = ReadReplicaLoad::queue_limit;
   options.log_limit = 4 * ReadReplicaLoad::queue_limit;
   return options;
+}
+
+std::vector<ReadReplicaLoad::Trial> try_routings(ReadReplicasOptions options, std::uint64_t seed) {
+  std::vector<ReadReplicaLoad::Trial> trials;
+  const auto measured = seconds(requests_per_trial / options.traffic.mean_rate);
+  for (int routing = 0; routing < ReadReplicaLoad::routings; ++routing) {
+    options.routing = static_cast<Routing>(routing);
+    const Tally tally = try_out(options, Generator{seed}, measured / 8, measured);
+    trials.push_back({tally.mean_ms(), tally.latencies.quantile(0.99)});
+  }
+  return trials;
 }
 
 }  // namespace
@@ -140,7 +152,6 @@ void ReadReplicaLoad::declare_exploration() {
   controls_.toggle("bursts", texts::bursts, bursts_).changed = apply_it;
   controls_.toggle("retries", texts::retries, retries_).changed = apply_it;
   controls_.button("burst", texts::at_once, MarkKind::conflict, [this] {
-    seconds_before_burst_ = test_.under_load() ? 5 : 0;
     if (!test_.under_load()) start();
     test_.burst(spike_requests);
     had_burst_ = true;
@@ -288,12 +299,6 @@ bool ReadReplicaLoad::troubled_by(Trouble trouble) const {
   return tally.refused + tally.wasted > 0;
 }
 
-std::span<const distributed::queueing::LoadTest::Second> ReadReplicaLoad::recent_seconds() const {
-  const std::span history{test_.seconds()};
-  const auto elapsed = static_cast<std::size_t>(test_.elapsed() / seconds(1));
-  return history.last(std::min(history.size(), elapsed + (had_burst_ ? seconds_before_burst_ : 0)));
-}
-
 std::size_t ReadReplicaLoad::served_in_time(std::uint32_t node) const {
   if (!retries_) return queue_limit;
   const double rate = service_rate * (node == 1 ? options_.first_replica_speed : 1);
@@ -339,17 +344,48 @@ double ReadReplicaLoad::limit() const {
   return distributed::speedup_limit({service_rate, options_.read_share});
 }
 
+const std::vector<ReadReplicaLoad::Trial>& ReadReplicaLoad::routing_study() const {
+  auto settings = std::tuple{seed_,
+                             options_.traffic.mean_rate,
+                             read_percent_,
+                             options_.readers,
+                             options_.replicas,
+                             options_.applying,
+                             slow_,
+                             bursts_};
+  static decltype(settings) studied;
+  static std::vector<Trial> trials;
+  if (settings != studied) {
+    Options options = options_;
+    options.retries = {};
+    trials = try_routings(options, seed_);
+    studied = settings;
+  }
+  return trials;
+}
+
+ReadReplicaLoad::Seconds ReadReplicaLoad::spike_study(Clients clients) {
+  constexpr int spike_second = 3;
+  constexpr int last_second = 10;
+  Options options = initial_options();
+  if (clients == Clients::retry) options.retries = retry_policy;
+  distributed::queueing::LoadTest test(options, Generator{1});
+  test.start();
+  for (int second = 0; second < last_second; ++second) {
+    if (second == spike_second) test.burst(spike_requests);
+    test.advance(seconds(1));
+  }
+  return test.seconds();
+}
+
 void ReadReplicaLoad::compare_routings() {
-  trials_.clear();
-  Options options = options_;
+  trials_ = try_routings(options_, seed_);
   std::vector<std::string> means;
-  const auto measured = seconds(requests_per_trial / options.traffic.mean_rate);
-  for (int routing = 0; routing < routings; ++routing) {
-    options.routing = static_cast<Routing>(routing);
-    const Tally tally = try_out(options, Generator{seed_}, measured / 8, measured);
-    trials_.push_back({tally.mean_ms(), tally.latencies.quantile(0.99)});
-    means.push_back(fill(texts::routing_and_mean, {{"routing", routing_label(routing)},
-                                                   {"mean", number_text(tally.mean_ms())}}));
+  means.reserve(trials_.size());
+  int routing = 0;
+  for (const Trial& trial : trials_) {
+    means.push_back(fill(texts::routing_and_mean, {{"routing", routing_label(routing++)},
+                                                   {"mean", number_text(trial.mean)}}));
   }
   record_.mark(now(), MarkKind::settled, "compared",
                fill(texts::event_compared, {{"means", list_of(means)}}));

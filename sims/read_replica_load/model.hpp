@@ -76,8 +76,7 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   }
   /// Whether the load has this trouble under the current settings.
   bool troubled_by(Trouble trouble) const;
-  /// The seconds since the settings last changed, or since shortly before the latest spike.
-  std::span<const distributed::queueing::LoadTest::Second> recent_seconds() const;
+
   /// What is going wrong, in a few words. Empty if nothing is.
   Text diagnosis() const;
   /// Whether the leader rejects writes because a replica is too far behind (flow control).
@@ -103,7 +102,14 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
     double mean, p99;
   };
   const std::vector<Trial>& trials() const { return trials_; }
+  /// The same for the current settings without retries. Cached, because its chart asks every frame.
+  const std::vector<Trial>& routing_study() const;
   static Text routing_label(int routing);
+
+  /// Each second of a short run with the default settings and a spike.
+  using Seconds = std::vector<distributed::queueing::LoadTest::Second>;
+  enum class Clients : std::uint8_t { wait, retry };
+  static Seconds spike_study(Clients clients);
 
   /// The relative gain in capacity from adding one replica.
   struct Guess {
@@ -160,7 +166,6 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   double read_percent_ = 100 * options_.read_share, guess_percent_ = 50;
   bool slow_ = false, bursts_ = false, retries_ = false;
   bool had_burst_ = false;  // whether the current measurement includes a spike
-  std::size_t seconds_before_burst_ = 0;
   distributed::queueing::LoadTest test_;
   Recent recent_;
   /// How long each node had spent on reads and on writes by some time, in microseconds.

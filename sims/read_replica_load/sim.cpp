@@ -36,7 +36,10 @@ const Sim read_replica_load = sim_of<ReadReplicaLoad, replica_scene::ReadReplica
      .texts = texts::all_texts,
      .step = 1,
      .first = "replicas,measure",
-     .first_screen_override = "read-share,reads-go-to",
+     .first_screen_override = "read-share,retries",
+     .settings = {.apply_from_now_on =
+                      "rate,read-share,reads-go-to,replicas,routing,slow-replica,bursts,retries"},
+     .unlisted = "rate,replicas,measure,burst,guess,compare-guess,compare-routings",
      .questions = questions,
      .tasks = read_replica_load_story,
      .moments = moments,

@@ -43,11 +43,17 @@ std::string ReadReplicaLoad::status() const {
   if (options_.replicas == 0) return texts::alone;
   if (options_.readers == Readers::leader) return texts::only_leader_reads;
   if (is_refusing) return is_running ? texts::refused : texts::refused_at_end;
-  if (nothing_measured() && !is_running) return fill(texts::begin, {{"rate", rate}});
+  if (nothing_measured() && !is_running)
+    return retries_ ? texts::begin_with_retries : fill(texts::begin, {{"rate", rate}});
   // It's too early to judge the result.
   if (is_running && test_.measured() < distributed::simulation::seconds(2))
-    return texts::every_write;
-  return rate > peak_rate(nodes() - 1) ? fill(texts::too_many, {{"rate", rate}}) : texts::keeps_up;
+    return had_burst_ ? texts::spike_sent : texts::every_write;
+  if (rate > peak_rate(nodes() - 1)) return fill(texts::too_many, {{"rate", rate}});
+  if (recent_.second && recent_.second->errors > 0) return texts::some_failed;
+  for (std::uint32_t node = 0; node <= options_.replicas; ++node) {
+    if (is_saturated(node)) return texts::queue_is_long;
+  }
+  return had_burst_ && !retries_ ? texts::recovered_without_retries : texts::keeps_up;
 }
 
 StatusLine ReadReplicaLoad::status_line() const {

@@ -38,6 +38,13 @@ std::string scaling_finding(const ReadReplicaLoad& model, int replicas) {
   return readers == Readers::replicas ? phrase({finding, " ", texts::scaling_first}) : finding;
 }
 
+std::vector<ImVec2> throughput_after_spike(ReadReplicaLoad::Clients clients) {
+  std::vector<ImVec2> points;
+  for (const auto& second : ReadReplicaLoad::spike_study(clients))
+    points.emplace_back(static_cast<float>(points.size() + 1), second.answers);
+  return points;
+}
+
 std::string routing_finding(const std::vector<ReadReplicaLoad::Trial>& trials) {
   const auto [best, worst] = std::minmax_element(
       trials.begin(), trials.end(), [](const auto& a, const auto& b) { return a.mean < b.mean; });
@@ -60,84 +67,54 @@ void draw_measurements(const Canvas& canvas, const Box&, const ReadReplicaLoad& 
 }
 
 void draw_scaling(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
-  // The user predicts what comes next, so later capacities stay hidden.
-  const int known = model.nodes() - 1;
+  const int current = model.nodes() - 1;
   auto& lines = canvas.answer().lines;
-  lines = {scaling_finding(model, known)};
-  if (model.guess()) lines.push_back(model.describe_guess());
-  if (known == ReadReplicaLoad::max_replicas) {
+  lines = {scaling_finding(model, current)};
+  if (model.options().readers != distributed::queueing::Readers::leader)
     lines.push_back(model.describe_limit());
-  } else if (!model.guess()) {
-    lines.emplace_back(canvas.call_to_action(texts::scaling_invitation));
-  }
+  if (model.has_slow_replica()) lines.emplace_back(texts::scaling_ignores_slow);
+  if (model.guess()) lines.push_back(model.describe_guess());
   std::vector<Bar> bars;
   for (int replicas = 0; replicas <= ReadReplicaLoad::max_replicas; ++replicas) {
-    Bar bar{.label = phrase({replicas}),
-            .value = 0,
-            .hue = canvas.theme().green,
-            .strong = replicas == known};
-    if (replicas <= known) {
-      bar.value = model.peak_rate(replicas);
-    } else {
-      bar.value_label = "?";
-      bar.tip = texts::peak_unknown;
-    }
-    bars.push_back(bar);
+    bars.push_back({.label = phrase({replicas}),
+                    .value = model.peak_rate(replicas),
+                    .hue = canvas.theme().green,
+                    .strong = replicas == current});
   }
   draw_bar_chart(canvas, box,
                  {.bars = bars, .y_name = texts::scaling_y, .x_name = texts::replicas});
 }
 
 void draw_routings(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
-  const auto& trials = model.trials();
-  canvas.answer().lines = {trials.empty()
-                               ? std::string{canvas.call_to_action(texts::routing_invitation)}
-                               : routing_finding(trials),
-                           texts::routing_words};
+  const auto& trials = model.routing_study();
+  canvas.answer().lines = {routing_finding(trials), texts::routing_words};
   std::vector<Bar> bars;
   for (int routing = 0; routing < ReadReplicaLoad::routings; ++routing) {
+    const auto& [mean, p99] = trials[static_cast<std::size_t>(routing)];
     Bar bar{.label = ReadReplicaLoad::routing_label(routing),
-            .value = 0,
+            .value = std::round(10 * mean) / 10,  // so that equal labels get equal bars
             .hue = canvas.theme().teal,
             .strong = routing == static_cast<int>(model.options().routing),
-            .value_label = "?"};
-    if (!trials.empty()) {
-      const auto& [mean, p99] = trials[static_cast<std::size_t>(routing)];
-      bar.value = std::round(10 * mean) / 10;  // so that equal labels get equal bars
-      bar.value_label = fill(texts::ms_value, {{"time", latency_number(mean)}});
-      bar.tip = fill(
-          texts::trial_told,
-          {{"routing", bar.label}, {"mean", latency_number(mean)}, {"most", latency_number(p99)}});
-    }
+            .value_label = fill(texts::ms_value, {{"time", latency_number(mean)}})};
+    bar.tip = fill(
+        texts::trial_told,
+        {{"routing", bar.label}, {"mean", latency_number(mean)}, {"most", latency_number(p99)}});
     bars.push_back(bar);
   }
   draw_bar_rows(canvas, box, bars);
 }
 
-void draw_retries(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
-  const bool retries = model.options().retries.attempts > 1;
-  canvas.answer().lines = {model.troubled_by(ReadReplicaLoad::Trouble::storm) ? texts::storm_finding
-                           : retries                                          ? texts::retries_on
-                                                                              : texts::retries_off};
-  if (!model.nothing_measured())
-    canvas.answer().lines.push_back(model.describe_metrics({"failedShare"}));
-  // Dips from earlier settings would look like storms.
-  const auto seconds = model.recent_seconds();
-  Series attempts{texts::seconds_sent, {}, canvas.theme().purple, true};
-  Series answered{texts::seconds_answered, {}, canvas.theme().green};
-  float highest = 1000;
-  for (const auto& [sent, answers] : seconds) {
-    const auto x = static_cast<float>(attempts.points.size() + 1);
-    attempts.points.push_back({x, sent});
-    answered.points.push_back({x, answers});
-    highest = std::max({highest, sent, answers});
-  }
+void draw_retries(const Canvas& canvas, const Box& box, const ReadReplicaLoad&) {
+  static const auto waiting = throughput_after_spike(ReadReplicaLoad::Clients::wait);
+  static const auto retrying = throughput_after_spike(ReadReplicaLoad::Clients::retry);
+  canvas.answer().lines = {texts::storm_finding, texts::storm_method};
   draw_line_chart(canvas, box,
-                  {.series = {attempts, answered},
-                   .x_max = std::max(10.f, static_cast<float>(seconds.size())),
-                   .y_max = std::max(highest * 1.1f, tick_step(highest * 1.1f, 2)),
+                  {.series = {{texts::without_retries, waiting, canvas.theme().green},
+                              {texts::with_retries, retrying, canvas.theme().red, true}},
+                   .x_max = waiting.back().x,
+                   .y_max = 10'000,
                    .x_name = texts::seconds_x,
-                   .y_name = texts::rate,
+                   .y_name = texts::seconds_answered,
                    .min_x_step = 1});
 }
 

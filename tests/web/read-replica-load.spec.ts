@@ -36,7 +36,7 @@ test('more replicas end an overload of reads', async ({ page }) => {
 
 test('adding a replica records the guess next to the expected gain', async ({ page }) => {
   await open(page, '?question=next-replica&guess=60&paused=1');
-  await button(page, texts.add_it).click();
+  await page.evaluate(() => microsim.press('compare-guess'));
   const { guess } = await state(page);
   expect(guess).toMatchObject({ replicas: 4, guessed: 0.6 });
   expect(guess!.law).toBeCloseTo(4 / 1.3 / 2.5 - 1, 9);
@@ -44,7 +44,8 @@ test('adding a replica records the guess next to the expected gain', async ({ pa
 
 test('the power of two choices beats random routing', async ({ page }) => {
   await open(page, '?question=routing&rate=9500&paused=1');
-  await button(page, texts.compare_all).click();
+  await expect(button(page, texts.compare_all)).toBeHidden();
+  await page.evaluate(() => microsim.press('compare-routings'));
   const { routings } = await state(page);
   const mean = (name: string) => routings.find(({ routing }) => routing === name)!.meanLatencyMs;
   expect(mean('Best of 2')).toBeLessThan(0.6 * mean('Random'));

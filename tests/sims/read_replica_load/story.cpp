@@ -132,8 +132,7 @@ TEST_CASE("The scene's errors and throughput are those of the last second", "[re
              WithinRel(double{model.test().seconds().back().answers}, 0.01));
 }
 
-TEST_CASE("The scaling experiment hides the capacity of replicas that aren't there yet",
-          "[read-replica-load]") {
+TEST_CASE("The capacity chart shows every cluster size from the start", "[read-replica-load]") {
   ReadReplicaLoad model{1};
   play::set(model, "read-share", "50");  // four-digit labels fit in the test font
   const auto shows_capacity = [&](int replicas) {
@@ -146,10 +145,7 @@ TEST_CASE("The scaling experiment hides the capacity of replicas that aren't the
     });
   };
   CHECK(shows_capacity(2));
-  CHECK_FALSE(shows_capacity(4));
-  play::press(model, "compare-guess");
-  CHECK(shows_capacity(4));
-  CHECK_FALSE(shows_capacity(5));
+  CHECK(shows_capacity(6));
 }
 
 TEST_CASE("A retry storm fails at most every request, and has no latency to show",
@@ -179,17 +175,6 @@ TEST_CASE("An overload isn't reported once the settings have ended it", "[read-r
   REQUIRE(model.test().tally().refused == 0);
   CHECK_FALSE(model.troubled_by(ReadReplicaLoad::Trouble::refusing));
   CHECK(model.status_line().id != std::string_view{"overloaded"});
-}
-
-TEST_CASE("The retry chart keeps the healthy seconds before a spike", "[read-replica-load]") {
-  ReadReplicaLoad model{1};
-  play::press_and_wait(model, "measure", 6);
-  play::set(model, "retries", "true");
-  play::press_and_wait(model, "burst", 3);
-  const auto seconds = model.recent_seconds();
-  REQUIRE(seconds.size() == 8);
-  CHECK(seconds.front().answers > 7500);
-  CHECK(seconds.back().answers < 2000);
 }
 
 TEST_CASE("A queue shows its mix of reads and writes", "[read-replica-load]") {

@@ -1,0 +1,48 @@
+// Plays the Simulation view by hand, and checks what it shows and says.
+
+#include <catch2/catch_test_macros.hpp>
+
+#include "../figure_play.hpp"
+#include "read_replica_load/model.hpp"
+#include "read_replica_load/texts.hpp"
+#include "stage/model/words.hpp"
+
+using namespace microsims;
+
+TEST_CASE("Read Replicas' three things to try work in order", "[read-replica-load]") {
+  namespace key = read_replica_load_texts;
+  play::Figure figure{"read-replica-load"};
+  figure.tap("measure");
+  figure.use("rate=12000");
+  figure.wait(4);
+  CHECK(figure.said() == key::refused.view());
+  figure.use("replicas=5");
+  figure.wait(6);
+  CHECK(figure.said() == key::keeps_up.view());
+  figure.change("read-share=50");
+  figure.use("replicas=6");
+  figure.wait(4);
+  CHECK(figure.said().starts_with(fill(key::writes_fill, {{"writes", 6000}})));
+}
+
+TEST_CASE("After a spike, the status line says that retries are off", "[read-replica-load]") {
+  namespace key = read_replica_load_texts;
+  play::Figure figure{"read-replica-load"};
+  figure.tap("measure");
+  figure.tap("burst");
+  figure.wait(4);
+  CHECK(figure.said() == key::recovered_without_retries.view());
+  figure.change("retries=true");
+  figure.tap("burst");
+  figure.wait(3);
+  CHECK(figure.shows(key::stamp_storm));
+}
+
+TEST_CASE("The experiments need no run of the learner's", "[read-replica-load]") {
+  CHECK(ReadReplicaLoad::spike_study(ReadReplicaLoad::Clients::wait).back().answers > 7500);
+  CHECK(ReadReplicaLoad::spike_study(ReadReplicaLoad::Clients::retry).back().answers < 1500);
+  ReadReplicaLoad model{1};
+  const double usual = model.routing_study().front().mean;
+  play::set(model, "slow-replica", "true");
+  CHECK(model.routing_study().front().mean > 10 * usual);
+}
