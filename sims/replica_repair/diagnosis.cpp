@@ -15,6 +15,17 @@ bool ReplicaRepair::is_wrong_anywhere(RowId row) const {
   return is_wrong(0, row) || is_wrong(1, row) || is_wrong(2, row);
 }
 
+bool ReplicaRepair::is_lost(RowId row) const {
+  return hinted_versions_[row] > newest_copy(row).version &&
+         hinted_versions_[row] > protocol_.forgotten(row);
+}
+
+std::uint32_t ReplicaRepair::newly_lost() const {
+  std::uint32_t count = 0;
+  for (RowId row = 0; row < rows; ++row) count += has_new_loss_ && is_lost(row);
+  return count;
+}
+
 bool ReplicaRepair::is_repaired(NodeId node, RowId row) const {
   for (const Repair& repair : repairs_) {
     if (repair.node == node && repair.row == row) return true;

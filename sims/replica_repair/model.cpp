@@ -74,16 +74,16 @@ void ReplicaRepair::write(bool is_delete) {
   mechanism_ = Mechanism::none;
   clear_highlights();
   was_write_ = true;
-  if (!is_delete) return act([this] { protocol_.write(row_); });
-  before_delete_ = last_message();
-  act([this] { protocol_.erase(row_); });
-  after_delete_ = last_message();
+  has_new_loss_ = false;
+  act([this, is_delete] { is_delete ? protocol_.erase(row_) : protocol_.write(row_); });
+  requests_.push_back({before_command_ + 1, last_message(), row_, is_delete});
 }
 
 void ReplicaRepair::read() {
   clear_highlights();
   read_row_ = current_row();
   act([this] { protocol_.read(current_row()); });
+  requests_.push_back({before_command_ + 1, last_message(), current_row(), false});
 }
 
 void ReplicaRepair::compare() {
@@ -119,7 +119,11 @@ void ReplicaRepair::skip(int hours, const char* event, Text words) {
   mark(MarkKind::act, event, words);
   const auto hints = protocol_.hints();
   act([this, hours] { protocol_.skip(seconds(hours * 3600.0)); });
-  for (const auto& hint : hints) has_expired_hints_[hint.owner] = true;
+  for (const auto& hint : hints) {
+    has_expired_hints_[hint.owner] = true;
+    hinted_versions_[hint.row] = std::max(hinted_versions_[hint.row], hint.copy.version);
+    has_new_loss_ |= is_lost(hint.row);
+  }
   for (const auto& hint : protocol_.hints()) has_expired_hints_[hint.owner] = false;
 }
 
@@ -174,6 +178,7 @@ void ReplicaRepair::declare() {
   };
   controls_.explore(texts::section_mechanisms);
   const auto changed = [this] {
+    read_row_.reset();
     act([this] {
       protocol_.keep_hints(hints_);
       protocol_.repair_reads(read_repair_);

@@ -43,9 +43,14 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   /// Whether the copy is stale or should have been deleted.
   bool is_wrong(NodeId node, RowId row) const;
   bool is_wrong_anywhere(RowId row) const;
+  /// Whether only hints had the row's latest write, and they have expired.
+  bool is_lost(RowId row) const;
+  /// How many rows that is true of. After the next write, the loss is old news and this returns 0.
+  std::uint32_t newly_lost() const;
   bool is_repaired(NodeId node, RowId row) const;
   bool is_healthy(NodeId node) const {
-    return protocol_.up(node) && missed_writes(node) == 0 && !has_revived(node);
+    return protocol_.up(node) && missed_writes(node) == 0 && !has_revived(node) &&
+           newly_lost() == 0;
   }
   /// The replica's latest repair, or else its first fault, starting from current_row().
   std::optional<Diagnosis> diagnose(NodeId node) const;
@@ -63,7 +68,7 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   bool is_in_sync() const;
   std::size_t hints_of(NodeId stand_in) const;
   std::string node_status(NodeId node) const;
-  /// The name of the message's type, except that the writes of the latest delete say so.
+  /// The name of the message's type, except that the writes of a delete say so.
   std::string label_of(const Message& message) const;
 
   /// The row that Read and Delete act on: the selected one, or else the one written last.
@@ -99,6 +104,7 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   double time_scale() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
+  std::string arrow_label(const Message& message) const override;
 
  protected:
   void declare() override;
@@ -114,6 +120,14 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
     RowMessage::Kind kind;
   };
 
+  /// The messages that the client sent for one command.
+  struct Request {
+    MessageNumber first, last;
+    RowId row;
+    bool is_delete;
+  };
+
+  const Request* request_of(const Message& message) const;
   void declare_nodes();
   MessageNumber last_message() const;
   void clear_highlights();
@@ -129,6 +143,7 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   bool has_newer_copy(NodeId node, RowId row) const;
   bool can_check(std::uint32_t index) const;
   std::string status() const;
+  Text status_after_read(RowId row) const;
   std::string status_while_up() const;
   std::string status_while_down(NodeId node) const;
 
@@ -143,8 +158,10 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   std::array<bool, replica_count> has_expired_hints_{};  // until the next write, crash or restart
   std::optional<NodeId> reviver_;
   std::uint32_t revived_ = 0;
-  // The last message sent at each point.
-  MessageNumber before_command_ = 0, before_delete_ = 0, after_delete_ = 0;
+  MessageNumber before_command_ = 0;  // the last message sent before the latest command
+  std::vector<Request> requests_;
+  std::array<std::uint64_t, rows> hinted_versions_{};  // each row's newest hint before a skip
+  bool has_new_loss_ = false;
   std::vector<Repair> repairs_;
   std::optional<TreeDiff> tree_diff_;
   // As of the previous event, to tell which rows a repair changed.

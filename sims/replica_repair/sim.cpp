@@ -11,7 +11,7 @@ namespace {
 
 constexpr Question questions[] = {
     {"mechanisms", texts::ask_mechanisms, "hints,read-repair",
-     draw_with_model<repair_experiments::draw_mechanisms>},
+     draw_with_model<repair_experiments::draw_mechanisms>, 0, false},
     {"trees", texts::ask_trees, "", draw_with_model<repair_experiments::draw_tree_cost>, 220},
     {"reads", texts::ask_reads, "", draw_with_model<repair_experiments::draw_read_coverage>, 220},
     {"delete", texts::ask_delete, "", draw_with_model<repair_experiments::draw_tombstones>, 0,
@@ -36,7 +36,9 @@ const Sim replica_repair = sim_of<ReplicaRepair, ReplicaRepairView>(
      .texts = texts::all_texts,
      .step = 0.5,
      .first = "write,delete,read,compare,days-later,reset",
-     .first_screen_override = "reset",
+     .first_screen_override = "hints,read-repair",
+     .settings = {.replay_moves = "hints,read-repair"},
+     .unlisted = "write,delete,read,compare,later,days-later",
      .questions = questions,
      .tasks = replica_repair_story,
      .moments = moments,

@@ -3,6 +3,7 @@
 #include "replica_repair/model.hpp"
 #include "replica_repair/texts.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -62,17 +63,23 @@ std::string ReplicaRepair::status_while_up() const {
   return synced[static_cast<std::size_t>(mechanism_)];
 }
 
+Text ReplicaRepair::status_after_read(RowId row) const {
+  std::size_t stale = 0;
+  for (NodeId node = 0; node < replica_count; ++node)
+    stale += protocol_.up(node) && has_newer_copy(node, row);
+  if (stale == replicas_up() || is_lost(row)) return texts::read_stale;
+  return stale > 0 && !read_repair_ ? texts::read_without_repair : texts::read_latest;
+}
+
 std::string ReplicaRepair::status() const {
   if (was_write_ && replicas_up() == 0 && last_message() == before_command_)
     return texts::write_failed;
-  if (read_row_ && repairs_.empty() && revived() == 0) {
-    for (NodeId node = 0; node < replica_count; ++node) {
-      if (protocol_.up(node) && !has_newer_copy(node, *read_row_)) return texts::read_latest;
-    }
-    return texts::read_stale;
-  }
+  if (read_row_ && repairs_.empty() && !protocol_.is_back(*read_row_))
+    return status_after_read(*read_row_);
   const auto down = first_replica_down();
-  return down ? status_while_down(*down) : status_while_up();
+  std::string replicas = down ? status_while_down(*down) : status_while_up();
+  if (newly_lost() == 0) return replicas;
+  return joined(fill(texts::writes_lost, {{"count", newly_lost()}}), replicas);
 }
 
 StatusLine ReplicaRepair::status_line() const {

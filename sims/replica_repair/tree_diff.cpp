@@ -34,8 +34,9 @@ std::optional<TreeDiff> TreeDiff::of(const ReplicatedRows& replicas) {
 }
 
 std::uint64_t TreeDiff::short_hash(NodeId node, std::uint32_t index) const {
-  const std::uint64_t offset = node == a && differs(index) ? 1 + tree_a.hash(index) % 89 : 0;
-  return 10 + (tree_b.hash(index) % 90 + offset) % 90;
+  // Real hashes would collide at two digits. Cubing modulo 89 scrambles the numbers one-to-one.
+  const std::uint64_t number = 20 + index + (node == a && differs(index) ? 32 : 0);
+  return 10 + number * number * number % 89;
 }
 
 bool TreeDiff::has_compared(const ReplicatedRows& replicas, std::uint32_t index) const {

@@ -16,7 +16,7 @@ struct TreeDiff {
 
   /// Whether the pair has compared this tree node yet. The root is 1.
   bool has_compared(const distributed::ReplicatedRows& replicas, std::uint32_t index) const;
-  /// The hash of `a` or `b` as two digits, which differ between the two whenever the hashes do.
+  /// Two digits that stand for a hash of `a` or `b`. No two different hashes get the same ones.
   std::uint64_t short_hash(distributed::simulation::NodeId node, std::uint32_t index) const;
   bool differs(std::uint32_t index) const { return tree_a.hash(index) != tree_b.hash(index); }
 };

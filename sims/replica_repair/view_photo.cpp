@@ -47,6 +47,7 @@ Box ShelfPlan::photo(NodeId node, std::uint32_t row) const {
 Color frame_of(const ReplicaRepair& album, NodeId node, std::uint32_t row) {
   if (album.is_wrong(node, row)) return Color::bad;
   if (album.is_repaired(node, row)) return Color::good;
+  if (album.is_lost(row) && album.newly_lost() > 0) return Color::bad;
   const bool has_copy = album.replicas().copy(node, row).version > 0;
   return has_copy && album.is_wrong_anywhere(row) ? Color::write : Color::idle;
 }

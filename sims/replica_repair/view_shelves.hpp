@@ -62,7 +62,7 @@ inline constexpr AlbumPlan narrow_trees{
     .skip_days_chip = {345, 17},
     .hint_count = bottom_left,
     .tree = {.gap = 26, .level_height = 13, .hash_size = {14, 13}},
-    .tree_caption = {18, 34, 192, 36}};
+    .tree_caption = {18, 38, 192, 36}};
 
 struct Shelves {
   const AlbumPlan& plan;

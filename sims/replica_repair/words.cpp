@@ -3,6 +3,7 @@
 #include "stage/model/words.hpp"
 #include "replica_repair/model.hpp"
 #include "replica_repair/texts.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -51,10 +52,24 @@ std::vector<MessageKind> ReplicaRepair::message_kinds() const {
   return {std::begin(kinds), std::end(kinds)};
 }
 
+const ReplicaRepair::Request* ReplicaRepair::request_of(const Message& message) const {
+  const MessageNumber number = message.copy_of != 0 ? message.copy_of : message.number;
+  for (const Request& request : requests_) {
+    if (number >= request.first && number <= request.last) return &request;
+  }
+  return nullptr;
+}
+
 std::string ReplicaRepair::label_of(const Message& message) const {
-  const bool is_delete = static_cast<RowMessage::Kind>(message.kind) == RowMessage::Kind::write &&
-                         message.number > before_delete_ && message.number <= after_delete_;
-  return is_delete ? texts::erase : kinds[message.kind].label;
+  const Request* request = request_of(message);
+  const bool is_write = static_cast<RowMessage::Kind>(message.kind) == RowMessage::Kind::write;
+  return is_write && request && request->is_delete ? texts::erase : kinds[message.kind].label;
+}
+
+std::string ReplicaRepair::arrow_label(const Message& message) const {
+  const Request* request = request_of(message);
+  if (!request) return {};
+  return labeled(label_of(message), fill(texts::photo, {{"row", request->row + 1}}));
 }
 
 void ReplicaRepair::record_messages() {
@@ -114,7 +129,8 @@ std::string ReplicaRepair::node_status(NodeId node) const {
   }
   if (const std::uint32_t stale = missed_writes(node); stale > 0)
     return fill(texts::has_old, {{"count", stale}});
-  return has_revived(node) ? texts::has_deleted : texts::up_to_date;
+  if (has_revived(node)) return texts::has_deleted;
+  return newly_lost() > 0 ? texts::lacks_lost_write : texts::up_to_date;
 }
 
 std::string ReplicaRepair::hashes_compared() const {
