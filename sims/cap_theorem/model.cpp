@@ -39,20 +39,22 @@ CapTheorem::CapTheorem(std::uint64_t seed) : ProtocolModelOf({slow_motion}, TwoS
   declare();
 }
 
+void CapTheorem::send(std::uint32_t client, bool writes) {
+  act([=, this] {
+    if (writes && reads_then_writes())
+      account_.base_on(protocol_.requests().size(), last_request_at(client)->value);
+    writes ? protocol_.write(client) : protocol_.read(client);
+    const char* name = site_letters[client];
+    news_ = {Tone::plain, t::asks,
+             writes ? fill(t::writes_value,
+                           {{"client", name}, {"amount", dollars(Account::withdrawal[client])}})
+                    : fill(t::reads, {{"client", name}})};
+    replies_[client] = {};
+  });
+}
+
 void CapTheorem::request(const char* id, Text label, std::uint32_t client, bool writes) {
-  const auto ask = [this, client, writes] {
-    act([=, this] {
-      if (writes && reads_then_writes())
-        account_.base_on(protocol_.requests().size(), last_request_at(client)->value);
-      writes ? protocol_.write(client) : protocol_.read(client);
-      const char* name = site_letters[client];
-      news_ = {Tone::plain, t::asks,
-               writes ? fill(t::writes_value,
-                             {{"client", name}, {"amount", dollars(Account::withdrawal[client])}})
-                      : fill(t::reads, {{"client", name}})};
-      replies_[client] = {};
-    });
-  };
+  const auto ask = [this, client, writes] { send(client, writes); };
   Control& button = controls_.button(id, label, writes ? MarkKind::write : MarkKind::read, ask);
   button.when([this, client, writes] { return !full() && (!writes || can_withdraw(client)); },
               [this] { return full() ? Text{full_run} : t::check_first; });
@@ -98,7 +100,28 @@ void CapTheorem::declare() {
   controls_.choice("withdrawal", t::withdrawal, withdrawal_, withdrawals);
   controls_.slider("opening", t::opening, account_.opening, {100, 500, 100})
       .when([this] { return protocol_.requests().empty(); }, t::account_is_open);
+  const auto write_and_pause = [this] {
+    pausing_request_ = protocol_.requests().size();
+    send(0, true);
+  };
+  controls_.button("write-a-and-pause", t::write_a_and_pause, MarkKind::write, write_and_pause)
+      .when([this] { return !full() && can_withdraw(0); },
+            [this] { return full() ? Text{full_run} : t::check_first; })
+      .place = ControlPlace::picture;
   declare_experiments();
+}
+
+bool CapTheorem::is_paused() const {
+  const SiteRequest* last = last_request();
+  if (!last || pausing_request_ != protocol_.requests().size() - 1 || is_cut()) return false;
+  const SiteRequest* at_b = last_request_at(1);
+  if (at_b && at_b->outcome == SiteRequest::waiting) return false;
+  return last->outcome == SiteRequest::ok && protocol_.value(0) == last->value &&
+         protocol_.value(1) != last->value;
+}
+
+Time CapTheorem::next_event_time() const {
+  return is_paused() ? never : ProtocolModelOf::next_event_time();
 }
 
 void CapTheorem::declare_experiments() {
@@ -134,7 +157,7 @@ void CapTheorem::change_rules() {
                                                 : SiteRules{Needs::majority, reads_, otherwise_};
   if (rules == protocol_.rules()) return;
   protocol_.change(rules);
-  meters_ = {};
+  meters_ = {.first_request = protocol_.requests().size()};
   begin_to_measure(news_of_rules());
 }
 
@@ -206,6 +229,7 @@ double CapTheorem::time_scale() const {
 // Clears the messages that described the previous network or mode.
 void CapTheorem::begin_to_measure(News news) {
   news_ = std::move(news);
+  changed_at_ = protocol_.now();
   outcome_.clear();
   has_lost_write_ = false;
   for (std::uint32_t client = 0; client < 2; ++client) {
@@ -274,14 +298,27 @@ int CapTheorem::lane_of(NodeId node, NodeId) const {
   return node == TwoSites::nodes ? 0 : std::min<int>(static_cast<int>(node), 5) + 1;
 }
 
+// TwoSites' own measurements leave out any request that was in flight when the network changed.
+void CapTheorem::update_meters() {
+  if (has_conflict() && meters_.violation.empty()) meters_.violation = t::why_conflict;
+  if (!consistent()) meters_.violation = t::why_missed;
+  for (const SiteRequest& request :
+       std::span{protocol_.requests()}.subspan(meters_.first_request)) {
+    if (is_merged(request)) continue;
+    if (request.outcome == SiteRequest::error || request.overdue) meters_.has_served_all = false;
+    if (request.outcome == SiteRequest::ok && !meters_.has_served_all.has_value())
+      meters_.has_served_all = true;
+    if (request.missed)
+      meters_.violation = has_missed_ap_write(request) ? t::why_missed_ap_write : t::why_missed;
+  }
+  if (const SiteRequest* last = last_active())
+    meters_.latency = last->outcome == SiteRequest::ok ? latency_of(*last) : "";
+}
+
 void CapTheorem::record_new_events(Milliseconds) {
   account_.follow(protocol_);
   for (const SiteEvent& event : protocol_.take_events()) record_event(event);
-  if (has_conflict() && meters_.violation.empty()) meters_.violation = t::why_conflict;
-  if (!consistent()) meters_.violation = t::why_missed;
-  if (measured()) meters_.has_served_all = meters_.has_served_all.value_or(true) && available();
-  if (const SiteRequest* last = last_request())
-    meters_.latency = last->outcome == SiteRequest::ok ? latency_of(*last) : "";
+  update_meters();
   if (consistent()) {
     witness_.clear();
   } else if (witness_.empty()) {

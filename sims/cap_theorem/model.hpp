@@ -73,13 +73,20 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   std::vector<News> guarantees() const;
   /// The cash that was paid, and what the bank deducted for it.
   std::vector<News> books() const;
-  /// The latency and freshness of the last two reads.
+  /// The latency of the latest stale read, and of the latest fresh one.
   std::vector<News> last_reads() const;
+  /// How many round trips between the sites a finished request took.
+  Time round_trips_of(const SiteRequest& request) const {
+    return (request.ended - request.called) / (2 * protocol_.link());
+  }
+  /// Whether time has stopped after a withdrawal, so that the learner's next request can race it.
+  bool is_paused() const;
 
   struct Replica {
     std::uint32_t value = 0;
     bool was_read = false;     // by the latest request
     bool was_written = false;  // before the ATM paid, by the write that this request made or read
+    bool was_old = false;      // when that read first asked it
     bool conflicts = false, is_behind = false;
     Text remark{};  // "new", "old" or "conflict"
     bool is_in_both() const { return was_read && was_written; }
@@ -126,11 +133,13 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
+  std::string arrow_label(const Message& message) const override;
 
  protected:
   void declare() override;
   int lane_of(NodeId node, NodeId other) const override;
   void record_new_events(Milliseconds at) override;
+  Time next_event_time() const override;
 
  private:
   enum class Choice : std::uint8_t { cp, ap };
@@ -142,6 +151,7 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   bool full() const { return protocol_.requests().size() >= request_limit / 2; }
   void declare_experiments();
   void request(const char* id, Text label, std::uint32_t client, bool writes);
+  void send(std::uint32_t client, bool writes);
   void change_rules();
   void cut();
   void set_network(distributed::replication::Cut cut, std::string headline);
@@ -153,7 +163,11 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   std::string status() const;
   const SiteRequest* last_active() const;
   std::string result_of(const SiteRequest& request) const;
+  std::string result_of_withdrawal(const SiteRequest& request) const;
+  /// Whether a majority read was stale, which takes a write that didn't wait for a majority.
+  bool has_missed_ap_write(const SiteRequest& read) const;
   void write_value(Json& json, std::uint32_t value) const;
+  void update_meters();
   void find_witness();
   void record_event(const distributed::replication::SiteEvent& event);
 
@@ -167,8 +181,11 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   int uncertainty_ms_ = 7;
   bool is_down_[TwoSites::nodes] = {};
   Account account_;
-  bool has_lost_write_ = false;  // since the network or the mode changed
+  std::optional<std::size_t> pausing_request_;  // see is_paused()
+  bool has_lost_write_ = false;                 // since the network or the mode changed
+  Time changed_at_ = 0;                         // when the network or the mode last changed
   struct Meters {
+    std::size_t first_request = 0;         // in this mode
     Text violation{};                      // why consistency was violated, if it was
     std::optional<bool> has_served_all{};  // empty until a request has finished
     std::string latency{};                 // of the latest request, if it succeeded

@@ -10,7 +10,7 @@ namespace t = cap_theorem_texts;
 using cap_scene::Layout, cap_scene::Part;
 
 constexpr Question questions[] = {
-    {"else", t::ask_else, "regions,steady", draw_with_model<cap_experiments::draw_trade_off>, 110},
+    {"else", t::ask_else, "regions,steady", draw_with_model<cap_experiments::draw_trade_off>, 180},
     {"cuts", t::ask_cuts, "cut-kind,otherwise",
      draw_with_model<cap_experiments::explain_partitions>},
     {"systems", t::ask_systems, "", draw_with_model<cap_experiments::explain_systems>},
@@ -34,18 +34,20 @@ std::array<Text, 3> things_to_try() {
 }  // namespace
 
 extern const Sim cap_theorem;
-const Sim cap_theorem =
-    sim_of<CapTheorem, cap_scene::BankView>({.id = "cap-theorem",
-                                             .title = cap_theorem_texts::title,
-                                             .texts = cap_theorem_texts::all_texts,
-                                             .step = 0.5,
-                                             .first = "write-a,read-b,cut,heal",
-                                             .first_screen_override = "choice",
-                                             .questions = questions,
-                                             .tasks = cap_theorem_story,
-                                             .moments = moments,
-                                             .has_board = true,
-                                             .shows = show(Layout::bank, Part::latency),
-                                             .things_to_try = things_to_try});
+const Sim cap_theorem = sim_of<CapTheorem, cap_scene::BankView>(
+    {.id = "cap-theorem",
+     .title = cap_theorem_texts::title,
+     .texts = cap_theorem_texts::all_texts,
+     .step = 0.5,
+     .first = "write-a,read-b,cut,heal",
+     .first_screen_override = "choice",
+     .settings = {.start_over = "choice,withdrawal,opening,regions,cut-kind,otherwise"},
+     .unlisted = "cut,heal,opening,steady",
+     .questions = questions,
+     .tasks = cap_theorem_story,
+     .moments = moments,
+     .has_board = true,
+     .shows = show(Layout::bank, Part::latency),
+     .things_to_try = things_to_try});
 
 }  // namespace microsims

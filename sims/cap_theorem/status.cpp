@@ -3,6 +3,7 @@
 #include "cap_theorem/model.hpp"
 #include "cap_theorem/texts.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -43,18 +44,23 @@ std::vector<News> CapTheorem::books() const {
 }
 
 std::vector<News> CapTheorem::last_reads() const {
-  std::vector<News> all;
+  News stale;
+  News fresh;
   for (const SiteRequest& read : protocol_.requests()) {
     if (read.writes || read.outcome != SiteRequest::ok) continue;
-    if (all.size() == 2) all.erase(all.begin());
     // Only an AP read can finish without a round trip to the other site.
-    const auto trips = (read.ended - read.called) / (2 * protocol_.link());
-    all.push_back({read.missed ? Tone::bad : Tone::good,
-                   fill(trips < 1 ? t::ap_read : t::cp_read, {{"time", latency_of(read)}}),
-                   read.missed ? t::read_stale
-                   : trips > 1 ? t::read_repaired
-                               : t::read_fresh});
+    const Time trips = round_trips_of(read);
+    const std::string head =
+        fill(trips < 1 ? t::ap_read : t::cp_read, {{"time", latency_of(read)}});
+    if (read.missed) {
+      stale = {Tone::bad, head, t::read_stale};
+    } else {
+      fresh = {Tone::good, head, trips > 1 ? t::read_repaired : t::read_fresh};
+    }
   }
+  std::vector<News> all;
+  if (!stale.head.empty()) all.push_back(stale);
+  if (!fresh.head.empty()) all.push_back(fresh);
   return all;
 }
 
@@ -79,6 +85,9 @@ CapTheorem::Replica CapTheorem::replica(NodeId node) const {
     return self;
   for (const NodeId consulted : cluster.reads().back().consulted)
     self.was_read |= consulted == node;
+  const bool is_local = (node >= TwoSites::larger) == (last->client == 1);
+  self.was_old = is_local && last->version != 0 &&
+                 cluster.writes()[last->version - 1].had_at[node] > last->called + TwoSites::beside;
   return self;
 }
 
@@ -118,11 +127,29 @@ const SiteRequest* CapTheorem::last_active() const {
                                                                       : request.ended;
   };
   const SiteRequest* last = nullptr;
-  for (std::size_t i = protocol_.first_measured(); i < protocol_.requests().size(); ++i) {
+  for (std::size_t i = meters_.first_request; i < protocol_.requests().size(); ++i) {
     const SiteRequest& request = protocol_.requests()[i];
+    const bool has_ended_since_change =
+        request.outcome != SiteRequest::waiting && request.ended > changed_at_;
+    if (i < protocol_.first_measured() && (!has_ended_since_change || !outcome_.empty())) continue;
     if (!is_merged(request) && (!last || active_at(request) >= active_at(*last))) last = &request;
   }
   return last;
+}
+
+bool CapTheorem::has_missed_ap_write(const SiteRequest& read) const {
+  return read.missed && !read.alone && protocol_.rules().reads == Needs::majority;
+}
+
+std::string CapTheorem::result_of_withdrawal(const SiteRequest& request) const {
+  if (balance(request.value) < 0) return t::told_overdrawn;
+  std::string paid = fill(t::written, {{"client", site_letters[request.client]},
+                                       {"amount", dollars(Account::withdrawal[request.client])}});
+  if (is_paused()) return joined(paid, t::time_is_paused);
+  const int deducted = opening_balance() - newest_balance();
+  if (moving() || diverged() || cash_paid() <= deducted) return paid;
+  return joined(
+      paid, fill(t::books_differ, {{"cash", dollars(cash_paid())}, {"amount", dollars(deducted)}}));
 }
 
 // Speaks only of this request, because the meters sum up the earlier ones.
@@ -140,17 +167,15 @@ std::string CapTheorem::result_of(const SiteRequest& request) const {
                                              : t::asks_majority,
                 {{"client", client}});
   }
+  if (has_missed_ap_write(request))
+    return fill(t::missed_ap_write, {{"client", client}, {"old", money(request.value)}});
   if (request.missed) {
     return fill(
         is_cut() ? t::old_answer : t::faster,
         {{"client", client}, {"old", money(request.value)}, {"new", money(request.missed)}});
   }
   if (is_cut() && diverged() && available()) return t::two_values;
-  if (request.writes) {
-    if (balance(request.value) < 0) return t::told_overdrawn;
-    return fill(t::written,
-                {{"client", client}, {"amount", dollars(Account::withdrawal[request.client])}});
-  }
+  if (request.writes) return result_of_withdrawal(request);
   return fill(t::fresh_answer,
               {{"client", client}, {"value", money(request.value)}, {"time", latency_of(request)}});
 }

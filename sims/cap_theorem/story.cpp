@@ -32,8 +32,12 @@ tasks::Status unless_overdrawn(const CapTheorem& bank, const tasks::Status& usua
 
 tasks::Status majority_goal(const tasks::Attempt&, const CapTheorem& bank) {
   const SiteRequest* read = balance_shown_at_b(bank);
-  if (read && read->value != 0 && !read->missed && !read->alone)
-    return won(texts::majority_result, {{"balance", bank.money(read->value)}});
+  if (read && read->value != 0 && !read->missed && !read->alone) {
+    const bool did_replies_differ = bank.round_trips_of(*read) > 1;
+    return won(did_replies_differ ? texts::majority_result : texts::majority_agreed,
+               {{"balance", bank.money(read->value)}});
+  }
+  if (bank.is_paused()) return unless_overdrawn(bank, note(texts::time_is_paused));
   if (bank.cash_paid() > 0) return unless_overdrawn(bank, note(texts::majority_paid));
   return read ? miss(texts::withdraw_first) : tasks::Status{};
 }
@@ -71,9 +75,17 @@ tasks::Status heal_goal(const tasks::Attempt& attempt, const CapTheorem& bank) {
   return bank.diverged() ? unless_overdrawn(bank, note(texts::heal_diverged)) : tasks::Status{};
 }
 
-tasks::Status fast_goal(const tasks::Attempt& attempt, const CapTheorem&) {
-  if (attempt.count("old-value") == 0) return {};
-  return attempt.count("read-answered") > 0 ? won(texts::fast_result) : note(texts::fast_stale);
+tasks::Status fast_goal(const tasks::Attempt& attempt, const CapTheorem& bank) {
+  Time trips_of_last_fresh_read = 0;
+  for (const SiteRequest& read : bank.sites().requests()) {
+    if (!read.writes && read.outcome == SiteRequest::ok && !read.missed)
+      trips_of_last_fresh_read = bank.round_trips_of(read);
+  }
+  const bool was_stale = attempt.count("old-value") > 0;
+  if (was_stale && trips_of_last_fresh_read > 1) return won(texts::fast_result);
+  if (bank.is_paused()) return unless_overdrawn(bank, note(texts::time_is_paused));
+  if (was_stale) return note(texts::fast_stale);
+  return attempt.count("read-answered") > 0 ? note(texts::fast_fresh) : tasks::Status{};
 }
 
 tasks::Status race_goal(const tasks::Attempt&, const CapTheorem& bank) {
@@ -156,10 +168,10 @@ const tasks::Story& cap_theorem_story() {
   namespace texts = cap_theorem_texts;
   static const tasks::Story story{
       .steps = {{.texts = texts::tasks::majority(),
-                 .controls = "write-a,read-b",
+                 .controls = "write-a-and-pause,read-b",
                  .shows = show(Layout::bank, Part::overlap),
                  .goal = goal<majority_goal>,
-                 .solution = "write-a ... read-b ..."},
+                 .solution = "write-a-and-pause ... read-b ..."},
                 {.texts = texts::tasks::partition(),
                  .controls = "cut,write-a,read-b",
                  .correct = 3,
@@ -181,11 +193,12 @@ const tasks::Story& cap_theorem_story() {
                  .solution = "write-b ... +1500 heal ..."},
                 {.texts = texts::tasks::fast(),
                  .settings = "choice=ap",
+                 .controls = "write-a-and-pause,read-b,choice",
                  .shows = show(Layout::bank, Part::reads),
                  .correct = 1,
                  .goal = goal<fast_goal>,
-                 .solution = "+900 write-a @written read-b ... +3000 choice=cp +1200 write-a "
-                             "@written read-b ..."},
+                 .solution = "write-a-and-pause ... read-b ... +1500 choice=cp +1200 "
+                             "write-a-and-pause ... read-b ..."},
                 {.texts = texts::tasks::race(),
                  .settings = "withdrawal=read-then-write&opening=100",
                  .controls = "read-*,write-*",

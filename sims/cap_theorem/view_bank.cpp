@@ -139,7 +139,10 @@ struct BankScene {
     if (!is_up && board.shows(Part::no_restart)) server.chips.all.clear();
     const Box token = draw_server(board, server);
     if (!shows_overlap || !(replica.was_read || replica.was_written)) return;
-    const Text quorum = is_in_both ? t::in_both : replica.was_read ? t::pill_read : t::pill_write;
+    std::string quorum = replica.was_read ? t::pill_read : t::pill_write;
+    if (replica.was_old && !replica.is_behind)
+      quorum = board.fitting({t::was_old, t::pill_read}, plan.replica_pitch - em);
+    if (is_in_both) quorum = t::in_both.view();
     draw_tag(board, below(token), quorum, color);
   }
 
@@ -177,7 +180,9 @@ struct BankScene {
     const Hue& steel = board.hue(Color::idle);
     const std::string amount = CapTheorem::dollars(Account::withdrawal[site]);
     const NamedValues values = {{"client", site_letters[site]}, {"amount", amount}};
-    const Command write{site ? "write-b" : "write-a", {}}, read{site ? "read-b" : "read-a", {}};
+    const char* write_at_a = board.offers({"write-a", {}}) ? "write-a" : "write-a-and-pause";
+    const Command write{site ? "write-b" : write_at_a, {}};
+    const Command read{site ? "read-b" : "read-a", {}};
     const float key_pitch = board.offers(write) && board.offers(read) ? plan.key_pitch : 0;
     Box rest = atm_of(site);
     {
@@ -265,6 +270,8 @@ struct BankScene {
 
   std::optional<Flight> flight_of(const Message& message) const {
     const MessageKind kind = bank.message_kinds()[message.kind];
+    // The paused write would otherwise sit on top of the read that came before it.
+    if (bank.is_paused() && kind.color != MarkKind::write) return std::nullopt;
     const bool is_of_read = kind.color != MarkKind::write && latest && !latest->writes;
     const Color color = is_of_read ? Color::read : Color::write;
     const std::uint32_t site = site_of_lane(message.from);

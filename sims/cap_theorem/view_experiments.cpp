@@ -119,10 +119,11 @@ void draw_triangle(const Canvas& canvas, const Box& box, const CapTheorem& model
 void draw_trade_off(const Canvas& canvas, const Box& box, const CapTheorem& model) {
   const Theme& theme = canvas.theme();
   const SiteStudy ap = model.study_of({Needs::site, Needs::site}), cp = model.study_of({});
-  canvas.answer().lines = {t::else_words, t::else_method};
+  canvas.answer().lines = {t::else_words,
+                           fill(t::else_method, {{"time", ms_text(model.round_trip())}})};
   // One row per mode, with the two measures side by side, so that it fits a short box.
   const float names = std::min(0.34f * box.width, 150.f), column = (box.width - names) / 2;
-  const float left = box.x + names, pitch = std::min((box.height - 20) / 2, 56.f), number = 80;
+  const float left = box.x + names, pitch = std::min((box.height - 20) / 2, 110.f), number = 80;
   canvas.text({left, box.y + 10}, t::takes,
               {TextSize::small_strong, theme.blue.text, Align::left, column - 4});
   canvas.text({left + column, box.y + 10}, t::percent_old,

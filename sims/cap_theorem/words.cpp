@@ -3,11 +3,13 @@
 #include "stage/model/words.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "cap_theorem/model.hpp"
 #include "cap_theorem/texts.hpp"
 #include "history/contradiction.hpp"
 #include "history/linearizability.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -35,6 +37,33 @@ std::vector<MessageKind> CapTheorem::message_kinds() const {
   std::vector<MessageKind> kinds = database_message_kinds();
   for (std::size_t i = 0; i < kinds.size(); ++i) kinds[i].label = labels[i];
   return kinds;
+}
+
+// A message has no payload, so its balance is the one that the sender had at that instant.
+std::string CapTheorem::arrow_label(const Message& message) const {
+  const auto kind = static_cast<DatabaseMessageKind>(message.kind);
+  if (message.copy_of != 0) return {};
+  const Time sent = std::llround(1000 * record_.displayed_time(in_milliseconds(message.sent)));
+  const auto& writes = protocol_.cluster().writes();
+  if (kind == DatabaseMessageKind::write) {
+    std::string label;
+    for (const SiteRequest& request : protocol_.requests()) {
+      if (!request.writes || request.version == 0 || client_lanes[request.client] != message.from ||
+          writes[request.version - 1].sent_at != sent)
+        continue;
+      if (!label.empty()) return {};
+      label = labeled(t::pill_write, money(request.value));
+    }
+    return label;
+  }
+  if (kind != DatabaseMessageKind::answer && kind != DatabaseMessageKind::anti_entropy) return {};
+  std::uint32_t value = 0;
+  for (const WriteRecord& write : writes) {
+    const Time stored = write.had_at[static_cast<NodeId>(message.from - 1)];
+    if (stored == sent) return {};  // either could have come first
+    if (stored < sent) value = static_cast<std::uint32_t>(write.value);
+  }
+  return kind == DatabaseMessageKind::answer ? money(value) : labeled(t::pill_sync, money(value));
 }
 
 std::vector<Lane> CapTheorem::lanes() const {

@@ -68,7 +68,7 @@ TEST_CASE("The ATM keys are in the scene, and the mode and network controls are 
         play::Ids{"choice", "cut", "heal", "withdrawal", "opening"});
   CHECK(play::controls_in(CapTheorem{1}, ControlPlace::picture) ==
         play::Ids{"write-a", "read-a", "write-b", "read-b", "node-1", "node-2", "node-3", "node-4",
-                  "node-5"});
+                  "node-5", "write-a-and-pause"});
 }
 
 TEST_CASE("CP gives up availability on the minority side", "[cap]") {

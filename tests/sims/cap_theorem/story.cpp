@@ -35,10 +35,15 @@ TEST_CASE("Each CAP task describes what the learner did", "[cap][stories]") {
   play::check_outcomes(
       "cap-theorem",
       {{"majority", "read-b ...", key::withdraw_first},
+       {"majority", "write-a-and-pause ...", key::time_is_paused, {"$500"}},
        {"majority",
-        "write-a ... read-b ...",
+        "write-a-and-pause ... read-b ...",
         key::majority_result,
-        {pair(atm_b, "$400"), key::in_both}},
+        {pair(atm_b, "$400"), key::in_both, key::was_old}},
+       {"majority", "write-a ... read-b ...", key::majority_agreed},
+       {"fast", "read-b ...", key::fast_fresh},
+       {"fast", "write-a-and-pause ... read-b ... read-b ... choice=cp read-b ...",
+        key::fast_stale},
        {"partition", "read-b ...", key::partition_whole},
        {"partition", "write-a ...", key::partition_early},
        {"partition", "write-a ... cut", key::partition_down},
@@ -94,7 +99,8 @@ TEST_CASE("Without a partition, an AP read is stale and a CP read is slow", "[ca
   namespace key = cap_theorem_texts;
   Session session{*find_sim("cap-theorem"), 1};
   play::open_task(session, "fast");
-  play::watch(session);
+  play::moves(session,
+              "write-a-and-pause ... read-b ... choice=cp write-a-and-pause ... read-b ...");
   CHECK(play::correct_answer("cap-theorem", "fast") == key::fast_answer_1);
   check_bank_shows(session, {fill(key::ap_read, {{"time", ms_text(10)}}),
                              fill(key::cp_read, {{"time", ms_text(162)}}), key::read_repaired});
