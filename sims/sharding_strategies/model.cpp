@@ -61,14 +61,14 @@ void ShardingStrategies::declare() {
 void ShardingStrategies::declare_moves() {
   const std::size_t first = controls_.all().size();
   for (std::uint32_t country = 0; country < Users::countries; ++country) {
-    for (NodeId shard = 1; shard <= movable_shards; ++shard) {
+    for (NodeId shard = 1; shard <= most_shards; ++shard) {
       const auto move = [this, country, shard] {
         sides_[0].table->move_value(country, shard);
-        sides_[1].table->lay_out(scheme(1));
+        sides_[1].table->insert(0);  // ends its last change, and leaves its rows in place
         animate_change();
       };
       const auto can_move = [this, country, shard] {
-        return scheme_.strategy == Strategy::geographic &&
+        return scheme_.strategy == Strategy::geographic && shard <= table().placement().shards() &&
                table().placement().owner(country) != shard;
       };
       controls_
@@ -130,7 +130,7 @@ void ShardingStrategies::declare_exploration() {
       .when([this] { return shards() > fewest_shards; }, texts::fewest_shards);
   controls_.explore(texts::method);
   controls_.choice("hash-by", texts::hash_by, scheme_.hash_by, texts::hashes)
-      .when([this] { return scheme_.strategy == Strategy::hash; }, texts::only_hash)
+      .when([this] { return is_compared(Strategy::hash); }, texts::only_hash)
       .changed = rebuilds;
   controls_
       .button("move-logical", texts::move_logical, MarkKind::act,
@@ -141,7 +141,7 @@ void ShardingStrategies::declare_exploration() {
               })
       .when([this] { return !table().placement().logical().empty(); }, texts::only_logical);
   controls_.choice("range-growth", texts::range_growth, scheme_.growth, texts::growths)
-      .when([this] { return scheme_.strategy == Strategy::range; }, texts::only_range)
+      .when([this] { return is_compared(Strategy::range); }, texts::only_range)
       .changed = rebuilds;
   controls_.explore(texts::fan_out);
   controls_.slider("slow", texts::slow, slow_percent_, {0, 10, 0.5}).changed = [this] {

@@ -116,8 +116,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
     return table().counts()[static_cast<std::size_t>(shard)] * static_cast<std::size_t>(shards()) ==
            table().users().size();
   }
-  /// The button that moves a country to one of the first three shards: "move-3-to-1".
-  static constexpr int movable_shards = fewest_shards;
+  /// The button that moves a country to a shard: "move-3-to-1".
   static std::string move_id(std::uint32_t country, int shard) {
     return phrase({"move-", country + 1, "-to-", shard});
   }
@@ -207,6 +206,9 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   void declare_exploration();
   void keep_sides_distinct();
   distributed::Scheme scheme(int side) const;
+  bool is_compared(distributed::Strategy strategy) const {
+    return scheme_.strategy == strategy || beside_ == strategy;
+  }
   void change_shards(bool joins);
   bool try_change();
   void forget_outcome();

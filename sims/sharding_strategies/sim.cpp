@@ -12,7 +12,7 @@ constexpr Question questions[] = {
     {"compare", texts::ask_compare, "move-logical",
      draw_with_model<sharding_experiments::explain_rules>, 0, false},
     {"methods", texts::ask_methods, "remove-shard",
-     draw_with_model<sharding_experiments::draw_methods>, 150},
+     draw_with_model<sharding_experiments::draw_methods>, 200},
     {"keys", texts::ask_keys, "zipf", draw_with_model<sharding_experiments::draw_keys>, 220},
     {"fan-out", texts::ask_fan_out, "slow", draw_with_model<sharding_experiments::draw_fan_out>,
      220},
@@ -40,11 +40,16 @@ const Sim sharding_strategies = sim_of<ShardingStrategies, ShardingStrategiesVie
      .first = "add-shard,strategy",
      .first_screen_override = "strategy,shard-key,add-shard",
      .moved_from_experiments = "shard-key,beside,rows,insert,hash-by,range-growth",
+     .settings = {.apply_from_now_on = "query",
+                  .replay_moves = "strategy,shard-key,beside,hash-by,range-growth",
+                  .start_over = "rows"},
+     .unlisted = "diagram,run-query,insert,remove-shard,zipf,directory-down",
      .questions = questions,
      .tasks = sharding_strategies_story,
      .moments = moments,
      .has_board = true,
-     .shows = show(sharding_scene::Layout::compared, sharding_scene::Part::tooltips),
+     .shows = show(sharding_scene::Layout::compared, sharding_scene::Part::tooltips,
+                   sharding_scene::Part::handles),
      .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -16,6 +16,7 @@ enum class Part {
   empty_slot,  ///< for the next shard
   boundary,    ///< to split a range with
   keys,        ///< to choose the shard key from, after the first insert
+  handles,     ///< a boundary or the countries, to drag onto the selected strategy's shards
   tooltips     ///< for rows and shards
 };
 

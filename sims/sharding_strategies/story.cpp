@@ -47,9 +47,8 @@ Status scan_goal(const Attempt& attempt, const ShardingStrategies& table) {
 }
 
 Status signup_goal(const Attempt& attempt, const ShardingStrategies& table) {
-  if (attempt.count("inserted") == 0) return {};
-  const bool has_spread = !table.asked() && !table.moving() && table.shards_contacted(0) > 1;
-  return has_spread ? won(texts::signup_result) : note(texts::signup_hot);
+  if (attempt.count("inserted") == 0 || table.asked() || table.moving()) return {};
+  return table.shards_contacted(0) == 1 ? won(texts::signup_result) : miss(texts::signup_other_key);
 }
 
 Status lookup_goal(const Attempt& attempt, const ShardingStrategies& table) {
@@ -111,20 +110,20 @@ const tasks::Story& sharding_strategies_story() {
                  .goal = goal<range_goal>,
                  .solution = "split-after-35 ..."},
                 {.texts = texts::tasks::scan(),
-                 .settings = "strategy=range",
-                 .former_settings = "strategy=range&query=range",
+                 .settings = "strategy=range&query=range",
+                 .former_settings = "strategy=range",
                  .controls = "query,run-query",
                  .shows = show(Layout::compared),
                  .correct = 2,
                  .goal = goal<scan_goal>,
-                 .solution = "query=range +600 run-query ..."},
+                 .solution = "query=range run-query ..."},
                 {.texts = texts::tasks::signup(),
                  .settings = "strategy=range",
                  .controls = "insert,shard-key",
                  .shows = show(Layout::compared, Part::keys),
                  .correct = 2,
                  .goal = goal<signup_goal>,
-                 .solution = "insert ... +2000 shard-key=name +1200 insert ..."},
+                 .solution = "insert ..."},
                 {.texts = texts::tasks::lookup(),
                  .settings = "strategy=directory&cache=0",
                  .start = "add-shard ...",

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <limits>
 
 #include "sharding_strategies/staging.hpp"
@@ -90,6 +91,7 @@ struct ShardingScene {
       is_single && !model.asked() && (has_joined || table.change().kind == Kind::none);
   const Text key_name = texts::key_names[static_cast<int>(scheme.column())];
   std::vector<Stacks> sides{};
+  std::vector<Box> tokens{};  // of the shards, side 0 first
 
   Route route_to(int side, int shard) const {
     return via_height(router.bottom_middle(), sides[side].top(shard), bus_y);
@@ -118,8 +120,7 @@ struct ShardingScene {
             board.action_for({"add-shard", {}}), Color::write};
   }
 
-  // Returns their tokens.
-  std::vector<Box> draw_shards(int side) const {
+  void draw_shards(int side) {
     const Stacks& stacks = sides[side];
     const Box& room = stacks.room();
     const float radius =
@@ -139,7 +140,6 @@ struct ShardingScene {
     const Strategy strategy = model.table(side).scheme().strategy;
     const bool has_keys =
         is_compared && (strategy == Strategy::range || strategy == Strategy::geographic);
-    std::vector<Box> tokens;
     for (int shard = 1; shard <= model.shown_shards(); ++shard) {
       const std::string number = phrase({model.display_number(shard)});
       const std::string count = has_unit ? fill(texts::shard_rows, {{"rows", rows[shard]}})
@@ -169,7 +169,6 @@ struct ShardingScene {
       hang_chips(board, box_around(at, radius),
                  {{add_shard_chip(stacks.pitch() - em)}, Side::above});
     }
-    return tokens;
   }
 
   void draw_router() const {
@@ -381,6 +380,68 @@ struct ShardingScene {
               tone_color(tone, model.asked() ? Color::read : Color::write));
   }
 
+  // A tile to drag onto a shard of side 0. `control_for` is empty for a shard that can't take it.
+  void draw_handle(touch::Movable handle,
+                   const std::function<std::string(int)>& control_for) const {
+    const Stacks& stacks = sides[0];
+    for (int shard = 1; shard <= model.shards(); ++shard) {
+      const Command command{control_for(shard), {}};
+      if (command.id.empty() || !board.offers(command)) continue;
+      handle.spots.push_back({tokens[shard - 1], {command, model.shard_name(shard)}});
+    }
+    if (handle.spots.empty()) return;
+    handle.command_at = [&](ImVec2 at) -> std::optional<Command> {
+      const int shard = 1 + static_cast<int>((at.x - stacks.room().x) / stacks.pitch());
+      if (at.y < bus_y || shard < 1 || shard > model.shards() || control_for(shard).empty())
+        return std::nullopt;
+      return Command{control_for(shard), {}};
+    };
+    draw_movable(board, handle, [&](const touch::Move&) {
+      draw_slab(board, handle.box, Color::write, true);
+      board.text(handle.box.center(), handle.label, {.color = board.hue(Color::write).ink});
+    });
+  }
+
+  void draw_country_handles() const {
+    constexpr int per_line = 5;
+    const Box tray = board.box_at(left_of(router), {11 * em, 4 * em});
+    const Seats lines = column(2, tray.center(), tray.height / 2);
+    for (std::uint32_t country = 0; country < Users::countries; ++country) {
+      const auto index = static_cast<int>(country);
+      const Point at =
+          row(per_line, lines[index / per_line], tray.width / per_line)[index % per_line];
+      const auto owner = static_cast<int>(table.placement().owner(country));
+      draw_handle({phrase({"country-", country + 1}),
+                   Users::text(scheme.column(), country),
+                   Box::around(at, 2 * em, 1.6f * em),
+                   {},
+                   {},
+                   texts::not_on_shard},
+                  [&](int shard) { return shard == owner ? "" : model.move_id(country, shard); });
+    }
+  }
+
+  // The control for the highest split point in a shard's range, or empty if it has none.
+  std::string split_of(int shard) const {
+    std::string control;
+    for (const std::uint32_t keys : model.splits) {
+      if (table.placement().can_split_at(keys) &&
+          static_cast<int>(table.placement().owner(keys)) == shard)
+        control = model.split_id(keys);
+    }
+    return control;
+  }
+
+  void draw_handles() const {
+    if (scheme.strategy == Strategy::geographic) return draw_country_handles();
+    // The split points are chosen for a small table's IDs.
+    if (scheme.key != distributed::Column::user_id || table.users().size() > 2 * model.fewest_rows)
+      return;
+    const Box box = board.box_at(left_of(router), chip_size(board, texts::new_boundary));
+    draw_handle({"boundary", texts::new_boundary, box, {}, {}, texts::not_splittable},
+                [this](int shard) { return split_of(shard); });
+  }
+
   // The chosen option is a tile, and the others are chips.
   Box draw_option(const Anchor& at, const Control& control, int index,
                   const std::string& words) const {
@@ -476,7 +537,7 @@ struct ShardingScene {
       sides.emplace_back(board, model, side, Mirror{board.bounds(), side == 1}(places.stacks),
                          model.shown_shards() + has_slot,
                          follows_row ? std::optional{row} : std::nullopt);
-      const std::vector<Box> tokens = draw_shards(side);
+      draw_shards(side);
       if (has_countries) return draw_countries(board, model, places.stacks, tokens);
       if (is_compared) draw_heading(side);
     }
@@ -491,6 +552,7 @@ struct ShardingScene {
     }
     if (has_joined && (follows_row || has_ranges)) draw_tally();
     if (!is_compared) draw_anomaly();
+    if (board.shows(Part::handles)) draw_handles();
     draw_queries();
   }
 };

@@ -47,7 +47,7 @@ void draw_countries(Board& board, const ShardingStrategies& model, const Box& ro
     const Anchor label_at =
         is_thin ? right_of(block, 0.1f) + Point{0, label_tops[owner] - home.y} : at;
     touch::Movable object{id, name, block, {}, {}, texts::not_on_shard};
-    for (int to = 1; to <= std::min(shards, model.movable_shards); ++to) {
+    for (int to = 1; to <= shards; ++to) {
       if (to != owner)
         object.spots.push_back(
             {tokens[to - 1], {{model.move_id(country, to), {}}, model.shard_name(to)}});

@@ -35,11 +35,8 @@ void draw_methods(const Canvas& canvas, const Box& box, const ShardingStrategies
   const int shards = model.shards();
   const auto& methods = model.comparison().methods;
   std::vector<Bar> bars;
-  // To keep the chart short, the less common methods get a bar only while selected.
-  constexpr bool is_basic[] = {true, true, false, true, false, true, false};
   for (std::size_t i = 0; i < methods.size(); ++i) {
     const bool is_selected = methods[i].scheme.same_method(model.table().scheme());
-    if (!is_basic[i] && !is_selected) continue;
     const double moved = methods[i].movement.moved;
     bars.push_back({.label = texts::methods[i],
                     .value = moved,
@@ -57,8 +54,9 @@ void draw_methods(const Canvas& canvas, const Box& box, const ShardingStrategies
                     : key == distributed::Column::user_id ? texts::methods_uneven
                                                           : texts::methods_lumpy;
   canvas.answer().lines.push_back(fill(note, {{"key", texts::key_names[static_cast<int>(key)]}}));
-  Box figure = box.middle(640);
+  Box figure = box;
   figure.height = std::min(figure.height - 22, 36 * static_cast<float>(bars.size()));
+  figure.y += (box.height - 22 - figure.height) / 2;
   draw_bar_rows(canvas, figure, bars);
   canvas.muted_text({figure.center().x, figure.bottom() + 12}, texts::methods_axis, Align::center,
                     figure.width);
@@ -90,10 +88,10 @@ void draw_keys(const Canvas& canvas, const Box& box, const ShardingStrategies& m
         fill(texts::keys_geographic, {{"share", percent_text(keys[country].next, 0)}}),
         texts::keys_geographic_advice};
   }
-  draw_bar_chart(canvas, box.middle(640),
+  draw_bar_chart(canvas, box,
                  {.bars = bars,
                   .levels = {{even, texts::even_share, theme.text_soft}},
-                  .max_bar_width = 72,
+                  .max_bar_width = 110,
                   .min_y_max = 100,
                   .y_name = texts::keys_axis,
                   .x_name = texts::shard_key});

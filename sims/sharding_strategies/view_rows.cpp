@@ -39,7 +39,7 @@ Stacks::Stacks(Board& board, const ShardingStrategies& model, int side, const Bo
   choose_grid();
 }
 
-// Takes the fewest columns that leave room for labels, or else the largest plain tiles.
+// Takes the fewest columns that leave room for labels, or else makes each row a stripe of a bar.
 void Stacks::choose_grid() {
   // Sides that are compared share one scale.
   std::size_t most = 1;
@@ -49,23 +49,21 @@ void Stacks::choose_grid() {
       for (const std::uint8_t shard : *owners) most = std::max(most, shard ? ++counts[shard] : 0);
     }
   }
-  const float em = board_.em(), width = 0.86f * pitch_;
-  if (table_.users().size() > ShardingStrategies::rows_to_show) {
-    cell_ = {0.6f * pitch_, room_.height / static_cast<float>(most)};
-    return;
-  }
+  cell_ = {0.6f * pitch_, room_.height / static_cast<float>(most)};
+  const float em = board_.em();
   const bool is_country = table_.scheme().column() == Column::country;
-  const char* widest = is_country ? "GB" : table_.users().size() < 100 ? "00" : "000";
-  const float label = board_.measure(widest, {.is_bold = false}).x + 0.3f * em;
-  for (std::size_t columns = 2; columns <= 32 && !has_labels_; ++columns) {
-    const std::size_t lines = (most + columns - 1) / columns;
-    const Point cell{std::min(3.3f * em, width / static_cast<float>(columns)),
-                     std::min(1.45f * em, room_.height / static_cast<float>(lines))};
-    has_labels_ = cell.x >= label && cell.y >= 1.15f * em;
-    if (!has_labels_ && std::min(cell.x, cell.y) <= std::min(cell_.x, cell_.y)) continue;
-    cell_ = cell;
-    columns_ = columns;
-  }
+  const char* widest_id = table_.users().size() < 100 ? "00" : "000";
+  const float label =
+      board_.measure(is_country ? "GB" : widest_id, {.is_bold = false}).x + 0.15f * em;
+  const auto most_lines = static_cast<std::size_t>(room_.height / (1.09f * em));
+  const std::size_t columns = std::max<std::size_t>(2, (most + most_lines - 1) / most_lines);
+  const float width = 0.9f * pitch_ / static_cast<float>(columns);
+  has_labels_ = width >= label;
+  if (!has_labels_) return;
+  const std::size_t lines = (most + columns - 1) / columns;
+  cell_ = {std::min(3.3f * em, width),
+           std::min(1.45f * em, room_.height / static_cast<float>(lines))};
+  columns_ = columns;
 }
 
 Point Stacks::slot(int shard, std::size_t index) const {

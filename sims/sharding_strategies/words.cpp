@@ -254,7 +254,7 @@ std::optional<ShardingStrategies::HotSpot> ShardingStrategies::hot_spot(int side
   const ShardedTable& placed = table(side);
   const int shard = assess_key(side).hot;
   if (shard == 0 || asked_ || change_failed_ || moving()) return std::nullopt;
-  const ShardedTable::Change& change = placed.change();
+  const ShardedTable::Change& change = table().change();
   const std::string times = number_text(load_factor(placed, shard), 1);
   const NamedValues values = {{"by", by_strategy(placed.scheme().strategy)},
                               {"shard", display_number(shard)},
@@ -414,6 +414,7 @@ std::string ShardingStrategies::describe() const {
                             {{"beside", by_strategy(beside_)}, {"others", landed(1)}})});
   }
   append(text, {" ", assess_key().words});
+  if (const auto hot = hot_spot(1)) append(text, {" ", hot->news});
   // The counter has already said how many rows moved.
   if (const Outcome last = outcome(0);
       last.tone == Tone::bad || (!asked_ && change.kind == Kind::inserted))

@@ -28,10 +28,7 @@ TEST_CASE("Sharding Strategies: each prediction comes true", "[sharding-strategi
     CHECK(after("range").table().change().moved < 12);
     const auto asked = after("scan").asked();
     CHECK((asked->shards.size() <= 2 && asked->beside.size() == 4));
-    play::open_task(session, "signup");
-    play::moves(session, "insert ...");
-    CHECK(play::model_of<ShardingStrategies>(session).hot_spot(0)->shard == 4);
-    CHECK(play::moves(session, "shard-key=name insert ...") == texts::signup_result);
+    CHECK(after("signup").hot_spot(0)->shard == 4);
     CHECK(after("lookup").table().change().moved == 12);
   }
   CHECK(play::correct_answer(sim, "ring") == texts::ring_answer_2);
@@ -43,11 +40,12 @@ TEST_CASE("Sharding Strategies: each prediction comes true", "[sharding-strategi
                         {"range", "split-after-55 ...", texts::range_result, {"5 moved"}},
                         {"range", "add-shard ...", texts::range_result, {"7 moved"}},
                         {"hash", "add-shard add-shard", texts::hash_moving, {"% 6"}},
-                        {"scan", "run-query ...", texts::scan_one_key},
+                        {"scan", "run-query ...", texts::scan_result},
+                        {"scan", "query=one-key run-query ...", texts::scan_one_key},
                         {"scan", "query=country run-query ...", texts::scan_country},
                         {"scan", "query=join run-query ...", texts::scan_join},
-                        {"signup", "insert ...", texts::signup_hot, {texts::hot_spot}},
-                        {"signup", "insert ... shard-key=signup insert ...", texts::signup_hot},
+                        {"signup", "insert ...", texts::signup_result, {texts::hot_spot}},
+                        {"signup", "shard-key=name insert ...", texts::signup_other_key},
                         {"balance", "", {}, {fill(texts::fair_share, {{"rows", 20}})}},
                         {"lookup", "run-query ...", texts::lookup_answered},
                         {"lookup", "run-query ... directory-down=true", texts::lookup_down},

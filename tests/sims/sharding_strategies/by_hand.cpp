@@ -1,0 +1,79 @@
+// Plays the Simulation view by hand, and checks what it shows and says.
+
+#include <catch2/catch_test_macros.hpp>
+
+#include "../figure_play.hpp"
+#include "../has_sentence.hpp"
+#include "../sanitized.hpp"
+#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/texts.hpp"
+
+using namespace microsims;
+namespace texts = sharding_strategies_texts;
+
+TEST_CASE("Sharding Strategies: the things to try work in order", "[sharding-strategies]") {
+  play::Figure figure{"sharding-strategies"};
+  figure.use("add-shard");
+  figure.settle();
+  CHECK(figure.shows(fill(texts::figure_moved, {{"part", 46}, {"whole", 60}})));
+  figure.tap("insert");
+  figure.settle();
+  CHECK_THAT(figure.said(), play::HasSentence{texts::runs_hot});
+  CHECK(figure.shows(" 67 "));
+  figure.change("shard-key=country");
+  figure.settle();
+  CHECK_THAT(figure.said(), play::HasSentence{texts::hot_by_skew});
+  figure.change("strategy=geographic");
+  CHECK(play::model_of<ShardingStrategies>(figure.session()).contents(5) == "US");
+}
+
+TEST_CASE("Sharding Strategies: boundaries and countries move in the Simulation view",
+          "[sharding-strategies]") {
+  play::Figure figure{"sharding-strategies", "?strategy=range"};
+  const auto model = [&]() -> const auto& {
+    return play::model_of<ShardingStrategies>(figure.session());
+  };
+  const auto move_to_last_spot = [&](std::string_view handle) {
+    figure.tap(handle);
+    std::string spot;
+    for (const Canvas::Target& target : figure.targets()) {
+      if (target.kind == Canvas::Target::Kind::spot) spot = target.id;
+    }
+    figure.tap(spot);
+    figure.settle();
+  };
+  move_to_last_spot("boundary");
+  CHECK(model().shards() == 5);
+  figure.change("strategy=geographic");
+  move_to_last_spot("country-1");
+  CHECK(model().table().placement().owner(0) == 4);
+}
+
+TEST_CASE("Sharding Strategies: the counts on screen match a tally of the rows",
+          "[sharding-strategies]") {
+  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 1U : 6U); ++seed) {
+    play::Figure figure{"sharding-strategies"};
+    const auto model = [&]() -> const auto& {
+      return play::model_of<ShardingStrategies>(figure.session());
+    };
+    std::vector<std::uint8_t> owners[] = {model().table(0).owners(), model().table(1).owners()};
+    std::vector<std::string> claims;
+    figure.after_command = [&](const Command& command) {
+      claims.clear();
+      for (int side = 0; side < 2; ++side) {
+        const auto& now = model().table(side).owners();
+        int moved = 0;
+        for (std::size_t row = 0; row < owners[side].size(); ++row)
+          moved += now[row] != owners[side][row];
+        owners[side] = now;
+        if (matches_any(command.id, "add-shard,split-*,move-*") && !model().change_failed())
+          claims.push_back(fill(texts::figure_moved, {{"part", moved}, {"whole", now.size()}}));
+      }
+    };
+    figure.check = [&] {
+      if (model().moving()) return;
+      for (const std::string& claim : claims) CHECK(figure.shows(claim));
+    };
+    figure.play_at_random(seed, 20);
+  }
+}
