@@ -63,6 +63,7 @@ Control& LeaderElection::action(const char* id, Text label, MarkKind kind,
     is_by_hand_ = false;
     is_idling_ = what == &Electorate::wake;
     if (!is_idling_) begin_episode();
+    if (what == &Electorate::write) episode_.leaders_written_to = protocol_.leaders().size();
     act([&] { (protocol_.*what)(); });
   });
 }
@@ -267,6 +268,21 @@ Time LeaderElection::next_event_time() const {
 void LeaderElection::inject_fault(const Message& message, Fault fault) {
   fault_injected_ = true;
   ProtocolModelOf::inject_fault(message, fault);
+}
+
+const FailoverTimes& LeaderElection::failover_times() const {
+  if (experiment_) return *experiment_;
+  static std::optional<FailoverTimes> samples[2];
+  auto& sample = samples[experiment_down() - 1];
+  if (!sample) sample.emplace(experiment_down(), crashes, distributed::Generator{1});
+  return *sample;
+}
+
+void LeaderElection::record_messages() {
+  ProtocolModelOf::record_messages();
+  // This runs after each step of the protocol, so a new message's sender is still in the same term.
+  while (const Message* message = record_.find(static_cast<MessageNumber>(sender_terms_.size())))
+    sender_terms_.push_back(protocol_.allegiance(static_cast<NodeId>(message->from)));
 }
 
 void LeaderElection::record_new_events(Milliseconds) {

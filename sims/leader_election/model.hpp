@@ -52,6 +52,8 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   /// The failover experiment, once it has been run, and how many of its five nodes are down.
   const std::optional<FailoverTimes>& experiment() const { return experiment_; }
   std::uint32_t experiment_down() const { return second_down_ ? 2 : 1; }
+  /// That experiment, or a standard sample until it has been run.
+  const FailoverTimes& failover_times() const;
 
   /// Whether an entry of a node's log can never be committed.
   bool is_doomed(NodeId node, std::size_t entry) const;
@@ -139,11 +141,13 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
+  std::string arrow_label(const Message& message) const override;
   void inject_fault(const Message& message, Fault fault) override;
 
  protected:
   void declare() override;
   Time next_event_time() const override;
+  void record_messages() override;
   void record_new_events(Milliseconds at) override;
 
  private:
@@ -170,6 +174,7 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   std::optional<NodeId> cut_off_leader() const;
   /// A Raft node that has restarted and doesn't know yet which entries are committed.
   std::optional<NodeId> recovering_node() const;
+  StatusLine cluster_status() const;
   std::string progress() const;
   std::string progress_without_leader() const;
   std::string candidate_status(NodeId candidate) const;
@@ -193,7 +198,9 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
     bool is_new = false;               // the cluster was just reset
     std::optional<NodeId> outvoted{};  // ran for leader with an out-of-date log
     std::optional<NodeId> asked{};     // for pre-votes, while the leader was healthy
+    std::size_t leaders_written_to = 0;
   } episode_;
+  std::vector<std::uint32_t> sender_terms_{0};  // by message number, which counts from 1
   bool is_idling_ = false;  // running only because the user asked it to keep going
   VoteHistory history_;
   std::optional<StepDown> last_step_down_;

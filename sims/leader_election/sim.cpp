@@ -76,10 +76,8 @@ void draw_failover(const Canvas& canvas, const Box& box, const LeaderElection& m
                   100,
                   texts::x_after_crash,
                   texts::y_share};
-  if (const auto& measured = model.experiment()) {
-    const auto share = [&](double ms) { return 100 * measured->within(ms); };
-    chart.series.push_back({texts::series_here, curve(0, chart.x_max, 150, share), theme.orange});
-  }
+  const auto share = [&](double ms) { return 100 * model.failover_times().within(ms); };
+  chart.series.push_back({texts::series_here, curve(0, chart.x_max, 150, share), theme.orange});
   Text name = texts::series_published;
   for (const auto& [ms, within] : published.points) {
     const ImVec2 point{static_cast<float>(ms), static_cast<float>(100 * within)};
@@ -120,7 +118,7 @@ constexpr Question questions[] = {
     {"situations", texts::ask_situations, "flapping-node,pre-vote,go-on",
      draw_with_model<draw_flapping>, 180},
     {"cuts", texts::ask_cuts, "two-sides,three-sides,link,cut-link",
-     draw_with_model<compare_partitions>},
+     draw_with_model<compare_partitions>, 0, false},
     {"failed-elections", texts::ask_elections, "split-vote,stale-candidate",
      draw_with_model<explain_failed_elections>, 0, false},
     {"price", texts::ask_price, "", draw_with_model<draw_bully_cost>, 220, false},
@@ -143,7 +141,10 @@ const Sim leader_election = sim_of<LeaderElection, election_scene::SceneView>(
      .texts = leader_election_texts::all_texts,
      .step = 0.5,
      .first = "crash-leader,restart,reset",
-     .first_screen_override = "write,heal,reset",
+     .first_screen_override = "algorithm",
+     .settings = {.apply_from_now_on = "pre-vote", .start_over = "algorithm,nodes,by-hand"},
+     .unlisted =
+         "crash-leader,restart,write,heal,term-rule,crashes,flapping-node,go-on,link,cut-link",
      .questions = questions,
      .tasks = leader_election_story,
      .moments = moments,

@@ -5,6 +5,7 @@
 #include "leader_election/model.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -84,9 +85,15 @@ StatusLine LeaderElection::status_line() const {
   if (full())
     return {
         .news = texts::run_is_full, .words = texts::press_reset, .control = "reset", .id = "full"};
-  const std::string_view before = episode_.is_new ? texts::new_cluster.view() : "";
-  const auto with_context = [before](const std::string& news) {
-    return phrase({before, before.empty() ? "" : " ", news});
+  StatusLine status = cluster_status();
+  if (const std::size_t count = episode_.leaders_written_to; count > 1)
+    status.news = joined(fill(texts::wrote_to_each, {{"count", count}}), status.news);
+  return status;
+}
+
+StatusLine LeaderElection::cluster_status() const {
+  const auto with_context = [this](const std::string& news) {
+    return episode_.is_new ? joined(texts::new_cluster, news) : news;
   };
   if (const auto leader = cut_off_leader())
     return {.news = with_context(with_node(texts::cut_off_leads, *leader)), .control = "write"};

@@ -53,8 +53,8 @@ tasks::Status depose_goal(const tasks::Attempt&, const LeaderElection& model) {
 
 tasks::Status commit_goal(const tasks::Attempt& attempt, const LeaderElection&) {
   if (attempt.count("entry-committed") > 0) return won(texts::commit_result);
-  if (attempt.count("copy-*") > 0) return note(texts::commit_older);
-  return attempt.count("append") > 0 ? note(texts::commit_alone) : tasks::Status{};
+  const bool is_only_on_leader = attempt.count("append") > 0 && attempt.count("copy-*") == 0;
+  return is_only_on_leader ? note(texts::commit_alone) : tasks::Status{};
 }
 
 tasks::Status stale_goal(const tasks::Attempt& attempt, const LeaderElection&) {
@@ -130,12 +130,10 @@ const tasks::Story& leader_election_story() {
                      "cut-1-2=true +200 cut-2-3=true +200 cut-2-4=true +200 cut-2-5=true ..."},
                 {.texts = texts::tasks::commit(),
                  .settings = by_hand,
-                 .start = "append elect-2 elect-1",
-                 .former_start = "",
                  .controls = "append,copy-*",
                  .shows_once_won = parts(Part::term_rule),
                  .goal = goal<commit_goal>,
-                 .solution = "copy-2 +2500 append +1500 copy-2"},
+                 .solution = "append +1500 copy-2"},
                 {.texts = texts::tasks::stale(),
                  .settings = by_hand,
                  .start = "append copy-2",

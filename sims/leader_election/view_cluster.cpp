@@ -109,6 +109,7 @@ struct ClusterPicture {
                    finding && finding->node == node ? finding->caption : caption_of(model, node),
                    plan.caption_width);
     }
+    if (board.has_layout(Layout::with_logs)) draw_cluster_chips();
     const bool is_crowded = nodes.cluster().in_flight().size() > 6;
     draw_traffic(board, [&](const Message& message) -> std::optional<Flight> {
       // Time stops when the cluster is at rest, so a lost message would never fade.
@@ -123,6 +124,18 @@ struct ClusterPicture {
       return Flight{route(from, to).trimmed(1.8f * em, 1.8f * em),
                     is_crowded || !message.is_in_flight() ? Text{} : style.label, style.color};
     });
+  }
+
+  // The actions that belong to no single node.
+  void draw_cluster_chips() const {
+    Anchor at = inside(board.bounds(), Side::above, 0.1f, Flush::start) + Point{2, 0};
+    const auto add = [&](const Chip& chip) { at = right_of(draw_chip(board, at, chip)); };
+    if (nodes.rests() && !nodes.leader() && model.is_electable()) {
+      add({texts::let_it_run, {{"go-on", {}}}});
+    } else if (model.is_raft()) {
+      add({texts::write, {{"write", {}}}, Color::write});
+    }
+    if (!nodes.is_whole()) add({texts::heal_short, board.action_for({"heal", {}}), Color::good});
   }
 
   bool is_left(NodeId node) const { return 2 * node >= nodes.size(); }

@@ -71,6 +71,25 @@ std::vector<MessageKind> LeaderElection::message_kinds() const {
   return {std::begin(kinds), std::end(kinds)};
 }
 
+std::string LeaderElection::arrow_label(const Message& message) const {
+  using Kind = ElectionMessage::Kind;
+  if (message.number >= sender_terms_.size()) return {};
+  const MessageNumber original = message.copy_of != 0 ? message.copy_of : message.number;
+  const std::string term = fill(texts::term, {{"term", sender_terms_[original]}});
+  switch (static_cast<Kind>(message.kind)) {
+    case Kind::vote_request:
+      return phrase({texts::pill_vote_request, " ", term});
+    case Kind::vote:
+      return phrase({texts::pill_yes, ", ", term});
+    case Kind::refusal:
+      return phrase({texts::pill_no, ", ", term});
+    case Kind::append:
+      return phrase({texts::message_append, ", ", term});
+    default:
+      return {};
+  }
+}
+
 void LeaderElection::record_event(const ElectionEvent& event) {
   const EventText& how = event_texts[event.kind];
   episode_.is_new = false;
@@ -363,13 +382,10 @@ std::string LeaderElection::describe_experiments() const {
   const PublishedFailover published = published_failover(experiment_down());
   const double last = published.points.back().ms;
   const std::string mean = ms_text(published.mean_ms), longest = seconds_text(last / 1000);
-  if (!experiment_)
-    return fill(texts::published_only,
-                {{"down", experiment_down()}, {"mean", mean}, {"last", longest}});
-  return fill(texts::measured_too, {{"here", ms_text(experiment_->mean_ms())},
+  return fill(texts::measured_too, {{"here", ms_text(failover_times().mean_ms())},
                                     {"mean", mean},
                                     {"last", longest},
-                                    {"share", percent_text(experiment_->within(last))}});
+                                    {"share", percent_text(failover_times().within(last))}});
 }
 
 }  // namespace microsims

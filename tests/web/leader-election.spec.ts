@@ -23,7 +23,9 @@ test('the leader crashes, another is elected, a write is committed, the old one 
   const { elections, leader, nodes } = await state(page);
   expect(elections.at(-1)!.winner).toBe(leader);
   expect(nodes.find(({ id }) => id === old)!.role).toBe('down');
-  await button(page, texts.write).click();
+  await settle(page);
+  await pressBy(page, 'mouse', 'write');
+  await expect.poll(async () => (await state(page)).nodes.find(({ id }) => id === leader)!.log).toHaveLength(5);
   await advance(page, 60);
   await settle(page);
   await pressBy(page, 'mouse', old);

@@ -58,11 +58,7 @@ TEST_CASE("Each task about logs describes what the learner did", "[leader-electi
   play::check_outcomes(
       "leader-election",
       {{"commit", "append", texts::commit_alone, {texts::nothing_yet}},
-       {"commit",
-        "copy-2 copy-3",
-        texts::commit_older,
-        {texts::nothing_yet, fill(texts::from_older_term, {{"write", 1}})}},
-       {"commit", "append copy-3 copy-3", texts::commit_result},
+       {"commit", "append copy-3", texts::commit_result},
        {"stale", "elect-3", texts::stale_result, {texts::voted_no, texts::lost_election}},
        {"repair", "append", texts::repair_conflict},
        {"repair", "append copy-1", texts::repair_result},
@@ -88,7 +84,7 @@ TEST_CASE("Each task about logs describes what the learner did", "[leader-electi
 TEST_CASE("A full log in the story doesn't ask for a reset", "[leader-election][story]") {
   Session session{*find_sim("leader-election"), 1};
   play::open_task(session, "commit");
-  play::moves(session, "append append append");
+  play::moves(session, "append append append append");
   const auto error = session.press("append");
   REQUIRE(error);
   CHECK(error->reason.find(texts::no_room.view()) != std::string::npos);
