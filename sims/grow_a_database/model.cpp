@@ -229,6 +229,7 @@ void GrowADatabase::simulate(Milliseconds time) {
   if (passed_ < ends_) return;
   if (ends_ == measured) return finish_measuring(now() + time);
   event_is_due_ = false;
+  if (!has_random_events_) return;
   // The first incident is always a crash, which is the most common kind.
   const std::uint32_t next =
       has_seen_event_ ? distributed::uniform_below(rng_, std::size(texts::events)) : 0;

@@ -78,6 +78,8 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
 
   /// The ongoing incident, if any.
   std::optional<Event> event() const { return event_; }
+  /// The incident that the learner would trigger next.
+  Event chosen_event() const { return chosen_event_; }
   /// How many seconds of writes that incident lost.
   double lost_seconds() const { return lost_seconds_; }
   Queue queue() const;
@@ -103,6 +105,10 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   double server_load(std::uint32_t server) const;
   /// Why this work takes as much time as it does. Empty if the design doesn't explain it.
   Text cause_of(Work work) const;
+  /// Whether the design as it is now would survive, even if it hasn't been measured yet.
+  bool survives(distributed::growth::Failure failure) const {
+    return distributed::growth::survives(setup_, demand_, goals(), failure, costs_);
+  }
   /// Which failures the design would survive, or why it wouldn't.
   Text crash_finding() const;
   /// How far one server goes at the current share of writes.

@@ -153,12 +153,27 @@ struct CpuPanel {
                setup.replicas == 0 ? Color::bad : Color::write);
   }
 
+  Chip incident_chip(float width) const {
+    if (model.event())
+      return {board.fitting({texts::repair, "!"}, width), board.action_for({"repair", {}}),
+              Color::good};
+    const Text name = texts::events[static_cast<int>(model.chosen_event())].label;
+    const std::string action = fill(texts::trigger_incident, {{"incident", name}});
+    return {board.fitting({action, name, texts::event, "!"}, width),
+            {{"happen", {}}, action},
+            Color::bad};
+  }
+
   // These options do nothing without a replica, so they appear with the first one.
   void draw_options_and_price(Box row) const {
     for (const Switch& option : replica_options) {
-      if (setup.replicas > 0 || setup.majority)
-        draw_switch(option, cut_right(row, remedy_width).center());
+      if (setup.replicas == 0 && !setup.majority) break;
+      const Text words = is_in_use(setup, option.remedy) ? option.remove : option.add;
+      draw_switch(option, cut_right(row, chip_size(board, words).x + 0.4f * em).center());
     }
+    const Chip incident = incident_chip(row.width - 1.6f * em);
+    if (board.offers(incident.action.command))
+      cut_left(row, draw_remedy_chip(inside(row, Side::left, 0.2f), incident).width + 0.4f * em);
     if (model.budget() == 0) return;
     draw_if_free(board, inside(row, Side::left),
                  fill(texts::fleet_price,

@@ -83,6 +83,10 @@ void draw_load_history(const Canvas& canvas, const Box& box, const GrowADatabase
 
 // The current, saved and cheapest designs side by side.
 void explain_solutions(const Canvas& canvas, const Box&, const GrowADatabase& model) {
+  if (model.measuring()) {
+    canvas.answer().lines = {texts::watch_change};
+    return;
+  }
   const std::vector<Metric> columns[] = {model.comparison(model.present()),
                                          model.comparison(model.kept()),
                                          model.comparison(model.cheapest())};
@@ -113,14 +117,19 @@ void explain_solutions(const Canvas& canvas, const Box&, const GrowADatabase& mo
 }
 
 void explain_failures(const Canvas& canvas, const Box&, const GrowADatabase& model) {
-  const GrowADatabase::Solution& design = model.present();
-  const auto outcome = [](bool survives) {
-    return survives ? Cell{texts::survives, Tone::good} : Cell{texts::breaks, Tone::bad};
+  using distributed::growth::Failure;
+  const auto row = [&model](Text incident, Failure failure) -> std::vector<Cell> {
+    const auto after = distributed::growth::gauges_after(
+        model.database().setup(), model.database().demand(), failure, model.costs());
+    return {{incident},
+            {percent_text(after.answered_share, 0)},
+            model.survives(failure) ? Cell{texts::survives, Tone::good}
+                                    : Cell{texts::breaks, Tone::bad}};
   };
   canvas.answer().lines = {model.crash_finding(), texts::needs_for_survival};
-  canvas.answer().table = {{{texts::event}, {texts::column_outcome}},
-                           {{texts::event_machine}, outcome(design.survives_machine)},
-                           {{texts::event_region}, outcome(design.survives_region)}};
+  canvas.answer().table = {{{texts::event}, {texts::fact_answered}, {texts::column_outcome}},
+                           row(texts::event_machine, Failure::machine),
+                           row(texts::event_region, Failure::region)};
 }
 
 void explain_claims(const Canvas& canvas, const Box&, const GrowADatabase& model) {

@@ -151,12 +151,12 @@ Text GrowADatabase::cause_of(Work work) const {
 }
 
 Text GrowADatabase::crash_finding() const {
-  if (present_.survives_machine)
-    return present_.survives_region ? texts::survives_both : texts::survives_machine;
+  using distributed::growth::Failure;
+  if (survives(Failure::machine))
+    return survives(Failure::region) ? texts::survives_both : texts::survives_machine;
   if (setup_.replicas == 0) return texts::crash_without_replica;
   if (setup_.majority && setup_.replicas == 1) return texts::crash_loses_majority;
-  const auto after = distributed::growth::gauges_after(
-      setup_, demand_, distributed::growth::Failure::machine, costs_);
+  const auto after = distributed::growth::gauges_after(setup_, demand_, Failure::machine, costs_);
   return after.p99_ms > goals().p99_ms ? texts::crash_overloads : texts::survives_neither;
 }
 
@@ -221,11 +221,7 @@ News GrowADatabase::news() const {
     const std::string traffic = fill(
         texts::serving, {{"requests", amount(demand_.requests)}, {"rows", amount(demand_.rows)}});
     if (!in_challenge) return {Tone::good, texts::all_kept, can_grow ? traffic : price_words()};
-    return {Tone::good,
-            std::popcount(solved_) == int{challenges}
-                ? texts::all_solved
-                : fill(texts::solved, {{"solved", std::popcount(solved_)}, {"all", challenges}}),
-            price_words()};
+    return {Tone::good, texts::challenge_solved, price_words()};
   }
   const Named& head = most_urgent_miss();
   const std::string_view worst = head.id;
