@@ -15,9 +15,8 @@ const WriteANode& node_sim(const Model& model) {
 }
 
 std::string query_of(const Setup& setup) {
-  return phrase({"nodes=", setup.nodes, "&operations=", setup.operations, "&lose=", int{setup.lose},
-                 "&cut=", int{setup.cut}, "&restart=", int{setup.restart},
-                 "&rules=", id_of(rule_versions, setup.rules), "&schedule=", setup.schedule});
+  return phrase({"nodes=", setup.nodes, "&rules=", id_of(rule_versions, setup.rules),
+                 "&schedule=", setup.schedule});
 }
 
 void start_over(Session& session, std::uint32_t seed, std::string_view overrides, bool permanent) {
@@ -95,16 +94,20 @@ class NodeEditorState : public EditorState {
     if (is_listed(command.id, "run,find,schedule")) adopt_program(node_sim(session.model()));
     if (command.id == "find") {
       start_over(session, session.initial().seed, "", false);
-      if (own_settings_.empty()) own_settings_ = query_of(setup);
+      if (own_settings_.empty()) {
+        own_settings_ = query_of(setup);
+        workspace_->own_nodes = setup.nodes;
+      }
       workspace_->search.emplace(setup, session.initial().seed);
       return true;
     }
     if (command.id == "run") return prepare_run(session, held);
     if (!control) return false;
     if (command.id == "schedule") return use_schedule(session, command);
-    // The settings that a search has changed for one exercise don't carry over to the next.
+    // What a search has set for its own run doesn't carry over to the next.
+    workspace_->own_nodes.reset();
     const std::string settings = std::exchange(own_settings_, {});
-    if (is_listed(command.id, "challenge,hunt") && !settings.empty()) {
+    if (session.sim().settings.effect_of(command.id) && !settings.empty()) {
       adopt_program(node_sim(session.model()));
       start_over(session, session.initial().seed, settings, false);
     }
@@ -143,6 +146,7 @@ class NodeEditorState : public EditorState {
       workspace_->finished.clear();
     }
     own_settings_.clear();
+    workspace_->own_nodes.reset();
   }
 
   std::optional<Milliseconds> program_failure_time(const Model& model) const override {

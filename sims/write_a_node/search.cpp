@@ -84,17 +84,11 @@ void Search::step(workload::Program& program) {
   if (swarm_.done() && swarm_.failure()) show(*swarm_.failure());
 }
 
-// The settings follow the schedule, so that they describe the run.
+// A schedule takes the place of every setting but the number of nodes.
 void Search::show(const workload::Scenario& scenario) {
-  const workload::Schedule& schedule = scenario.schedule;
   Setup& setup = outcome_.setup;
   setup.nodes = scenario.settings.nodes;
-  setup.operations =
-      std::clamp(static_cast<std::uint32_t>(schedule.requests.size()), 1U, most_operations);
-  setup.lose |= schedule.count(KindOfFault::lose) > 0;
-  setup.cut |= schedule.count(KindOfFault::cut) + schedule.count(KindOfFault::link) > 0;
-  setup.restart |= schedule.count(KindOfFault::restart) > 0;
-  setup.schedule = workload::schedule_text(schedule);
+  setup.schedule = workload::schedule_text(scenario.schedule);
   outcome_.seed = static_cast<std::uint32_t>(scenario.settings.seed);
   done_ = true;
 }

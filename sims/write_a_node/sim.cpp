@@ -34,6 +34,7 @@ const Sim write_a_node = sim_of<write_a_node_sim::WriteANode, write_a_node_sim::
     .step = 0.1,
     .first = "challenge,run,find,reset",
     .first_screen_override = "challenge,hunt,run,find,reset",
+    .settings = {.start_over = "challenge,hunt,nodes,operations,lose,cut,restart"},
     .tasks = write_a_node_sim::node_story,
     .moments = write_a_node_sim::moments,
     .defaults = "rules=3",

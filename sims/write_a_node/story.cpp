@@ -22,16 +22,46 @@ constexpr ExampleRun example_runs[] = {
 
 using tasks::Attempt, tasks::miss, tasks::note, tasks::Status, tasks::won;
 
-// The verdict on a run of the learner's own program.
-Status own_run(const WriteANode& model, const Status& passed, Text failed) {
-  const Run* run = model.run_shown();
-  if (!run || model.search() || model.example() != Example::none) return {};
+// The run of the learner's own program once it has a verdict, or null.
+const Run* judged_own_run(const WriteANode& model) {
+  if (model.search() || model.example() != Example::none) return nullptr;
   // A failed run is rewound to the cause once it has been played.
-  if (!model.judged() && model.now() != model.opens_at()) return {};
+  return model.judged() || model.now() == model.opens_at() ? model.run_shown() : nullptr;
+}
+
+Status own_run(const WriteANode& model, const Status& passed, Text failed) {
+  const Run* run = judged_own_run(model);
+  if (!run) return {};
   return run->verdict.passed() ? passed : miss(failed, {{"verdict", title_of(run->verdict)}});
 }
 
+// Whether an edited program still did what the step's result describes.
+bool ends_like(Example example, const Run& run) {
+  constexpr NodeId n3 = 2;
+  const Verdict& verdict = run.verdict;
+  switch (example) {
+    case Example::partition:
+      return verdict.kind == Verdict::lost_message && verdict.node == n3;
+    case Example::retry: {
+      int arrivals = 0;
+      for (const workload::Message& message : run.messages)
+        arrivals += run.is_node(message.from) && message.to == n3 && !message.lost();
+      return verdict.passed() && arrivals > 1;
+    }
+    case Example::stale_read: {
+      const Operation* read = culprit_of(run);
+      return verdict.kind == Verdict::not_linearizable && read && read->node == n3 &&
+             read->result == "1";
+    }
+    case Example::lost_add:
+      return verdict.kind == Verdict::wrong_sum && verdict.value == "3";
+    default:
+      return false;
+  }
+}
+
 Status watch(const WriteANode& model, Example example, Text caption, Text result) {
+  if (const Run* run = judged_own_run(model); run && ends_like(example, *run)) return won(result);
   if (model.example() != example) return own_run(model, note(texts::own_passed), texts::own_failed);
   if (!model.run_shown()) return {};
   return model.judged() ? won(result) : note(caption);

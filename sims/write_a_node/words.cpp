@@ -177,13 +177,17 @@ Headline WriteANode::headline() const {
 
 std::string WriteANode::describe() const {
   const Named& challenge = challenges[static_cast<int>(setup_.challenge)];
-  std::string words = fill(
-      texts::situation,
-      {{"challenge", challenge.label}, {"nodes", setup_.nodes}, {"operations", setup_.operations}});
+  const auto schedule = workload::parse_schedule(setup_.schedule);
+  const std::size_t operations = schedule ? schedule->requests.size() : setup_.operations;
+  std::string words =
+      fill(texts::situation,
+           {{"challenge", challenge.label}, {"nodes", setup_.nodes}, {"operations", operations}});
   const auto add = [&](std::string_view sentence) { append(words, {" ", sentence}); };
-  if (setup_.lose) add(texts::will_lose);
-  if (setup_.cut) add(texts::will_cut);
-  if (setup_.restart) add(texts::will_restart);
+  if (!schedule) {
+    if (setup_.lose) add(texts::will_lose);
+    if (setup_.cut) add(texts::will_cut);
+    if (setup_.restart) add(texts::will_restart);
+  }
   if (search()) add(progress_text(*search()));
   if (!recorded_) {
     add(task());
@@ -219,6 +223,9 @@ StatusLine WriteANode::solved_status() const {
                                                : texts::advice_fewer};
   if (const Text lesson = lesson_of(setup_.challenge); !lesson.empty())
     append(status.news, {" ", lesson});
+  const bool has_state = setup_.challenge != Challenge::echo;
+  if (has_state && !setup_.restart && !demands_of(setup_.challenge).restart)
+    append(status.news, {" ", texts::crashes_not_tried});
   if (met && setup_.exercise().hunt != Hunt::none) status.words = texts::next_hunt;
   // The scene shows the goals, so a warning takes their place here.
   if (!solved()->warnings.empty()) {
@@ -253,6 +260,8 @@ StatusLine WriteANode::status_line() const {
   } else if (std::string missing = missing_handlers_of(*this); !missing.empty()) {
     judgment = {judgment.id, std::move(missing), texts::advice_handler};
   }
+  if (last_search() && workspace_->own_nodes.value_or(setup_.nodes) != setup_.nodes)
+    append(judgment.advice, {" ", fill(texts::search_set_nodes, {{"nodes", setup_.nodes}})});
   return {std::move(judgment.words), std::move(judgment.advice),
           recorded_->run.verdict.passed() ? "find" : ""};
 }

@@ -19,6 +19,8 @@ struct Workspace {
   bool needs_review = false;     // it came with a link, and nobody has pressed Run yet
   std::optional<Search> search;  // stays after it is done, until the next command
   std::optional<Solved> solved;
+  /// The Nodes setting as the user had it before a search, whose run may need another.
+  std::optional<std::uint32_t> own_nodes;
   /// The latest runs of this program. Going back in time repeats commands, and must not compute them again.
   mutable std::vector<std::shared_ptr<const RecordedRun>> finished;
 

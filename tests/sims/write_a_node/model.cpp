@@ -172,7 +172,7 @@ TEST_CASE("Reset and the next challenge undo what a search has set", "[write-a-n
   const auto session = open_node("?seed=7&lose=true");
   const std::string loaded = play::link_to(*session);
   search(*session);
-  CHECK(play::model_of<WriteANode>(*session).setup().restart);
+  CHECK(play::model_of<WriteANode>(*session).setup().has_schedule());
   play::press(*session, "reset");
   CHECK(play::link_to(*session) == loaded);
   search(*session);
@@ -257,7 +257,7 @@ TEST_CASE("Another program starts over with the same seed and settings, and is i
   CHECK(play::model_of<WriteANode>(*session).fails_at());
   REQUIRE_FALSE(editor.set_program(*session, "solution", false));
   CHECK((session->timeline().end().at == 0ms && session->initial().seed == seed &&
-         play::model_of<WriteANode>(*session).setup().restart));
+         play::model_of<WriteANode>(*session).setup().has_schedule()));
   play::press(*session, "run");
   CHECK(play::model_of<WriteANode>(*session).run_shown()->verdict.passed());
 

@@ -151,3 +151,38 @@ TEST_CASE("Client messages are folded only if there are messages between nodes t
   run_after(session, "partition");
   CHECK_FALSE(has_request_arrows());
 }
+
+TEST_CASE("The learner's own run completes a step if it ends like the example", "[write-a-node]") {
+  for (const char* step : {"partition", "retry", "stale-read", "merge"}) {
+    INFO(step);
+    Session session{*find_sim("write-a-node"), 1};
+    play::open_task(session, step);
+    const std::size_t index = session.tasks().index();
+    const ExampleRun& example = run_of(example_in(index));
+    const auto own = play::open(
+        session.sim(),
+        phrase({"?challenge=", id_of(challenges, example.challenge), "&schedule=", example.schedule,
+                example.program == Source::Kind::solution ? "&program=solution" : ""}));
+    play::moves(*own, "run ...");
+    REQUIRE(play::model_of<WriteANode>(*own).example() == Example::none);
+    CHECK(node_story()[index].goal({}, own->model()).kind == tasks::Status::Kind::won);
+  }
+}
+
+TEST_CASE("Write a Node: the things to try work in order, and keep the learner's settings",
+          "[write-a-node]") {
+  const auto session = play::open(*find_sim("write-a-node"), "?nodes=7");
+  const auto model = [&]() -> const WriteANode& { return play::model_of<WriteANode>(*session); };
+  play::moves(*session, "run ...");
+  CHECK(model().run_shown()->verdict.passed());
+  finish_search(*session);
+  CHECK(model().fails_at());
+  CHECK(model().setup().operations == 12);
+  CHECK_FALSE(model().setup().restart);
+  CHECK(model().status_line().words.ends_with(
+      fill(texts::search_set_nodes, {{"nodes", model().setup().nodes}})));
+  play::set(*session, "lose", "true");
+  CHECK(model().setup().nodes == 7);
+  play::set(*session, "challenge", "raft");
+  CHECK(play::enabled(model(), "hunt"));
+}
