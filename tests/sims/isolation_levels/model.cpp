@@ -114,5 +114,5 @@ TEST_CASE("Isolation Levels: Messages drops the old schedule when the level chan
   const Record& record = session.model().record();
   CHECK(record.last_hidden_message() == record.messages().back().number);
   play::moves(session, "step-1 ...");
-  CHECK(visible_time_window(session, 0, 900).from >= changed_at);
+  CHECK(message_window(session, 900).from >= changed_at);
 }

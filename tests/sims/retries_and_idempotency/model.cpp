@@ -101,7 +101,7 @@ TEST_CASE("Retries: paying during an order starts a new one, and Messages shows 
   const Milliseconds paid_at = session.model().now();
   play::moves(session, "pay ...");
   CHECK(session.model().status_line().news == joined(texts::new_order, texts::found_paid));
-  CHECK(visible_time_window(session, 0, 900).from == paid_at);
+  CHECK(message_window(session, 900).from == paid_at);
   play::moves(session, "pay ...");
   CHECK(session.model().status_line().news == texts::found_paid.view());
 }

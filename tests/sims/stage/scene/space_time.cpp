@@ -5,7 +5,7 @@
 
 #include "../draw/paper.hpp"
 #include "../draw/post.hpp"
-#include "stage/scene/message_legend.hpp"
+#include "stage/scene/message_lines.hpp"
 
 using namespace microsims;
 
@@ -24,6 +24,19 @@ std::ptrdiff_t times_drawn(Paper& paper, const Session& session, std::string_vie
 struct HeartbeatPost : Post {
   using Post::Post;
   std::vector<MessageKind> message_kinds() const override { return {{"heartbeat", "Heartbeat"}}; }
+};
+
+// Three lanes, 100 px apart, and an axis with 100 px to a second.
+struct Plotted {
+  SpaceTime view{.window = {0s, 4s},
+                 .plot = {0, 0, 400, 300},
+                 .scales = {{0s, 4s, 0, 400}},
+                 .lanes = {0, 1, 2}};
+
+  MessageLine add(const Message& message, Milliseconds now) {
+    view.window.messages.push_back({&message, RankedMessage::Rank::notable});
+    return message_lines(view, now).back();
+  }
 };
 
 std::unique_ptr<Session> played(int letters) {
@@ -53,49 +66,61 @@ TEST_CASE("Lanes stand below each other within the plot, in their order", "[spac
 }
 
 TEST_CASE("The window holds the latest messages and follows the timeline", "[space-time]") {
-  CHECK(visible_time_window(*played(2), 0, 400).from == 0ms);
+  CHECK(message_window(*played(2), 400).from == 0ms);
   const auto session = played(40);
-  CHECK(visible_time_window(*session, 0, 900).from == 16s);
-  const TimeScale narrow = visible_time_window(*session, 0, 350);
+  CHECK(message_window(*session, 900).from == 16s);
+  const MessageWindow narrow = message_window(*session, 350);
   CHECK(narrow.from == 26s);
   CHECK(narrow.to >= 40s);
   REQUIRE_FALSE(session->seek(3.5));
-  const TimeScale rewound = visible_time_window(*session, 0, 400);
+  const MessageWindow rewound = message_window(*session, 400);
   CHECK(rewound.from == 0ms);
   CHECK(rewound.to > 3500ms);
 }
 
-TEST_CASE("A message's line goes from its sending to its end, or to the present", "[space-time]") {
+TEST_CASE("A message's line shows how far it has come", "[space-time]") {
+  Message message{.number = 1, .from = 0, .to = 2, .sent = 0s, .due = 1s};
+  CHECK(Plotted{}.add(message, 500ms).progress == 0.5f);
+  SECTION("one that is held doesn't seem to have arrived") {
+    const MessageLine line = Plotted{}.add(message, 3s);
+    CHECK(line.progress == 0.25f);
+    CHECK(line.to.x > 300);
+  }
+  SECTION("one that was delivered late ends when it arrived") {
+    message.fate = Delivery::arrived;
+    message.ended = 2s;
+    CHECK(Plotted{}.add(message, 500ms).progress == 0.5f);
+    CHECK(Plotted{}.add(message, 3s).at(1).x == 200);
+  }
+  SECTION("one that was lost at once still points at its receiver") {
+    message.fate = Delivery::lost;
+    const MessageLine line = Plotted{}.add(message, 3s);
+    CHECK(line.progress == 0.25f);
+    CHECK(line.to.y == 250);
+  }
+}
+
+TEST_CASE("A fan-out's arrows don't run through each other's heads", "[space-time]") {
+  const Message near{.number = 1, .from = 0, .to = 1, .due = 1s};
+  const Message far{.number = 2, .from = 0, .to = 2, .due = 2s};
+  Plotted plot;
+  const ImVec2 head = plot.add(near, 500ms).to;
+  CHECK(head.x - plot.add(far, 500ms).at(0.5f).x > 20);
+}
+
+TEST_CASE("The window reaches a move long after the last message, and skips the wait",
+          "[space-time]") {
   Paper paper;
-  const auto session = played(1);
-  const SpaceTime view = lay_out_space_time(paper.canvas(), *session, box);
-  Message message{.number = 1, .from = 0, .to = 2, .sent = 0us, .due = 1'000'000us};
-  const auto open = message_line_at(view, message, 500ms);
-  REQUIRE(open);
-  CHECK(open->end == MessageLine::End::open);
-  CHECK(open->from.y == *view.y(0));
-  CHECK(std::abs(open->to.y - *view.y(1)) < 0.01f);  // half way from the first to the third
-  CHECK(open->to.x == view.time.x(500));
-
-  message.fate = Delivery::arrived;
-  message.ended = 1'000'000us;
-  CHECK(message_line_at(view, message, 999ms)->end == MessageLine::End::open);
-  const auto arrived = message_line_at(view, message, 1000ms);
-  CHECK(arrived->end == MessageLine::End::arrow);
-  CHECK(arrived->to.y == *view.y(2));
-
-  message.fate = Delivery::refused;
-  CHECK(message_line_at(view, message, 1000ms)->end == MessageLine::End::bar);
-
-  message.fate = Delivery::lost;
-  message.ended = 250'000us;
-  const auto lost = message_line_at(view, message, 1000ms);
-  CHECK(lost->end == MessageLine::End::cross);
-  CHECK(lost->to.x == view.time.x(250));
-  CHECK(lost->to.y < *view.y(1));
-
-  message.from = 7;
-  CHECK_FALSE(message_line_at(view, message, 1000ms));
+  Session session{post, 1};
+  REQUIRE_FALSE(session.press("send-far"));
+  REQUIRE_FALSE(session.advance(35));
+  REQUIRE_FALSE(session.set("lanes", 4.0));
+  const SpaceTime view = lay_out_space_time(paper.canvas(), session, box);
+  CHECK(view.x(35s) < view.plot.right());
+  CHECK(view.x(1s) - view.x(0s) > 100);
+  REQUIRE_FALSE(session.set("express", true));  // only an experiment's parameter
+  CHECK(times_drawn(paper, session,
+                    fill(stage_texts::latest_moves, {{"moves", "Send Far · Lanes: 4"}})) == 1);
 }
 
 TEST_CASE("Of many lanes, only those in the latest messages are shown", "[space-time]") {
@@ -103,22 +128,19 @@ TEST_CASE("Of many lanes, only those in the latest messages are shown", "[space-
   Session session{post, 1};
   REQUIRE_FALSE(session.set("lanes", 2000.0));
   const SpaceTime quiet = lay_out_space_time(paper.canvas(), session, box);
-  REQUIRE(quiet.lanes.size() == 11);
-  CHECK(quiet.left_out == fill(stage_texts::some_lanes, {{"shown", 11}, {"all", 2000}}));
+  REQUIRE(quiet.lanes.size() == 10);
+  CHECK(quiet.left_out == fill(stage_texts::some_lanes, {{"shown", 10}, {"all", 2000}}));
 
-  const TimeScale window{0ms, 1000ms, 0, 400};
   REQUIRE_FALSE(session.press("send-far"));
   REQUIRE_FALSE(session.advance(0.5));
-  CHECK(lanes_of(session, 5, window) == std::vector<int>{1998, 1999});
-  // Long after those messages.
-  CHECK(lanes_of(session, 5, {90000ms, 91000ms, 0, 400}) == std::vector<int>{0, 1, 2, 3, 4});
+  CHECK(lay_out_space_time(paper.canvas(), session, box).lanes == std::vector<int>{1998, 1999});
 }
 
 TEST_CASE("The window stays on the last exchange long after it has ended", "[space-time]") {
   Session session{post, 1};
   REQUIRE_FALSE(session.press("send-far"));
   REQUIRE_FALSE(session.advance(35));
-  const TimeScale window = visible_time_window(session, 0, 400);
+  const MessageWindow window = message_window(session, 400);
   CHECK(window.from == 0ms);
   CHECK(window.to < 5s);
 }
@@ -150,16 +172,29 @@ TEST_CASE("The legend explains the cross once a message has been lost", "[space-
   CHECK(is_explained());
 }
 
-TEST_CASE("Heartbeats are folded until the pointer is on their legend entry", "[space-time]") {
+TEST_CASE("Heartbeats are folded once there is something else to show", "[space-time]") {
   const Sim sim = sim_of<HeartbeatPost, PostView>({.id = "heartbeats", .title = "Heartbeats"});
   Session session{sim, 1};
   REQUIRE_FALSE(session.press("send"));
   REQUIRE_FALSE(session.advance(1));
   Paper paper;
-  CHECK(times_drawn(paper, session, "Heartbeat") == 1);
-  paper.pointer.move(lay_out_space_time(paper.canvas(), session, box).legend.center());
+  const auto is_folded = [&] {
+    const SpaceTime view = lay_out_space_time(paper.canvas(), session, box);
+    return message_lines(view, session.timeline().now()).back().is_folded;
+  };
+  CHECK_FALSE(is_folded());
+  REQUIRE_FALSE(session.press("send"));
+  REQUIRE_FALSE(session.set("drop", std::string{"m2"}));
+  REQUIRE_FALSE(session.press("send"));
+  REQUIRE_FALSE(session.advance(1));
+  CHECK(is_folded());
+  CHECK(times_drawn(paper, session, "Drop: Heartbeat") == 1);
+  const int folded_vertices = paper.vertices();
+  const Box legend = lay_out_space_time(paper.canvas(), session, box).legend;
+  paper.pointer.move(legend.center());
   paper.pointer.begin_frame();
-  CHECK(times_drawn(paper, session, "Heartbeat") == 2);
+  times_drawn(paper, session, "");
+  CHECK(paper.vertices() != folded_vertices);
 }
 
 TEST_CASE("Below the lanes stand round values of the run's own clock", "[space-time]") {
@@ -188,9 +223,7 @@ TEST_CASE("What a message did is told by the run's own clock", "[space-time]") {
   REQUIRE_FALSE(session.press("send"));
   REQUIRE_FALSE(session.advance(2));
   const SpaceTime view = lay_out_space_time(paper.canvas(), session, box);
-  const auto line =
-      message_line_at(view, session.timeline().record().messages()[0], session.timeline().now());
-  paper.pointer.move({(line->from.x + line->to.x) / 2, (line->from.y + line->to.y) / 2});
+  paper.pointer.move(message_lines(view, session.timeline().now())[0].at(0.5f));
   paper.pointer.begin_frame();
   Canvas canvas = paper.canvas();
   draw_space_time(canvas, session, box);
@@ -210,8 +243,7 @@ TEST_CASE("Pointing at a line names and lights its message; a click chooses one 
   REQUIRE_FALSE(session.press("send"));
   REQUIRE_FALSE(session.advance(0.5));
   const SpaceTime view = lay_out_space_time(paper.canvas(), session, box);
-  const auto line = message_line_at(view, session.model().record().messages()[0], 500ms);
-  const ImVec2 middle{(line->from.x + line->to.x) / 2, (line->from.y + line->to.y) / 2};
+  const ImVec2 middle = message_lines(view, 500ms)[0].at(0.25f);
   std::string tip;
   paper.click(middle, [&](Canvas& canvas) {
     draw_space_time(canvas, session, box);
