@@ -107,6 +107,7 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
   std::string payload_text(const Message& message) const override;
+  std::string arrow_label(const Message& message) const override;
 
  protected:
   void declare() override;
@@ -121,6 +122,7 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
 
   std::string progress() const;
   std::string finding() const;
+  std::string obstacle() const;
 
   distributed::Generator rng_;
   Seat seat_;

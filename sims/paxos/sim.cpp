@@ -53,6 +53,8 @@ const Sim paxos = sim_of<paxos_sim::Paxos, paxos_sim::PaxosView>({
     .step = 0.2,
     .first = "propose-a,propose-b,duel,adopt,reset,proposer-a,proposer-b,acceptor-1,acceptor-2,"
              "acceptor-3",
+    .settings = {.apply_from_now_on = "backoff", .replay_moves = "adopt"},
+    .unlisted = "half-accept,prepare-a,prepare-b",
     .questions = paxos_sim::questions,
     .tasks = paxos_story,
     .moments = paxos_sim::moments,

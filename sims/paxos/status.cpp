@@ -1,6 +1,7 @@
 // The status line of the Simulation view.
 
 #include "paxos/model.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims::paxos_sim {
 
@@ -14,7 +15,7 @@ StatusLine Paxos::status_line() const {
 // What is happening while messages are in flight.
 std::string Paxos::progress() const {
   if (is_livelocked()) return texts::news_livelock;
-  if (seat_.is_duel && seat_.ballots == 1 && protocol_.up(proposer_b)) return texts::news_duel;
+  if (seat_.is_duel && seat_.rejections == 0 && protocol_.chosen().empty()) return texts::news_duel;
   std::vector<NodeId> active;
   for (const NodeId node : proposer_ids) {
     const Phase phase = protocol_.proposer(node).phase;
@@ -39,17 +40,30 @@ std::string Paxos::finding() const {
   const auto& chosen = protocol_.chosen();
   if (chosen.size() > 1) return seat_.violation ? texts::news_conflict : texts::news_forgotten;
   if (seat_.attempts.empty()) return texts::news_start;
-  const Attempt& last = seat_.attempts.back();
-  const std::string node = name(last.proposer);
-  if (!chosen.empty()) {
-    return fill(last.has_adopted && last.fate == Attempt::Fate::chosen ? texts::news_adopted
-                                                                       : texts::news_chosen,
-                {{"node", node}, {"value", value_name(chosen.front())}});
+  const std::string blocked = obstacle();
+  if (chosen.empty()) {
+    if (!blocked.empty()) return blocked;
+    return holders_of(ann) + holders_of(ben) > 0 ? texts::news_not_chosen : texts::news_no_majority;
   }
-  if (last.fate == Attempt::Fate::open && waiting_requests(last.proposer) != 0)
-    return fill(rejection_of(last.proposer) ? texts::duel_retried : texts::news_waiting,
-                {{"node", node}});
-  return holders_of(ann) + holders_of(ben) > 0 ? texts::news_not_chosen : texts::news_no_majority;
+  const Attempt& last = seat_.attempts.back();
+  const bool was_adopted = last.has_adopted && last.fate == Attempt::Fate::chosen;
+  return joined(fill(was_adopted ? texts::news_adopted : texts::news_chosen,
+                     {{"node", name(last.proposer)}, {"value", value_name(chosen.front())}}),
+                blocked);
+}
+
+// What the latest ballot is waiting for. Empty if it has ended.
+std::string Paxos::obstacle() const {
+  const Attempt& last = seat_.attempts.back();
+  if (last.fate != Attempt::Fate::open) return {};
+  Text reason = texts::news_stalled;
+  if (protocol_.proposer(last.proposer).phase == Phase::idle) {
+    reason = texts::news_abandoned;
+  } else if (waiting_requests(last.proposer) != 0) {
+    const bool explains_retry = protocol_.chosen().empty() && rejection_of(last.proposer);
+    reason = explains_retry ? texts::duel_retried : texts::news_waiting;
+  }
+  return fill(reason, {{"node", name(last.proposer)}, {"ballot", last.ballot}});
 }
 
 }  // namespace microsims::paxos_sim

@@ -127,8 +127,8 @@ struct PaxosScene {
                       Paxos::name(node));
   }
 
-  // A promise points back at its proposer, and an accepted value at its acceptor. Both fade once the
-  // acceptor has promised another ballot, or has forgotten this one. A rejection points back in red.
+  // An arrow points the way that requests go, since the next one waits on it, and has the color of the
+  // last reply. It fades once the acceptor has promised another ballot, or has forgotten this one.
   void draw_replies(NodeId proposer) const {
     const protocol::Proposer& self = cluster.proposer(proposer);
     Wire wires[protocol::acceptor_count];
@@ -139,12 +139,11 @@ struct PaxosScene {
               .is_past = cluster.acceptor(acceptor).promised != self.ballot};
       if (wire.is_dotted || !includes(self.accepted_by | self.promised_by, acceptor)) continue;
       wire.color = includes(self.accepted_by, acceptor) ? color_of(self.value) : Color::read;
-      if (wire.color == Color::read) wire.route = wire.route.reversed();
     }
     const Message* rejection = model.rejection_of(proposer);
     if (rejection) {
       Wire& wire = wires[static_cast<NodeId>(rejection->from) - acceptor_ids[0]];
-      wire = {wire.route.reversed(), Color::bad};
+      wire = {wire.route, Color::bad};
     }
     draw_wires(board, wires);
     for (const NodeId acceptor : acceptor_ids) {

@@ -70,6 +70,17 @@ std::string Paxos::label_of(const Message& message) const {
                {"value", value_name(contents->proposal.value)}});
 }
 
+std::string Paxos::arrow_label(const Message& message) const {
+  const protocol::Message* contents = contents_of(message);
+  if (!contents || contents->kind != protocol::Message::Kind::promise ||
+      !contents->proposal.exists())
+    return label_of(message);
+  return fill(texts::arrow_report, {{"kind", texts::promise},
+                                    {"ballot", contents->ballot},
+                                    {"value", value_name(contents->proposal.value)},
+                                    {"other", contents->proposal.ballot}});
+}
+
 std::string Paxos::payload_text(const Message& message) const {
   using Kind = protocol::Message::Kind;
   const protocol::Message* contents = contents_of(message);
