@@ -35,6 +35,8 @@ const Sim two_phase_commit =
         .step = 0.2,
         .first = "begin,reset,coordinator,node-1,node-2,node-3,node-4,node-5",
         .first_screen_override = "begin,refuse,abort-alone,reset",
+        .settings = {.replay_moves = "refuse,abort-alone,ask-peers", .start_over = "nodes"},
+        .unlisted = "time-out",
         .tasks = two_phase_commit_story,
         .moments = two_phase_commit_sim::moments,
         .has_board = true,

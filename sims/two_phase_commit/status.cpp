@@ -112,7 +112,8 @@ std::string TwoPhaseCommit::outcome() const {
         reason,
         {{"owners", owners_of(blocked)}, {"count", blocked.size()}, {"shards", names(blocked)}});
   }
-  if (self.is_partial) {
+  // The amount isn't final while a shard has yet to apply its part.
+  if (self.is_partial && shards_in(Phase::prepared).empty()) {
     int missing = 0;
     for (const NodeId shard : alone) missing += change(shard);
     return fill(missing > 0 ? texts::half_done : texts::half_too_much,
@@ -131,6 +132,10 @@ std::string TwoPhaseCommit::outcome() const {
 
 Text TwoPhaseCommit::progress() const {
   const CommitNode& self = node(coordinator);
+  for (NodeId shard = 1; shard < size(); ++shard) {
+    if (phase_of(shard) != Phase::idle && node(shard).learned_from != 0)
+      return texts::peer_answered;
+  }
   if (!up(coordinator)) return texts::hear_nothing;
   if (self.phase == Phase::asking) return texts::asks_first;
   if (self.phase != Phase::committed) return texts::tells_abort;
@@ -153,6 +158,9 @@ StatusLine TwoPhaseCommit::status_line() const {
   if (!status.news.empty()) return status;
   if (node(coordinator).phase != Phase::idle) {
     status.news = node(coordinator).phase == Phase::asking ? progress() : texts::not_all_know;
+    if (is_decided()) status.news = joined(status.news, obstacle);
+    if (up(coordinator) && obstacle.empty() && !node(coordinator).waiting.empty())
+      status.news = joined(status.news, texts::awaits_delivery);
     return status;
   }
   std::vector<NodeId> paid;
@@ -162,6 +170,7 @@ StatusLine TwoPhaseCommit::status_line() const {
                       {"amount", dollars(payment)},
                       {"owners", owners_of(paid)},
                       {"count", size() - 1}});
+  status.news = joined(status.news, obstacle);
   return status;
 }
 

@@ -113,11 +113,19 @@ struct CommitScene {
     return last;
   }
 
+  bool has_envelope(NodeId shard) const {
+    for (const Message& message : bank.record().messages()) {
+      if (message.is_in_flight() && std::max(message.from, message.to) == static_cast<int>(shard))
+        return true;
+    }
+    return bank.next_message(shard).has_value();
+  }
+
   Wire wire_to(NodeId shard) const {
     const Message* last = last_message(shard);
     const bool is_broken = !bank.up(0) || !bank.up(shard);
-    // A waiting envelope would otherwise sit on the arrow of a vote, which points the other way.
-    if (is_broken || bank.next_message(shard) || !last || last->fate != Delivery::arrived)
+    // An envelope would otherwise sit on the previous message's arrow, which points the other way.
+    if (is_broken || has_envelope(shard) || !last || last->fate != Delivery::arrived)
       return {.route = route_to(shard), .is_dotted = is_broken};
     return {.route = last->to == 0 ? route_to(shard).reversed() : route_to(shard),
             .color = color_of(static_cast<Kind>(last->kind)),
