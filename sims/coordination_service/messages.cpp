@@ -1,4 +1,4 @@
-// Works out what each message is for, so that the scene can label it.
+// Works out what each message is for, so that the scene and the Messages tab can label it.
 
 #include <algorithm>
 
@@ -16,6 +16,9 @@ CoordinationService::Purpose CoordinationService::infer_purpose(const Message& m
   Purpose purpose{.token = latest_grants_[worker].token};
   if (kind == Kind::write) {
     purpose.kind = Purpose::write;
+  } else if (kind == Kind::refused) {
+    purpose.kind = Purpose::rejection;
+    purpose.token = last_write_by(worker)->token;
   } else if (kind == Kind::keep_alive) {
     purpose.kind = !self.wants                           ? Purpose::release
                    : self.believes()                     ? Purpose::renew
@@ -40,7 +43,8 @@ void CoordinationService::track_messages() {
   }
   std::erase_if(purposes_, [this](const Purpose& purpose) {
     const Message* message = record_.find(purpose.message);
-    return !message || !message->is_in_flight();
+    const bool is_routine = purpose.kind == Purpose::routine || purpose.kind == Purpose::renew;
+    return !message || (is_routine && !message->is_in_flight());
   });
 }
 
@@ -48,6 +52,22 @@ CoordinationService::Purpose CoordinationService::purpose_of(MessageNumber messa
   const auto found = std::find_if(purposes_.begin(), purposes_.end(),
                                   [&](const Purpose& each) { return each.message == message; });
   return found == purposes_.end() ? Purpose{} : *found;
+}
+
+std::string CoordinationService::arrow_label(const Message& message) const {
+  namespace texts = coordination_service_texts;
+  // Indexed by Purpose::Kind.
+  constexpr Text labels[] = {{},
+                             texts::label_acquire,
+                             {},
+                             texts::label_release,
+                             texts::token_is,
+                             texts::expired_stamp,
+                             texts::total_with_token,
+                             texts::verdict_rejected};
+  const Purpose purpose = purpose_of(message.number);
+  if (labels[purpose.kind].empty()) return {};
+  return fill(labels[purpose.kind], {{"token", purpose.token}, {"total", total(purpose.token)}});
 }
 
 }  // namespace microsims

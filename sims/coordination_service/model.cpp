@@ -63,15 +63,13 @@ void CoordinationService::start_run(void (*skip_ahead)(LockService&)) {
   grants_.clear();
   latest_grants_ = {};
   late_token_ = 0;
-  writes_seen_ = 0;
   stored_write_ = -1;
   stored_total_ = first_total;
   is_by_hand_ = false;
-  if (skip_ahead) {
-    skip_ahead(service);
-    for (const auto& event : service.take_events()) track(event);
-  }
+  if (skip_ahead) skip_ahead(service);
+  const auto skipped = service.take_events();
   replace(std::move(service));
+  for (const auto& event : skipped) track(event);
   act([] {});
 }
 
@@ -80,10 +78,9 @@ void CoordinationService::track(const LockService::Event& event) {
   overwritten_ += event.kind == Event::overwritten;
   refused_ += event.kind == Event::refused;
   if (event.kind == Event::written || event.kind == Event::overwritten) {
-    stored_write_ = writes_seen_;
+    stored_write_ = static_cast<int>(first_write_with(event.token));
     stored_total_ = total_of(grant_of(event.token));
   }
-  writes_seen_ += event.kind >= Event::written;
   if (event.kind == Event::granted) {
     grants_.push_back({event.worker, event.token, false, stored_total_, stored_write_});
     latest_grants_[event.worker] = grants_.back();
@@ -118,6 +115,19 @@ const LockService::Write* CoordinationService::stored_before(std::size_t write) 
   return nullptr;
 }
 
+// Storage must have accepted a write with this token.
+std::size_t CoordinationService::first_write_with(std::uint64_t token) const {
+  const auto& writes = protocol_.writes();
+  std::size_t first = 0;
+  while (!writes[first].accepted || writes[first].token != token) ++first;
+  return first;
+}
+
+bool CoordinationService::adds_item(std::size_t write) const {
+  const LockService::Write& self = protocol_.writes()[write];
+  return self.accepted && first_write_with(self.token) == write;
+}
+
 // The stored total includes the write that its author read, and so on back.
 bool CoordinationService::is_lost(std::size_t write) const {
   int included = stored_write_;
@@ -128,8 +138,7 @@ bool CoordinationService::is_lost(std::size_t write) const {
 
 int CoordinationService::lost_updates() const {
   int lost = 0;
-  for (std::size_t i = 0; i < protocol_.writes().size(); ++i)
-    lost += protocol_.writes()[i].accepted && is_lost(i);
+  for (std::size_t i = 0; i < protocol_.writes().size(); ++i) lost += adds_item(i) && is_lost(i);
   return lost;
 }
 
@@ -137,7 +146,7 @@ const LockService::Write* CoordinationService::just_erased() const {
   const auto& writes = protocol_.writes();
   if (writes.empty()) return nullptr;
   const LockService::Write* replaced = stored_before(writes.size() - 1);
-  if (!replaced || !is_lost(static_cast<std::size_t>(replaced - writes.data()))) return nullptr;
+  if (!replaced || !is_lost(first_write_with(replaced->token))) return nullptr;
   return replaced;
 }
 

@@ -48,7 +48,7 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
 
   /// The protocol doesn't expose a message's contents, so they are inferred when it is sent.
   struct Purpose {
-    enum Kind : std::uint8_t { routine, acquire, renew, release, grant, expiry, write };
+    enum Kind : std::uint8_t { routine, acquire, renew, release, grant, expiry, write, rejection };
     MessageNumber message = 0;
     Kind kind = routine;
     std::uint64_t token = 0;
@@ -100,6 +100,8 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   std::size_t overwritten() const { return overwritten_; }
   /// Whether the stored total lacks this write's item.
   bool is_lost(std::size_t write) const;
+  /// Whether storage accepted this write, and it isn't a duplicate of an earlier one.
+  bool adds_item(std::size_t write) const;
   /// How many accepted writes are lost.
   int lost_updates() const;
   /// The stored write that the latest one erased, or null.
@@ -116,7 +118,7 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   /// Whether the latest write is a successful retry of the one before it.
   bool has_retried() const;
 
-  /// What an in-flight message is for.
+  /// What a message is for. A renewal counts as routine once it has arrived.
   Purpose purpose_of(MessageNumber message) const;
 
   /// The lanes are storage, the workers, and then the servers, so that old messages stay in their lanes
@@ -138,6 +140,7 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
+  std::string arrow_label(const Message& message) const override;
 
  protected:
   void declare() override;
@@ -155,6 +158,7 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   /// `skip_ahead` plays the opening of the run instantly.
   void start_run(void (*skip_ahead)(LockService&) = nullptr);
   void track(const LockService::Event& event);
+  std::size_t first_write_with(std::uint64_t token) const;
   void track_messages();
   Purpose infer_purpose(const Message& message) const;
   bool is_full() const { return protocol_.writes().size() >= 200; }
@@ -163,6 +167,7 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   bool is_acquiring() const;
   std::string describe_last_write() const;
   std::string describe_paused(NodeId paused) const;
+  std::string describe_holder(NodeId holder) const;
   std::string describe_lock() const;
   std::string describe_storage() const;
   std::string describe_worker(NodeId worker) const;
@@ -177,9 +182,9 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   std::vector<Grant> grants_;
   std::array<Grant, workers> latest_grants_{};
   std::uint64_t late_token_ = 0;
-  int writes_seen_ = 0, stored_write_ = -1, stored_total_ = first_total;  // as of the last event
+  int stored_write_ = -1, stored_total_ = first_total;  // as of the last event
   bool is_by_hand_ = false;
-  std::vector<Purpose> purposes_;  // of the messages in flight
+  std::vector<Purpose> purposes_;
   MessageNumber last_tracked_message_ = 0;
 };
 

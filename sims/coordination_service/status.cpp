@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "coordination_service/model.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -81,14 +82,22 @@ std::string CoordinationService::describe_paused(NodeId paused) const {
               {{"worker", name(paused)}});
 }
 
+std::string CoordinationService::describe_holder(NodeId holder) const {
+  const auto& writes = protocol_.writes();
+  const bool was_rejected = !writes.empty() && !writes.back().accepted;
+  if (!was_rejected) return fill(texts::has_not_written, {{"worker", name(holder)}});
+  return joined(describe_last_write(),
+                fill(texts::has_new_token,
+                     {{"worker", name(holder)}, {"token", protocol_.worker(holder).token}}));
+}
+
 StatusLine CoordinationService::status_line() const {
   if (is_full()) return {.news = texts::run_is_full, .control = "reset"};
   if (!protocol_.has_majority()) return {.news = texts::too_few_servers};
   if (const auto paused = paused_worker())
     return {.news = describe_paused(*paused), .control = node_control_id(*paused)};
   if (const auto holder = protocol_.about_to_write()) {
-    return {.news = fill(texts::has_not_written, {{"worker", name(*holder)}}),
-            .control = node_control_id(*holder)};
+    return {.news = describe_holder(*holder), .control = node_control_id(*holder)};
   }
   const char* const next = can_take(chosen()) ? "take-lock" : "";
   if (is_writing()) return {.news = texts::total_on_its_way};
@@ -101,6 +110,8 @@ StatusLine CoordinationService::status_line() const {
       return {.news = fill(texts::server_down, {{"server", server + 1}}), .control = next};
   }
   if (moving()) return {.news = texts::on_its_way};
+  if (lost_updates() > 0)
+    return {.news = fill(texts::still_missing, {{"count", lost_updates()}}), .control = next};
   if (is_by_hand_ && has_written(0) && has_written(1) && has_written(2))
     return {.news = texts::all_written, .control = next};
   return {.news = is_fencing_ ? texts::store_checks : texts::only_with_lock, .control = next};

@@ -311,7 +311,7 @@ struct LockScene {
     const bool lists_all = !writes.empty() && writes.size() + 1 < lines;
     if (lists_all) paper.items.push_back({texts::first_items, locks.dollars(locks.first_total)});
     for (std::size_t i = 0; i < writes.size() && paper.items.size() < lines; ++i) {
-      if (!writes[i].accepted || !(lists_all || locks.is_lost(i))) continue;
+      if (!locks.adds_item(i) || !(lists_all || locks.is_lost(i))) continue;
       paper.items.push_back({fill(plan.item_text, {{"letter", letter(writes[i].worker)}}),
                              locks.dollars(locks.prices[writes[i].worker]), locks.is_lost(i)});
     }

@@ -1,7 +1,7 @@
 // Distributed Locks, played on its page.
 
 import { expect, type Page, test } from '@playwright/test';
-import { advance, button, described, pressBy, settle, simPage, tabTo } from './sim';
+import { advance, button, described, settle, simPage, tabTo } from './sim';
 import { fill, sentence } from '../sentence.mjs';
 import texts from '../../sims/coordination_service/texts.json';
 import stage from '../../sims/stage/texts.json';
@@ -49,7 +49,7 @@ test('the sim is idle at first, and again once the worker has released the lock'
   await open(page);
   await settle(page);
   expect(await page.evaluate(() => microsim.now)).toBe(0);
-  await pressBy(page, 'mouse', 'take-lock');
+  await page.evaluate(() => microsim.press('take-lock'));
   await advance(page, 20);
   expect((await state(page)).writes).toHaveLength(1);
   await settle(page);
