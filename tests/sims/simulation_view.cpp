@@ -109,6 +109,7 @@ TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's
     if (sim->make_editor) continue;
     for (std::uint32_t seed = 1; seed <= seeds; ++seed) {
       const auto session = play::open(*sim, "");
+      session->show_simulation();
       const std::string opening = play::link_to(*session);
       CHECK(session->page().on_first_screen(*session->find("reset")));
       CHECK_FALSE(session->has_run_to_clear());
@@ -119,7 +120,7 @@ TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's
       }
       INFO(sim->id << play::link_to(*session));
       const auto settings = setting_values(*session);
-      play::set(*session, "speed", "2");
+      session->playback().set_speed(2);
 
       session->clear_run();
       CHECK(setting_values(*session) == settings);

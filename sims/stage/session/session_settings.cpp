@@ -26,6 +26,23 @@ void reset_keeping_speed(Playback& playback) {
   playback.set_speed(speed);
 }
 
+// An idle model's clock stands still, so the log doesn't show that the learner waited. This adds the
+// waits, or else moves that followed each other would overlap under a slower setting.
+void add_waits(SettingChange& change, Model& original) {
+  constexpr Milliseconds longest_wait = 30s;
+  Milliseconds added = 0ms;
+  const auto postpone = [&](Milliseconds& at) {
+    original.wait(at - original.now());
+    if (at > 0ms && !original.moving()) added += longest_wait;
+    at += added;
+  };
+  for (TimedCommand& each : change.commands) {
+    postpone(each.at);
+    apply_command(original, each.command);
+  }
+  postpone(change.end);
+}
+
 // Returns false if the command isn't possible in this run. A fault names its message by number, which
 // may now belong to another message.
 bool repeat_command(Timeline& run, const Command& command) {
@@ -44,6 +61,8 @@ std::optional<Error> Session::change_setting(std::string_view id, const Value& v
   if (!effect || !keeps_settings_on_reset() || sim_->is_specified) return set(id, value);
 
   SettingChange change{.effect = *effect};
+  if (*effect == SettingEffect::replays_moves && timeline_.truncated())
+    change.effect = SettingEffect::starts_over;
   // Each of several changes in a row replays the original moves, since one may have left some out.
   const bool continues = setting_change_ && setting_change_->effect == *effect;
   if (continues) {
@@ -52,6 +71,7 @@ std::optional<Error> Session::change_setting(std::string_view id, const Value& v
     const auto past = timeline_.commands().first(timeline_.position().applied);
     change.commands.assign(past.begin(), past.end());
     change.end = timeline_.now();
+    if (change.effect == SettingEffect::replays_moves) add_waits(change, *new_model());
   }
   const bool had_run =
       change.end > 0ms ||
@@ -61,8 +81,8 @@ std::optional<Error> Session::change_setting(std::string_view id, const Value& v
 
   const std::string control{id};  // `id` may point into the model, which is about to be replaced
   if (auto error = set(control, value)) return error;
-  if (*effect == SettingEffect::starts_over) clear_run();
-  if (*effect == SettingEffect::replays_moves) replay_moves(change);
+  if (change.effect == SettingEffect::starts_over) clear_run();
+  if (change.effect == SettingEffect::replays_moves) replay_moves(change);
   if (had_run) setting_change_ = std::move(change);
   return std::nullopt;
 }
