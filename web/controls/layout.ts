@@ -93,10 +93,12 @@ export class ControlLayout {
 
   /** `needsTimeline` is for pages that tell their story along it, such as a guide's. */
   show(page: Page, needsTimeline: boolean): void {
+    // A guide may name any control or view, and the text-only view has no scene to stand in for them.
+    const listsAll = !page.offersEverything || !!document.querySelector('.guided, .in-words');
     let unplaced = page.controls
       .filter((control) => control.offered !== false)
       .map((control) => {
-        const why = page.locked[control.id];
+        const why = page.locked[control.id] ?? (page.inTask || listsAll ? undefined : page.irrelevant[control.id]);
         return why === undefined ? control : { ...control, enabled: false, why };
       });
     /** Removes the matching controls from `unplaced`, so that every control appears once. */
@@ -124,8 +126,6 @@ export class ControlLayout {
       isAsText?.({ id: 'drop', place: 'timeline' }) ? (limit) => this.engine.messages(limit) : undefined,
     );
     this.timeline.show(page);
-    // A guide may name any control or view, and the text-only view has no scene to stand in for them.
-    const listsAll = !page.offersEverything || !!document.querySelector('.guided, .in-words');
     const hasWidget = (id: string) => listsAll || !page.unlisted.includes(id);
     const isSetting = (id: string) => id in page.settings;
     this.stage.show(page, listsAll, ({ controls, listed }) =>

@@ -379,6 +379,8 @@ export interface Page {
   /** The ids of the main controls or, in a hands-on task, of that task's own. */
   first: string[];
   settings: Record<string, SettingEffect>;
+  /** By id, why a setting has no effect with the current values of the others. */
+  irrelevant: Record<string, string>;
   /** The controls that get no widget. See Sim::unlisted. */
   unlisted: string[];
   /** False if `only` is in use. */

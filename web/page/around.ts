@@ -92,7 +92,7 @@ export class PageUi {
           if (engine.changeSetting(id, value)) sim.set(id, value);
         }),
       press: (id) => confirmAndRun(id, () => sim.press(id)),
-      skipUntilEnabled: (id) => engine.skipUntilEnabled(id),
+      skipUntilEnabled: (id) => !this.page?.irrelevant[id] && engine.skipUntilEnabled(id),
       run,
       refresh: () => this.show(),
       explainUnavailable: (why, beside) => {

@@ -80,6 +80,9 @@ struct Control {
 
   Callback<bool()> enabled;  // whether the control can be used now; if unset, it always can
   Callback<Text()> why;      // a sentence that explains why it is disabled
+  /// Says why the other settings make this one irrelevant, or is empty. That disables only its widget,
+  /// so links and scripts can set the values in any order.
+  Callback<Text()> why_irrelevant;
   /// A question that asks the user to confirm, if using the control now would discard something.
   /// Otherwise empty.
   Callback<Text()> warning;

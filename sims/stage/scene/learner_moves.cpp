@@ -50,6 +50,8 @@ std::string move_name(const Session& session, const Mark& move) {
     return fill(breaks ? stage_texts::click_to_stop : stage_texts::click_to_start,
                 {{"node", lane.name}});
   }
+  if (move.kind == MarkKind::heal && control->mark == MarkKind::cut)
+    return stage_texts::move_healed;
   return breaks && control->mark == MarkKind::cut ? control->label : move.words;
 }
 

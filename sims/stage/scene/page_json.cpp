@@ -151,6 +151,12 @@ void write_settings(Json& json, const Session& session) {
         json.member(control->id, effects[static_cast<int>(*effect)]);
     }
   });
+  json.key("irrelevant").object([&] {
+    for (const Control* control : session.controls()) {
+      const Text why = control->why_irrelevant ? control->why_irrelevant() : Text{};
+      if (!why.empty()) json.member(control->id, why.view());
+    }
+  });
   json.key("unlisted").array([&] {
     for (const Control* control : session.controls()) {
       if (!session.page().lists(control->id)) json.value(control->id);
