@@ -106,6 +106,7 @@ export class Experiments {
     if (this.picker.selectedIndex !== index) this.picker.selectedIndex = index;
     const position = { number: index + 1, count: questions.length };
     setHidden(this.next, questions.length < 2);
+    this.picker.disabled = questions.length < 2 && index >= 0;
     this.next.ariaLabel = say('next_experiment', position);
     setText(this.next, `${say('experiment_number', position)} ›`);
   }
