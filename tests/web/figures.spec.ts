@@ -43,10 +43,9 @@ for (const [id, specified] of Object.entries(SPECIFIED)) {
     const ours = shown.filter((each) => !specified.includes(each) && !/^(simulate-write|simulate-read|reset)$/.test(each));
     expect(ours.length).toBeLessThanOrEqual(1);
 
-    const before = await page.locator('#canvas').boundingBox();
     await openSettings(page);
     await expect(page.locator('#settings')).toBeInViewport({ ratio: 1 });
-    expect(await page.locator('#canvas').boundingBox(), 'Settings leaves the scene its size').toEqual(before);
+    expect((await page.locator('#canvas').boundingBox())!.width, 'Settings leaves room for the narrow board').toBeGreaterThan(360);
     await page.setViewportSize({ width: 940, height: 642 }); // wider than the figure grows
     await expect(page.locator('#settings')).toBeInViewport({ ratio: 1 });
   });

@@ -19,7 +19,8 @@ test('the tabs swap in place, by mouse and by arrow keys', async ({ page }) => {
     await expect(tab(page, name)).toBeFocused();
     await expect(page.getByRole('tabpanel')).toHaveAccessibleName(name);
     await expect(page.locator('canvas:visible')).toHaveAttribute('width', /\d/);
-    expect(await places(page)).toEqual(before);
+    const firstFixed = name === stage.explore ? 1 : 0; // an experiment also gets the status line's room
+    expect((await places(page)).slice(firstFixed)).toEqual(before.slice(firstFixed));
     await page.keyboard.press('ArrowRight');
   }
 });
