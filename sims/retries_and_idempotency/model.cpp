@@ -51,7 +51,9 @@ void Retries::declare() {
   const auto clear = [this] { start_over(); };
   controls_.choice("dedupe", texts::dedupe, dedupe_, dedupe_options).changed = clear;
   controls_.choice("item", texts::item, item_, item_options).changed = clear;
-  controls_.toggle("unique-key", texts::unique_key, has_unique_key_).changed = clear;
+  Control& lock = controls_.toggle("unique-key", texts::unique_key, has_unique_key_);
+  lock.changed = clear;
+  lock.why_irrelevant = [this] { return dedupe_ == Dedupe::none ? texts::no_key_to_lock : Text{}; };
   declare_moves_by_hand();
   node_toggle(
       "server", texts::payment_server, [this] { return protocol_.up(retries::payment_server); },

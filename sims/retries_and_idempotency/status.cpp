@@ -4,6 +4,21 @@
 #include "stage/text/sentences.hpp"
 
 namespace microsims::retries_sim {
+namespace {
+
+// Indexed by Operation.
+constexpr Text first_attempts[] = {texts::charging, texts::reserving, texts::refunding};
+
+const Write* crashed_write(const Checkout& checkout, Operation operation) {
+  for (const Write& write : checkout.writes()) {
+    if (write.progress == Write::Progress::interrupted &&
+        checkout.attempts()[write.attempt].operation == operation)
+      return &write;
+  }
+  return nullptr;
+}
+
+}  // namespace
 
 // The outcome as a sentence. Empty if there is none yet.
 std::string Retries::finding() const {
@@ -24,9 +39,17 @@ Text Retries::waiting_text(const Message& waiting) const {
   if (!protocol_.up(retries::payment_server)) return texts::down_while_waiting;
   if (outcome() != Outcome::none) return texts::message_waits;
   const Attempt& attempt = protocol_.attempts().back();
-  if (attempt.number > 1 && message(attempt.request) == &waiting) return texts::retrying;
   if (attempt.was_replayed && message(attempt.replies.back()) == &waiting) return texts::key_found;
-  return texts::message_waits;
+  const bool is_retry = attempt.number > 1 && message(attempt.request) == &waiting;
+  if (const Write* crashed = crashed_write(protocol_, attempt.operation)) {
+    if (crashed->is_rolled_back())
+      return count(attempt.operation) == 0 ? texts::after_crash_rolled_back
+                                           : texts::after_crash_redone;
+    if (dedupe_ == Dedupe::key) return texts::after_crash_lost_key;
+  }
+  if (is_retry) return texts::retrying;
+  if (message(attempt.request) != &waiting) return texts::message_waits;
+  return first_attempts[static_cast<std::size_t>(attempt.operation)];
 }
 
 // Empty if nothing is in progress.
@@ -43,8 +66,7 @@ Text Retries::progress() const {
   if (status() != Status::waiting) return texts::late_messages;
   const Attempt& attempt = protocol_.attempts().back();
   if (attempt.number > 1) return texts::retrying;
-  constexpr Text steps[] = {texts::charging, texts::reserving, texts::refunding};
-  return steps[static_cast<std::size_t>(attempt.operation)];
+  return first_attempts[static_cast<std::size_t>(attempt.operation)];
 }
 
 StatusLine Retries::status_line() const {

@@ -216,7 +216,10 @@ struct CheckoutScene {
     board.box({face.x, face.y, 1.1f * em, 0.75f * em}, 3, {rgb(0xd9b876)});
     board.text(inside(card, Side::below, 0.2f), texts::card, {.color = white});
     const bool has_lock = model.has_unique_key();
-    if (model.dedupe() == Dedupe::key_in_transaction || (has_keys && !has_lock)) {
+    // The story introduces the lock along with the transaction.
+    const bool knows_lock =
+        model.dedupe() == Dedupe::key_in_transaction || board.offers({"unique-key", {}});
+    if (has_keys && (knows_lock || !has_lock)) {
       const Color color = has_lock ? Color::good : Color::bad;
       const Box words = draw_text(board, below(card, 0.95f) + Point{0.7f * em, 0},
                                   has_lock ? texts::key_lock : texts::no_key_lock, color);
@@ -400,7 +403,7 @@ struct CheckoutScene {
     const float x = std::max(half, std::min(box.center().x, ledger.x - half));
     hang_chips(board, moved(box, {x - box.center().x, 0}), chips);
     if (!board.allows(crash)) return;
-    draw_chip(board, Point{x, box.bottom() + 1.5f * chip_pitch * em},
+    draw_chip(board, Point{x, box.bottom() + 1.62f * chip_pitch * em},
               {texts::deliver_and_crash, board.action_for(crash)});
   }
 
@@ -433,7 +436,9 @@ struct CheckoutScene {
         if (&message == waiting || (waiting && *share < 0.5f)) break;
         // Where the rows are close, a delayed request rides above its wire to clear its retry.
         const Point lift{0, is_delayed(message) ? std::max(0.f, 3.1f * em - pitch) : 0};
-        draw_flying_envelope(board, flight.route.at(*share) - lift, flight.label, flight.color);
+        const Box envelope =
+            draw_flying_envelope(board, flight.route.at(*share) - lift, flight.label, flight.color);
+        if (is_delayed(message)) board.explain_inert(envelope, texts::arrives_by_itself);
       }
       return std::nullopt;
     });

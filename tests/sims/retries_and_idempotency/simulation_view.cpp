@@ -35,9 +35,13 @@ TEST_CASE("Retries: the three things to try work in order", "[retries-and-idempo
   CHECK_THAT(figure.said(), HasSentence(texts::key_found));
   CHECK_FALSE(figure.shows("$40"));
   figure.use("clear-run");
-  make_moves(figure, {"deliver-and-crash", "deliver", "deliver"});
+  make_moves(figure, {"deliver-and-crash"});
+  CHECK_THAT(figure.said(), HasSentence(texts::after_crash_lost_key));
+  make_moves(figure, {"deliver"});
   CHECK_THAT(figure.said(), HasSentence(texts::found_key_lost));
   change_and_settle(figure, "dedupe=key-in-transaction");
+  CHECK_THAT(figure.said(), HasSentence(texts::after_crash_redone));
+  make_moves(figure, {"deliver"});
   CHECK_THAT(figure.said(), HasSentence(texts::found_rolled_back));
 }
 
