@@ -38,6 +38,16 @@ const StoreCall* latest_read(const ConsistencyLevels& model) {
   return calls.empty() ? nullptr : judged_read(model, model.client_of(calls.back()));
 }
 
+bool has_blind_reply(const ConsistencyLevels& model) {
+  constexpr NodeId ben = 1;
+  for (const StoreCall& call : model.store().calls()) {
+    if (model.client_of(call) != ben) continue;
+    if (call.key == 0 && call.write != 0) return false;
+    if (call.kind == Operation::write) return true;
+  }
+  return false;
+}
+
 bool is_stalled(const ConsistencyLevels& model, const StoreCall& call) {
   return !call.answered() && call.service != Service::eventual && !model.is_served(call) &&
          (model.store().now() - call.sent_at > round_trip || !model.moving());
@@ -108,8 +118,7 @@ Remark reason_in(const ConsistencyLevels& model) {
   const NodeId client = model.client_of(*read), node = read->node;
   const Anomaly anomaly = model.anomaly_of(*read);
   if (anomaly == Anomaly::reply_first) return {t::reason_overtook, node, Tone::bad};
-  if (anomaly == Anomaly::stale && read->service == Service::causal && client != 1 &&
-      sees_only(model, client, 1))
+  if (anomaly == Anomaly::stale && read->service == Service::causal && sees_only(model, client, 1))
     return {t::reason_concurrent, node, Tone::bad};
   if (anomaly != Anomaly::none) {
     const Text lacked = read->key == 0 ? t::reason_no_post : t::reason_no_reply;

@@ -27,5 +27,7 @@ bool is_behind(const ConsistencyLevels& model, NodeId node, std::uint32_t key);
 bool is_stalled(const ConsistencyLevels& model, const StoreCall& call);
 /// The read that the scene judges, or null unless the latest call is a finished read.
 const StoreCall* latest_read(const ConsistencyLevels& model);
+/// Whether Ben replied before he had read the post, so that the reply doesn't depend on it.
+bool has_blind_reply(const ConsistencyLevels& model);
 
 }  // namespace microsims

@@ -153,6 +153,7 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   enum class Node : std::uint8_t { one, two, three };
 
   std::string describe_wait(const StoreCall& call) const;
+  std::string describe_rest() const;
   std::string describe_miss(const StoreCall& read) const;
 
   /// Caps the history, because judging it takes quadratic time.

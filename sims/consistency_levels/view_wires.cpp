@@ -147,7 +147,11 @@ struct Wiring {
     if (may_read(client) || !may_read(2) || pinned_node(board, client)) return;
     const Route route = request_route(client, client, /*is_write=*/true);
     const StoreCall* last = model.feed(client).last;
-    if (last && last->kind == Operation::read) return;  // its wire needs the room
+    // It would seem to label the wire of any read that passes by.
+    for (const NodeId reader : {0u, 1u}) {
+      const StoreCall* call = model.feed(reader).last;
+      if (call && call->kind == Operation::read) return;
+    }
     if (!last) draw_idle_wire(board, route, true);
     draw_caption(route.at(0.35f), texts::wire_writes_only, Color::idle);
   }

@@ -32,6 +32,7 @@ TEST_CASE("Consistency Levels: the three things to try work in order", "[consist
   CHECK_THAT(figure.said(), HasSentence(texts::missed));
   change_and_settle(figure, "level=session");
   CHECK(figure.shows(texts::reason_catching_up));
+  CHECK_THAT(figure.said(), HasSentence(texts::waits_for_update));
   make_moves(figure, {"deliver-1-3"});
   CHECK(figure.shows(texts::reason_waited));
 
@@ -58,6 +59,16 @@ TEST_CASE(
   make_moves(figure, {"post", "reply-to-post", "reload-2", "read-c-1"});
   CHECK_THAT(figure.said(), HasSentence(texts::writes_back));
   CHECK_FALSE(figure.shows(texts::message_copy));
+}
+
+TEST_CASE("Consistency Levels: a reply to an unread post is said not to depend on it",
+          "[consistency-levels]") {
+  play::Figure figure{"consistency-levels", "?level=causal"};
+  make_moves(figure, {"post", "reply-to-post"});
+  CHECK_THAT(figure.said(), HasSentence(texts::replied_blind));
+  CHECK_THAT(figure.said(), HasSentence(texts::deliver_cue));
+  make_moves(figure, {"deliver-2-3", "reload-2", "read-c-3"});
+  CHECK_THAT(figure.said(), HasSentence(texts::missed_no_cause));
 }
 
 TEST_CASE("Consistency Levels: only Eventual answers Ann's reload across a partition",
