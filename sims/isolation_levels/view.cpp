@@ -151,7 +151,7 @@ struct ScheduleScene {
   void draw_lost_deposit(int loser) const {
     const Box seat = tile_at(loser, slot_count - 1);
     const DrawnPerson ann = draw_person(board, {.feet = {seat.x + 0.4f * pitch, seat.bottom()},
-                                                .height = pitch,
+                                                .height = seat.height,
                                                 .mood = Mood::wronged,
                                                 .is_bust = true});
     const NamedValues amount = {{"amount", schedule.scenario().scripts[loser][1].statement.value}};
