@@ -76,6 +76,7 @@ void ClocksAndOrder::declare() {
   };
   Control& skew = controls_.slider("skew", texts::skew, skew_, {0, 100, 10});
   skew.value_text = [this] { return ms_text(skew_); };
+  skew.why_irrelevant = [this] { return is_logical() ? texts::ignores_skew : Text{}; };
   skew.changed = [this] {
     events_before_skew_change_ = protocol_.events().events().size();
     act([this] { protocol_.set_clocks(offsets_of(skew_), bounds_of(skew_)); });

@@ -122,6 +122,7 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   std::string stamp_text(std::size_t event) const;
   /// The write that a node compared with the one it keeps, at its latest save or arrival.
   std::optional<std::size_t> rival_at(std::size_t latest) const;
+  std::string why_kept(std::size_t kept, std::size_t rival) const;
   std::string why_lost(std::size_t lost, std::size_t kept) const;
   bool has_had_siblings() const;
   bool last_two_concurrent() const;

@@ -5,6 +5,7 @@
 
 #include "clocks_and_order/model.hpp"
 #include "clocks_and_order/text_lists.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -56,7 +57,18 @@ std::optional<ClocksAndOrder::Decision> ClocksAndOrder::latest_decision() const 
                   std::count(lost.begin(), lost.end(), *rival) > 0 ? Tone::bad : Tone::plain};
 }
 
+std::string ClocksAndOrder::why_kept(std::size_t kept, std::size_t rival) const {
+  const NamedValues values = {{"kept", headline(kept)}, {"rival", headline(rival)}};
+  if (timestamp(kept) == timestamp(rival)) {
+    const bool is_same_node = event(kept).node == event(rival).node;
+    return fill(is_same_node ? texts::kept_own_tie : texts::kept_tie, values);
+  }
+  const std::string reason = fill(kept > rival ? texts::kept_later : texts::kept_earlier, values);
+  return joined(reason, stamp_ == Stamp::hybrid ? texts::pair_order : Text{});
+}
+
 std::string ClocksAndOrder::why_lost(std::size_t lost, std::size_t kept) const {
+  if (timestamp(lost) == timestamp(kept)) return why_kept(kept, lost);
   const StampedEvents::Event &later = event(lost), &earlier = event(kept);
   if (stamp_ == Stamp::lamport) {
     return fill(texts::counted_less, {{"later", writer(lost)},
@@ -125,6 +137,12 @@ std::string ClocksAndOrder::status() const {
   const bool has_just_saved = last + 1 == protocol_.events().events().size();
   if (has_just_saved && has_had_siblings()) return texts::merged;
   if (has_just_saved && stamp_ == Stamp::bounded) return commit_wait_text(last);
+  const std::size_t latest = protocol_.events().events().size() - 1;
+  const Writes kept = protocol_.values(event(latest).node, stamp_);
+  if (event(latest).kind != StampedEvents::Event::send && kept.size() == 1) {
+    const auto rival = rival_at(latest);
+    if (rival && event(*rival).at != event(kept[0]).at) return why_kept(kept[0], *rival);
+  }
   return agree ? texts::two_agree : texts::copies_differ;
 }
 

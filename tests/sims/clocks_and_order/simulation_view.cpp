@@ -30,12 +30,22 @@ TEST_CASE("Clocks: the three things to try work in order", "[clocks-and-order]")
   play::Figure figure{"clocks-and-order"};
   make_moves(figure, {"save-1", "save-2", "headline-1", "send-1-2"});
   CHECK_THAT(figure.said(), HasSentence(texts::clock_was_ahead));
+  change_and_settle(figure, "skew=20");
+  CHECK_THAT(figure.said(), HasSentence(texts::kept_tie));
   change_and_settle(figure, "skew=10");
+  CHECK_THAT(figure.said(), HasSentence(texts::kept_later));
   CHECK(play::count_events(figure.session().model(), "later-lost") == 0);
   change_and_settle(figure, "stamp=vector");
   CHECK_THAT(figure.said(), HasSentence(texts::some_kept));
   make_moves(figure, {"save-2"});
   CHECK_THAT(figure.said(), HasSentence(texts::merged));
+}
+
+TEST_CASE("Clocks: a write that loses a tie isn't said to have the lower timestamp",
+          "[clocks-and-order]") {
+  play::Figure figure{"clocks-and-order"};
+  make_moves(figure, {"save-3", "save-2", "headline-3", "send-3-2"});
+  CHECK_THAT(figure.said(), HasSentence(texts::kept_tie, {{"kept", texts::headline_1}}));
 }
 
 TEST_CASE("Clocks: a replay has the commit waits of its own settings", "[clocks-and-order]") {
