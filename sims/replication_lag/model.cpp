@@ -65,9 +65,15 @@ void ReplicationLag::declare() {
     protocol_.set_remedy(remedy_);
   };
   controls_.group(texts::section_semi);
-  controls_.slider("acks", texts::acks, settings_.acks, {1, 3, 1}).changed = changed;
-  controls_.slider("ack-timeout", texts::ack_timeout, settings_.ack_timeout_ms, {100, 10000, 100})
-      .changed = changed;
+  const auto for_semi_sync = [&](Control& setting) {
+    setting.changed = changed;
+    setting.why_irrelevant = [this] {
+      return settings_.mode == ReplicationMode::semi_synchronous ? Text{} : texts::semi_sync_only;
+    };
+  };
+  for_semi_sync(controls_.slider("acks", texts::acks, settings_.acks, {1, 3, 1}));
+  for_semi_sync(controls_.slider("ack-timeout", texts::ack_timeout, settings_.ack_timeout_ms,
+                                 {100, 10000, 100}));
   controls_.group(texts::section_network);
   controls_.toggle("far-replica", texts::far_replica, settings_.far).changed = changed;
   controls_.toggle(

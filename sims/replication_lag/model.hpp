@@ -155,7 +155,6 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   bool is_back(const distributed::replication::WriteRecord& own) const;
   /// How many replicas the leader currently waits for.
   int acks_needed() const;
-  Text status_at_start() const;
   /// Explains what the read strategy did with the latest read. Empty if it did nothing.
   std::string strategy_note() const;
   std::string status_without_write() const;

@@ -102,15 +102,6 @@ std::optional<NodeId> ReplicationLag::blocker_of(const WriteRecord& write) const
   return std::nullopt;
 }
 
-Text ReplicationLag::status_at_start() const {
-  const ReplicaSet::Settings defaults;
-  const bool has_ack_settings =
-      settings_.acks != defaults.acks || settings_.ack_timeout_ms != defaults.ack_timeout_ms;
-  if (has_ack_settings && settings_.mode != ReplicationMode::semi_synchronous)
-    return texts::ack_settings_unused;
-  return texts::begin;
-}
-
 std::string ReplicationLag::strategy_note() const {
   const NodeRead& read = protocol_.cluster().reads().back();
   if (chosen_node_ && chosen_node_ != read.node) return texts::read_rerouted;
@@ -130,7 +121,7 @@ std::string ReplicationLag::status_without_write() const {
   if (const NodeRead* latest = current_read(); latest && is_pending(*latest))
     return fill(texts::read_goes, {{"node", name(latest->node)}});
   if (read) return joined(strategy_note(), fill(texts::page_came, {{"node", name(read->node)}}));
-  return shows_visitors() ? texts::visitors_comment : status_at_start();
+  return shows_visitors() ? texts::visitors_comment : texts::begin;
 }
 
 std::string ReplicationLag::status_before_ack(const WriteRecord& own) const {

@@ -10,8 +10,7 @@ namespace {
 namespace texts = replication_lag_texts;
 using distributed::replication::NodeRead, distributed::replication::WriteRecord;
 using distributed::simulation::never;
-using tasks::Attempt, tasks::doomed, tasks::lost, tasks::miss, tasks::note, tasks::Status,
-    tasks::won;
+using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
 
 bool is_saved(const ReplicationLag& site) {
   const WriteRecord* own = site.set().last_own();
@@ -87,8 +86,9 @@ Status acknowledged_goal(const Attempt& attempt, const ReplicationLag& site) {
     // The leader's acknowledgment may still be in flight.
     return site.set().last_own()->confirmed ? Status{} : lost(texts::one_too_soon);
   }
-  if (attempt.count("leader-1,replica-*") < 2) return {};
-  return lost(texts::acknowledged_survived);
+  const int left = 2 - attempt.count("leader-1,replica-*");
+  if (left <= 0) return lost(texts::acknowledged_survived);
+  return site.live_copies(*site.set().last_own()) > 2 ? lost(texts::acknowledged_copied) : Status{};
 }
 
 // Whether the node has returned the comment, and whether it has since returned a page without it.
@@ -128,7 +128,7 @@ Status unsaved_goal(const Attempt& attempt, const ReplicationLag& site) {
   }
   // Every copy has to go down, a replica's among them, and then that replica has to come back.
   const int copies = site.live_copies(own) + (was_seen || can_be_seen ? 0 : 1);
-  if (copies + 1 > left) return doomed(copies > 2 ? texts::unsaved_copied : texts::unsaved_spent);
+  if (copies + 1 > left) return lost(copies > 2 ? texts::unsaved_copied : texts::unsaved_spent);
   if (!was_seen) return {};
   if (site.set().outcome(*site.set().answered_reads().back()).backwards)
     return miss(texts::unsaved_other, {{"node", shown_by}});

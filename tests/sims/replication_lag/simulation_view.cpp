@@ -35,8 +35,6 @@ TEST_CASE("Replication Lag's three things to try work in order", "[replication-l
 TEST_CASE("A new read strategy replays a stale read, and says what it did", "[replication-lag]") {
   namespace key = replication_lag_texts;
   play::Figure figure{"replication-lag"};
-  figure.change("acks=2");
-  CHECK(figure.said() == key::ack_settings_unused.view());
   figure.tap("write");
   figure.wait(0.5);
   figure.tap("read-2");
