@@ -55,13 +55,18 @@ ReadReplicasOptions initial_options() {
   return options;
 }
 
+double error_share(const Tally& tally) {
+  if (tally.failed == 0) return 0;
+  return static_cast<double>(tally.failed) / static_cast<double>(tally.failed + tally.answered());
+}
+
 std::vector<ReadReplicaLoad::Trial> try_routings(ReadReplicasOptions options, std::uint64_t seed) {
   std::vector<ReadReplicaLoad::Trial> trials;
   const auto measured = seconds(requests_per_trial / options.traffic.mean_rate);
   for (int routing = 0; routing < ReadReplicaLoad::routings; ++routing) {
     options.routing = static_cast<Routing>(routing);
     const Tally tally = try_out(options, Generator{seed}, measured / 8, measured);
-    trials.push_back({tally.mean_ms(), tally.latencies.quantile(0.99)});
+    trials.push_back({tally.mean_ms(), tally.latencies.quantile(0.99), error_share(tally)});
   }
   return trials;
 }
@@ -224,10 +229,7 @@ void ReadReplicaLoad::take_readings() {
   }
   if ((test_.elapsed() + reading_lead) % seconds(1) != 0) return;
   const Tally second = test_.database().tally();
-  const auto finished =
-      static_cast<double>(std::max<std::uint64_t>(1, second.failed + second.answered()));
-  recent_.second = {second.throughput(), static_cast<double>(second.failed) / finished,
-                    second.mean_ms()};
+  recent_.second = {second.throughput(), error_share(second), second.mean_ms()};
 }
 
 double ReadReplicaLoad::retry_rate() const {
@@ -309,18 +311,53 @@ double ReadReplicaLoad::accepted_writes() const {
   return load_of(options_, 0).writes / std::max(1.0, utilisation_law(options_, 0));
 }
 
+bool ReadReplicaLoad::routes_around_slow_replica() const {
+  const bool ignores_load = options_.routing == Routing::round_robin ||
+                            options_.routing == Routing::random ||
+                            options_.routing == Routing::sticky;
+  return has_slow_replica() && readers_of(options_) > 1 && !ignores_load;
+}
+
+// A policy that watches the queues gives each node reads roughly in proportion to its spare time.
+double ReadReplicaLoad::reads_at(std::uint32_t node) const {
+  const auto [even_reads, writes] = load_of(options_, node);
+  if (!routes_around_slow_replica() || writes >= service_rate) return even_reads;
+  const double speed = node == 1 ? slow_speed : 1;
+  const double spare = std::max(0.0, speed * service_rate - writes);
+  return even_reads * readers_of(options_) * spare / read_capacity(options_);
+}
+
+double ReadReplicaLoad::capacity() const {
+  const double usual = peak_rate(nodes() - 1);
+  if (!has_slow_replica()) return usual;
+  const double rate = options_.traffic.mean_rate;
+  if (!routes_around_slow_replica())
+    return rate / std::max(rate / usual, utilisation_law(options_, 1));
+  const double count = readers_of(options_);
+  const double pooled = usual * (count - 1 + slow_speed) / count;
+  // However few reads it gets, the slow replica must apply every write.
+  const double time_per_request = (1 - options_.read_share) / (slow_speed * service_rate);
+  return 1 / std::max(1 / pooled, time_per_request);
+}
+
+bool ReadReplicaLoad::has_uneven_load() const {
+  return bursts_ || options_.routing == Routing::sticky || routes_around_slow_replica();
+}
+
 ReadReplicaLoad::Demand ReadReplicaLoad::busiest_node() const {
   const auto demand = [this](Text heading, double writes, double reads, double speed) {
     return Demand{heading, writes, reads, reads > 0 ? retry_rate() / readers_of(options_) : 0,
                   speed * service_rate};
   };
-  const auto [reads, writes] = load_of(options_, 0);
-  const bool are_alike = options_.readers == Readers::all && accepted_writes() == writes;
+  const double reads = reads_at(0);
+  const double writes = load_of(options_, 0).writes;
+  const bool are_alike = options_.readers == Readers::all && accepted_writes() == writes && !slow_;
   const Demand leader =
       demand(are_alike ? texts::load_of_all : texts::load_of_leader, writes, reads, 1);
+  Text heading = options_.routing == Routing::sticky ? texts::load_of_average : texts::load_of_each;
+  if (slow_) heading = texts::load_of_slow;
   const Demand replica =
-      demand(slow_ ? texts::load_of_slow : texts::load_of_each, accepted_writes(),
-             load_of(options_, 1).reads, options_.first_replica_speed);
+      demand(heading, accepted_writes(), reads_at(1), options_.first_replica_speed);
   return options_.replicas > 0 && replica.utilization() > leader.utilization() ? replica : leader;
 }
 

@@ -58,6 +58,8 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
 
   /// The writes per second that the leader has time for. Only these reach the replicas.
   double accepted_writes() const;
+  /// The reads per second that the routing policy sends to a node.
+  double reads_at(std::uint32_t node) const;
   /// What a node is asked to do and what it can do, in requests per second.
   struct Demand {
     Text heading;  // names the node
@@ -91,6 +93,10 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   double peak_rate(int replicas) const;
   double speedup(int replicas) const { return peak_rate(replicas) / service_rate; }
   double limit() const;
+  /// Like peak_rate(), but allows for a slow replica and for how the reads are routed around it.
+  double capacity() const;
+  /// Whether the load varies so much, over time or between nodes, that errors can start below that.
+  bool has_uneven_load() const;
   std::string describe_limit() const;
   std::string describe_guess() const;
   std::string describe_node(std::uint32_t node) const;
@@ -100,6 +106,7 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   /// The latency in ms of each routing policy under the same load, in the order of Routing.
   struct Trial {
     double mean, p99;
+    double errors;  // the share of requests that failed
   };
   const std::vector<Trial>& trials() const { return trials_; }
   /// The same for the current settings without retries. Cached, because its chart asks every frame.
@@ -158,6 +165,7 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   void declare_moves();
   void apply_under_load();
   std::string status() const;
+  bool routes_around_slow_replica() const;
   /// Whether the measurements should match queueing theory, apart from noise.
   bool analytic_model_applies() const;
 

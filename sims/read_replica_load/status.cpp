@@ -48,7 +48,7 @@ std::string ReadReplicaLoad::status() const {
   // It's too early to judge the result.
   if (is_running && test_.measured() < distributed::simulation::seconds(2))
     return had_burst_ ? texts::spike_sent : texts::every_write;
-  if (rate > peak_rate(nodes() - 1)) return fill(texts::too_many, {{"rate", rate}});
+  if (rate > capacity()) return fill(texts::too_many, {{"rate", rate}});
   if (recent_.second && recent_.second->errors > 0) return texts::some_failed;
   for (std::uint32_t node = 0; node <= options_.replicas; ++node) {
     if (is_saturated(node)) return texts::queue_is_long;

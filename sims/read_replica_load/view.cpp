@@ -124,8 +124,8 @@ struct ReplicaScene {
     if (model.shares_queue(1))
       return draw_flow({source, replica_queues().top_middle()}, reads + retries, Color::read);
     for (std::uint32_t node = 0; node <= replicas; ++node) {
-      const double rate = load_of(options, node).reads;
-      if (rate <= 0) continue;
+      if (load_of(options, node).reads <= 0) continue;
+      const double rate = model.reads_at(node);
       // The leader's reads enter beside its writes.
       const Point end = Point{queue_of(node).top_middle()} + Point{node == 0 ? 1.1f * em : 0, -2};
       draw_flow(via_height(source, end, between(source, end, 0.35f).y),

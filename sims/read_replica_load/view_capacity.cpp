@@ -75,9 +75,8 @@ void draw_capacity(Board& board, const ReadReplicaLoad& model, const FooterPlan&
   draw_reading(texts::errors, second ? percent_text(errors, errors < 0.01 ? 1 : 0) : "–",
                errors >= 0.0005 ? Color::bad : Color::idle);
   const bool is_known = board.shows(Part::capacity) || (board.shows(Part::readers) && second);
-  const Text capacity = model.has_slow_replica() ? texts::rate_at_most : texts::rate_value;
-  draw_reading(texts::cluster_capacity,
-               is_known ? rate_text(capacity, model.peak_rate(model.nodes() - 1)) : "?");
+  const Text capacity = model.has_uneven_load() ? texts::rate_at_most : texts::rate_value;
+  draw_reading(texts::cluster_capacity, is_known ? rate_text(capacity, model.capacity()) : "?");
 }
 
 }  // namespace microsims::replica_scene

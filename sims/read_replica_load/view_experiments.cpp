@@ -16,6 +16,8 @@ namespace texts = read_replica_load_texts;
 
 namespace {
 
+constexpr double least_visible_share = 0.005;  // anything less rounds to 0%
+
 std::string measuring_progress(const ReadReplicaLoad& model) {
   const auto measured = model.test().measured() / 1'000'000;
   if (model.test().drains()) return texts::old_line_drains;
@@ -48,6 +50,7 @@ std::vector<ImVec2> throughput_after_spike(ReadReplicaLoad::Clients clients) {
 std::string routing_finding(const std::vector<ReadReplicaLoad::Trial>& trials) {
   const auto [best, worst] = std::minmax_element(
       trials.begin(), trials.end(), [](const auto& a, const auto& b) { return a.mean < b.mean; });
+  if (best->errors >= least_visible_share) return texts::routing_overloaded;
   const std::string low = latency_number(best->mean), high = latency_number(worst->mean);
   if (low == high) return fill(texts::routing_tie, {{"low", low}});
   std::vector<std::string> fastest;
@@ -87,15 +90,21 @@ void draw_scaling(const Canvas& canvas, const Box& box, const ReadReplicaLoad& m
 
 void draw_routings(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
   const auto& trials = model.routing_study();
+  const bool has_errors = std::any_of(trials.begin(), trials.end(), [](const auto& trial) {
+    return trial.errors >= least_visible_share;
+  });
   canvas.answer().lines = {routing_finding(trials), texts::routing_words};
   std::vector<Bar> bars;
   for (int routing = 0; routing < ReadReplicaLoad::routings; ++routing) {
-    const auto& [mean, p99] = trials[static_cast<std::size_t>(routing)];
+    const auto& [mean, p99, errors] = trials[static_cast<std::size_t>(routing)];
     Bar bar{.label = ReadReplicaLoad::routing_label(routing),
             .value = std::round(10 * mean) / 10,  // so that equal labels get equal bars
             .hue = canvas.theme().teal,
             .strong = routing == static_cast<int>(model.options().routing),
             .value_label = fill(texts::ms_value, {{"time", latency_number(mean)}})};
+    if (has_errors)
+      bar.value_label = fill(texts::latency_and_errors,
+                             {{"time", bar.value_label}, {"share", percent_text(errors, 0)}});
     bar.tip = fill(
         texts::trial_told,
         {{"routing", bar.label}, {"mean", latency_number(mean)}, {"most", latency_number(p99)}});

@@ -168,7 +168,8 @@ std::optional<double> ReadReplicaLoad::predicted_busy(int node) const {
   const bool all_written = node == 0 || utilisation_law(options_, 0) <= 1;
   // Saturated replicas throttle the writes.
   const bool held_back = options_.readers != Readers::leader && !throughput_law(options_);
-  if (!analytic_model_applies() || !all_written || held_back) return std::nullopt;
+  if (!analytic_model_applies() || !all_written || held_back || routes_around_slow_replica())
+    return std::nullopt;
   return std::min(1.0, utilisation_law(options_, static_cast<std::uint32_t>(node)));
 }
 

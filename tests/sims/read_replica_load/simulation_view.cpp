@@ -46,3 +46,20 @@ TEST_CASE("The experiments need no run of the learner's", "[read-replica-load]")
   play::set(model, "slow-replica", "true");
   CHECK(model.routing_study().front().mean > 10 * usual);
 }
+
+TEST_CASE("With a slow replica, the demand and the capacity predict the errors",
+          "[read-replica-load]") {
+  for (const char* routing : {"round-robin", "least-connections", "two-choices", "one-queue"}) {
+    for (const char* rate : {"3500", "7000", "9000"}) {
+      INFO(routing << " at " << rate);
+      ReadReplicaLoad model{1};
+      play::set(model, "slow-replica", "true");
+      play::set(model, "routing", routing);
+      play::set(model, "rate", rate);
+      play::press_and_wait(model, "measure", 3);
+      const bool has_errors = model.test().tally().failed > 0;
+      CHECK((model.busiest_node().utilization() > 1) == has_errors);
+      CHECK((model.options().traffic.mean_rate > model.capacity()) == has_errors);
+    }
+  }
+}
