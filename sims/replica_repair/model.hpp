@@ -144,6 +144,8 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   bool can_check(std::uint32_t index) const;
   std::string status() const;
   Text status_after_read(RowId row) const;
+  /// Names a crash that matters, and that the two functions below leave out. May be empty.
+  std::string other_outage() const;
   std::string status_while_up() const;
   std::string status_while_down(NodeId node) const;
 

@@ -63,6 +63,15 @@ std::string ReplicaRepair::status_while_up() const {
   return synced[static_cast<std::size_t>(mechanism_)];
 }
 
+std::string ReplicaRepair::other_outage() const {
+  if (replicas_up() == 0) return {};
+  for (const auto& hint : protocol_.hints()) {
+    if (!protocol_.up(hint.keeper)) return about_node(texts::stand_in_down, hint.keeper);
+  }
+  if (replicas_up() != 1 || !protocol_.hints().empty()) return {};
+  return about_node(texts::also_down, protocol_.up(2) ? 1 : 2);
+}
+
 Text ReplicaRepair::status_after_read(RowId row) const {
   std::size_t stale = 0;
   for (NodeId node = 0; node < replica_count; ++node)
@@ -78,7 +87,7 @@ std::string ReplicaRepair::status() const {
     return status_after_read(*read_row_);
   const auto down = first_replica_down();
   std::string replicas = down ? status_while_down(*down) : status_while_up();
-  if (newly_lost() == 0) return replicas;
+  if (newly_lost() == 0) return joined(replicas, other_outage());
   return joined(fill(texts::writes_lost, {{"count", newly_lost()}}), replicas);
 }
 
