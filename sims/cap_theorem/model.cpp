@@ -56,8 +56,14 @@ void CapTheorem::send(std::uint32_t client, bool writes) {
 void CapTheorem::request(const char* id, Text label, std::uint32_t client, bool writes) {
   const auto ask = [this, client, writes] { send(client, writes); };
   Control& button = controls_.button(id, label, writes ? MarkKind::write : MarkKind::read, ask);
-  button.when([this, client, writes] { return !full() && (!writes || can_withdraw(client)); },
-              [this] { return full() ? Text{full_run} : t::check_first; });
+  button.when(
+      [this, client, writes] {
+        return !full() && (writes ? can_withdraw(client) : !is_about_to_pause());
+      },
+      [this, writes]() -> Text {
+        if (full()) return full_run;
+        return writes ? t::check_first : t::wait_for_cash;
+      });
   button.place = ControlPlace::picture;
 }
 
@@ -111,6 +117,11 @@ void CapTheorem::declare() {
   declare_experiments();
 }
 
+bool CapTheorem::is_about_to_pause() const {
+  return pausing_request_ &&
+         protocol_.requests()[*pausing_request_].outcome == SiteRequest::waiting && moving();
+}
+
 bool CapTheorem::is_paused() const {
   const SiteRequest* last = last_request();
   if (!last || pausing_request_ != protocol_.requests().size() - 1 || is_cut()) return false;
@@ -135,7 +146,9 @@ void CapTheorem::declare_experiments() {
   controls_.explore(t::cp_reads);
   controls_.choice("cp-reads", t::cp_reads, reads_, needs).changed = changed;
   controls_.explore(t::otherwise);
-  controls_.choice("otherwise", t::otherwise, otherwise_, fallbacks).changed = changed;
+  Control& otherwise = controls_.choice("otherwise", t::otherwise, otherwise_, fallbacks);
+  otherwise.changed = changed;
+  otherwise.why_irrelevant = [this] { return choice_ == Choice::ap ? t::cp_only : Text{}; };
   controls_.explore(t::at_heal);
   controls_.choice("at-heal", t::at_heal, healing_, healings).changed = changed;
   controls_.explore(t::clients);

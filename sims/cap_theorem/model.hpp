@@ -157,6 +157,8 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   void set_network(distributed::replication::Cut cut, std::string headline);
   void set_up(NodeId node, bool up);
   bool is_last_up_at_site(NodeId node) const;
+  /// A read waits for the pause, because one that overlaps the withdrawal may return either balance.
+  bool is_about_to_pause() const;
   bool can_withdraw(std::uint32_t client) const;
   void begin_to_measure(News news);
   News news_of_rules() const;

@@ -1,5 +1,7 @@
 // The status line, and what the scene says about the meters, the replicas and the ATMs.
 
+#include <algorithm>
+
 #include "cap_theorem/model.hpp"
 #include "cap_theorem/texts.hpp"
 #include "stage/model/words.hpp"
@@ -176,7 +178,13 @@ std::string CapTheorem::result_of(const SiteRequest& request) const {
   }
   if (is_cut() && diverged() && available()) return t::two_values;
   if (request.writes) return result_of_withdrawal(request);
-  return fill(t::fresh_answer,
+  const auto& requests = protocol_.requests();
+  const bool has_raced =
+      std::any_of(requests.begin(), requests.end(), [&](const SiteRequest& write) {
+        return write.writes && write.outcome == SiteRequest::ok &&
+               write.version > request.version && write.ended > request.called;
+      });
+  return fill(has_raced ? t::concurrent_answer : t::fresh_answer,
               {{"client", client}, {"value", money(request.value)}, {"time", latency_of(request)}});
 }
 
@@ -184,10 +192,23 @@ std::string CapTheorem::status() const {
   if (const SiteRequest* last = last_active()) return result_of(*last);
   if (!outcome_.empty()) return outcome_;
   if (!protocol_.requests().empty() && news_.words == news_of_rules().words) return t::mode_changed;
+  std::vector<std::string> down;
   for (NodeId node = 0; node < TwoSites::nodes; ++node) {
-    if (!is_up(node)) return fill(t::node_is_down, {{"node", replica_name(node)}});
+    if (!is_up(node)) down.push_back(replica_name(node));
   }
-  return is_cut() ? t::network_is_cut : moving() ? t::comparing : t::one_account;
+  // Indexed by Cut.
+  constexpr Text partitions[] = {
+      {}, t::network_is_cut, t::network_is_one_way, t::network_is_partial};
+  const Text partition = partitions[static_cast<int>(protocol_.cut())];
+  if (!down.empty())
+    return joined(partition, fill(down.size() == 1 ? t::node_is_down : t::nodes_are_down,
+                                  {{"node", list_of(down)}}));
+  if (is_cut()) return partition;
+  if (moving()) return protocol_.value(0) == protocol_.value(1) ? t::told_whole : t::comparing;
+  if (protocol_.requests().empty())
+    return reads_then_writes() ? t::reads_come_first : t::one_account;
+  return joined(t::told_whole, fill(t::sites_hold, {{"a", money(protocol_.value(0))},
+                                                    {"b", money(protocol_.value(1))}}));
 }
 
 StatusLine CapTheorem::status_line() const {

@@ -249,6 +249,14 @@ struct BankScene {
     }
   }
 
+  // The connection that a partial partition spares.
+  void draw_spared_link() const {
+    constexpr NodeId spared = TwoSites::larger - 1;
+    if (sites.cut() != Cut::partial || !bank.is_up(spared)) return;
+    const Point start = Point{0.88f, 0.6f} * plan.replica_radius + token_of(spared).center();
+    draw_wire_segment(board, {start, {token_of(spared + 1).x, start.y}}, Color::good);
+  }
+
   void draw_meters() const {
     const std::vector<News> meters = board.shows(Part::books)   ? bank.books()
                                      : board.shows(Part::reads) ? bank.last_reads()
@@ -294,6 +302,7 @@ struct BankScene {
   void draw() const {
     draw_site_link();
     for (std::uint32_t site = 0; site < 2; ++site) draw_site(site);
+    draw_spared_link();
     draw_meters();
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }

@@ -208,10 +208,9 @@ void explain_partitions(const Canvas& canvas, const Box&, const CapTheorem& mode
     sites.advance_to(distributed::simulation::seconds(2));
     const SiteRequest& read = sites.requests().back();
     const bool is_fresh = read.outcome == SiteRequest::ok && !read.missed;
-    const Text result = read.outcome == SiteRequest::error     ? t::fate_error
-                        : read.outcome == SiteRequest::waiting ? t::fate_wait
-                        : is_fresh                             ? t::fate_fresh
-                                                               : t::fate_old_value;
+    Text result = is_fresh ? t::fate_fresh : t::fate_fallback;
+    if (read.outcome == SiteRequest::error) result = t::fate_error;
+    if (read.outcome == SiteRequest::waiting) result = t::fate_wait;
     answer.table.push_back(
         {{name}, {phrase({sites.reached(1)})}, {result, is_fresh ? Tone::good : Tone::bad}});
   }

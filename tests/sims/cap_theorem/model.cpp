@@ -255,7 +255,7 @@ TEST_CASE("The status line describes only the request that ended last", "[cap]")
 TEST_CASE("The news always describes the current network and mode", "[cap]") {
   const play::ShowKeys keys{*find_sim(sim.id)};
   int corners[3] = {};
-  play::fiddle<CapTheorem>(sim, 150, 15, [&](const CapTheorem& cap) {
+  play::fiddle<CapTheorem>(sim, 300, 15, [&](const CapTheorem& cap) {
     const auto& sites = cap.sites();
     const std::string& head = cap.news().head;
     INFO(head << ". " << cap.news().words);

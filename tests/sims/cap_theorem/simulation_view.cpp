@@ -24,10 +24,13 @@ TEST_CASE("CAP's three things to try work in order", "[cap]") {
   tap_each({"cut", "read-a", "read-b"});
   CHECK(figure.shows(key::not_available));
   figure.change("choice=ap");
-  tap_each({"cut", "write-a", "read-b"});
+  tap_each({"write-a", "read-b"});
   CHECK((figure.shows(key::old_value) && figure.shows(key::is_available)));
   tap_each({"write-b", "heal"});
   CHECK(figure.said() == fill(key::forgot, {{"amount", "$100"}}));
+  figure.change("choice=cp");
+  CHECK((figure.shows(key::is_consistent) && figure.shows(key::not_available)));
+  CHECK(figure.said().ends_with(fill(key::sites_hold, {{"a", "$400"}, {"b", "$400"}})));
 }
 
 TEST_CASE("A majority read that misses an AP write blames that write", "[cap]") {
@@ -71,4 +74,11 @@ TEST_CASE("The bank's claims match a count of the cash that was paid", "[cap]") 
       figure.play_at_random(seed, 12);
     }
   }
+}
+
+TEST_CASE("A quick read waits until the story's withdrawal has been paid", "[cap]") {
+  play::Figure figure{"cap-theorem", "?choice=ap"};
+  figure.use("write-a-and-pause,read-b");
+  figure.settle();
+  CHECK(figure.shows(cap_theorem_texts::old_value));
 }
