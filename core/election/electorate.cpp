@@ -207,6 +207,12 @@ void Electorate::write() {
   for (const NodeId node : raft_.leaders()) raft_.write(node);
 }
 
+void Electorate::write_to(NodeId node) {
+  if (!is_raft()) return;
+  wake();
+  raft_.write(node);
+}
+
 Electorate::Role Electorate::role(NodeId node) const {
   if (!up(node)) return Role::down;
   if (!is_raft()) {

@@ -104,6 +104,8 @@ class Electorate {
   /// A client sends a write to every node that believes that it leads. No effect in Bully, whose
   /// nodes have no log.
   void write();
+  /// A client sends a write to one node. No effect on the logs unless it acts as a Raft leader.
+  void write_to(NodeId node);
   /// Leaves the idle state, so that events are tracked again.
   void wake();
   /// Restarts a node's timeout so that it expires after exactly `delay`.
