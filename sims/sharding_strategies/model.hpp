@@ -215,6 +215,8 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   Milliseconds end_of_moves() const;
   std::string change_summary() const;
   std::string news() const;
+  bool has_remote_join(int side) const;
+  std::string join_news() const;
   std::string moving_news() const;
   void declare_moves();
   void start_over();

@@ -11,16 +11,22 @@ namespace microsims {
 using namespace distributed;
 namespace texts = sharding_strategies_texts;
 
+bool ShardingStrategies::has_remote_join(int side) const {
+  return asked_ && asked_->query.kind == QueryKind::join &&
+         !asked_->query.joins_by_itself(table(side).placement());
+}
+
+std::string ShardingStrategies::join_news() const {
+  if (has_remote_join(0) != has_remote_join(1)) return texts::join_differs;
+  if (!has_remote_join(0)) return texts::joins_by_itself;
+  return fill(texts::join_travels,
+              {{"share", percent_text(rows_travelling(static_cast<std::size_t>(shards())), 0)}});
+}
+
 std::string ShardingStrategies::news() const {
   if (change_failed_) return texts::directory_blocks;
   if (asked_ && asked_->failed()) return texts::directory_silent;
-  if (asked_ && asked_->query.kind == QueryKind::join) {
-    return asked_->query.joins_by_itself(table().placement())
-               ? texts::joins_by_itself
-               : fill(texts::join_travels,
-                      {{"share",
-                        percent_text(rows_travelling(static_cast<std::size_t>(shards())), 0)}});
-  }
+  if (asked_ && asked_->query.kind == QueryKind::join) return join_news();
   const auto strategy = static_cast<std::size_t>(scheme_.strategy);
   const Text By = texts::By[strategy], beside = texts::by[static_cast<std::size_t>(beside_)];
   if (asked_) {
@@ -36,6 +42,9 @@ std::string ShardingStrategies::news() const {
   const ShardedTable::Change& change = table().change();
   switch (change.kind) {
     case Kind::none:
+      // Fresh ranges are even, which hides where the next rows will go.
+      if (table().users().size() > rows_at_first_)
+        return joined(texts::laid_out_again, assess_key().words);
       return fill(
           texts::same_rows,
           {{"rows", table().users().size()}, {"shards", shards()}, {"by", texts::by[strategy]}});

@@ -287,15 +287,15 @@ bool ShardingStrategies::was_contacted(int shard, int side) const {
 }
 
 ShardingStrategies::Outcome ShardingStrategies::outcome(int side) const {
-  const Text failure = change_failed_                   ? texts::change_failed
-                       : lookup_failed()                ? texts::lookup_failed
-                       : design_tests()[0] == Tone::bad ? texts::join_is_remote
-                                                        : Text{};
-  if (side == 0 && !failure.empty()) return {failure, failure, Tone::bad};
+  const auto failure = [](Text words) { return Outcome{words, words, Tone::bad}; };
+  if (change_failed_ && side == 1) return {texts::needs_no_directory, "", Tone::good};
+  if (change_failed_) return failure(texts::change_failed);
+  if (lookup_failed() && side == 0) return failure(texts::lookup_failed);
+  if (has_remote_join(side) && !query_in_flight()) return failure(texts::join_is_remote);
   if (const auto hot = hot_spot(side))
     return {hot->label, is_skewed(table(side), hot->shard) ? texts::skewed_key : texts::hot_spot,
             Tone::bad};
-  if (change_failed_ || (!asked_ && table().change().kind == Kind::none)) return {};
+  if (!asked_ && table().change().kind == Kind::none) return {};
   const bool counts_shards = asked_ || table().change().kind == Kind::inserted;
   const NamedValues values = {{"part", counts_shards ? shards_contacted(side) : landed(side)},
                               {"whole", counts_shards ? shards() : table().users().size()}};

@@ -77,3 +77,17 @@ TEST_CASE("Sharding Strategies: the counts on screen match a tally of the rows",
     figure.play_at_random(seed, 20);
   }
 }
+
+TEST_CASE("Sharding Strategies: each side gets its own verdict", "[sharding-strategies]") {
+  for (const auto& [link, label, sentence] :
+       {std::tuple{"?beside=geographic&query=join&do=run-query@0&at=9", texts::join_is_remote,
+                   texts::join_differs},
+        {"?strategy=directory&do=directory-down=true@0,insert@0&at=0", texts::needs_no_directory,
+         texts::directory_blocks},
+        {"?strategy=range&do=insert@0,shard-key=signup@5&at=5", texts::key_signup,
+         texts::hot_highest_signup}}) {
+    const play::Figure figure{"sharding-strategies", link};
+    CHECK(figure.shows(label));
+    CHECK_THAT(figure.said(), play::HasSentence{sentence});
+  }
+}
