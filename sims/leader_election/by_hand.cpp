@@ -17,7 +17,9 @@ std::string writes_in(const raft_turns::Log& log, Text wording = texts::entry) {
 }
 
 void LeaderElection::declare_moves_by_hand() {
-  controls_.toggle("by-hand", texts::by_hand, is_by_hand_);
+  controls_.toggle("by-hand", texts::by_hand, is_by_hand_).why_irrelevant = [this] {
+    return is_raft() || is_by_hand_ ? Text{} : texts::no_log;
+  };
   const auto why_not = [this](Text reason) {
     return !is_by_hand_                 ? texts::not_by_hand
            : !by_hand_.cluster.leader() ? texts::no_leader_now

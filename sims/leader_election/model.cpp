@@ -70,9 +70,14 @@ Control& LeaderElection::action(const char* id, Text label, MarkKind kind,
 
 void LeaderElection::declare() {
   const auto start_over = [this] { begin(Situation::leader_leads); };
-  controls_.choice("algorithm", texts::algorithm, settings_.algorithm, algorithms).changed =
-      start_over;
-  controls_.slider("nodes", texts::nodes, settings_.nodes, {3, most_nodes, 1}).changed = [this] {
+  const auto why_irrelevant = [this] { return is_by_hand_ ? texts::ignored_by_hand : Text{}; };
+  Control& algorithm =
+      controls_.choice("algorithm", texts::algorithm, settings_.algorithm, algorithms);
+  algorithm.changed = start_over;
+  algorithm.why_irrelevant = why_irrelevant;
+  Control& size = controls_.slider("nodes", texts::nodes, settings_.nodes, {3, most_nodes, 1});
+  size.why_irrelevant = why_irrelevant;
+  size.changed = [this] {
     link_ = 1;
     begin(Situation::leader_leads);
   };
@@ -95,6 +100,27 @@ void LeaderElection::declare() {
                                         [this] { crash_with_staggered_timeouts(); });
   staggered.when([this] { return protocol_.leader().has_value(); }, texts::no_leader_now);
   staggered.place = ControlPlace::parameter;
+  declare_writes();
+}
+
+void LeaderElection::declare_writes() {
+  for (NodeId node = 0; node < most_nodes; ++node) {
+    const auto write = [this, node] {
+      begin_episode();
+      act([&] { protocol_.write_to(node); });
+    };
+    const auto has_rival = [this, node] {
+      const std::vector<NodeId> leaders = protocol_.leaders();
+      return is_raft() && !full() && leaders.size() > 1 &&
+             std::count(leaders.begin(), leaders.end(), node) > 0 &&
+             protocol_.raft().log(node).size() < request_limit / 4;
+    };
+    controls_
+        .button(write_control(node), fill(texts::write_to, {{"node", node + 1}}), MarkKind::write,
+                write)
+        .when(has_rival, texts::needs_rival)
+        .place = ControlPlace::picture;
+  }
 }
 
 void LeaderElection::declare_nodes() {
@@ -145,6 +171,7 @@ void LeaderElection::declare_experiments() {
       "pre-vote", texts::pre_votes, [this] { return settings_.pre_vote; },
       [this](bool on) { protocol_.set_pre_vote(settings_.pre_vote = on); });
   pre_votes.when(raft_only, texts::no_votes);
+  pre_votes.why_irrelevant = [this] { return is_by_hand_ ? texts::ignored_by_hand : Text{}; };
   Control& go_on = action("go-on", texts::let_it_run, MarkKind::act, &Electorate::wake);
   go_on.when([this] { return protocol_.rests(); }, texts::runs_already);
   controls_.explore(texts::section_experiment);

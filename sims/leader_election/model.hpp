@@ -125,6 +125,8 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   std::string link_words(int link) const;
   /// The id of the toggle that cuts a link: "cut-1-3".
   static std::string link_control(int link);
+  /// The id of the button that writes to one of several leaders.
+  static std::string write_control(NodeId node) { return phrase({"write-to-", node + 1}); }
   int chosen_link() const { return link_; }
 
   void state(Json& json) const override;
@@ -161,6 +163,7 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   void declare_nodes();
   void declare_experiments();
   void declare_links();
+  void declare_writes();
   void declare_moves_by_hand();
   /// Makes a move by hand, and records what it commits.
   void take_turn(Callback<void()> move);

@@ -4,6 +4,7 @@
 
 #include "leader_election/texts.hpp"
 #include "leader_election/view.hpp"
+#include "stage/draw/message_position.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims::election_scene {
@@ -121,8 +122,17 @@ struct ClusterPicture {
       // The cut mark already shows where such a message was lost.
       if (!message.is_in_flight() && !nodes.linked(from, to)) return {};
       // Envelopes keep clear of the words on the tokens.
-      return Flight{route(from, to).trimmed(1.8f * em, 1.8f * em),
-                    is_crowded || !message.is_in_flight() ? Text{} : style.label, style.color};
+      const Route path = route(from, to).trimmed(1.8f * em, 1.8f * em);
+      // Heartbeats and their replies are on the links all the time, and would take a tap that is meant to cut one.
+      const auto position = place_of(message, model.now());
+      if (position && message.is_in_flight() && style.label.empty()) {
+        draw_flying_envelope(board,
+                             path.at(board.canvas().reduced_motion() ? 0.5f : position->share), "",
+                             style.color);
+        return {};
+      }
+      return Flight{path, is_crowded || !message.is_in_flight() ? Text{} : style.label,
+                    style.color};
     });
   }
 
@@ -132,9 +142,17 @@ struct ClusterPicture {
     const auto add = [&](const Chip& chip) { at = right_of(draw_chip(board, at, chip)); };
     if (nodes.rests() && !nodes.leader() && model.is_electable()) {
       add({texts::let_it_run, {{"go-on", {}}}});
+    } else if (model.is_raft() && nodes.leaders().size() > 1) {
+      Text words = texts::write_to;
+      for (const NodeId leader : nodes.leaders()) {
+        add({fill(words, {{"node", leader + 1}}),
+             board.action_for({model.write_control(leader), {}}), Color::write});
+        words = board.pick(texts::write_to, texts::write_to_short);
+      }
     } else if (model.is_raft()) {
       add({texts::write, {{"write", {}}}, Color::write});
     }
+    at = inside(Box{0, 0, 2 * plan.axis - 2, em}, Side::above, 0.1f, Flush::end);
     if (!nodes.is_whole()) add({texts::heal_short, board.action_for({"heal", {}}), Color::good});
   }
 

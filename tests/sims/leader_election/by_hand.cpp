@@ -44,10 +44,13 @@ TEST_CASE("Leader Election: the things to try work in order", "[leader-election]
   CHECK_THAT(figure.said(), play::HasSentence{texts::bully_has_several});
 }
 
-TEST_CASE("Leader Election: a write to two leaders is explained, and its arrows are labeled",
+TEST_CASE("Leader Election: each of two leaders takes its own writes, and arrows show terms",
           "[leader-election]") {
   play::Figure figure{"leader-election", "?seed=1&do=two-sides@0&at=6"};
-  figure.tap("write");
+  figure.tap("write-to-2");
+  CHECK(figure.shows(fill(texts::entry, {{"write", 3}})));
+  CHECK_FALSE(figure.shows(fill(texts::entry, {{"write", 4}})));
+  figure.use("write");
   CHECK_THAT(figure.said(), play::HasSentence{texts::wrote_to_each});
   const LeaderElection& model = election_in(figure);
   const Message& last = model.record().messages().back();
@@ -96,4 +99,13 @@ TEST_CASE("Leader Election: each side of a partition has a leader only with Bull
     CHECK(leaders_after("algorithm=bully,cut-1-3=true,cut-2-3=true") == 2);
     CHECK(leaders_after("cut-1-2=true") == 3);
   }
+}
+
+TEST_CASE("Leader Election: the first leader that is cut off is replaced in one election",
+          "[leader-election]") {
+  play::Figure figure{"leader-election"};
+  cut_off_the_leader(figure);
+  figure.tap("write");
+  figure.settle();
+  CHECK(election_in(figure).nodes().elections().at(0).term == 2);
 }
