@@ -137,7 +137,7 @@ void GrowADatabase::declare_experiments() {
       controls_.choice("challenge", texts::challenge, challenge_, texts::challenges);
   challenge.changed = [this] { start_challenge(); };
   challenge.warning = [this] { return replacement_warning(); };
-  controls_.button("keep", texts::keep, MarkKind::read, [this] { saved_ = present_; })
+  controls_.button("keep", texts::keep, MarkKind::read, [this] { saved_ = comparable(); })
       .when([this] { return !measuring(); }, texts::measure_first);
   controls_.explore(texts::section_events);
   controls_.choice("event", texts::event, chosen_event_, texts::events);
@@ -268,6 +268,17 @@ GrowADatabase::Solution GrowADatabase::solution(const Setup& setup, const Gauges
           survives(Failure::region)};
 }
 
+GrowADatabase::Solution GrowADatabase::comparable() const {
+  if (!has_server_incident()) return present_;
+  return solution(setup_, distributed::growth::gauges(setup_, demand_, costs_));
+}
+
+bool GrowADatabase::has_lost_quorum() const {
+  std::uint32_t up = 0;
+  for (std::uint32_t server = 0; server <= setup_.replicas; ++server) up += database_.up(server);
+  return setup_.majority && up > 0 && 2 * up <= setup_.replicas + 1;
+}
+
 void GrowADatabase::apply(Remedy remedy, bool undo) {
   remedy_ = remedy;
   has_tried_remedy_ = true;
@@ -326,14 +337,17 @@ std::optional<distributed::growth::MachineLoad> GrowADatabase::load_after_crash(
 
 GrowADatabase::CpuDemand GrowADatabase::cpu_demand() const {
   if (const auto load = load_after_crash()) return {*load};
-  return {load_, event_ && event_ != Event::celebrity};
+  return {load_, has_server_incident()};
 }
 
 // The formula covers the first shard, and the others only while they are just like it.
 double GrowADatabase::server_load(std::uint32_t server) const {
+  const bool is_in_first_shard = server <= setup_.replicas;
+  const bool are_others_unaffected =
+      (!event_ || event_ == Event::machine) && demand_.hot_share == 0;
+  if (!is_in_first_shard && are_others_unaffected) return load_.busy();
   const CpuDemand cpu = cpu_demand();
-  const bool is_covered = server <= setup_.replicas || (!event_ && demand_.hot_share == 0);
-  return is_covered && !cpu.ignores_incident ? cpu.load.busy() : database_.busy(server);
+  return is_in_first_shard && !cpu.ignores_incident ? cpu.load.busy() : database_.busy(server);
 }
 
 GrowADatabase::LoadHistory GrowADatabase::load_history() const {

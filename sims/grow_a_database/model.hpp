@@ -85,6 +85,10 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   Queue queue() const;
   /// The latest measurement.
   const Solution& present() const { return present_; }
+  /// Whether an incident affects the servers. A hot key changes the demand instead.
+  bool has_server_incident() const { return event_ && event_ != Event::celebrity; }
+  /// The current design without such an incident, as the cheapest one is.
+  Solution comparable() const;
   /// The design that was saved for comparison, and the cheapest one expected to meet the targets.
   const std::optional<Solution>& kept() const { return saved_; }
   const std::optional<Solution>& cheapest() const { return cheapest_; }
@@ -170,6 +174,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   void apply_event();
   /// Whether the incident has left the first shard a server. Its last server is the last to fail.
   bool has_survivor() const { return database_.up(setup_.replicas); }
+  bool has_lost_quorum() const;
   void end_event();
   std::string event_words() const;
   std::string price_words() const;

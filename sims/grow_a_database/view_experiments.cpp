@@ -87,7 +87,7 @@ void explain_solutions(const Canvas& canvas, const Box&, const GrowADatabase& mo
     canvas.answer().lines = {texts::watch_change};
     return;
   }
-  const std::vector<Metric> columns[] = {model.comparison(model.present()),
+  const std::vector<Metric> columns[] = {model.comparison(model.comparable()),
                                          model.comparison(model.kept()),
                                          model.comparison(model.cheapest())};
   auto& [lines, table] = canvas.answer();
@@ -98,6 +98,7 @@ void explain_solutions(const Canvas& canvas, const Box&, const GrowADatabase& mo
   } else {
     lines.emplace_back(texts::cheapest_none);
   }
+  if (model.has_server_incident()) lines.emplace_back(texts::without_incident);
   table = {{{""}}};
   for (const Named& row : texts::solution_rows) table.push_back({{row.label}});
   table.push_back({{texts::row_targets}});

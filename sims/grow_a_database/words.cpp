@@ -173,6 +173,7 @@ std::string GrowADatabase::map_finding(const DesignMap& map) const {
 
 // The incident, and the writes that it lost.
 std::string GrowADatabase::event_words() const {
+  if (has_lost_quorum()) return texts::quorum_lost;
   if (needs_backup_ && has_survivor()) return texts::restored;
   if (lost_seconds_ < 1) return texts::happened[static_cast<int>(*event_)];
   return fill(event_ == Event::machine ? texts::machine_took_writes : texts::region_took_writes,
@@ -329,7 +330,7 @@ std::string GrowADatabase::describe_experiments() const {
   const auto say = [&](Text name, const std::optional<Solution>& solution) {
     if (solution) text += phrase({as_sentence(name), " ", spoken(comparison(solution)), " "});
   };
-  say(texts::solution_names[0], present_);
+  say(texts::solution_names[0], comparable());
   say(texts::solution_names[1], saved_);
   say(texts::solution_names[2], cheapest_);
   for (const std::string& claim : claims()) text += claim + " ";

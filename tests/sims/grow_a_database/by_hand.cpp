@@ -66,3 +66,14 @@ TEST_CASE("Grow a Database: the cost on screen is that of the servers that were 
     figure.play_at_random(seed, 10);
   }
 }
+
+TEST_CASE("Grow a Database: a lost quorum is named, and left out of a comparison of designs",
+          "[grow-a-database]") {
+  play::Figure figure{"grow-a-database"};
+  figure.use("add-replica,add-shards,happen,toggle-quorum");
+  figure.settle();
+  CHECK_THAT(figure.said(), play::HasSentence{texts::quorum_lost});
+  const auto& model = play::model_of<GrowADatabase>(figure.session());
+  CHECK(model.comparable().gauges.answered_share > 0.999);
+  CHECK(model.server_load(2) == model.load().busy());
+}
