@@ -107,7 +107,8 @@ class NodeEditorState : public EditorState {
     // What a search has set for its own run doesn't carry over to the next.
     workspace_->own_nodes.reset();
     const std::string settings = std::exchange(own_settings_, {});
-    if (session.sim().settings.effect_of(command.id) && !settings.empty()) {
+    const bool has_run = !settings.empty() || node_sim(session.model()).run_shown();
+    if (session.sim().settings.effect_of(command.id) && has_run) {
       adopt_program(node_sim(session.model()));
       start_over(session, session.initial().seed, settings, false);
     }

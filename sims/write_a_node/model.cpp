@@ -177,7 +177,8 @@ std::optional<Milliseconds> WriteANode::fails_at() const {
 }
 
 std::optional<Milliseconds> WriteANode::opens_at() const {
-  if (!fails_at() || !setup_.has_schedule() || example_ != Example::none) return fails_at();
+  if (!fails_at() || !setup_.has_schedule() || is_example_schedule(setup_.schedule))
+    return fails_at();
   return origin_ + Milliseconds{whole_ms(recorded_->explanation.cause_at)};
 }
 

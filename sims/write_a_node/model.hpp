@@ -68,7 +68,7 @@ class WriteANode : public ModelOf<WriteANode> {
   /// Whether it has been played up to its verdict.
   bool judged() const { return recorded_ && played_ >= recorded_->run.verdict.at; }
   std::optional<Milliseconds> fails_at() const;
-  /// Where a failed run opens: at the cause if the run has a schedule, and otherwise at the failure.
+  /// Where a failed run opens: at the cause if a search scheduled it, and otherwise at the failure.
   std::optional<Milliseconds> opens_at() const;
   /// Whether a fault of that kind affects the node right now.
   bool has_fault(workload::Fault::Kind kind, NodeId node) const;

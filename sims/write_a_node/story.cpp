@@ -2,6 +2,8 @@
 
 #include "write_a_node/story.hpp"
 
+#include <algorithm>
+
 #include "write_a_node/model.hpp"
 #include "write_a_node/verdict.hpp"
 
@@ -112,6 +114,11 @@ Status challenge_goal(const Attempt&, const WriteANode& model) {
 
 const ExampleRun& run_of(Example example) {
   return example_runs[static_cast<std::size_t>(example) - 1];
+}
+
+bool is_example_schedule(std::string_view schedule) {
+  return std::any_of(std::begin(example_runs), std::end(example_runs),
+                     [schedule](const ExampleRun& run) { return schedule == run.schedule; });
 }
 
 Example example_in(std::size_t step) {

@@ -38,4 +38,7 @@ Example example_in(std::size_t step);
 
 const tasks::Story& node_story();
 
+/// Whether a step of the story runs with this schedule.
+bool is_example_schedule(std::string_view schedule);
+
 }  // namespace microsims::write_a_node_sim

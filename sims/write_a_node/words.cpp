@@ -171,6 +171,8 @@ Headline WriteANode::headline() const {
       ended = &fault;
     }
   }
+  if (now() == opens_at())
+    return {phrase({texts::rewound, active.empty() ? "" : " · ", active}), Tone::bad};
   return active.empty() && ended ? Headline{fault_words(*ended, false)}
                                  : Headline{active, Tone::bad};
 }

@@ -165,6 +165,8 @@ TEST_CASE("The learner's own run completes a step if it ends like the example", 
                 example.program == Source::Kind::solution ? "&program=solution" : ""}));
     play::moves(*own, "run ...");
     REQUIRE(play::model_of<WriteANode>(*own).example() == Example::none);
+    CHECK(play::model_of<WriteANode>(*own).opens_at() ==
+          play::model_of<WriteANode>(*own).fails_at());
     CHECK(node_story()[index].goal({}, own->model()).kind == tasks::Status::Kind::won);
   }
 }
@@ -176,7 +178,7 @@ TEST_CASE("Write a Node: the things to try work in order, and keep the learner's
   play::moves(*session, "run ...");
   CHECK(model().run_shown()->verdict.passed());
   finish_search(*session);
-  CHECK(model().fails_at());
+  CHECK(model().headline().words.starts_with(texts::rewound.view()));
   CHECK(model().setup().operations == 12);
   CHECK_FALSE(model().setup().restart);
   CHECK(model().status_line().words.ends_with(
