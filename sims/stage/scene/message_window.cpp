@@ -46,10 +46,10 @@ struct MessageRanking {
            previous->sent >= last_move_by(moves, message.sent);
   }
 
-  // The id of the routine message's type that this one answers, or empty.
-  std::string_view routine_request_of(const Message& reply) const {
+  // The id of the type of the message that this one answers, or empty.
+  std::string_view request_type_of(const Message& reply) const {
     for (const auto& [other, rank, is_held] : recent()) {
-      if (rank == Rank::routine && other->ended == reply.sent && other->from == reply.to &&
+      if (other->kind < kinds.size() && other->ended == reply.sent && other->from == reply.to &&
           other->to == reply.from)
         return kinds[other->kind].id;
     }
@@ -59,7 +59,7 @@ struct MessageRanking {
   Rank rank_of(const Message& message) const {
     if (message.kind >= kinds.size() || message.fate == Delivery::dropped) return Rank::notable;
     const MessageKind& kind = kinds[message.kind];
-    const std::string_view exchange = is_heartbeat(kind) ? kind.id : routine_request_of(message);
+    const std::string_view exchange = is_heartbeat(kind) ? kind.id : request_type_of(message);
     // A keep-alive and its reply can carry news, such as a grant, which the model then labels.
     if (exchange == "keep-alive" && arrow_label_of(session, message).empty()) return Rank::routine;
     if (exchange == "heartbeat" && kind.color != MarkKind::lost) {
@@ -97,19 +97,20 @@ Microseconds typical_latency(const std::vector<const Message*>& messages) {
 std::size_t count_to_show(const std::vector<const Message*>& latest,
                           const std::vector<const Mark*>& moves, Microseconds latency,
                           std::size_t limit) {
+  const std::size_t too_few = limit / 6;  // to make sense without what led up to them
   std::size_t since_move = 0;
   std::size_t since_pause = 0;
   for (std::size_t count = 1; count <= std::min(2 * limit, latest.size()); ++count) {
     const Microseconds sent = latest[count - 1]->sent;
     const bool fits = count <= limit;
     if (count == latest.size() || last_move_by(moves, sent) > latest[count]->sent) {
-      if (fits || since_move == 0) since_move = count;
+      if (fits || since_move <= too_few) since_move = count;
     } else if (fits && sent - latest[count]->sent > 2 * latency) {
       since_pause = count;
     }
   }
   const std::size_t count = std::max(since_move, since_pause);
-  return count > 0 ? count : limit;
+  return count > too_few ? count : std::min(limit, latest.size());
 }
 
 // How far the window must reach for this message. It doesn't look far ahead for a slow one.

@@ -170,6 +170,18 @@ void draw_lanes(const Canvas& canvas, const Session& session, const SpaceTime& v
   }
 }
 
+std::vector<MessageStyle> styles_in_use(const std::vector<MessageStyle>& styles,
+                                        const std::vector<MessageLine>& lines) {
+  std::vector<MessageStyle> used;
+  for (const MessageStyle& style : styles) {
+    const auto has_style = [&](const MessageLine& line) {
+      return &style_of(styles, *line.message) == &style;
+    };
+    if (std::any_of(lines.begin(), lines.end(), has_style)) used.push_back(style);
+  }
+  return used;
+}
+
 }  // namespace
 
 void draw_space_time(Canvas& canvas, const Session& session, const Box& box) {
@@ -184,7 +196,7 @@ void draw_space_time(Canvas& canvas, const Session& session, const Box& box) {
   if (view.lanes.empty()) return;
   const auto styles = message_styles(canvas.theme(), session.model(), timeline.record());
   std::vector<MessageLine> lines = message_lines(view, timeline.now());
-  const bool unfolds = draw_message_legend(canvas, view.legend, styles);
+  const bool unfolds = draw_message_legend(canvas, view.legend, styles_in_use(styles, lines));
   for (MessageLine& line : lines) line.is_folded &= !unfolds;
   draw_time_axis(canvas, timeline.record(), view);
   draw_learner_moves(canvas, session, view);

@@ -97,7 +97,9 @@ class PlotLabeler {
     for (const ImVec2 point : ink_) cost += box.contains(point);
     if (cost > 0) cost += penalty;
     for (const ImVec2 tip : tips_) cost += 12 * box.inset_by(-4).contains(tip);
-    for (const int lane : view_.lanes) cost += 4 * box.contains({box.x, *view_.y(lane)});
+    // A label that touches a lane seems to be about that node.
+    const Box padded = box.inset_by(view_.lane_spacing() > 40 ? -7.f : 0.f);
+    for (const int lane : view_.lanes) cost += 4 * padded.contains({box.x, *view_.y(lane)});
     if (cost < best.cost) best = {box, cost};
   }
 
@@ -134,7 +136,8 @@ void label_events(PlotLabeler& labeler, const Canvas& canvas, const Session& ses
                   const SpaceTime& view) {
   const Record& record = session.model().record();
   for (auto mark = record.marks().rbegin(); mark != record.marks().rend(); ++mark) {
-    if (mark->at < view.window.from) break;
+    // An event just before the window's first move belongs to an exchange that isn't shown.
+    if (mark->at < view.window.from || (mark->command && mark->at == view.window.from)) break;
     const auto y = view.y(mark->lane);
     const Text name = moment_name(session.sim(), *mark);
     if (!y || name.empty()) continue;
