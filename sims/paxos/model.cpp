@@ -30,7 +30,10 @@ void Paxos::declare() {
     controls_
         .button(node == proposer_a ? "propose-a" : "propose-b",
                 node == proposer_a ? texts::propose_a : texts::propose_b, MarkKind::write,
-                [this, node] { act([this, node] { protocol_.propose(node); }); })
+                [this, node] {
+                  seat_.has_backed_off = false;
+                  act([this, node] { protocol_.propose(node); });
+                })
         .when([this, node] { return protocol_.up(node); }, texts::proposer_is_down);
   }
   controls_.button("duel", texts::duel, [this] {
@@ -70,6 +73,7 @@ void Paxos::declare_moves_by_hand() {
         act([&] {
           if (!protocol_.waiting(from, to)) protocol_.propose_by_hand(from);
           protocol_.deliver(from, to);
+          seat_.has_backed_off = false;
           seat_.undelivered[from] = waiting_requests(from);
         });
       };
@@ -177,6 +181,8 @@ void Paxos::record_event(const protocol::Event& event) {
   } else {
     if (attempt.fate == Attempt::Fate::open) attempt.fate = Attempt::Fate::rejected;
     ++seat_.rejections;
+    seat_.has_backed_off |=
+        seat_.is_duel && protocol_.options.max_backoff > 0 && protocol_.chosen().empty();
     const bool gave_up = protocol_.proposer(event.node).phase == Phase::idle;
     note(MarkKind::lost, "rejected", gave_up ? texts::mark_gave_up : texts::mark_rejected);
     if (++seat_.rejections_in_a_row == livelock_rejections && is_livelocked()) {

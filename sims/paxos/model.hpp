@@ -55,6 +55,7 @@ struct Seat {
   int ballots = 0, rejections = 0;
   int rejections_in_a_row = 0;  // since an acceptor last accepted anything
   bool is_duel = false;
+  bool has_backed_off = false;       // in a duel, since the learner last proposed
   bool was_ann_on_majority = false;  // two acceptors held Ann at once, in any ballots
   protocol::AcceptorSet erased = 0;
   std::array<protocol::AcceptorSet, 2> undelivered{};  // by proposer, as of its last delivery

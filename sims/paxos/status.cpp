@@ -45,6 +45,10 @@ std::string Paxos::finding() const {
     if (!blocked.empty()) return blocked;
     return holders_of(ann) + holders_of(ben) > 0 ? texts::news_not_chosen : texts::news_no_majority;
   }
+  const NamedValues winner = {{"value", value_name(chosen.front())}};
+  if (seat_.erased != 0 && holders_of(chosen.front()) < 2)
+    return joined(fill(texts::news_erased, winner), blocked);
+  if (seat_.has_backed_off) return joined(fill(texts::news_backed_off, winner), blocked);
   const Attempt& last = seat_.attempts.back();
   const bool was_adopted = last.has_adopted && last.fate == Attempt::Fate::chosen;
   return joined(fill(was_adopted ? texts::news_adopted : texts::news_chosen,

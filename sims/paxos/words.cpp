@@ -20,10 +20,16 @@ std::string Paxos::name(NodeId node) {
 
 const Message* Paxos::rejection_of(NodeId proposer) const {
   if (protocol_.proposer(proposer).phase != Phase::preparing) return nullptr;
+  protocol::Ballot previous = 0;
+  for (const Attempt& attempt : seat_.attempts) {
+    if (attempt.proposer == proposer && attempt.ballot != protocol_.proposer(proposer).ballot)
+      previous = attempt.ballot;
+  }
   for (auto each = record_.messages().rbegin(); each != record_.messages().rend(); ++each) {
     if (each->to != static_cast<int>(proposer) || each->fate != Delivery::arrived) continue;
     const protocol::Message* reply = contents_of(*each);
-    return reply && reply->kind == protocol::Message::Kind::reject ? &*each : nullptr;
+    const bool is_rejection = reply && reply->kind == protocol::Message::Kind::reject;
+    return is_rejection && reply->ballot == previous ? &*each : nullptr;
   }
   return nullptr;
 }

@@ -37,6 +37,20 @@ TEST_CASE("Paxos: the three things to try work in order", "[paxos]") {
   figure.change("backoff=true");
   figure.settle();
   CHECK(play::figure(figure.session().model(), "valuesChosen") == 1);
+  CHECK_THAT(figure.said(), play::HasSentence(paxos_texts::news_backed_off));
+}
+
+TEST_CASE("Paxos: the status line follows an erased disk and a new ballot", "[paxos]") {
+  play::Figure figure{"paxos"};
+  for (const char* moves : {"deliver-a1,deliver-a2", "deliver-b2", "deliver-a2", "prepare-a"}) {
+    figure.use(moves);
+    figure.settle();
+  }
+  CHECK_THAT(figure.said(), play::HasSentence(paxos_texts::news_waiting));
+  figure.use("propose-a");
+  figure.settle();
+  figure.use("erase-1,erase-2");
+  CHECK_THAT(figure.said(), play::HasSentence(paxos_texts::news_erased));
 }
 
 TEST_CASE("Paxos: Messages shows every ballot and value, even on a phone", "[paxos]") {
