@@ -187,11 +187,8 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
 
   std::string describe() const override;
 
-  /// Pauses while only Shard 1 has been sent the commit, except in the first transfer.
-  std::string_view moment() const override {
-    if (!up(coordinator) || !node(coordinator).notified_one || mark_count("done") == 0) return "";
-    return aborts_alone_ ? "half-told-again" : "half-told";
-  }
+  /// Pauses while only Shard 1 has been sent the commit, in a few transfers after the first.
+  std::string_view moment() const override;
 
   StatusLine status_line() const override;
   double time_scale() const override;
@@ -250,6 +247,7 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
   std::string owners_of(const std::vector<NodeId>& shards) const;
   std::string outcome() const;
   Text progress() const;
+  Text advice() const;
   void declare_moves_by_hand();
   void expire_timers();
   /// Cooperative termination. Returns whether a running shard could settle the outcome.

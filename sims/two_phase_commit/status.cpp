@@ -8,6 +8,22 @@
 
 namespace microsims::two_phase_commit_sim {
 
+namespace {
+
+// Playback pauses only once for each id, so each transfer needs its own.
+std::string_view pause_in_transfer(int transaction) {
+  constexpr std::string_view ids[] = {"",           "", "half-told", "half-told-3", "half-told-4",
+                                      "half-told-5"};
+  return static_cast<std::size_t>(transaction) < std::size(ids) ? ids[transaction] : "";
+}
+
+}  // namespace
+
+std::string_view TwoPhaseCommit::moment() const {
+  if (!up(coordinator) || !node(coordinator).notified_one) return "";
+  return pause_in_transfer(node(coordinator).transaction);
+}
+
 std::string TwoPhaseCommit::owners_of(const std::vector<NodeId>& shards) const {
   std::vector<std::string> owners;
   for (const NodeId shard : shards) owners.emplace_back(owner(shard));
@@ -142,10 +158,19 @@ Text TwoPhaseCommit::progress() const {
   return self.has_blocked ? texts::repeats_commit : texts::tells_commit;
 }
 
+Text TwoPhaseCommit::advice() const {
+  if (is_by_hand()) return {};
+  if (!up(coordinator) && !shards_in(Phase::blocked).empty()) return texts::advise_restart;
+  const bool will_pause =
+      !refuses_ && !pause_in_transfer(node(coordinator).transaction + 1).empty();
+  if (will_pause && all_up() && all_shards_in(Phase::committed)) return texts::advise_transfer;
+  return {};
+}
+
 StatusLine TwoPhaseCommit::status_line() const {
   if (!moment().empty()) return {.news = texts::decided, .control = node_control_id(coordinator)};
   if (moving()) return {.news = progress()};
-  StatusLine status{.news = outcome(), .control = "begin"};
+  StatusLine status{.news = outcome(), .words = advice(), .control = "begin"};
   Text obstacle{};
   for (NodeId id = size(); id-- > 0;) {
     if (up(id)) continue;

@@ -36,6 +36,20 @@ TEST_CASE("Two-phase commit: the three things to try work in order", "[two-phase
   CHECK_THAT(figure.said(), play::HasSentence(key::asking_paid));
 }
 
+TEST_CASE("Two-phase commit: each pause that the status line announces is a new one",
+          "[two-phase-commit]") {
+  two_phase_commit_sim::TwoPhaseCommit bank{1};
+  std::set<std::string_view> pauses;
+  play::press_and_wait(bank, "begin", play::long_enough);
+  while (bank.status_line().words == two_phase_commit_texts::advise_transfer.view()) {
+    play::press_and_wait(bank, "begin", 2.5);
+    REQUIRE_FALSE(bank.moment().empty());
+    REQUIRE(pauses.insert(bank.moment()).second);
+    bank.advance(play::long_enough);
+  }
+  CHECK(pauses.size() > 1);
+}
+
 TEST_CASE("Two-phase commit: Messages names each move at one instant", "[two-phase-commit]") {
   play::Figure figure{"two-phase-commit"};
   figure.use("begin");
