@@ -63,11 +63,13 @@ std::string CoordinationService::arrow_label(const Message& message) const {
                              texts::label_release,
                              texts::token_is,
                              texts::expired_stamp,
-                             texts::total_with_token,
+                             texts::arrow_write,
                              texts::verdict_rejected};
   const Purpose purpose = purpose_of(message.number);
   if (labels[purpose.kind].empty()) return {};
-  return fill(labels[purpose.kind], {{"token", purpose.token}, {"total", total(purpose.token)}});
+  return fill(labels[purpose.kind], {{"letter", letters[grant_of(purpose.token).worker].label},
+                                     {"token", purpose.token},
+                                     {"total", total(purpose.token)}});
 }
 
 }  // namespace microsims

@@ -101,19 +101,22 @@ StatusLine CoordinationService::status_line() const {
   }
   const char* const next = can_take(chosen()) ? "take-lock" : "";
   if (is_writing()) return {.news = texts::total_on_its_way};
-  if (std::string news = describe_last_write(); !news.empty())
-    return {.news = std::move(news), .control = next};
+  const bool is_done = is_by_hand_ && has_written(0) && has_written(1) && has_written(2);
+  const Text ending = is_done ? texts::all_written : Text{};
+  if (const std::string news = describe_last_write(); !news.empty())
+    return {.news = joined(news, ending), .control = next};
   if (!protocol_.servers().leader() && !moving())
-    return {.news = texts::leader_down, .control = next};
+    return {.news = joined(texts::leader_down, ending), .control = next};
   for (NodeId server = 0; server < protocol_.options().servers; ++server) {
     if (!protocol_.servers().up(server))
-      return {.news = fill(texts::server_down, {{"server", server + 1}}), .control = next};
+      return {.news = joined(fill(texts::server_down, {{"server", server + 1}}), ending),
+              .control = next};
   }
   if (moving()) return {.news = texts::on_its_way};
   if (lost_updates() > 0)
-    return {.news = fill(texts::still_missing, {{"count", lost_updates()}}), .control = next};
-  if (is_by_hand_ && has_written(0) && has_written(1) && has_written(2))
-    return {.news = texts::all_written, .control = next};
+    return {.news = joined(fill(texts::still_missing, {{"count", lost_updates()}}), ending),
+            .control = next};
+  if (is_done) return {.news = texts::all_written, .control = next};
   return {.news = is_fencing_ ? texts::store_checks : texts::only_with_lock, .control = next};
 }
 
