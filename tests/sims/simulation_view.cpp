@@ -16,8 +16,7 @@ namespace {
 std::map<std::string, std::string> setting_values(const Session& session) {
   std::map<std::string, std::string> values;
   for (const Control& control : session.model().controls().all()) {
-    if (session.sim().settings.effect_of(control.id) && control.is_enabled())
-      values[control.id] = text_of(control.value());
+    if (session.sim().settings.effect_of(control.id)) values[control.id] = text_of(control.value());
   }
   return values;
 }

@@ -276,7 +276,7 @@ int draw_bar_chart(const Canvas& canvas, const Box& box, const BarChart& chart) 
 
 void draw_bar_rows(const Canvas& canvas, const Box& box, const std::vector<Bar>& bars) {
   const Theme& theme = canvas.theme();
-  constexpr float max_row_height = 36, gap = 8;
+  constexpr float max_row_height = 72, gap = 8;
   const float pitch = std::min(box.height / static_cast<float>(bars.size()), max_row_height);
   float labels_width = 0, values_width = 0;
   double max_value = 1e-9;
