@@ -45,6 +45,7 @@ export async function sims() {
       },
       state: () => JSON.parse(engine.state()),
       describe: () => `${engine.describe()} ${engine.explored()}`,
+      page: () => JSON.parse(engine.page()),
       controls: () => JSON.parse(engine.controls()),
     };
   };

@@ -69,7 +69,10 @@ function watch(sim, seconds) {
 function assertInSight(sim, control) {
   const controls = sim.controls();
   const [{ place } = {}, experiments] = [control, 'explore'].map((name) => controls.find(({ id }) => id === name));
-  assert.ok(place !== 'explore' || experiments.value, `${control} is in Experiments, which is closed`);
+  if (place !== 'explore' || experiments.value) return;
+  // Some have moved to Settings or into the scene, and keep their released place only for links.
+  const { settings, unlisted } = sim.page();
+  assert.ok(control in settings || unlisted.includes(control), `${control} is in Experiments, which is closed`);
 }
 
 /** Does everything with one seed, and returns the result of each finding. */
