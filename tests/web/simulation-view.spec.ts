@@ -1,6 +1,7 @@
 // What all Simulation views share: one run, and one place for each control.
 
 import { expect, test } from '@playwright/test';
+import splitBrain from '../../sims/split_brain_scenario/texts.json';
 import stage from '../../sims/stage/texts.json';
 import texts from '../../web/controls/texts.json';
 import {
@@ -80,4 +81,13 @@ test('Messages leaves the timeline alone, and an experiment replaces the words a
   await openTab(page, 'experiments');
   await expect(page.locator('#sentence')).toHaveText((await page.locator('.picker option:checked').textContent())!);
   await expect(page.locator('.tries')).toBeHidden();
+});
+
+test("a figure's timeline drops the results of a run that has been replaced", async ({ page }) => {
+  await openSim(page, '?paused=1', '/sims/split-brain-scenario/main.html');
+  for (const id of ['partition', 'heal']) await pressAndAdvance(page, id, 60);
+  const conflict = page.locator('.timeline').getByText(splitBrain.moment_conflict, { exact: true });
+  await expect(conflict).toBeVisible();
+  await chooseBy(page, 'mouse', 'promotion', 'majority');
+  await expect(conflict).toBeHidden();
 });

@@ -67,6 +67,17 @@ void write_pane(Json& json, const Session& session, Pane pane) {
   if (is_shown) write_answer(json, answer_of(session, pane));
 }
 
+// The marks since the model last started over by itself. Earlier results belong to other settings.
+std::span<const Mark> current_marks(const Record& record) {
+  const std::span<const Mark> marks = record.marks();
+  if (record.last_hidden_message() == 0) return marks;
+  const Message* first = record.find(record.last_hidden_message() + 1);
+  for (std::size_t i = marks.size(); i-- > 0;) {
+    if (marks[i].command && (!first || marks[i].at <= first->sent)) return marks.subspan(i);
+  }
+  return marks;
+}
+
 // Writes the candidates for the timeline's marks. The page picks those whose labels fit.
 void write_marks(Json& json, const Session& session) {
   const Timeline& timeline = session.timeline();
@@ -84,7 +95,7 @@ void write_marks(Json& json, const Session& session) {
   constexpr int max_candidates = 60;
   const Milliseconds min_gap = (timeline.end().at - timeline.beginning().at) / max_candidates;
   Milliseconds earliest = timeline.beginning().at;
-  for (const Mark& mark : timeline.record().marks()) {
+  for (const Mark& mark : current_marks(timeline.record())) {
     if (mark.at < earliest || mark.at > timeline.end().at || mark.command != shows_commands)
       continue;
     const auto moment = std::find_if(moments.begin(), moments.end(),
