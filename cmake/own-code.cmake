@@ -15,6 +15,10 @@ else()
     $<$<BOOL:${MICROSIMS_WARNINGS_AS_ERRORS}>:-Werror>
     # A fused multiply-add rounds once instead of twice: results would differ between machines.
     -ffp-contract=off)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
+    # It reports every copy of an optional variant that can hold a string.
+    target_compile_options(own-code INTERFACE -Wno-maybe-uninitialized)
+  endif()
 endif()
 if(MINGW)
   add_link_options(-static)  # so that the tests run without the compiler's DLLs on the PATH
