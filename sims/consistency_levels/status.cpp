@@ -41,7 +41,8 @@ std::string ConsistencyLevels::describe_miss(const StoreCall& read) const {
   if (!post || live_.is(rung("linearizable"))) return {};
   const StoreCall* reply = feed(client_of(read)).known[1];
   const bool sees_only_reply = read.key == 0 && read.write == 0 && reply && reply->write != 0;
-  if (sees_only_reply && anomaly_of(read) == Anomaly::stale && has_blind_reply(*this))
+  if (sees_only_reply && anomaly_of(read) == Anomaly::stale && has_blind_reply(*this) &&
+      live_.is(rung("causal")))
     return t::missed_no_cause;
   // Indexed by Anomaly.
   constexpr Text sentences[] = {"", t::missed, t::missed_seen, t::missed_cause, t::missed_other};

@@ -69,6 +69,11 @@ TEST_CASE("Consistency Levels: a reply to an unread post is said not to depend o
   CHECK_THAT(figure.said(), HasSentence(texts::deliver_cue));
   make_moves(figure, {"deliver-2-3", "reload-2", "read-c-3"});
   CHECK_THAT(figure.said(), HasSentence(texts::missed_no_cause));
+
+  // Once another read has violated causal consistency, that sentence would contradict the scoreboard.
+  change_and_settle(figure, "level=eventual");
+  make_moves(figure, {"reload-1", "read-b-1", "reload-2", "read-c-2"});
+  CHECK_THAT(figure.said(), HasSentence(texts::missed_other));
 }
 
 TEST_CASE("Consistency Levels: only Eventual answers Ann's reload across a partition",
