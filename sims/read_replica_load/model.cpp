@@ -294,7 +294,7 @@ bool ReadReplicaLoad::troubled_by(Trouble trouble) const {
   std::uint32_t longest = 0;
   for (std::uint32_t node = 0; node <= options_.replicas; ++node)
     longest = std::max(longest, queue(node).all());
-  if (trouble == Trouble::storm && longest < queue_limit / 10) return false;
+  if (trouble == Trouble::storm && (!retries_ || longest < queue_limit / 10)) return false;
   if (test_.elapsed() >= seconds(1)) return true;
   // For a second after a change, trouble() still describes the previous settings.
   const Tally tally = test_.tally();

@@ -33,7 +33,10 @@ std::string ReadReplicaLoad::status() const {
   const bool is_running = test_.under_load();
   const double rate = options_.traffic.mean_rate, writes = rate * (1 - options_.read_share);
   if (test_.drains()) return texts::old_line_drains;
-  if (troubled_by(Trouble::storm)) return is_running ? texts::storm : texts::storm_at_end;
+  if (troubled_by(Trouble::storm)) {
+    if (!is_running) return texts::storm_at_end;
+    return is_lagging() ? joined(texts::storm, texts::throttled) : texts::storm;
+  }
   const bool is_refusing = troubled_by(Trouble::refusing);
   if (is_refusing && writes >= service_rate) {
     const std::string words = fill(texts::writes_fill, {{"writes", number_text(writes, 0)}});
@@ -57,7 +60,8 @@ std::string ReadReplicaLoad::status() const {
 }
 
 StatusLine ReadReplicaLoad::status_line() const {
-  return {.news = status(), .control = test_.under_load() ? "rate" : "measure"};
+  // With a single id, playback never slows the load down for a passing status.
+  return {.news = status(), .control = test_.under_load() ? "rate" : "measure", .id = "load"};
 }
 
 }  // namespace microsims

@@ -36,6 +36,9 @@ TEST_CASE("After a spike, the status line says that retries are off", "[read-rep
   figure.tap("burst");
   figure.wait(3);
   CHECK(figure.shows(key::stamp_storm));
+  figure.change("retries=false");
+  figure.wait(0.25);
+  CHECK_FALSE(figure.shows(key::stamp_storm));
 }
 
 TEST_CASE("The experiments need no run of the learner's", "[read-replica-load]") {
