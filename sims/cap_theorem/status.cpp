@@ -189,7 +189,15 @@ std::string CapTheorem::result_of(const SiteRequest& request) const {
 }
 
 std::string CapTheorem::status() const {
-  if (const SiteRequest* last = last_active()) return result_of(*last);
+  if (const SiteRequest* last = last_active()) {
+    bool has_just_healed = false;
+    for (const Mark& mark : record_.marks()) {
+      if (mark.command) has_just_healed = mark.id == "heal";
+    }
+    if (has_just_healed && last->outcome == SiteRequest::ok)
+      return joined(t::healed_in_time, result_of(*last));
+    return result_of(*last);
+  }
   if (!outcome_.empty()) return outcome_;
   if (!protocol_.requests().empty() && news_.words == news_of_rules().words) return t::mode_changed;
   std::vector<std::string> down;
