@@ -138,8 +138,12 @@ struct ShardingScene {
     const bool has_unit = board.fits(fill(texts::shard_rows, {{"rows", table.users().size()}}),
                                      stacks.pitch() - 0.3f * em);
     const Strategy strategy = model.table(side).scheme().strategy;
-    const bool has_keys =
+    bool has_keys =
         is_compared && (strategy == Strategy::range || strategy == Strategy::geographic);
+    // A range's start misleads without the next one's, so all are labeled or none.
+    for (int shard = 1; has_keys && strategy == Strategy::range && shard <= model.shards(); ++shard)
+      has_keys =
+          board.fits(model.contents(shard, side, true), stacks.pitch() - 3, {.is_bold = false});
     for (int shard = 1; shard <= model.shown_shards(); ++shard) {
       const std::string number = phrase({model.display_number(shard)});
       const std::string count = has_unit ? fill(texts::shard_rows, {{"rows", rows[shard]}})
