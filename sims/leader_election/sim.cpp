@@ -148,7 +148,6 @@ const Sim leader_election = sim_of<LeaderElection, election_scene::SceneView>(
      .questions = questions,
      .tasks = leader_election_story,
      .moments = moments,
-     .default_seed = 6,  // with seed 1, cutting off the leader splits the vote twice
      .has_board = true,
      .shows = show(election_scene::Layout::with_logs),
      .things_to_try = things_to_try});

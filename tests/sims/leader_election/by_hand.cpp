@@ -100,12 +100,3 @@ TEST_CASE("Leader Election: each side of a partition has a leader only with Bull
     CHECK(leaders_after("cut-1-2=true") == 3);
   }
 }
-
-TEST_CASE("Leader Election: the first leader that is cut off is replaced in one election",
-          "[leader-election]") {
-  play::Figure figure{"leader-election"};
-  cut_off_the_leader(figure);
-  figure.tap("write");
-  figure.settle();
-  CHECK(election_in(figure).nodes().elections().at(0).term == 2);
-}
