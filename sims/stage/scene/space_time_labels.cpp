@@ -113,8 +113,10 @@ class PlotLabeler {
     // Four steps to a lane, starting in the middle of the line.
     const int steps = 4 * std::max(1, static_cast<int>(rise / view_.lane_spacing() + 0.5f));
     for (int step = 0; step < steps; ++step) {
-      const ImVec2 at =
-          line.at(static_cast<float>((step + steps / 2) % steps) / static_cast<float>(steps));
+      const float share =
+          static_cast<float>((step + steps / 2) % steps) / static_cast<float>(steps);
+      // A label farther along would suggest that the message got that far.
+      const ImVec2 at = line.at(share * line.progress);
       consider(best, {at.x + aside, at.y}, width, 30);
       consider(best, {at.x - aside, at.y}, width, 30);
       consider(best, at, width, 0);
