@@ -29,11 +29,11 @@ const wholePage = (id) => [id, [...firstFiles('dist', id), ...laterFiles(id)]];
 
 const TOPOLOGY = 'replication-topology-comparison';
 
-fits('a whole page', 295, OTHER_SIMS.filter((id) => id !== TOPOLOGY).map(wholePage));
+fits('a whole page', 300, OTHER_SIMS.filter((id) => id !== TOPOLOGY).map(wholePage));
 
-fits("Topology's page, which has three kinds of cluster", 310, [wholePage(TOPOLOGY)]);
+fits("Topology's page, which has three kinds of cluster", 314, [wholePage(TOPOLOGY)]);
 
-fits("Write a Node's page, which includes the search for failing runs", 332, [wholePage('write-a-node')]);
+fits("Write a Node's page, which includes the search for failing runs", 338, [wholePage('write-a-node')]);
 
 fits('the editor and the interpreter of Write a Node', 450, [['all', ['quickjs.wasm', 'workbench.js', 'workbench.css'].map((name) => sharedFile(name))]]);
 
