@@ -1,7 +1,7 @@
 // How the page shows each state of a task, at the three sizes that it is designed for.
 
 import { expect, test, type Page } from '@playwright/test';
-import { advance, button, LAG, openPlain, openRecap, openStory, openTask, SIMS, storyAction, switchTo, takeTurn } from './sim';
+import { advance, button, LAG, openPlain, openRecap, openStory, openTask, settle, SIMS, storyAction, switchTo, takeTurn } from './sim';
 import { fill, plain } from '../sentence.mjs';
 import locks from '../../sims/coordination_service/texts.json';
 import quorum from '../../sims/quorum_calculator/texts.json';
@@ -95,6 +95,7 @@ for (const [name, viewport] of Object.entries(SIZES)) {
       await page.keyboard.press('Escape');
       const reason = (await page.locator('.reason').textContent())!;
       await play(page, 'lock-b');
+      await settle(page);
       await expect(page.locator('.verdict')).toHaveText(texts.story_was_lost);
       await expect(page.locator('.reason')).toHaveText(reason);
       await expect(page.locator('.card .key:visible')).toBeInViewport({ ratio: 1 });

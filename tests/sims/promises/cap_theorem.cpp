@@ -21,8 +21,8 @@ std::string broken(const CapTheorem& sim) {
   if (cp && !alone && !sim.consistent()) return "answers of majorities contradict each other";
   const std::string news = sim.status_line().news;
   bool written[2] = {}, refused = false, has_fresh_read = false;
-  for (std::size_t i = sites.first_measured(); i < sites.requests().size(); ++i) {
-    const auto& request = sites.requests()[i];
+  // Not just the measured ones: a request may have been in flight when the network changed.
+  for (const auto& request : sites.requests()) {
     const bool asked = sites.both(request.value).newer == 0;
     written[request.client] |= request.writes && asked;
     refused |= request.outcome == distributed::replication::SiteRequest::error;
