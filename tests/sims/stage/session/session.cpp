@@ -200,7 +200,7 @@ TEST_CASE("The first screen has the first or the specified controls, or an autho
     return ids;
   };
   CHECK(first_screen("", "", "") == "lanes send send-far reset ");
-  CHECK(first_screen("send", "", "") == "send ");
+  CHECK(first_screen("send", "", "") == "send reset ");
   CHECK(first_screen("send", "lanes,reset", "") == "lanes reset ");
   CHECK(first_screen("send", "lanes,reset", "first") == "send ");
   CHECK(first_screen("send", "", "send-far,express,explore,pause") == "send-far express ");
