@@ -13,7 +13,8 @@ test('the drawing region of every sim ends where its controls begin', async ({ p
     await page.setViewportSize({ width: 700, height: metadata.canvasHeight });
     await openSim(page, '', `/sims/${id}/main.html`);
     const { y, height } = (await page.locator('.stage').boundingBox())!;
-    expect.soft(Math.abs(y + height - drawHeight), `${id}: drawHeight should be ${Math.round(y + height)}`).toBeLessThan(24);
+    const difference = Math.round(y + height - drawHeight);
+    expect.soft(Math.abs(difference), `${id}: add ${difference} to drawHeight in about.json`).toBeLessThan(24);
   }
 });
 
