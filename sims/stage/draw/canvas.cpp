@@ -232,7 +232,6 @@ void Canvas::text(ImVec2 at, std::string_view text, const TextStyle& style) cons
   }
   if (style.align != Align::left) at.x -= style.align == Align::center ? width / 2 : width;
   at.y -= height / 2;
-  if (fonts_->glyph_cache) fonts_->glyph_cache->draw(*font(style.size), text);
   const ImU32 color = style.color ? style.color : theme_->text;
   draw_list().AddText(font(style.size), height, at, color, text.data(), text.data() + text.size());
   if (explains_terms_) annotate_terms(text, {at.x, at.y, width, height}, style.size);

@@ -28,11 +28,6 @@ ImVec2 atlas_point(int x, int y) {
   return {static_cast<float>(x) / Atlas::width, static_cast<float>(y)};
 }
 
-// Converts a texture coordinate to texels (atlas pixels), given the atlas's size along that axis.
-int to_texels(float coordinate, int length) {
-  return static_cast<int>(std::lround(coordinate * static_cast<float>(length)));
-}
-
 }  // namespace
 
 GlyphSource fallback_glyph_source = nullptr;
@@ -55,7 +50,7 @@ ImFont& GlyphCache::new_face(Weight weight, float line_height) {
   font->Ascent = std::floor(typeface_.ascender * scale + 1);
   font->Descent = -std::floor(typeface_.descender * scale + 1);
   faces_.push_back(
-      {static_cast<std::size_t>(weight), {scale * static_cast<float>(oversampling_), scale}, {}});
+      {static_cast<std::size_t>(weight), {scale * static_cast<float>(oversampling_), scale}});
   return *font;
 }
 
@@ -65,8 +60,7 @@ ImFont& GlyphCache::sized_face(Weight weight, float size, float least) {
   const float line_height = std::max(std::round(size * per_pixel), std::ceil(least * per_pixel));
   for (std::size_t i = 0; i < faces_.size(); ++i) {
     ImFont& font = *atlas_.Fonts[static_cast<int>(i)];
-    if (faces_[i].is_rasterized.empty() && faces_[i].weight == static_cast<std::size_t>(weight) &&
-        font.FontSize == line_height) {
+    if (faces_[i].weight == static_cast<std::size_t>(weight) && font.FontSize == line_height) {
       return font;
     }
   }
@@ -78,29 +72,9 @@ float GlyphCache::size_of(const ImFont& font) const {
          pixel_ratio_;
 }
 
-ImFont* GlyphCache::add_face(Weight weight, float size, Atlas& packer) {
+ImFont* GlyphCache::add_face(Weight weight, float size) {
   const float height = typeface_.ascender + typeface_.descender;
-  ImFont* font =
-      &new_face(weight, std::floor(size * pixel_ratio_ * height / typeface_.units_per_em));
-  Face& face = faces_.back();
-  face.is_rasterized.resize(typeface_.glyphs.size());
-  const float scale = face.placement.scale_y, oversampling = static_cast<float>(oversampling_);
-  for (const Glyph& glyph_entry : typeface_.glyphs) {
-    const Coverage bounds = glyph_bounds(glyph_entry.outlines[face.weight], face.placement);
-    const int width = bounds.width + oversampling_ - 1;
-    const Atlas::Place place = packer.place(width, bounds.height);
-    const ImVec2 from = atlas_point(place.x, place.y),
-                 to = atlas_point(place.x + width, place.y + bounds.height);
-    // box_filter() shifts an oversampled glyph right by a quarter of a device pixel, so undo that.
-    const float left =
-        static_cast<float>(bounds.left) / oversampling - (oversampling_ == 2 ? 0.25f : 0);
-    const float top = font->Ascent + static_cast<float>(bounds.top);
-    font->AddGlyph(nullptr, glyph_entry.character, left, top,
-                   left + static_cast<float>(width) / oversampling,
-                   top + static_cast<float>(bounds.height), from.x, from.y, to.x, to.y,
-                   glyph_entry.advances[face.weight] * scale);
-  }
-  return font;
+  return &new_face(weight, std::floor(size * pixel_ratio_ * height / typeface_.units_per_em));
 }
 
 GlyphCache::Face& GlyphCache::face_of(const ImFont& font) {
@@ -115,29 +89,6 @@ void GlyphCache::ensure_glyphs(ImFont& font, std::string_view text) {
     at += character < 0x80 ? 1 : ImTextCharFromUtf8(&character, at, end);
     if (character >= ' ' && !font.FindGlyphNoFallback(static_cast<ImWchar>(character))) {
       add_glyph(font, static_cast<char16_t>(character));
-    }
-  }
-}
-
-void GlyphCache::draw(const ImFont& font, std::string_view text) {
-  Face& face = face_of(font);
-  for (const char *at = text.data(), *const end = at + text.size(); at < end;) {
-    unsigned character = 0;
-    at += ImTextCharFromUtf8(&character, at, end);
-    const ImFontGlyph* glyph = font.FindGlyph(static_cast<ImWchar>(character));
-    const auto glyph_index = static_cast<std::size_t>(glyph - font.Glyphs.Data);
-    // Skip glyphs that aren't in the typeface: the tab, which ImGui adds and which has no outline,
-    // and those from add_glyph(), which are already rasterized.
-    if (glyph_index >= face.is_rasterized.size() || face.is_rasterized[glyph_index]) continue;
-    face.is_rasterized[glyph_index] = 1;
-    ++rasterized_count_;
-    Coverage coverage =
-        rasterize(typeface_.glyphs[glyph_index].outlines[face.weight], face.placement);
-    if (oversampling_ == 2) box_filter(coverage);
-    unsigned char* row = atlas_.TexPixelsAlpha8 + to_texels(glyph->U0, atlas_.TexWidth) +
-                         to_texels(glyph->V0, atlas_.TexHeight) * atlas_.TexWidth;
-    for (int y = 0; y < coverage.height; ++y, row += atlas_.TexWidth) {
-      std::copy_n(coverage.pixels.begin() + y * coverage.width, coverage.width, row);
     }
   }
 }
@@ -186,13 +137,6 @@ class AtlasPainter {
   // Converts every v coordinate from pixels to a fraction of the atlas height, which is now known.
   void finish(Fonts& faces) {
     const float scale = fonts_.TexUvScale.y;
-    for (ImFont* font : fonts_.Fonts) {
-      for (ImFontGlyph& glyph : font->Glyphs) {
-        glyph.V0 *= scale;
-        glyph.V1 *= scale;
-      }
-      font->BuildLookupTable();
-    }
     for (Disc& disc : faces.discs) {
       disc.from.y *= scale;
       disc.to.y *= scale;
@@ -217,16 +161,16 @@ Fonts load_fonts(ImFontAtlas& atlas, float pixel_ratio) {
   Fonts fonts;
   fonts.scale = 1 / pixel_ratio;
   fonts.glyph_cache = std::make_shared<GlyphCache>(atlas, pixel_ratio);
-  fonts.body = fonts.glyph_cache->add_face(Weight::regular, 16, packer);
-  fonts.small = fonts.glyph_cache->add_face(Weight::regular, 13, packer);
-  fonts.small_strong = fonts.glyph_cache->add_face(Weight::semibold, 13, packer);
+  fonts.body = fonts.glyph_cache->add_face(Weight::regular, 16);
+  fonts.small = fonts.glyph_cache->add_face(Weight::regular, 13);
+  fonts.small_strong = fonts.glyph_cache->add_face(Weight::semibold, 13);
   // Sizes are rounded down to whole lines of pixels, which would turn an even 14 into about 13.
-  fonts.medium = fonts.glyph_cache->add_face(Weight::regular, 14.1f, packer);
-  fonts.medium_strong = fonts.glyph_cache->add_face(Weight::semibold, 14.1f, packer);
-  fonts.strong = fonts.glyph_cache->add_face(Weight::semibold, 16, packer);
-  fonts.large = fonts.glyph_cache->add_face(Weight::semibold, 20, packer);
-  fonts.title = fonts.glyph_cache->add_face(Weight::semibold, 24, packer);
-  fonts.display = fonts.glyph_cache->add_face(Weight::semibold, 32, packer);
+  fonts.medium = fonts.glyph_cache->add_face(Weight::regular, 14.1f);
+  fonts.medium_strong = fonts.glyph_cache->add_face(Weight::semibold, 14.1f);
+  fonts.strong = fonts.glyph_cache->add_face(Weight::semibold, 16);
+  fonts.large = fonts.glyph_cache->add_face(Weight::semibold, 20);
+  fonts.title = fonts.glyph_cache->add_face(Weight::semibold, 24);
+  fonts.display = fonts.glyph_cache->add_face(Weight::semibold, 32);
   const Atlas::Place lines = packer.place(max_line_width + 2, max_line_width + 1);
   std::array<Atlas::Place, disc_radii.size()> discs;
   for (std::size_t i = 0; i < discs.size(); ++i) {

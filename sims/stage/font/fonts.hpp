@@ -24,29 +24,25 @@ using GlyphSource = float (*)(unsigned character, float em, bool bold, std::uint
 /// missing character is drawn as a box one em wide.
 extern GlyphSource fallback_glyph_source;
 
-/// The glyph cache for all faces, where a face is the font at one size and weight. Every glyph gets
-/// its atlas space up front but is rasterized on first use, because most pages use only a third of
-/// the glyphs.
+/// The glyph cache for all faces, where a face is the font at one size and weight. A face has no
+/// glyphs until ensure_glyphs() adds them, because a page uses few of them.
 class GlyphCache {
  public:
-  /// Starts an empty cache. The atlas texture must be created later, after the last add_face().
+  /// Starts an empty cache. The atlas texture must be created before the first glyph.
   GlyphCache(ImFontAtlas& atlas, float pixel_ratio);
 
-  /// Allocates atlas space for each glyph of a face. `size` is the em size in CSS pixels.
-  ImFont* add_face(Weight weight, float size, Atlas& packer);
+  /// `size` is the em size in CSS pixels.
+  ImFont* add_face(Weight weight, float size);
 
   /// A face of about `size` CSS pixels, and no less than `least`, for text that is scaled with a board.
-  /// It is made on first use, and has no glyphs until ensure_glyphs() adds them.
+  /// It is made on first use.
   ImFont& sized_face(Weight weight, float size, float least);
   /// A face's em size in CSS pixels.
   float size_of(const ImFont& font) const;
   std::size_t face_count() const { return faces_.size(); }
 
-  /// Adds any characters in `text` that the font lacks. Call this before measuring the text.
+  /// Adds any characters in `text` that the face lacks. Call this before measuring or drawing.
   void ensure_glyphs(ImFont& font, std::string_view text);
-
-  /// Rasterizes any glyphs in `text` that aren't in the atlas yet.
-  void draw(const ImFont& font, std::string_view text);
 
   /// The number of glyphs rasterized so far.
   int drawn() const { return rasterized_count_; }
@@ -55,9 +51,8 @@ class GlyphCache {
   struct Face {
     std::size_t weight;  // a Weight, as an index
     GlyphPlacement placement;
-    std::vector<std::uint8_t> is_rasterized;  // indexed by glyph
-    Atlas::Place next{};                      // where add_glyph() puts this face's next glyph
-    int shelf_height = 0;                     // the height of the atlas shelf that `next` is on
+    Atlas::Place next{};   // where add_glyph() puts this face's next glyph
+    int shelf_height = 0;  // the height of the atlas shelf that `next` is on
   };
 
   ImFont& new_face(Weight weight, float line_height);
@@ -72,7 +67,7 @@ class GlyphCache {
   float pixel_ratio_;
   int oversampling_;  // atlas pixels per device pixel, horizontally: 1 or 2
   int rasterized_count_ = 0;
-  // The number of atlas rows allocated and in use. Both are 0 until a missing glyph is added.
+  // The number of atlas rows allocated and in use. Both are 0 until a glyph is added.
   int allocated_rows_ = 0, used_rows_ = 0;
 };
 

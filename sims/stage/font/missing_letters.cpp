@@ -1,4 +1,4 @@
-// Adds glyphs when they are first used: those that the font lacks, and all those of a sized face.
+// Adds glyphs when they are first used, from the typeface or, if it lacks them, from elsewhere.
 
 #include <imgui_internal.h>
 

@@ -6,6 +6,8 @@
 #include <catch2/catch_approx.hpp>
 #include <catch2/catch_test_macros.hpp>
 
+#include "stage/font/font_data.hpp"
+
 namespace microsims {
 namespace {
 
@@ -20,6 +22,18 @@ struct Texel {
     return atlas.TexPixelsAlpha8[static_cast<int>(y()) * atlas.TexWidth + static_cast<int>(x())];
   }
 };
+
+Fonts load_every_glyph(ImFontAtlas& atlas, float pixel_ratio) {
+  Fonts fonts = load_fonts(atlas, pixel_ratio);
+  const Typeface typeface = read_typeface(inter);
+  for (ImFont* font : atlas.Fonts) {
+    for (const Glyph& glyph : typeface.glyphs) {
+      char letter[5];
+      fonts.glyph_cache->ensure_glyphs(*font, ImTextCharToUtf8(letter, glyph.character));
+    }
+  }
+  return fonts;
+}
 
 TEST_CASE("A face is as high as its em and the pixel ratio ask for, in whole pixels", "[fonts]") {
   ImFontAtlas atlas;
@@ -37,27 +51,14 @@ TEST_CASE("A face is as high as its em and the pixel ratio ask for, in whole pix
 
 TEST_CASE("A letter advances by its fraction of a pixel", "[fonts]") {
   ImFontAtlas atlas;
-  const Fonts fonts = load_fonts(atlas, 1);
+  const Fonts fonts = load_every_glyph(atlas, 1);
   CHECK(fonts.body->GetCharAdvance('M') == Catch::Approx(2504 / 8.f * 19 / 426));
   CHECK(fonts.title->GetCharAdvance('M') == Catch::Approx(2552 / 8.f * 29 / 426));
 }
 
-TEST_CASE("Until a face is provided with a character, that is a question mark", "[fonts]") {
-  ImFontAtlas atlas;
-  const Fonts fonts = load_fonts(atlas, 1);
-  for (const ImFont* font : {fonts.small, fonts.body, fonts.strong, fonts.title}) {
-    const ImFontGlyph* question_mark = font->FindGlyphNoFallback('?');
-    REQUIRE(question_mark);
-    CHECK(font->FindGlyph(0x4e00) == question_mark);
-    CHECK(font->FindGlyph(0xe9) == question_mark);
-    CHECK(font->FindGlyph('!') != question_mark);
-    CHECK(font->GetCharAdvance(0x4e00) == question_mark->AdvanceX);
-  }
-}
-
 TEST_CASE("Letters stand on the baseline, and blanks are not drawn", "[fonts]") {
   ImFontAtlas atlas;
-  const Fonts fonts = load_fonts(atlas, 2);
+  const Fonts fonts = load_every_glyph(atlas, 2);
   CHECK(fonts.body->FindGlyph('H')->Y1 == fonts.body->Ascent);
   CHECK(fonts.body->FindGlyph('H')->Y0 == fonts.body->Ascent - 23);  // 256 units high
   CHECK(fonts.body->FindGlyph('p')->Y1 > fonts.body->Ascent);
@@ -68,7 +69,7 @@ TEST_CASE("Letters stand on the baseline, and blanks are not drawn", "[fonts]") 
 TEST_CASE("Where pixels are large, letters are kept twice as wide as they are drawn", "[fonts]") {
   ImFontAtlas atlas;
   for (const float ratio : {1.f, 2.f}) {
-    const ImFontGlyph& glyph = *load_fonts(atlas, ratio).body->FindGlyph('H');
+    const ImFontGlyph& glyph = *load_every_glyph(atlas, ratio).body->FindGlyph('H');
     const float kept = (glyph.U1 - glyph.U0) * static_cast<float>(atlas.TexWidth);
     CHECK(kept == Catch::Approx((glyph.X1 - glyph.X0) * (ratio == 1 ? 2 : 1)));
   }
@@ -76,18 +77,18 @@ TEST_CASE("Where pixels are large, letters are kept twice as wide as they are dr
 
 TEST_CASE("No two letters touch in the atlas, and each has its ink", "[fonts]") {
   ImFontAtlas atlas;
-  const Fonts fonts = load_fonts(atlas, 1);
-  std::vector<int> owners(static_cast<std::size_t>(atlas.TexWidth * (atlas.TexHeight + 1)));
+  load_every_glyph(atlas, 1);
+  std::vector<int> owners;
   int owner = 0;
   for (const ImFont* font : atlas.Fonts) {
     for (const ImFontGlyph& glyph : font->Glyphs) {
       if (!glyph.Visible) continue;
       ++owner;
-      char letter[5];
-      fonts.glyph_cache->draw(*font, ImTextCharToUtf8(letter, glyph.Codepoint));
       const Texel from{atlas, glyph.U0, glyph.V0}, to{atlas, glyph.U1, glyph.V1};
       const int left = static_cast<int>(from.x() + 0.5f), top = static_cast<int>(from.y() + 0.5f);
       const int right = static_cast<int>(to.x() + 0.5f), bottom = static_cast<int>(to.y() + 0.5f);
+      owners.resize(
+          std::max(owners.size(), static_cast<std::size_t>(atlas.TexWidth) * (bottom + 1)));
       int ink = 0, shared = 0;
       // With the empty pixel to the right and below.
       for (int y = top; y <= bottom; ++y) {
@@ -105,27 +106,18 @@ TEST_CASE("No two letters touch in the atlas, and each has its ink", "[fonts]") 
   }
 }
 
-TEST_CASE("A letter has its picture from when it is first printed, once", "[fonts]") {
+TEST_CASE("A glyph is rasterized once, when a face first needs it", "[fonts]") {
   ImFontAtlas atlas;
   const Fonts fonts = load_fonts(atlas, 2);
-  const auto ink = [&](const ImFont* font, char letter) {
-    const ImFontGlyph& glyph = *font->FindGlyph(static_cast<ImWchar>(letter));
-    int sum = 0;
-    for (float v = glyph.V0 + atlas.TexUvScale.y / 2; v < glyph.V1; v += atlas.TexUvScale.y) {
-      for (float u = glyph.U0 + atlas.TexUvScale.x / 2; u < glyph.U1; u += atlas.TexUvScale.x) {
-        sum += Texel{atlas, u, v}.color();
-      }
-    }
-    return sum;
-  };
-  fonts.glyph_cache->draw(*fonts.body, "Anna");
+  CHECK(fonts.glyph_cache->drawn() == 0);
+  fonts.glyph_cache->ensure_glyphs(*fonts.body, "Anna");
   CHECK(fonts.glyph_cache->drawn() == 3);
-  CHECK(ink(fonts.body, 'A') > 0);
-  CHECK(ink(fonts.title, 'A') == 0);
-  CHECK(ink(fonts.body, 'B') == 0);
-  fonts.glyph_cache->draw(*fonts.body, "An \xe4\xb8\x80");
-  CHECK(fonts.glyph_cache->drawn() == 5);  // the blank, and the question mark for what is not there
-  CHECK(ink(fonts.body, '?') > 0);
+  CHECK(fonts.body->FindGlyphNoFallback('A'));
+  CHECK_FALSE(fonts.title->FindGlyphNoFallback('A'));
+  CHECK_FALSE(fonts.body->FindGlyphNoFallback('B'));
+  fonts.glyph_cache->ensure_glyphs(*fonts.body, "An \xe4\xb8\x80");
+  CHECK(fonts.glyph_cache->drawn() ==
+        5);  // the space, and a box for the character that Inter lacks
 }
 
 TEST_CASE("Fills, discs and the middle of lines are white", "[fonts]") {

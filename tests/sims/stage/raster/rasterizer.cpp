@@ -118,8 +118,8 @@ TEST_CASE("Triangles that share a side leave no pixel out and draw none twice", 
 TEST_CASE("A letter that begins between two pixels of the screen is as its picture",
           "[rasterizer]") {
   Sheet sheet{2};
-  const ImFont& font = *sheet.context.fonts().body;
-  sheet.context.fonts().glyph_cache->draw(font, "H");
+  ImFont& font = *sheet.context.fonts().body;
+  sheet.context.fonts().glyph_cache->ensure_glyphs(font, "H");
   sheet.draw([&](ImDrawList& draw_list) {
     draw_list.AddText(&font, font.FontSize / 2, {10, 20}, black, "H");
   });
@@ -183,8 +183,11 @@ TEST_CASE("A picture brought up to date is the picture drawn anew", "[rasterizer
       }
     };
     Sheet fresh{1.5f};
-    kept.draw(draw);
-    fresh.draw(draw);
+    for (Sheet* sheet : {&kept, &fresh}) {
+      const Fonts& fonts = sheet->context.fonts();
+      fonts.glyph_cache->ensure_glyphs(*fonts.body, "Node");
+      sheet->draw(draw);
+    }
     REQUIRE(kept.rasterizer.picture().pixels == fresh.rasterizer.picture().pixels);
   }
 }
