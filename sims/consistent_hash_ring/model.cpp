@@ -398,19 +398,19 @@ void ConsistentHashRing::simulate(Milliseconds time) {
   }
   const Milliseconds before = clock_, began = now() - clock_;
   clock_ += time;
-  const auto mark = [&](Milliseconds at, MarkKind kind, const char* id, std::string words) {
-    if (before < at && at <= clock_) record_.mark(began + at, kind, id, std::move(words));
-  };
+  const auto is_due = [&](Milliseconds at) { return before < at && at <= clock_; };
   Milliseconds last = change_.moved == 0 ? ends_ : 0ms;
   for (std::size_t i = 0; i < keys_.size(); ++i) {
-    last = std::max(last, keys_[i].lands);
-    if (change_.moved > max_named_keys || !keys_[i].migrates()) continue;
-    mark(keys_[i].lands, MarkKind::write, "key-moved", describe_move(texts::key_moved, i));
+    const Milliseconds lands = keys_[i].lands;
+    last = std::max(last, lands);
+    if (change_.moved <= max_named_keys && keys_[i].migrates() && is_due(lands))
+      record_.mark(began + lands, MarkKind::write, "key-moved", describe_move(texts::key_moved, i));
   }
-  mark(last, MarkKind::settled, "moved",
-       change_.moved == 0
-           ? texts::none_moved
-           : fill(texts::keys_moved, {{"count", change_.moved}, {"all", keys_.size()}}));
+  if (!is_due(last)) return;
+  record_.mark(began + last, MarkKind::settled, "moved",
+               change_.moved == 0
+                   ? texts::none_moved
+                   : fill(texts::keys_moved, {{"count", change_.moved}, {"all", keys_.size()}}));
 }
 
 const std::vector<double>& ConsistentHashRing::background_keys() const {

@@ -80,14 +80,17 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
   // Every curve starts at the same point, so a label there could belong to any.
   for (int step = 5; step <= 20 && !route.points().empty(); ++step) {
     const Point from = route.at(static_cast<float>(step) / 20);
+    const float crossings = room.wires_in(Box::around(from, em, em));
+    const float off_center = 0.2f * static_cast<float>(std::abs(step - 11));
+    if (crossings + off_center >= lowest) continue;
     for (const Side side : {Side::left, Side::right}) {
       const Point reach = Point{0.7f * em, 0.7f * em} * outward(side).x, to = from + reach;
       const Box box = label_box(board, beside(Box::around(to, 0, 0), side, -0.3f), words);
-      const float cost = 4 * room.cost_of(box) +
+      if (!room.is_free(box)) continue;
+      const float cost = 4 * room.wires_in(box) +
                          3 * room.wires_in(Box::around(from + reach * 0.6f, 0.6f * em, 0.6f * em)) +
-                         room.wires_in(Box::around(from, em, em)) +
-                         0.2f * static_cast<float>(std::abs(step - 11));
-      if (!room.is_free(box) || cost >= lowest) continue;
+                         crossings + off_center;
+      if (cost >= lowest) continue;
       lowest = cost;
       tie = {from, to};
       best = box;

@@ -153,8 +153,12 @@ float Room::covered_by(const Box& box) const {
 }
 
 float Room::wires_in(const Box& box) const {
-  return static_cast<float>(
-      std::count_if(wires_.begin(), wires_.end(), [&](Point at) { return box.contains(at); }));
+  // Placing one label asks this a hundred times, and a build for size would inline no call here.
+  const float right = box.right(), bottom = box.bottom();
+  int count = 0;
+  for (const Point *at = wires_.data(), *const end = at + wires_.size(); at != end; ++at)
+    count += at->x >= box.x && at->x < right && at->y >= box.y && at->y < bottom;
+  return static_cast<float>(count);
 }
 
 float Room::cost_of(const Box& box) const {

@@ -66,11 +66,10 @@ struct Replicas {
 
   // The cast's own glow is too wide for a row this tight.
   void draw_halo(int node) const {
-    const bool glows = store.up(node) && color_of(node) != Color::idle;
-    const float grown = board.phase(phrase({"halo ", node}), glows);
-    if (grown == 0) return;
+    // It appears at once, like the color. Growing it would repaint the whole node on every frame.
+    if (!store.up(node) || color_of(node) == Color::idle) return;
     const float width = std::min(0.26f * radius, 0.48f * pitch - radius);
-    board.disc(seats[node] + Point{0, 0.12f * radius}, radius + grown * width,
+    board.disc(seats[node] + Point{0, 0.12f * radius}, radius + width,
                {mixed(board.theme().region, hue_of(node).fill, 0.28f)});
   }
 

@@ -63,6 +63,9 @@ Route::Route(std::initializer_list<Point> corners) {
 }
 
 void Route::add(Point corner) {
+  // A frame builds hundreds of routes, and most of them then need only one allocation.
+  constexpr std::size_t usual_corners = 32;
+  if (points_.empty()) points_.reserve(usual_corners);
   if (points_.empty() || (corner - points_.back()).length() > 0.05f) points_.push_back(corner);
 }
 

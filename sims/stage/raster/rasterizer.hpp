@@ -17,7 +17,7 @@ namespace microsims {
 
 class Rasterizer {
  public:
-  static constexpr int tile = 32;  // the width and height of a tile, in pixels
+  static constexpr int tile = 16;  // the width and height of a tile, in pixels
 
   /// Updates the image from the context's draw list. Returns the areas that it repainted, as
   /// nonoverlapping rectangles.
