@@ -51,6 +51,7 @@ async function playStory(page) {
 
 /** Opens every dialog of the menu, then Messages and each experiment, and prints the page. */
 async function openEverything({ page, checkLinks }) {
+  await page.locator('.dots').click();
   const openers = await page.locator('#menu [aria-haspopup=dialog]').all();
   assert.ok(openers.length >= 2);
   for (const opener of openers) {
@@ -109,7 +110,8 @@ test('a copy offers only its own languages, and shows English instead of the oth
   assert.equal(await language(), 'en');
   await open('paxos/main.html');
   assert.equal(await language(), 'de');
-  await page.locator('.opens-language').dispatchEvent('click');
+  await page.locator('.dots').click();
+  await page.locator('.opens-language').click();
   await page.locator('dialog[open]').waitFor();
   assert.deepEqual(await page.locator('dialog[open] option').evaluateAll((all) => all.map(({ value }) => value)), ['en', 'de']);
   await page.goto(`${SITE}/sims/paxos/students.html`, { waitUntil: 'commit' });

@@ -193,11 +193,12 @@ test("saved data that the sim can't read starts the lesson from the beginning, s
 test('the lesson is still scored after the text-only view, the licenses and a reload', async () => {
   const { page, sim } = await launch();
   const follow = async (dialog, link) => {
-    await sim.locator(`.opens-${dialog}`).dispatchEvent('click');
+    await sim.locator('.dots').click();
+    await sim.locator(`.opens-${dialog}`).click();
     await sim.locator(link).click();
   };
   await follow('share', '#help a:not([target])');
-  await sim.locator('.in-words .opens-help').waitFor({ state: 'attached' });
+  await sim.locator('.in-words .dots').waitFor({ state: 'attached' });
   await follow('help', '#help footer a');
   await sim.waitForFunction(() => document.querySelector('#licences').checkVisibility() && location.hash.includes('score='));
   await Promise.all([page.waitForEvent('framenavigated'), sim.evaluate(() => location.reload())]);

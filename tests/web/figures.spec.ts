@@ -106,7 +106,10 @@ test.describe(() => {
 });
 
 test('Full Screen is offered where the frame allows it, and keeps the run', async ({ page }) => {
-  await expect((await openHost(page, frameOf())).locator('.full-screen')).toHaveCount(0);
+  const forbidden = await openHost(page, frameOf());
+  await forbidden.locator('.dots').click();
+  await expect(forbidden.locator('.opens-share')).toBeVisible();
+  await expect(forbidden.locator('.full-screen')).toHaveCount(0);
   const frame = await openHost(page, frameOf('', 'allow="fullscreen"'));
   await frame.evaluate(() => microsim.set('n', 7));
   for (const [name, isFull] of [[texts.full_screen, true], [texts.exit_full_screen, false]] as const) {

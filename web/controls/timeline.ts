@@ -28,7 +28,7 @@ export class Timeline {
   private readonly marks = element('div', { className: 'marks' });
   private readonly timeLabel = element('span');
   private readonly speedLabel = element('small');
-  private readonly ruler = element('canvas').getContext('2d');
+  private ruler?: CanvasRenderingContext2D | null;
   private page: Page | undefined;
   private state: TimelineState = { time: '', marks: [] };
   private placedMarks: PlacedMark[] = [];
@@ -65,10 +65,12 @@ export class Timeline {
     });
     popups.attachTooltip(clock, () => this.state.paceMeans ?? '');
     new ResizeObserver(() => {
+      this.trackLength = marks.clientWidth;
+      if (!this.trackLength) return;
+      this.ruler ??= element('canvas').getContext('2d');
       const { fontSize, fontFamily } = getComputedStyle(marks);
       if (this.ruler) this.ruler.font = `${fontSize} ${fontFamily}`;
       this.fontSize = parseFloat(fontSize);
-      this.trackLength = marks.clientWidth;
       this.showMarks();
     }).observe(marks);
   }

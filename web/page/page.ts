@@ -85,6 +85,7 @@ startSim().catch((error) => showFailure(error, api));
 
 async function startSim(): Promise<void> {
   const { engine, loadMoves, loadRest: loadModule, loadOtherSim, loadLanguage } = await engineLoading;
+  requireElement('.page').classList.add('started');
   let workbench: Workbench | undefined;
   const hasEditor = !!document.querySelector('.workbench');
   const loadWorkbench = async () => {

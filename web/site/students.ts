@@ -4,6 +4,7 @@
 import { progressOf, readOutlines } from './progress-of';
 import { watchProgress } from '../common/played';
 import { requireElement, setText } from '../common/element';
+import { requestResults } from '../common/results-request';
 import { hasUnsavedWork, UNSAVED_EVENT } from '../common/storage';
 import { keepAnswer } from '../page/results/report';
 import { carryUnsavedWork } from './carry-work';
@@ -35,11 +36,10 @@ for (const box of document.querySelectorAll('textarea')) {
 
 // Work that isn't saved wouldn't reach the results page, so the sim's own dialog shows it.
 requireElement('.actions .primary').addEventListener('click', (event) => {
-  const opener = document.querySelector('iframe')!.contentDocument?.querySelector<HTMLElement>('.opens-results');
-  if (!opener || !hasUnsavedWork()) return;
+  const sim = document.querySelector('iframe')!.contentDocument;
+  if (!sim || !hasUnsavedWork() || !requestResults(sim)) return;
   event.preventDefault();
   requireElement('.sim').scrollIntoView({ block: 'nearest' });
-  opener.click();
 });
 
 const storyLink = document.querySelector<HTMLAnchorElement>('a[target=sim][href*="?story=1"]');

@@ -78,7 +78,9 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, module, he
     lazyUrls[name] = `./${hashedName(`${name}.js`, files[`${name}.js`])}`;
   }
   const bundles = Object.entries({
-    'begin.js': bundle('web/page/boot/begin.ts', { minify }).then(compiledEagerly),
+    'begin.js': bundle('web/page/boot/begin.ts', { minify, define: { AROUND_URL: lazyUrls.around } }).then(
+      compiledEagerly,
+    ),
     'page.js': bundle('web/page/page.ts', { minify, define, external: lazyUrls }).then(compiledEagerly),
     'page.css': bundle('web/page/page.css', { minify }),
     'lesson.js': bundle('web/site/lesson.ts', { minify }),

@@ -2,23 +2,35 @@
 // WebAssembly module that the first frame needs, or all of the sim's parts if the server is nearby. module/loading.ts takes
 // over from there and page/failure.ts handles any failure.
 
-import { setHidden } from '../../common/element';
+import { element, setHidden } from '../../common/element';
 import { initFirstScreen } from './early';
 import { localizedPage } from '../../common/language';
 import { isTranslated, translateEarly } from './language';
-import { isOutOfView } from './neighbors';
+import { simsAhead } from './neighbors';
 import { meta } from '../../module/meta';
 import { fetchAndCompilePart, isServerNearby, retryLoad, stagesOf } from '../../module/module';
 
-const stages = stagesOf(meta('microsim'), isTranslated());
-// On a slow network, a frame that is out of view leaves the bandwidth to the visible ones.
-const [inView, outOfView] = isServerNearby() ? [stages.flat(), stages[0]] : [stages[0], []];
-const parts = isOutOfView() ? outOfView : inView;
-// The HTML has no preload links for these, because WebKit would download each file twice.
-if (window.WebAssembly) for (const part of parts) fetchAndCompilePart(part).catch(() => {});
+/** The URL of around.ts, relative to this script. */
+declare const AROUND_URL: string;
+
+const aroundUrl = new URL(AROUND_URL, (document.currentScript as HTMLScriptElement).src).href;
+if (window.WebAssembly) void prefetch();
 translateEarly(); // translate the title and first sentence while the style sheet loads
 if (document.readyState === 'loading') document.addEventListener('readystatechange', begin, { once: true });
 else begin();
+
+/** The HTML has no preload links for the module, because WebKit would download each file twice. */
+async function prefetch(): Promise<void> {
+  const request = (parts: string[]) => void Promise.allSettled(parts.map(fetchAndCompilePart));
+  const [first, ...later] = stagesOf(meta('microsim'), isTranslated());
+  const isNearby = isServerNearby();
+  if (isNearby) request(first);
+  // A frame that is out of view leaves the network to the visible ones.
+  if ((await simsAhead()).length) return;
+  if (!isNearby) return request(first);
+  request(later.flat());
+  document.head.append(element('link', { rel: 'modulepreload', href: aroundUrl }));
+}
 
 function begin(): void {
   initFirstScreen();

@@ -3,6 +3,7 @@
 
 import { element, requireElement } from '../../common/element';
 import { embedded } from '../../common/host-page';
+import { RESULTS_REQUEST } from '../../common/results-request';
 import { createTranslator, languages } from '../../common/words';
 import type { HelpContent } from './content';
 import { language } from './manual.texts.json';
@@ -35,17 +36,10 @@ export class Help {
     menu.before(
       element('button', { type: 'button', className: 'dots', ariaLabel: say('menu'), popoverTargetElement: menu }),
     );
-    const lesson = menu.querySelector('.lesson');
-    menu.append(
-      ...(embedded && document.fullscreenEnabled ? [createFullScreenButton()] : []),
-      this.createButton('share', say('share')),
-      ...(lesson ? [lesson] : []),
-      this.createButton('results', sayPageText('results')),
-      this.createButton('help', say('help')),
-      ...(languages().length > 1 ? [this.createButton('language', sayPageText('language'))] : []),
-    );
+    menu.addEventListener('beforetoggle', () => this.fillMenu(menu), { once: true });
     closeOnChoice(menu);
     this.dialog.setAttribute('aria-labelledby', 'help-title');
+    this.dialog.addEventListener(RESULTS_REQUEST, () => this.open('results'));
     // Close on a backdrop click, whose target is the dialog element itself.
     this.dialog.addEventListener('click', (event) => {
       if (event.target === this.dialog) this.dialog.close();
@@ -59,6 +53,18 @@ export class Help {
       event.preventDefault();
       this.open('help');
     });
+  }
+
+  private fillMenu(menu: HTMLElement): void {
+    const lesson = menu.querySelector('.lesson');
+    menu.append(
+      ...(embedded && document.fullscreenEnabled ? [createFullScreenButton()] : []),
+      this.createButton('share', say('share')),
+      ...(lesson ? [lesson] : []),
+      this.createButton('results', sayPageText('results')),
+      this.createButton('help', say('help')),
+      ...(languages().length > 1 ? [this.createButton('language', sayPageText('language'))] : []),
+    );
   }
 
   private createButton(kind: Kind, label: string): HTMLElement {

@@ -36,10 +36,11 @@ export class Column {
   private readonly dismiss = element('button', { type: 'button', className: 'round dismiss', hidden: true }, '×');
   private readonly liveRegion = element('p', { id: 'narration', className: 'unseen', role: 'status' });
   private readonly stops = new Stops();
-  private readonly hints = new HintList(this.element);
-  private readonly rules = new Rules(this.element);
-  private readonly suggestions = new SuggestionList();
-  private readonly recap = new RecapView(this.element);
+  // A figure never needs these, so addPartsFor() builds them.
+  private hints?: HintList;
+  private rules?: Rules;
+  private suggestions?: SuggestionList;
+  private recap?: RecapView;
   private narration: Narration | undefined;
   private hasNewSentence = false;
   private needsFit = false;
@@ -55,9 +56,8 @@ export class Column {
     readonly refresh: () => void,
     private readonly spotlight: (color: string) => void,
   ) {
-    this.words.append(this.rules.opener, this.rules.element, this.hints.element);
-    this.buttons.before(this.why, this.history, this.hints.opener);
-    this.card.append(this.suggestions.element, this.dismiss);
+    this.buttons.before(this.why, this.history);
+    this.card.append(this.dismiss);
     this.card.tabIndex = -1;
     this.element.after(this.liveRegion);
     this.history.addEventListener('click', ({ target }) =>
@@ -76,7 +76,7 @@ export class Column {
       if (detail > 1) return;
       const wasNext = isResult(this.narration);
       this.press([...this.buttons.children].indexOf((target as Element).closest('button')!));
-      if ((target as Element).matches('.key')) this.hints.reveal();
+      if ((target as Element).matches('.key')) this.hints?.reveal();
       if (!detail || !wasNext) return;
       this.buttons.classList.add('settling');
       setTimeout(() => this.buttons.classList.remove('settling'), SETTLE_MS);
@@ -88,8 +88,7 @@ export class Column {
     // The reason may lie over the scene, so it closes as a popover does.
     addEventListener('pointerdown', ({ target }) => (target as Element).closest?.('.stage') && (this.why.open = false));
     this.why.addEventListener('keydown', ({ key }) => key === 'Escape' && (this.why.open = false));
-    for (const part of [this.why, this.rules.element, this.hints.element])
-      part.addEventListener('toggle', () => this.fit());
+    for (const part of [this.why, this.words]) part.addEventListener('toggle', () => this.fit(), true);
     addEventListener('resize', () => this.fit());
   }
 
@@ -127,10 +126,11 @@ export class Column {
     this.narration = narration;
     const { kind, state, title, eyebrow, recap, detail, dismiss, lang } = narration;
     const focused = document.activeElement;
+    this.addPartsFor(narration);
     this.stops.show(narration.stops ?? []);
-    this.rules.show(narration.isPuzzle && narration.note ? narration.sentence : '');
-    this.hints.show(narration.hints);
-    this.suggestions.show(narration.suggestions);
+    this.rules?.show(narration.isPuzzle && narration.note ? narration.sentence : '');
+    this.hints?.show(narration.hints);
+    this.suggestions?.show(narration.suggestions);
     // Whether an action can run is part of the content.
     const content = JSON.stringify(narration, (_, value) => (typeof value === 'function' ? true : value));
     if (!contentChanged(this.element, content) && detail === before?.detail) return;
@@ -162,7 +162,7 @@ export class Column {
     this.showHistory(narration.history ?? []);
     setHidden(this.dismiss, !dismiss);
     this.dismiss.ariaLabel = dismiss?.label ?? null;
-    this.recap.show(recap);
+    this.recap?.show(recap);
     // While the page is loading, leave the layout that fitting needs to the next frame.
     if (before) this.needsFit = true;
     else requestAnimationFrame(() => this.fit());
@@ -175,6 +175,20 @@ export class Column {
     this.needsFocus = false;
     const focused = document.activeElement!;
     if (!this.element.contains(focused) || !focused.checkVisibility({ visibilityProperty: true })) this.focusCard();
+  }
+
+  private addPartsFor({ isPuzzle, hints, suggestions, recap }: Narration): void {
+    if ((isPuzzle || hints) && !this.hints) {
+      this.rules = new Rules(this.element);
+      this.hints = new HintList(this.element);
+      this.words.append(this.rules.opener, this.rules.element, this.hints.element);
+      this.buttons.before(this.hints.opener);
+    }
+    if (suggestions && !this.suggestions) {
+      this.suggestions = new SuggestionList();
+      this.dismiss.before(this.suggestions.element);
+    }
+    if (recap) this.recap ??= new RecapView(this.element);
   }
 
   private showSentence(narration: Narration, before: Narration | undefined): void {
@@ -248,8 +262,8 @@ export class Column {
       };
       card.classList.remove('crowded', 'folded');
       fitType();
-      if (card.classList.toggle('crowded', !this.rules.element.hidden && overflows())) fitType();
-      if (card.classList.toggle('folded', !this.hints.element.hidden && overflows())) fitType();
+      if (card.classList.toggle('crowded', this.rules?.element.hidden === false && overflows())) fitType();
+      if (card.classList.toggle('folded', this.hints?.element.hidden === false && overflows())) fitType();
     }
     if (this.hasNewSentence) words.scrollTop = 0;
     const hasOpenHints = this.narration?.hints?.shown.length && !card.classList.contains('folded');
@@ -279,6 +293,7 @@ export class Column {
 
   /** Folded hints have their own button for the next one, which then stands in for the story's button. */
   private markHintButton(): void {
+    if (!this.hints) return;
     const key = this.buttons.querySelector<HTMLElement>('.key:not([aria-disabled])');
     const isFolded = this.hints.opener.checkVisibility();
     markAsStoryAction(this.hints.another, !!key && isFolded);
@@ -286,7 +301,7 @@ export class Column {
   }
 
   private focusCard(): void {
-    const target = this.narration?.recap ? this.recap.element : this.buttons.querySelector('button');
+    const target = this.narration?.recap ? this.recap?.element : this.buttons.querySelector('button');
     (target?.checkVisibility() ? target : this.card).focus({ preventScroll: true });
   }
 

@@ -3,6 +3,7 @@
 
 import { language, locale, localizedPage } from '../../common/language';
 import { element, setText } from '../../common/element';
+import { requestResults } from '../../common/results-request';
 import { hasUnsavedWork } from '../../common/storage';
 import type { Actions } from '../../controls/widgets';
 import type { Engine, Page, StoryState, View } from '../../module/engine';
@@ -236,11 +237,9 @@ export class StoryNarrator {
     const right = steps.filter(({ correct }) => correct).length;
     const lab = { label: say('recap_lab'), href: localizedPage('lab.html') };
     const close = () => this.setView('simulation');
-    const results = document.querySelector<HTMLElement>('.opens-results');
-    const next: Action[] =
-      embedded && results
-        ? [{ label: say('recap_results'), kind: 'plain', run: () => results.click() }]
-        : nextSimActions(this.parameters.displayQuery);
+    const next: Action[] = embedded
+      ? [{ label: say('recap_results'), kind: 'plain', run: () => requestResults(document) }]
+      : nextSimActions(this.parameters.displayQuery);
     return {
       eyebrow: count
         ? say(this.parameters.isScored ? 'recap_score' : 'recap_score_of_visit', { right, count })
