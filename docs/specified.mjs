@@ -1,33 +1,56 @@
-// Draws the README's picture of the five specified sims from their images in dist/:
+// Takes the README's screenshot of the five specified sims, each in the iframe that a book gives it:
 //
 //   tools/build && node docs/specified.mjs
 
-import { Resvg } from '@resvg/resvg-wasm';
-import { readFileSync } from 'node:fs';
+import { chromium } from '@playwright/test';
 import { join } from 'node:path';
+import { PNG } from 'pngjs';
 import { put, root } from '../web/generator/common/files.mjs';
 import { smallPng } from '../web/generator/images/png.mjs';
-import { measureDrawHeight } from '../web/generator/images/preview-image.mjs'; // also initializes Resvg
-import { SPECIFIED } from '../web/package/npm/copy/select.mjs';
 
-const COLUMNS = 3;
-const TILE_WIDTH = 540;
-const GAP = 16;
+const SITE = 'http://book.test';
+const FRAME = { width: 688, height: 642 };
+const GAP = 24;
 
-const pictures = SPECIFIED.map((id) => readFileSync(join(root, `dist/sims/${id}/${id}.png`)));
-const heightOf = (png) => Math.floor((TILE_WIDTH * measureDrawHeight(png)) / 700);
-const rowHeight = Math.max(...pictures.map(heightOf)) + GAP;
-const tiles = pictures.map((png, i) => {
-  const row = Math.floor(i / COLUMNS);
-  const emptyColumns = Math.max(0, (row + 1) * COLUMNS - pictures.length);
-  const x = GAP + ((i % COLUMNS) + emptyColumns / 2) * (TILE_WIDTH + GAP);
-  const box = `x="${x}" y="${GAP + row * rowHeight}" width="${TILE_WIDTH}" height="${heightOf(png)}"`;
-  const image = `<image ${box} preserveAspectRatio="xMinYMin slice" href="data:image/png;base64,${png.toString('base64')}"/>`;
-  return `${image}<rect ${box} fill="none" stroke="silver" stroke-width="2"/>`;
+/** The buttons to press in each sim, and how many seconds to let each one play. */
+const MOVES = {
+  'consistent-hash-ring': { 'add-node': 10 },
+  'quorum-calculator': { 'simulate-write': 2, 'simulate-read': 2 },
+  'replication-topology-comparison': { 'simulate-write': 10 },
+  'split-brain-scenario': { partition: 30 },
+  'gossip-protocol-spread': { start: 30 },
+};
+
+const book = `<!doctype html>
+  <style>
+    body { display: flex; flex-wrap: wrap; justify-content: center; gap: ${GAP}px; margin: ${GAP / 2}px; }
+    iframe { width: ${FRAME.width}px; height: ${FRAME.height}px; border: 0; outline: 1px solid silver; }
+  </style>
+  ${Object.keys(MOVES)
+    .map((id) => `<iframe name="${id}" src="sims/${id}/main.html"></iframe>`)
+    .join('')}`;
+
+const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell' });
+const page = await browser.newPage({
+  viewport: { width: 2 * (FRAME.width + GAP), height: 3 * (FRAME.height + GAP) },
+  reducedMotion: 'reduce',
 });
-const width = GAP + COLUMNS * (TILE_WIDTH + GAP);
-const height = GAP + Math.ceil(pictures.length / COLUMNS) * rowHeight;
-
-const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}">${tiles.join('')}</svg>`;
-const { pixels } = new Resvg(svg, { background: 'white' }).render();
-put('docs/specified.png', smallPng({ width, height, data: pixels }, 256));
+await page.route(`${SITE}/**`, (route) => {
+  const { pathname } = new URL(route.request().url());
+  return route.fulfill(
+    pathname === '/' ? { contentType: 'text/html', body: book } : { path: join(root, 'dist', pathname) },
+  );
+});
+await page.goto(SITE);
+for (const [id, moves] of Object.entries(MOVES)) {
+  await page.frame(id)?.evaluate(async (moves) => {
+    await microsim.ready;
+    for (const [button, seconds] of Object.entries(moves)) {
+      microsim.press(button);
+      microsim.advance(seconds);
+    }
+  }, moves);
+}
+await page.waitForTimeout(1000); // the HTML lags behind a script's commands
+put('docs/specified.png', smallPng(PNG.sync.read(await page.screenshot()), 256));
+await browser.close();

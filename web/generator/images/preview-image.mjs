@@ -60,7 +60,7 @@ export function previewRenderer() {
 }
 
 /** The image's height at 700 px wide, without the band of settings at the bottom, which has its own background color. */
-export function measureDrawHeight(picture) {
+function measureDrawHeight(picture) {
   const { width, height, data } = PNG.sync.read(picture);
   const leftEdgeColor = (y) => data.readUInt32BE(4 * y * width);
   let bottom = height;
