@@ -144,7 +144,7 @@ export interface MicroSim {
   resume(): void;
   /**
    * Returns to the state just after loading, with the same seed. In the Simulation view, it resets only that view.
-   * In the five figures, this is Restore Defaults. Their Reset button keeps the learner's settings.
+   * Where the page offers Restore Defaults, this does that, and the Reset button keeps the learner's settings.
    */
   reset(): void;
   /** The current position in the run, in simulated seconds. */
