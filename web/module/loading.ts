@@ -104,7 +104,7 @@ export async function loadEngine(
 }
 
 /**
- * Requests each stage as soon as one file of the stage before it has arrived. On a slow network, the other files take
+ * Requests each stage once only one file of the stage before it is missing. On a slow network, that file takes
  * about one more round trip, so the connection stays busy and the stages barely compete. With a nearby server, nothing
  * waits. Errors are ignored here, and reported when the file is needed.
  */
@@ -114,8 +114,9 @@ async function prefetchInStages(first: string[], moves: string[], rest: string[]
     return isServerNearby() || arrival;
   };
   await untilOneArrives(first);
-  loadScript().catch(() => {});
+  const script = loadScript().catch(() => {});
   await untilOneArrives(moves);
+  if (!isServerNearby()) await script;
   await untilOneArrives(rest);
 }
 

@@ -8,7 +8,7 @@ import { localizedPage } from '../../common/language';
 import { isTranslated, translateEarly } from './language';
 import { simsAhead } from './neighbors';
 import { meta } from '../../module/meta';
-import { fetchAndCompilePart, isServerNearby, retryLoad, stagesOf } from '../../module/module';
+import { fetchAndCompilePart, FIRST_PART, isServerNearby, retryLoad, stagesOf } from '../../module/module';
 
 /** The URL of around.ts, relative to this script. */
 declare const AROUND_URL: string;
@@ -24,8 +24,8 @@ async function prefetch(): Promise<void> {
   const request = (parts: string[]) => void Promise.allSettled(parts.map(fetchAndCompilePart));
   const [first, ...later] = stagesOf(meta('microsim'), isTranslated());
   const isNearby = isServerNearby();
-  if (isNearby) request(first);
-  // A frame that is out of view leaves the network to the visible ones.
+  request(isNearby ? first : [FIRST_PART]);
+  // A frame that is out of view leaves the network to the visible ones, which need that shared part too.
   if ((await simsAhead()).length) return;
   if (!isNearby) return request(first);
   request(later.flat());
