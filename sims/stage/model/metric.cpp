@@ -29,7 +29,8 @@ std::string format_with_unit(double value, const Unit& unit) {
                       : symbol == "ms" ? stage_texts::in_ms
                       : symbol == "s"  ? stage_texts::in_seconds
                                        : stage_texts::with_unit;
-  return fill(format, {{"value", text}, {"unit", fill(unit.name, {{"count", shown}})}});
+  const double count = text == "1" ? 1 : shown;  // the unit agrees with the rounded number
+  return fill(format, {{"value", text}, {"unit", fill(unit.name, {{"count", count}})}});
 }
 
 }  // namespace

@@ -21,6 +21,7 @@ Metric share(double value) {
 TEST_CASE("A fact is written with its unit, in the singular after 1", "[fact]") {
   CHECK(value_text({"a", "A", 2, nodes_unit}) == "2\u00a0nodes");
   CHECK(value_text({"a", "A", 1, nodes_unit}) == "1\u00a0node");
+  CHECK(value_text({"a", "A", 1.4, nodes_unit}) == "1\u00a0node");
   CHECK(value_text({"a", "A", 0, nodes_unit}) == "0\u00a0nodes");
   CHECK(value_text({"a", "A", 2.5}) == "2.5");
   CHECK(value_text({"a", "A", std::nullopt, nodes_unit}) == "–");
