@@ -14,7 +14,7 @@ constexpr Question questions[] = {
     {"ladder", t::ask_ladder, "", draw_with_model<figures::explain_guarantees>},
     {"history", t::ask_history, "is,is-not,take-history,operation,begins,reads",
      draw_with_model<figures::draw_draft>, 220, false},
-    {"baseball", t::ask_baseball, "", draw_with_model<figures::draw_baseball>, 220, false},
+    {"baseball", t::ask_baseball, "", draw_with_model<figures::draw_baseball>, 220},
     {"needs", t::ask_needs, "", draw_with_model<figures::explain_needs>, 0, false}};
 
 constexpr Named moments[] = {{"level-broken", t::moment_violation},

@@ -86,6 +86,13 @@ for (const id of ids) {
     }
   });
 
+  test(`${id}: the experiments that its activities name are on offer`, () => {
+    for (const { text, begin = '' } of activities) {
+      const unlisted = open(id, begin).page().panes.filter(({ listed }) => listed === false);
+      assert.deepEqual(unlisted.filter(({ words }) => text.includes(`“${words}”`)), []);
+    }
+  });
+
   const parts = [
     ...activities.map(({ title, answer, ...rest }) => ({ name: title, claim: answer, ...rest })),
     ...assessment.map(({ question, answer, ...rest }) => ({ name: question, claim: answer, ...rest })),
