@@ -119,3 +119,11 @@ test('Full Screen is offered where the frame allows it, and keeps the run', asyn
     expect(await state(frame)).toMatchObject({ n: 7 });
   }
 });
+
+test("a figure doesn't build its menu, its settings or a puzzle's help until they are opened", async ({ page }) => {
+  await openPlain(page);
+  await expect(page.locator('.opens-help, #settings *, .hints, .rules, .tries')).toHaveCount(0);
+  await openSettings(page);
+  await expect(page.locator('.opens-help')).toHaveCount(1);
+  await expect(page.locator('#settings .control').first()).toBeVisible();
+});

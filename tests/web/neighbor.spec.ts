@@ -168,3 +168,14 @@ test('people who prefer less motion see the result of a change at once', async (
   expect((await frames(page)) - drawn).toBeGreaterThan(0);
   expect((await frames(page)) - drawn).toBeLessThan(6);
 });
+
+test('a sim far below the fold has no layout while it waits', async ({ page }) => {
+  const { release, lastTimeline } = await openBookWithWaitingSim(page);
+  const title = page.locator('iframe').last().contentFrame().locator('h1');
+  const isLaidOut = () => title.evaluate((element) => element.checkVisibility({ contentVisibilityAuto: true }));
+  await page.clock.runFor(1000);
+  expect(await isLaidOut()).toBe(false);
+  release();
+  await expect(lastTimeline).toHaveCount(1);
+  expect(await isLaidOut()).toBe(true);
+});
