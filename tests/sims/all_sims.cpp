@@ -9,6 +9,7 @@
 #include "grammar.hpp"
 #include "listener.hpp"
 #include "play.hpp"
+#include "sanitized.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/draw/watched.hpp"
 #include "stage/narration/narrator.hpp"
@@ -178,8 +179,9 @@ TEST_CASE("What a click in a picture does, the keyboard can do there too", "[all
       session->play_freely();
       Watched watched{*session};
       std::set<std::string> placed, used;
-      for (float y = 4; y < watched.options.size.y; y += 20) {
-        for (float x = 4; x < watched.options.size.x; x += 20) {
+      constexpr float pitch = MICROSIMS_SANITIZED ? 50 : 20;
+      for (float y = 4; y < watched.options.size.y; y += pitch) {
+        for (float x = 4; x < watched.options.size.x; x += pitch) {
           if (!watched.point({x, y}).hand) continue;
           for (const Command& command : watched.click({x, y})) {
             used.insert(command.id);

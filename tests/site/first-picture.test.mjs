@@ -15,6 +15,7 @@ import { reachableSlots } from '../../web/generator/splitter/pointers.mjs';
 import { ownPartsOf } from '../../web/generator/splitter/split.mjs';
 import { play } from '../../web/generator/splitter/usage.mjs';
 import { windowFactory } from '../../web/generator/engine/window.mjs';
+import { SPECIFIED } from '../../web/package/npm/copy/select.mjs';
 
 const folder = process.env.MODULE ?? 'build/web/web';
 const script = readFileSync(join(folder, 'microsims.js'), 'utf8');
@@ -181,7 +182,10 @@ for (const id of ids) {
       assert.deepEqual([tag, asked, ours.pictures], [tag, [], whole.pictures]);
     }
   });
+}
 
+// This test is slow, so the ci tier runs it for the specified five, and the release tier for the rest.
+for (const id of ids.filter((id) => SPECIFIED.includes(id) !== (process.env.TIER === 'release'))) {
   test(`${id}: later parts are loaded when they are called, and do the same`, async () => {
     const [ours, whole] = [await pageOf(id), await wholePage()];
     for (const { engine, open, runFrame } of [ours, whole]) {

@@ -26,7 +26,7 @@ const SOLUTIONS = [
 for (const way of ['mouse', 'touch', 'keyboard'] as const) {
   test.describe(() => {
     test.use({ hasTouch: way === 'touch', viewport: way === 'touch' ? { width: 390, height: 664 } : { width: 1366, height: 700 } });
-    test(`every step and puzzle can be solved by ${way} alone`, async ({ page }) => {
+    test(`every step and puzzle can be solved by ${way} alone`, { tag: '@thorough' }, async ({ page }) => {
       test.slow();
       await openStory(page);
       const reach = async (element: ReturnType<Page['locator']>) => {

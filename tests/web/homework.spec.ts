@@ -264,7 +264,7 @@ test("finishing a link's attempt says that it earns nothing", async ({ page }) =
   await expect(page.locator('#sentence')).toContainText(texts.story_from_link);
 });
 
-test("the replay of Write a Node's challenge opens the student's program for the teacher to test", async ({ page, browser }) => {
+test("the replay of Write a Node's challenge opens the student's program for the teacher to test", { tag: '@thorough' }, async ({ page, browser }) => {
   await openPlain(page, '?task=challenge', '/sims/write-a-node/main.html');
   const program = `${readFileSync(join(ROOT, 'web/node/programs/counter.solution.js'), 'utf8')}// mine`;
   await page.evaluate((program) => (microsim.program(program), microsim.press('find'), microsim.advance(200)), program);

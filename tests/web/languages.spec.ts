@@ -166,7 +166,7 @@ for (const id of SIMS) {
     expect([...faults].filter((fault) => !NAMES.test(fault))).toEqual([]);
   });
 
-  test(`${id}: on a phone, no translated label is cut off during the story`, slowFor(id), async ({ page }) => {
+  test(`${id}: on a phone, no translated label is cut off during the story`, { tag: '@thorough' }, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width: 390, height: 664 });
     const faults = new Set<string>();

@@ -4,7 +4,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { repairedQuery } from '../../web/common/url';
-import { openHelp, openHost, openLinks, openSim, QUORUM, settle, SIMS, SITE, state } from './sim';
+import { openHelp, openHost, openLinks, openSim, QUORUM, settle, SIMS, slowFor, SITE, state } from './sim';
 import { sentence } from '../sentence.mjs';
 import stage from '../../sims/stage/texts.json';
 
@@ -17,7 +17,7 @@ const queryOf = (address: string) => new URL(address).search;
 const runOf = (address: string) => queryOf(address).replace(/^.*&link-version=2&/, '?');
 
 for (const id of SIMS) {
-  test(`link, run, link is the identity: ${id}`, async ({ page }) => {
+  test(`link, run, link is the identity: ${id}`, slowFor(id), async ({ page }) => {
     const path = `/sims/${id}/main.html`;
     await openSim(page, '?seed=7&paused=1', path);
     await page.evaluate(() => {

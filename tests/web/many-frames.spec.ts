@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import { openHost, pressAndAdvance, QUORUM, SIMS, SITE, untilReady } from './sim';
 import { complaints } from './site';
 
-test('all sims work in a page with thirty frames, after one is moved, and after going back and forth', async ({ page }) => {
+test('all sims work in a page with thirty frames, after one is moved, and after going back and forth', { tag: '@thorough' }, async ({ page }) => {
   test.setTimeout(180_000);
   const errors = complaints(page);
   const sims = Array.from({ length: 30 }, (_, i) => SIMS[i % SIMS.length]);

@@ -3,7 +3,7 @@
 // ACTIONS is the number of actions: 10000 take some minutes for each sim.
 
 import { expect, test, type Frame, type Page } from '@playwright/test';
-import { openHost, SIMS, SITE } from './sim';
+import { openHost, SIMS, slowFor, SITE } from './sim';
 import { complaints, show } from './site';
 
 const ACTIONS = Number(process.env.ACTIONS ?? 100);
@@ -58,7 +58,7 @@ async function memory(frame: Frame): Promise<{ wasm: number; script: number }> {
 }
 
 for (const id of SIMS) {
-  test(`${id} survives random play without an error`, async ({ page }) => {
+  test(`${id} survives random play without an error`, slowFor(id), async ({ page }) => {
     test.setTimeout(60_000 + 100 * ACTIONS);
     const said = complaints(page, /error|warning/);
     await page.addInitScript(watchMemory);

@@ -40,7 +40,7 @@ test('the stations are numbered in the order of the path', async ({ page }) => {
   await expect(page.locator('.path .question')).toHaveText(PATH.map(({ question }) => question));
 });
 
-test('each recap ends with the problem that the next sim solves, and leads there', async ({ page }) => {
+test('each recap ends with the problem that the next sim solves, and leads there', { tag: '@thorough' }, async ({ page }) => {
   test.slow();
   for (const [i, { id, nextProblem }] of PATH.entries()) {
     await openStory(page, '', `/sims/${id}/main.html`);

@@ -4,7 +4,7 @@
 import { expect, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { advance, button, openHelp, openSim, SIMS, untilReady } from './sim';
+import { advance, button, openHelp, openSim, SIMS, slowFor, untilReady } from './sim';
 import { complaints, ROOT } from './site';
 import lag from '../../sims/replication_lag/about.json';
 import texts from '../../web/page/guide/scenario.texts.json';
@@ -29,7 +29,7 @@ for (const id of SIMS) {
   const runs = runsOf(id);
   const path = `/sims/${id}/main.html`;
 
-  test(`the scenarios of ${id} are in its help, and the last one ends as it does natively`, async ({ page }) => {
+  test(`the scenarios of ${id} are in its help, and the last one ends as it does natively`, slowFor(id), async ({ page }) => {
     const warnings = complaints(page, /warning/);
     // Name, link, state and words of each run, and an empty line.
     const golden = readFileSync(join(ROOT, 'tests/golden/runs', `${id}.txt`), 'utf8');

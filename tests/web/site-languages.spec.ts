@@ -58,7 +58,7 @@ test('the menu works without scripts', async ({ browser }) => {
   await page.close();
 });
 
-test('no page is wider than a small phone, in any language', async ({ page }) => {
+test('no page is wider than a small phone, in any language', { tag: '@thorough' }, async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await page.route('**/main.html*', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
   await page.goto('/');

@@ -98,7 +98,7 @@ const SOLUTIONS = {
 for (const way of ['mouse', 'touch', 'keyboard'] as const) {
   test.describe(way, () => {
     test.use(way === 'touch' ? { hasTouch: true, viewport: { width: 390, height: 664 } } : {});
-    test('every step and puzzle can be finished on the board', async ({ page }) => {
+    test('every step and puzzle can be finished on the board', { tag: '@thorough' }, async ({ page }) => {
       test.slow();
       for (const [task, moves] of Object.entries(SOLUTIONS)) {
         await open(page, `?task=${task}`);
