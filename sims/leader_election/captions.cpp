@@ -114,7 +114,7 @@ Caption caption_of(const LeaderElection& model, NodeId node) {
   const Electorate& nodes = model.nodes();
   const auto& raft = nodes.raft();
   const Role role = nodes.role(node);
-  if (!model.is_raft()) return {model.role_words(node)};
+  if (!model.is_raft()) return role == Role::down ? Caption{} : Caption{model.role_words(node)};
   if (role == Role::down) {
     const bool has_led = raft.role(node) == distributed::election::RaftRole::leader;
     return has_led ? Caption{texts::old_leader, Tone::bad} : Caption{};
