@@ -104,7 +104,7 @@ TEST_CASE("A story has steps, predictions and puzzles", "[all-sims][tasks]") {
 }
 
 TEST_CASE("No task is done at its start, and its solution does it with any seed",
-          "[all-sims][tasks]") {
+          "[all-sims][tasks][random-runs]") {
   for (const Sim* sim : tested_sims()) {
     for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
       Session in_order{*sim, seed};
@@ -260,7 +260,7 @@ TEST_CASE("No control throws the learner out of a task, and Undo leads back to i
 }
 
 TEST_CASE("The learner can play on from a win or a loss, and the verdict stands",
-          "[all-sims][tasks]") {
+          "[all-sims][tasks][random-runs]") {
   for (const Sim* sim : sims_played_in_scene()) {
     int free_moves = 0;
     for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 2 : 8); ++seed) {
