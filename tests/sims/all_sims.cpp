@@ -9,7 +9,6 @@
 #include "grammar.hpp"
 #include "listener.hpp"
 #include "play.hpp"
-#include "sanitized.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/draw/watched.hpp"
 #include "stage/narration/narrator.hpp"
@@ -179,9 +178,8 @@ TEST_CASE("What a click in a picture does, the keyboard can do there too", "[all
       session->play_freely();
       Watched watched{*session};
       std::set<std::string> placed, used;
-      constexpr float pitch = MICROSIMS_SANITIZED ? 50 : 20;
-      for (float y = 4; y < watched.options.size.y; y += pitch) {
-        for (float x = 4; x < watched.options.size.x; x += pitch) {
+      for (float y = 4; y < watched.options.size.y; y += 20) {
+        for (float x = 4; x < watched.options.size.x; x += 20) {
           if (!watched.point({x, y}).hand) continue;
           for (const Command& command : watched.click({x, y})) {
             used.insert(command.id);

@@ -245,7 +245,7 @@ TEST_CASE("The Simulation view fits both boards at the extremes of each control"
                 kind == ControlKind::button ? ControlPlace::panel : ControlPlace::picture;
             if (used.kind != kind || used.place != place) continue;
             if (used.press ? session.press(used.id) : session.set(used.id, !used.flag())) continue;
-            REQUIRE_FALSE(session.advance(MICROSIMS_SANITIZED ? 5 : 1));
+            REQUIRE_FALSE(session.advance(MICROSIMS_SANITIZED ? 30 : 1));
             check.observe(session);
             if (MICROSIMS_SANITIZED) continue;
             REQUIRE_FALSE(session.advance(30));
