@@ -144,7 +144,7 @@ export interface MicroSim {
   resume(): void;
   /**
    * Returns to the state just after loading, with the same seed. In the Simulation view, it resets only that view.
-   * Where the page offers Restore Defaults, this does that, and the Reset button keeps the learner's settings.
+   * If the page has a Restore Defaults button, this is the same as pressing it. Reset keeps the learner's settings there.
    */
   reset(): void;
   /** The current position in the run, in simulated seconds. */

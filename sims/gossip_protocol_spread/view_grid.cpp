@@ -153,7 +153,7 @@ float Room::covered_by(const Box& box) const {
 }
 
 float Room::wires_in(const Box& box) const {
-  // Placing one label asks this a hundred times, and a build for size would inline no call here.
+  // This loop is hot, and a size-optimized build doesn't inline iterators or Box::contains().
   const float right = box.right(), bottom = box.bottom();
   int count = 0;
   for (const Point *at = wires_.data(), *const end = at + wires_.size(); at != end; ++at)

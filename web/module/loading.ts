@@ -104,7 +104,7 @@ export async function loadEngine(
 }
 
 /**
- * Requests each stage once only one file of the stage before it is missing. On a slow network, that file takes
+ * Requests each stage shortly before the previous one has finished. On a slow network, the remaining files take
  * about one more round trip, so the connection stays busy and the stages barely compete. With a nearby server, nothing
  * waits. Errors are ignored here, and reported when the file is needed.
  */

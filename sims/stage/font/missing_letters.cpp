@@ -137,6 +137,7 @@ GlyphImage image_of(const Glyph& glyph, std::size_t weight, const GlyphPlacement
   const auto to_v = [&](int at) {
     return static_cast<float>(at) / static_cast<float>(atlas_.TexHeight);
   };
+  // box_filter() shifts an oversampled glyph right by a quarter of a device pixel, so undo that.
   const float left = static_cast<float>(coverage.left) / x_scale - (oversampling_ == 2 ? 0.25f : 0);
   const float top = font.Ascent + static_cast<float>(coverage.top);
   font.AddGlyph(nullptr, character, left, top, left + static_cast<float>(coverage.width) / x_scale,

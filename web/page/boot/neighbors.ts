@@ -13,7 +13,7 @@ declare global {
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Those of the host's frames that its next layout puts in its viewport. Measuring them now would force a layout. */
+/** Waits for the host's next layout instead of forcing one, and returns the frames that are in its viewport. */
 function framesInView(frames: Element[]): Promise<Element[]> {
   return new Promise((resolve) => {
     // This frame's own observer would have to wait until this frame is rendered.

@@ -36,7 +36,7 @@ export class Column {
   private readonly dismiss = element('button', { type: 'button', className: 'round dismiss', hidden: true }, '×');
   private readonly liveRegion = element('p', { id: 'narration', className: 'unseen', role: 'status' });
   private readonly stops = new Stops();
-  // A figure never needs these, so addPartsFor() builds them.
+  // A figure never needs these, so addPartsFor() builds them on first use.
   private hints?: HintList;
   private rules?: Rules;
   private suggestions?: SuggestionList;
