@@ -19,10 +19,12 @@ type Kind = 'share' | 'help' | 'language' | 'results';
 function createFullScreenButton(): HTMLElement {
   const onclick = () =>
     document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen();
-  const button = element('button', { type: 'button', className: 'full-screen', onclick }, say('full_screen'));
-  document.addEventListener('fullscreenchange', () => {
+  const button = element('button', { type: 'button', className: 'full-screen', onclick });
+  const updateLabel = () => {
     button.textContent = say(document.fullscreenElement ? 'exit_full_screen' : 'full_screen');
-  });
+  };
+  updateLabel();
+  document.addEventListener('fullscreenchange', updateLabel);
   return button;
 }
 
