@@ -120,6 +120,13 @@ test('Full Screen is offered where the frame allows it, and keeps the run', asyn
   }
 });
 
+test('a menu that first opens in full screen offers to exit it', async ({ page }) => {
+  const frame = await openHost(page, frameOf('', 'allow="fullscreen"'));
+  await frame.evaluate(() => document.documentElement.requestFullscreen());
+  await frame.locator('.dots').click();
+  await expect(frame.locator('.full-screen')).toHaveText(texts.exit_full_screen);
+});
+
 test("a figure doesn't build its menu, its settings or a puzzle's help until they are opened", async ({ page }) => {
   await openPlain(page);
   await expect(page.locator('.opens-help, #settings *, .hints, .rules, .tries')).toHaveCount(0);
