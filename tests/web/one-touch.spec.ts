@@ -265,7 +265,8 @@ test('some sims are drawn on a board', () => {
 
 const WAYS = ['mouse', 'touch', 'keyboard'] as const;
 
-for (const [turn, sim] of BOARDS.entries()) {
+function testBoard(sim: string, turn: number): void {
+  test.describe.configure({ mode: 'default' }); // in one worker, which has to watch the solutions only once
   // All sims share the code for gestures, so the ci tier gives a sim at most one kind of input, in turn.
   const tierOf = (index: number) => (index === turn % 3 ? slowFor(sim) : { tag: ['@thorough'] });
 
@@ -330,3 +331,5 @@ for (const [turn, sim] of BOARDS.entries()) {
     }
   });
 }
+
+for (const [turn, sim] of BOARDS.entries()) test.describe(() => testBoard(sim, turn));
