@@ -86,10 +86,11 @@ for (const id of ids) {
     }
   });
 
-  test(`${id}: the experiments that its activities name are on offer`, () => {
-    for (const { text, begin = '' } of activities) {
+  test(`${id}: the experiments that its activities name or play are on offer`, () => {
+    for (const { text, begin = '', play } of activities) {
       const unlisted = open(id, begin).page().panes.filter(({ listed }) => listed === false);
-      assert.deepEqual(unlisted.filter(({ words }) => text.includes(`“${words}”`)), []);
+      const played = play.filter(([, control]) => control === 'question').map(([, , question]) => question);
+      assert.deepEqual(unlisted.filter((pane) => text.includes(`“${pane.words}”`) || played.includes(pane.id)), []);
     }
   });
 

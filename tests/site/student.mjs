@@ -44,10 +44,17 @@ function pattern(id, said, values = {}) {
   return new RegExp(source);
 }
 
+/** The sim's text description, followed by the sentences of its open experiment. */
+function readableText(sim) {
+  const isExploring = sim.controls().some(({ id, value }) => id === 'explore' && value);
+  const findings = isExploring ? sim.page().panes.flatMap(({ lines = [] }) => lines) : [];
+  return [sim.describe(), ...findings].join(' ');
+}
+
 /** The value that a finding looks at, and whether the finding is true. */
 function look(id, sim, { said, with: values, once, mean, share, ...condition }) {
   if (said === undefined) return { value: read(sim.state(), condition), so: isSatisfied(sim.state(), condition) };
-  const match = pattern(id, said, values).exec(sim.describe().replaceAll('\u00a0', ' '));
+  const match = pattern(id, said, values).exec(readableText(sim).replaceAll('\u00a0', ' '));
   const text = match?.[1]?.replaceAll(',', '');
   const value = text === undefined ? match?.[0] : Number.isNaN(Number(text)) ? text : Number(text);
   return { value, so: match !== null && isSatisfied({ value }, { ...condition, path: 'value' }) };
