@@ -307,6 +307,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::string comparison(std::uint32_t other_fanout) const;
   std::string invitation() const;
   std::string outcome() const;
+  std::string with_note_on_replies(std::string message_count) const;
   Idea next_idea() const;
   std::string before_start() const;
   void start_over();

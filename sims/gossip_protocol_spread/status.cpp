@@ -43,7 +43,7 @@ std::string GossipProtocolSpread::status() const {
   const std::string first = node_name(static_cast<int>(first_));
   if (shown_informed() == 0)
     return fill(texts::no_answer, {{"node", first}, {"down", down_number()}});
-  if (converged_in() && is_round_crowded()) {
+  if (converged_in() && is_round_crowded() && options_.exchange == Exchange::push) {
     return fill(texts::crowded_last_round, {{"count", arrivals_.size()},
                                             {"messages", spread_.contacts().size()},
                                             {"live", spread_.live()}});
@@ -112,8 +112,15 @@ std::string GossipProtocolSpread::outcome() const {
                 {{"loss", loss_percent_}, {"live", live}, {"rounds", needed}});
   if (!is_flood_ && !spread_.contacts().empty() && needed < spread_.round())
     return fill(texts::converged, {{"live", live}, {"rounds", needed}});
-  return fill(texts::all_know,
-              {{"live", live}, {"rounds", needed}, {"vain", wasted}, {"messages", messages}});
+  return with_note_on_replies(
+      fill(texts::all_know,
+           {{"live", live}, {"rounds", needed}, {"vain", wasted}, {"messages", messages}}));
+}
+
+// An exchange counts as one message, but the scene also shows the reply to each pull.
+std::string GossipProtocolSpread::with_note_on_replies(std::string message_count) const {
+  if (options_.exchange != Exchange::push) append(message_count, {" ", texts::replies_uncounted});
+  return message_count;
 }
 
 }  // namespace microsims

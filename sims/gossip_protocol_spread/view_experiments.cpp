@@ -115,7 +115,8 @@ void draw_styles(Canvas& canvas, const Box& box, const GossipProtocolSpread& mod
                                                {"fanout", model.options().fanout},
                                                {"loss", std::lround(100 * model.options().loss)}})};
   if (model.runs() > 0) {
-    answer.lines.back() += " " + fill(texts::costs_measured, {{"count", model.runs()}});
+    append(answer.lines.back(), {" ", fill(texts::costs_measured, {{"count", model.runs()}}), " ",
+                                 texts::replies_uncounted});
     answer.table = {{{texts::exchange}, {texts::fact_rounds}, {texts::fact_mean_messages}}};
   }
   LineChart chart{.series = {},

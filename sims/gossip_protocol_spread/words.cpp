@@ -116,8 +116,9 @@ std::string GossipProtocolSpread::describe() const {
   add_group(informed - fresh, texts::passed_on);
   add_group(live - informed, texts::unaware);
   const auto [messages, wasted] = is_waiting() ? shown_calls() : calls();
-  return phrase({text, fill(texts::who_knows, {{"groups", list_of(groups)}}), " ",
-                 fill(texts::calls_so_far, {{"count", messages}, {"vain", wasted}})});
+  return phrase(
+      {text, fill(texts::who_knows, {{"groups", list_of(groups)}}), " ",
+       with_note_on_replies(fill(texts::calls_so_far, {{"count", messages}, {"vain", wasted}}))});
 }
 
 std::string GossipProtocolSpread::heard_in_words(std::uint32_t node) const {
@@ -184,6 +185,7 @@ std::string GossipProtocolSpread::describe_experiments() const {
                                     {"messages", value_text(cost[1])}}) +
             " ";
   }
+  if (runs > 0) append(text, {texts::replies_uncounted, " "});
   const auto silence = silences();
   text += fill(texts::told_silence, {{"phi", number_text(threshold_)},
                                      {"down", down_number()},

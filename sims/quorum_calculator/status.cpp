@@ -105,7 +105,8 @@ Text QuorumCalculator::why_fresh(const Request& read) const {
   if (needs_luck()) return quorum_.consistent() ? texts::lucky_earlier_w : texts::fresh_by_luck;
   if (store_.all_have_latest()) return texts::fresh_everywhere;
   if (overlap().empty() || store_.missed().empty()) return texts::fresh_among_confirmed;
-  return has_read_stale_ && quorum_.consistent() ? texts::fresh_again : texts::fresh_by_rule;
+  const bool is_guaranteed = quorum_.consistent() && must_meet();
+  return has_read_stale_ && is_guaranteed ? texts::fresh_again : texts::fresh_by_rule;
 }
 
 }  // namespace microsims

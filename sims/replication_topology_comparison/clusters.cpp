@@ -16,15 +16,19 @@ using distributed::simulation::Latency;
 using distributed::simulation::milliseconds;
 using distributed::simulation::never;
 
+void set_client_latency(Database& database, NodeId node, Time one_way) {
+  auto& network = database.network();
+  for (NodeId client = Clusters::client; client < network.size(); ++client) {
+    network.set_latency(client, node, Latency::constant(one_way));
+    network.set_latency(node, client, Latency::constant(one_way));
+  }
+}
+
 void set_latencies(Database& database, const World& world, bool has_local_clients) {
   auto& network = database.network();
   for (NodeId a = 0; a < World::nodes; ++a) {
-    const Latency to_client = Latency::constant(has_local_clients ? milliseconds(World::beside_ms)
-                                                                  : world.from_client(a));
-    for (NodeId client = Clusters::client; client < network.size(); ++client) {
-      network.set_latency(client, a, to_client);
-      network.set_latency(a, client, to_client);
-    }
+    set_client_latency(database, a,
+                       has_local_clients ? milliseconds(World::beside_ms) : world.from_client(a));
     for (NodeId b = 0; b < World::nodes; ++b) {
       if (a != b) network.set_latency(a, b, Latency::constant(world.link(a, b)));
     }
@@ -139,7 +143,13 @@ void Clusters::deposit(Topology topology, const Deposit& deposit, std::vector<No
   deposits_[static_cast<std::size_t>(topology)].emplace_back(deposit).single_leader =
       single_.leader();
   if (topology == Topology::single_leader) single_.write(deposit.amount);
-  if (topology == Topology::multi_leader) multi_.write(leaders[deposit.client], deposit.amount);
+  if (topology == Topology::multi_leader) {
+    const NodeId leader = leaders[deposit.client];
+    set_client_latency(
+        multi_, leader,
+        deposit.is_from_home ? world_.from_client(leader) : milliseconds(World::beside_ms));
+    multi_.write(leader, deposit.amount);
+  }
   if (topology == Topology::leaderless)
     leaderless_.write(leaderless_.latest_value() + deposit.amount, std::move(targets));
 }
@@ -152,7 +162,7 @@ void Clusters::write(Topology topology) {
     from = world_.regions ? world_.client_in_b : multi_.writes().size() % 2;
     if (!up(leaders[from]) && up(leaders[1 - from])) from = 1 - from;
   }
-  deposit(topology, {amounts[0], from});
+  deposit(topology, {.amount = amounts[0], .client = from, .is_from_home = world_.regions});
 }
 
 void Clusters::write_to_first_node(Topology topology) {

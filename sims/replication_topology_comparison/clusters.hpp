@@ -55,6 +55,8 @@ struct Deposit {
   bool is_concurrent = false;
   NodeId single_leader = 0;          // the one at the time
   std::uint32_t chosen_version = 0;  // the sibling that a resolution keeps
+  /// In Multi-Leader, whether it comes from World::home() even if its leader is in the other region.
+  bool is_from_home = false;
 };
 
 class Clusters {

@@ -128,12 +128,16 @@ std::string ReplicationTopologyComparison::news_of_comparison() const {
   if (have_leaders_overlapped()) return texts::leaders_overlapped;
   if (protocol_.has_undecided()) return texts::decide;
   const auto single = latency_ms(Topology::single_leader);
+  const auto multi = latency_ms(Topology::multi_leader);
   const auto quorum = latency_ms(Topology::leaderless);
   const auto both = both_leaders_ms(protocol_);
-  if (single && quorum && both && is_healthy()) {
-    return fill(
-        texts::compared,
-        {{"single", ms_text(*single)}, {"both", ms_text(*both)}, {"quorum", ms_text(*quorum)}});
+  if (single && multi && quorum && both && is_healthy()) {
+    // The single leader is slower if it is far from the client or waits for its replicas.
+    return fill(*single == *multi ? texts::compared : texts::compared_each,
+                {{"single", ms_text(*single)},
+                 {"multi", ms_text(*multi)},
+                 {"both", ms_text(*both)},
+                 {"quorum", ms_text(*quorum)}});
   }
   if (moving()) return texts::comparing;
   if (sentence_about_write(Topology::single_leader).view() == texts::leader_crashed.view() &&
@@ -206,7 +210,7 @@ Text ReplicationTopologyComparison::sentence_about_loss(Topology topology) const
 Text ReplicationTopologyComparison::sentence_with_ack(Topology topology) const {
   if (topology == Topology::leaderless) {
     for (const NodeId node : World::all) {
-      if (protocol_.leaderless().updated_by(node)) return texts::quorum_then_synced;
+      if (is_healthy() && protocol_.leaderless().updated_by(node)) return texts::quorum_then_synced;
     }
     return texts::waited_for_w;
   }

@@ -55,7 +55,7 @@ std::string SplitBrainScenario::status() const {
   if (is_healing()) return fill(texts::still_cut, {{"count", cut_links()}});
   if (cluster().split()) return status_while_cut();
   if (is_fresh()) {
-    if (moving()) return texts::sent_early;
+    if (moving() && write_of(0)) return texts::sent_early;
     if (can_start_timeout())
       return fill(texts::cut_waiting, {{"nodes", names_of(sides().side(false))}});
     if (is_cutting()) return texts::all_hear_leader;

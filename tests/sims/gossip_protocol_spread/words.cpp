@@ -99,3 +99,12 @@ TEST_CASE("Outside the story, a screen reader hears the outcome once", "[gossip-
   CHECK(heard.find(result) == heard.rfind(result));
   CHECK_THAT(heard, !HasSentence(texts::newest_tell));
 }
+
+TEST_CASE("A count of messages says when it leaves out replies", "[gossip-protocol-spread]") {
+  for (const std::string exchange : {"push", "pull", "push-pull"}) {
+    Gossip sim{1};
+    set(sim, "exchange", exchange);
+    press_and_wait(sim, "start", 60);
+    CHECK(HasSentence(texts::replies_uncounted).match(sim.describe()) == (exchange != "push"));
+  }
+}

@@ -188,3 +188,13 @@ TEST_CASE("A stale read under an earlier W says so", "[quorum-calculator][hints]
   CHECK_THAT(model.status_line().news,
              HasSentence(texts::stale_earlier_w, {{"old", dollars(4)}, {"w", 1}}));
 }
+
+TEST_CASE("A raised W gets no credit for an earlier write", "[quorum-calculator][hints]") {
+  QuorumCalculator model{1};
+  play::set(model, "w", "2");
+  play::press_and_wait(model, "simulate-write", 10);
+  play::set(model, "w", "3");
+  for (const char* move : {"simulate-worst-read", "deliver-1", "ask-1", "ask-2", "ask-3"})
+    play::press_and_wait(model, move, 10);
+  CHECK_THAT(model.status_line().news, HasSentence(texts::fresh_by_rule));
+}

@@ -341,6 +341,39 @@ TEST_CASE("A comparison gives Multi-Leader the wait that its rating counts",
   }
 }
 
+TEST_CASE("A comparison gives each leader topology its own latency if they differ",
+          "[replication-topology-comparison]") {
+  for (const char* settings : {"regions=true client-in-b=true", "replication=synchronous"}) {
+    Session session{topology_sim(), 1};
+    session.play_freely();
+    play::moves(session, phrase({settings, " write-all ..."}));
+    CHECK_THAT(session.model().status_line().news,
+               play::HasSentence(texts::compared_each, {{"multi", ms_text(10)}}));
+  }
+}
+
+TEST_CASE("A client whose leader is down pays for the round trip to the other region",
+          "[replication-topology-comparison]") {
+  for (const char* outage : {"node-1=false", "client-in-b=true node-3=false"}) {
+    Session session{topology_sim(), 1};
+    session.play_freely();
+    play::moves(session,
+                phrase({"topology=multi-leader regions=true ", outage, " ... simulate-write ..."}));
+    const Time link = banks_in(session.model()).world().link(0, 2);
+    const double round_trip = 2 * distributed::simulation::to_milliseconds(link);
+    CHECK_THAT(session.model().status_line().news,
+               play::HasSentence(texts::answered_with_orphans, {{"time", ms_text(round_trip)}}));
+  }
+}
+
+TEST_CASE("Anti-entropy isn't said to have updated a node that is down",
+          "[replication-topology-comparison]") {
+  Session session{topology_sim(), 1};
+  session.play_freely();
+  play::moves(session, "skip-down-nodes=true node-5=false topology=leaderless simulate-write ...");
+  CHECK_THAT(session.model().status_line().news, play::HasSentence(texts::waited_for_w));
+}
+
 TEST_CASE("A write to a leader that has just crashed can be sent again, to its successor",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};

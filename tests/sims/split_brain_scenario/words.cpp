@@ -138,3 +138,14 @@ TEST_CASE("Both writes finish within 13 seconds of playback, and a second try is
   }
   CHECK(seconds_for_writes(session) < 5);
 }
+
+TEST_CASE("Catching up after a heal isn't mistaken for Ann's withdrawal",
+          "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  play::set(sim, "by-hand", "true");
+  press(sim, "partition");
+  press_and_wait(sim, "write-b", 3);
+  press(sim, "heal-1-2");
+  REQUIRE(sim.moving());
+  CHECK_THAT(sim.status_line().news, HasSentence(texts::cut_waiting));
+}
