@@ -15,7 +15,13 @@ export class Page {
   /** Waits until the sim can be used. */
   async open(sim, query = '', file = 'main') {
     await this.send('Navigate', { url: `${this.site}/sims/${sim}/${file}.html${query}` });
-    await this.evaluate(() => microsim.ready);
+    await this.evaluate(async () => {
+      // The API is promised by the load event, so don't rely on the driver to have waited for it.
+      if (document.readyState !== 'complete') await new Promise((resolve) => addEventListener('load', resolve));
+      if (window.microsim) return microsim.ready;
+      const requests = performance.getEntriesByType('resource').map((file) => `${file.responseStatus} ${file.name}`);
+      throw new Error([`${location.href} loaded without window.microsim, after these requests:`, ...requests].join('\n'));
+    });
   }
 
   /** The result of a function in the page, or what its promise resolves to; arguments and result are JSON. */
