@@ -16,7 +16,7 @@ export class Page {
   async open(sim, query = '', file = 'main') {
     await this.send('Navigate', { url: `${this.site}/sims/${sim}/${file}.html${query}` });
     await this.evaluate(async () => {
-      // The API is promised by the load event, so don't rely on the driver to have waited for it.
+      // The API must exist by the load event, so don't rely on the driver to have waited for it.
       if (document.readyState !== 'complete') await new Promise((resolve) => addEventListener('load', resolve));
       if (window.microsim) return microsim.ready;
       const requests = performance.getEntriesByType('resource').map((file) => `${file.responseStatus} ${file.name}`);
