@@ -13,8 +13,9 @@ if(EMSCRIPTEN_VERSION VERSION_LESS 3.1.9)
 endif()
 # Debian keeps acorn, which every optimized link needs, where not every node looks for it. It also asks the
 # Closure Compiler for a language level that only versions of that time know.
+# Debian 12's Emscripten takes wasm-opt from the PATH, and a newer one, such as ours in node_modules/.bin, breaks the module.
 if(emscripten_root STREQUAL "/usr/share/emscripten")
   set(closure "${CMAKE_CURRENT_LIST_DIR}/../node_modules/.bin/google-closure-compiler")
-  set(CMAKE_CXX_LINKER_LAUNCHER "${CMAKE_COMMAND};-E;env;NODE_PATH=/usr/share/nodejs;\
+  set(CMAKE_CXX_LINKER_LAUNCHER "${CMAKE_COMMAND};-E;env;PATH=/usr/bin:/bin;NODE_PATH=/usr/share/nodejs;\
 EM_CLOSURE_COMPILER=${closure}")
 endif()
