@@ -8,7 +8,13 @@
 #include "hash/little_endian.hpp"
 #include "text/error.hpp"
 
+// The tests define DISTRIBUTED_STANDARD_CXX to run what compilers without GNU extensions get.
+#if defined(__GNUC__) && !defined(DISTRIBUTED_STANDARD_CXX)
+#define DISTRIBUTED_HAS_VECTORS
 #define DISTRIBUTED_INLINE [[gnu::always_inline]] inline
+#else
+#define DISTRIBUTED_INLINE inline
+#endif
 
 namespace distributed {
 namespace {
@@ -31,13 +37,17 @@ constexpr std::array<std::uint32_t, 64> sines{
 constexpr int rotations[4][4] = {{7, 12, 17, 22}, {5, 9, 14, 20}, {4, 11, 16, 23}, {6, 10, 15, 21}};
 constexpr Md5 start{0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476};
 
-// Sixteen values processed in lockstep, as four 128-bit vectors that form four independent
-// dependency chains. Without SIMD, the compiler generates scalar code.
+// Values processed in lockstep, as four independent dependency chains. Each chain is a 128-bit vector
+// if the compiler has those, and otherwise a single word.
 struct Lanes {
-  using Four [[gnu::vector_size(16)]] = std::uint32_t;
-  static constexpr std::size_t count = 16;
-  Four w, x, y, z;
+#ifdef DISTRIBUTED_HAS_VECTORS
+  using Chain [[gnu::vector_size(16)]] = std::uint32_t;
+#else
+  using Chain = std::uint32_t;
+#endif
+  Chain w, x, y, z;
 };
+constexpr std::size_t lane_count = sizeof(Lanes) / sizeof(std::uint32_t);
 
 template <typename Word>
 DISTRIBUTED_INLINE Word same(std::uint32_t x);
@@ -47,8 +57,8 @@ DISTRIBUTED_INLINE std::uint32_t same(std::uint32_t x) {
 }
 template <>
 DISTRIBUTED_INLINE Lanes same(std::uint32_t x) {
-  const Lanes::Four four = {x, x, x, x};
-  return {four, four, four, four};
+  const Lanes::Chain chain = Lanes::Chain{} + x;
+  return {chain, chain, chain, chain};
 }
 
 DISTRIBUTED_INLINE Lanes operator+(const Lanes& l, const Lanes& r) {
@@ -129,10 +139,10 @@ DISTRIBUTED_INLINE std::uint64_t last_word(const unsigned char* bytes, std::size
          std::uint64_t{bytes[left - 1]} << (8 * (left - 1));
 }
 
-// The first words of the MD5s of Lanes::count messages, none longer than longest_of_one_block.
+// The first words of the MD5s of lane_count messages, none longer than longest_of_one_block.
 void hash_lanes(const std::string_view* messages, std::uint32_t* hashes) {
-  alignas(16) std::uint32_t words[block_words][Lanes::count] = {};
-  for (std::size_t lane = 0; lane < Lanes::count; ++lane) {
+  alignas(16) std::uint32_t words[block_words][lane_count] = {};
+  for (std::size_t lane = 0; lane < lane_count; ++lane) {
     const auto* bytes = reinterpret_cast<const unsigned char*>(messages[lane].data());
     const std::size_t size = messages[lane].size();
     const std::size_t whole = size / 8;
@@ -181,14 +191,14 @@ void ketama_hashes(std::span<const std::string_view> keys, std::span<std::uint32
     throw_invalid_argument("ketama_hashes: there must be room for one hash for each key");
   }
   std::size_t i = 0;
-  for (; i + Lanes::count <= keys.size(); i += Lanes::count) {
+  for (; i + lane_count <= keys.size(); i += lane_count) {
     const bool short_keys =
-        std::all_of(keys.begin() + i, keys.begin() + i + Lanes::count,
+        std::all_of(keys.begin() + i, keys.begin() + i + lane_count,
                     [](std::string_view key) { return key.size() <= longest_of_one_block; });
     if (short_keys) {
       hash_lanes(&keys[i], &hashes[i]);
     } else {
-      for (std::size_t j = i; j < i + Lanes::count; ++j) hashes[j] = ketama_hash(keys[j]);
+      for (std::size_t j = i; j < i + lane_count; ++j) hashes[j] = ketama_hash(keys[j]);
     }
   }
   for (; i < keys.size(); ++i) hashes[i] = ketama_hash(keys[i]);

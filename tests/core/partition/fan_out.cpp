@@ -84,9 +84,15 @@ TEST_CASE("Tiny probabilities and very many shards lose no digits, and take no t
   CHECK_THAT(slow_probability(1e-20, 1000), WithinRel(1e-17, 1e-12));
   CHECK_THAT(slow_probability(1e-12, 1000000000000), WithinRel(1 - std::exp(-1), 1e-11));
   // H of 10^6 by summing, and of 10^18 by the constants of OEIS A002387: ln n + 0.5772156649.
-  long double sum = 0;
-  for (int k = 1000000; k > 0; --k) sum += 1.0L / k;
-  CHECK_THAT(mean_slowest_exponential(1, 1000000), WithinRel(static_cast<double>(sum), 1e-15));
+  double sum = 0;
+  double rounding_error = 0;  // Kahan summation, since a plain sum would lose the last two digits
+  for (int k = 1000000; k > 0; --k) {
+    const double term = 1.0 / k - rounding_error;
+    const double next = sum + term;
+    rounding_error = (next - sum) - term;
+    sum = next;
+  }
+  CHECK_THAT(mean_slowest_exponential(1, 1000000), WithinRel(sum, 1e-15));
   CHECK_THAT(mean_slowest_exponential(10, 1000000000000000000),
              WithinRel(10 * (18 * std::log(10) + 0.57721566490153286), 1e-14));
   CHECK_THAT(mean_slowest_exponential(1, 1001) - mean_slowest_exponential(1, 1000),

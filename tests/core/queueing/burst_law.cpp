@@ -69,19 +69,21 @@ TEST_CASE("The law of bursts refuses impossible rates", "[queueing]") {
   CHECK_THROWS_AS(time_quantile_of_bursts({1, 1, 1}, 2, 2), std::out_of_range);
 }
 
-// s = A(mu (1 - s)) below 1, by bisection with 64 bits of mantissa.
-static double mean_by_halving(const Bursts& bursts, long double mu) {
-  const long double ends = 1 / (long double)bursts.seconds_on,
-                    begins = 1 / (long double)bursts.seconds_off,
-                    rate = bursts.mean_rate * (ends + begins) / begins;
-  long double low = 0, high = mu;  // of mu (1 - s)
-  for (int i = 0; i < 20000 && high - low > 1e-19L * high; ++i) {
-    const long double x = (low + high) / 2;
-    const long double transform =
-        rate * (x + begins) / (x * x + (rate + ends + begins) * x + rate * begins);
-    (1 - x / mu > transform ? low : high) = x;
+// Solves s = A(mu (1 - s)) for s < 1 by bisection on x = mu (1 - s), where the transform of the gaps is
+// A(x) = rate (x + begins) / denominator. Both sides are close to 1, so it compares their complements.
+static double mean_by_halving(const Bursts& bursts, double mu) {
+  const double ends = 1 / bursts.seconds_on;
+  const double begins = 1 / bursts.seconds_off;
+  const double rate = bursts.mean_rate * (ends + begins) / begins;
+  double low = 0;
+  double high = mu;
+  for (int i = 0; i < 200; ++i) {
+    const double x = (low + high) / 2;
+    const double denominator = x * x + (rate + ends + begins) * x + rate * begins;
+    const double complement = x * (x + ends + begins) / denominator;
+    (x / mu < complement ? low : high) = x;
   }
-  return static_cast<double>(1 / high);
+  return 1 / high;
 }
 
 TEST_CASE("Close to the server's capacity, bursts take as long as their closed form says",

@@ -1,5 +1,6 @@
 #include "quorum/availability.hpp"
 
+#include <bit>
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <cmath>
@@ -16,7 +17,7 @@ namespace {
 double by_enumeration(int nodes, int count, double availability) {
   double sum = 0;
   for (unsigned up = 0; up < 1u << nodes; ++up) {
-    const int alive = __builtin_popcount(up);
+    const int alive = std::popcount(up);
     if (alive >= count) {
       sum += std::pow(availability, alive) * std::pow(1 - availability, nodes - alive);
     }

@@ -1,5 +1,6 @@
 #include "quorum/rules.hpp"
 
+#include <bit>
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
@@ -16,10 +17,10 @@ int least_overlap_by_trial(const Quorum& quorum) {
   int least = quorum.n;
   const unsigned all = 1u << quorum.n;
   for (unsigned written = 0; written < all; ++written) {
-    if (__builtin_popcount(written) != quorum.w) continue;
+    if (std::popcount(written) != quorum.w) continue;
     for (unsigned asked = 0; asked < all; ++asked) {
-      if (__builtin_popcount(asked) != quorum.r) continue;
-      const int shared = __builtin_popcount(written & asked);
+      if (std::popcount(asked) != quorum.r) continue;
+      const int shared = std::popcount(written & asked);
       least = shared < least ? shared : least;
     }
   }

@@ -76,16 +76,31 @@ TEST_CASE("How many writes failovers lose is Poisson; with an acknowledgement th
   CHECK_THROWS_AS(losses_of_failovers(database, 0, seconds(1), 1, rng), std::out_of_range);
 }
 
+// Walks outward from the mode with P(k) / P(k - 1) = mean / k, and then normalizes. Unlike the formula with
+// logarithms, this subtracts no large numbers, so it needs no more precision than a double has.
+static double poisson_by_ratios(double mean, int count) {
+  const int mode = static_cast<int>(mean);
+  double total = 1;
+  double weight_of_count = count == mode ? 1 : 0;
+  for (const int step : {1, -1}) {
+    double weight = 1;
+    for (int k = mode + step; k >= 0 && weight > 1e-100; k += step) {
+      weight *= step > 0 ? mean / k : (k + 1) / mean;
+      total += weight;
+      if (k == count) weight_of_count = weight;
+    }
+  }
+  return weight_of_count / total;
+}
+
 TEST_CASE("Poisson's law holds even where e to the minus mean underflows", "[replication]") {
   CHECK_THAT(lost_probability(1000, 1, 1000), WithinAbs(0.0126, 0.00005));
   for (const double mean : {0.5, 20.0, 699.0, 701.0, 720.0, 1000.0, 1e5, 1e9}) {
     const double width = std::sqrt(mean);
     for (const double off : {-5.0, -1.0, 0.0, 0.3, 4.0, 20.0}) {
-      const long double k = std::floor(std::fmax(0, mean + off * width));
-      const long double exact =
-          std::exp(k * std::log((long double)mean) - mean - std::lgamma(k + 1));
+      const int k = static_cast<int>(std::fmax(0, mean + off * width));
       CHECK_THAT(lost_probability(mean, 1, static_cast<std::size_t>(k)),
-                 WithinRel(static_cast<double>(exact), mean > 1e6 ? 1e-7 : 1e-11));
+                 WithinRel(poisson_by_ratios(mean, k), mean > 1e6 ? 1e-7 : 1e-11));
     }
   }
   // A small number, far from the mean: e^-720 720^9 / 9!.
