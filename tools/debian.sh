@@ -12,19 +12,27 @@ as_root() {
   "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive "$@" >/dev/null
 }
 
-# apt_install_offered PACKAGE...: installs those that this system offers, and lists the others in $apt_not_offered.
+apt_update() {
+  say "Updating apt's list of packages, as root"
+  as_root true || return # sudo asks for its password before any progress is shown
+  with_progress apt as_root apt-get update -qq
+}
+
+# offered_version PACKAGE: the upstream version that apt would install, if it offers one.
+offered_version() { LC_ALL=C apt-cache policy "$1" | sed -nE 's/^  Candidate: ([0-9]+:)?([0-9]+(\.[0-9]+)*).*/\2/p' | sed -n 1p; }
+
+# apt_install_offered PACKAGE...: after apt_update, installs those that this system offers, and lists the others in
+# $apt_not_offered.
 apt_install_offered() {
   local packages=("$@") offered=() package policies
   mkdir -p "$deps"
   say "Installing ${*:-the remaining packages} with apt, as root (up to a few minutes)"
-  as_root true || return # sudo asks for its password before any progress is shown
   if [[ -e $apt_unfinished ]]; then
     while read -r package; do packages+=("$package"); done <"$apt_unfinished"
     # apt refuses to run after dpkg was interrupted. What dpkg can't finish for lack of a dependency, apt then does.
     with_progress apt as_root dpkg --configure --pending 2>/dev/null || true
     with_progress apt as_root apt-get install -y -qq --no-install-recommends --fix-broken --no-remove || return
   fi
-  with_progress apt as_root apt-get update -qq || return
   policies=$'\n'$(LC_ALL=C apt-cache policy "${packages[@]}" | sed -n '/^[^ ]/h; /^  Candidate: [0-9]/{g;p;}')
   for package in "${packages[@]}"; do
     if [[ $policies == *$'\n'"$package:"* ]]; then offered+=("$package"); else echo "$package" >>"$apt_not_offered"; fi
@@ -36,7 +44,7 @@ apt_install_offered() {
 
 # apt_install PACKAGE...: installs all of them, or fails.
 apt_install() {
-  can_use_apt && apt_install_offered "$@" && dpkg --status "$@" >/dev/null ||
+  can_use_apt && apt_update && apt_install_offered "$@" && dpkg --status "$@" >/dev/null ||
     fail "$(basename "$0"): couldn't install $* with apt. Install that as root or another way, then start again."
 }
 

@@ -1,8 +1,5 @@
 # Finds installed programs and their versions. Sourced, not run.
 
-# Where tools/setup installs Emscripten if the system offers none. Any other one comes first.
-PATH=$PATH:$PWD/.deps/emsdk/upstream/emscripten
-
 # has PROGRAM: under WSL, Windows's programs are on the PATH too, but they can't build for Linux.
 has() {
   local path
@@ -16,6 +13,13 @@ version_of() {
 
 # is_older VERSION MINIMUM
 is_older() { [[ $1 && $(printf '%s\n' "$2" "$1" | sort -t. -k1,1n -k2,2n -k3,3n | sed -n 1p) != "$2" ]]; }
+
+oldest_emscripten=3.1.6
+has_usable_emscripten() { has emcc && ! is_older "$(version_of emcc)" $oldest_emscripten; }
+
+# Where tools/setup installs Emscripten if the system offers no usable one. It may be about to, so this can't wait for
+# the folder to exist.
+[[ -e .deps/emsdk ]] && has_usable_emscripten || PATH=$PWD/.deps/emsdk/upstream/emscripten:$PATH
 
 # Each major version of clang-format lays code out differently.
 find_clang_format() {
