@@ -18,7 +18,7 @@ skip() {
   printf 'skipped  %s (%s)\n' "$1" "$2" >>"$logs/skipped"
 }
 
-# Shows the compiler warnings in a log. In CI, they are a failure.
+# Shows the compiler warnings in a log. In CI they are a failure, even in a library, which -Werror doesn't cover.
 check_warnings() { ! grep -aE '(^em\+\+|^emcc|^cc1plus|:[0-9]+): warning: ' "$1" || [[ ! ${CI:-} ]]; }
 
 # phase NAME COMMAND...: logs the command's output. Shows all of it on failure, and only its closing lines otherwise.
@@ -44,7 +44,7 @@ in_subshell() { ("$@"); }
 
 # A test runner's summary, without the lines for each test or compiled file.
 closing_lines() {
-  tail -n 12 "$1" | grep -vE '^$|^\[[0-9]+/[0-9]+\]|Start +[0-9]+:|Test +#[0-9]+:|^(ok |# Subtest|  (---|\.\.\.|duration_ms))|✓|s so far$' || true
+  tail -n 12 "$1" | grep -vE '^$|\[[0-9]+/[0-9]+\]|Start +[0-9]+:|Test +#[0-9]+:|^(ok |# Subtest|  (---|\.\.\.|duration_ms))|✓|s so far$' || true
 }
 
 # in_parallel FUNCTION...: runs the functions at the same time, so that one phase's single-threaded stretch doesn't leave

@@ -13,14 +13,24 @@ fail() {
 # logged FILE COMMAND...
 logged() { "${@:2}" >"$1" 2>&1; }
 
-# with_progress LABEL COMMAND...: runs the command, and prints the elapsed time every 15 seconds.
+# done_so_far LOG: how far Ninja, CTest or Playwright has come, such as "140 of 230 files, ". Empty for other programs.
+done_so_far() {
+  tail -n 40 "$1" 2>/dev/null | sed -nE '
+    s|^.*\[([0-9]+)/([0-9]+)\] .* › .*|\1 of \2 tests, |p
+    s|^\[([0-9]+)/([0-9]+)\] .*|\1 of \2 files, |p
+    s|^ *([0-9]+)/([0-9]+) Test .*|\1 of \2 tests, |p' | tail -n 1 || true
+}
+
+# with_progress LABEL COMMAND...: runs the command, and prints the elapsed time every 15 seconds. If the command is
+# `logged`, it also says how much is done.
 with_progress() {
-  local label=$1 start=$SECONDS due=15 ticker status=0
+  local label=$1 start=$SECONDS due=15 ticker status=0 log=/dev/null
   shift
+  [[ $1 != logged ]] || log=$2
   while sleep 1 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
     ((SECONDS - start >= due)) || continue
     [[ ! -t 1 ]] || printf '\r\033[K' # Ninja's status line has no line break
-    printf '    %s: %d s so far\n' "$label" "$due"
+    printf '    %s: %s%d s so far\n' "$label" "$(done_so_far "$log")" "$due"
     due=$((due + 15))
   done 5>&- 6>&- 7>&- 8>&- 9>&- & # without the locks of lock.sh
   ticker=$!

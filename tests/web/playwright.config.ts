@@ -18,7 +18,7 @@ export default defineConfig({
   expect: { timeout: 10_000 },
   workers: availableParallelism() + 1, // pages spend part of their time waiting
   fullyParallel: true,
-  reporter: process.env.CI ? 'line' : 'list',
+  reporter: process.stdout.isTTY ? 'list' : 'line', // tools/test reads its progress from the lines
   webServer: {
     command: `node ../../tools/serve.mjs --port ${port}`,
     url: `http://127.0.0.1:${port}/`,
