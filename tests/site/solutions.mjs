@@ -8,10 +8,12 @@ export const LONG_ENOUGH = 200;
 export const storyOf = (engine) => JSON.parse(engine.story());
 export const commandsOf = (engine) => JSON.parse(engine.history()).filter(({ kind }) => kind === 'command');
 
-/** Opens a task afresh, and answers its prediction. */
+/** Opens a task afresh, and answers its prediction. Returns whether it has one. */
 export function beginTask(engine, sim, task) {
   openLink(engine, sim, `seed=1&task=${task}`);
-  if (storyOf(engine).answers) engine.advanceStory(0);
+  const asks = Boolean(storyOf(engine).answers);
+  if (asks) engine.advanceStory(0);
+  return asks;
 }
 
 /**
@@ -22,7 +24,7 @@ export function solutionsOf(engine, sim) {
   openLink(engine, sim, 'story=1');
   const { steps, puzzles } = storyOf(engine);
   return [...steps, ...puzzles].map(({ id: task }, i) => {
-    beginTask(engine, sim, task);
+    const asks = beginTask(engine, sim, task);
     const [{ screen, canAttack }, { locked }] = [storyOf(engine), JSON.parse(engine.page())];
     const [before, start] = [commandsOf(engine).length, engine.now()];
     engine.actInTask('solution');
@@ -33,6 +35,6 @@ export function solutionsOf(engine, sim) {
       .map(({ id, value, at }, j) => ({ id, value, wait: at - (commands[j - 1]?.at ?? start) }));
     // In a story without puzzles, the challenge in the last step counts as one.
     const isPuzzle = i >= steps.length - (puzzles.length ? 0 : 1);
-    return { task, isPuzzle, canAttack, moves, link: JSON.parse(engine.link('moment')).query };
+    return { task, asks, isPuzzle, canAttack, moves, link: JSON.parse(engine.link('moment')).query };
   });
 }

@@ -4,7 +4,7 @@
 
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { advance, button, controls, followStory, LAG, openDialog, openHelp, openLinks, openSettings, openSim, openStory, openTab, picture, settle, SIMS, slowFor, state, storyAction, switchTo, tabTo, takeTurn, target, untilReady, widget } from './sim';
+import { advance, button, controls, followStory, LAG, openDialog, openHelp, openLinks, openSettings, openSim, openStory, openTab, picture, settle, SIMS, state, storyAction, switchTo, tabTo, takeTurn, target, untilReady, widget } from './sim';
 import { fill, sentence, plain } from '../sentence.mjs';
 import gossip from '../../sims/gossip_protocol_spread/texts.json';
 import texts from '../../sims/quorum_calculator/texts.json';
@@ -24,7 +24,7 @@ const GOSSIP = '/sims/gossip-protocol-spread/main.html';
 const SPLIT = '/sims/split-brain-scenario/main.html';
 
 SIMS.forEach((id, i) => {
-  test(`axe finds nothing in ${id}, during its story and in Experiments`, slowFor(id), async ({ page }) => {
+  test(`axe finds nothing in ${id}, during its story and in Experiments`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: i % 2 ? 'dark' : 'light' });
     await openStory(page, '', `/sims/${id}/main.html`);
     await takeTurn(page);

@@ -1,19 +1,11 @@
 // Before a release: every task is finished in the text-only view, and every puzzle is replayed from the text that is handed in.
 
 import { expect, test } from '@playwright/test';
-import { execFileSync } from 'node:child_process';
 import replay from '../../web/page/guide/replay.texts.json';
 import results from '../../web/page/results/results.texts.json';
 import story from '../../web/page/story/story.texts.json';
 import { advance, button, openPlain, openTask, SIMS, storyAction } from './sim';
-import { ROOT } from './site';
-import type { Move } from './solutions';
-
-function solutionsOf(sim: string): { task: string; isPuzzle: boolean; canAttack: boolean; moves: Move[] }[] {
-  const script = `import { newEngine } from './tests/site/play.mjs'; import { solutionsOf } from './tests/site/solutions.mjs';
-    console.log(JSON.stringify(solutionsOf(await newEngine(), '${sim}')));`;
-  return JSON.parse(execFileSync('node', ['--input-type=module', '-e', script], { cwd: ROOT, encoding: 'utf8' }));
-}
+import { solutionsOf } from './solutions';
 
 // Write a Node's moves are made in its editor. homework.spec.ts covers its challenge.
 for (const sim of SIMS.filter((id) => id !== 'write-a-node')) {

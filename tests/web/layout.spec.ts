@@ -1,7 +1,7 @@
 // The page fits narrow windows and large text, and the scene stays sharp. story.spec.ts checks that nothing moves.
 
 import { expect, test, type Page } from '@playwright/test';
-import { FRAME, frames, openHost, openSim, picture, settle, showTimeline, SIMS, slowFor, widget } from './sim';
+import { FRAME, frames, openHost, openSim, picture, settle, showTimeline, SIMS, widget } from './sim';
 import { complaints } from './site';
 import texts from '../../sims/quorum_calculator/texts.json';
 
@@ -54,7 +54,7 @@ async function expectEveryViewToFit(page: Page, where: string): Promise<void> {
 }
 
 for (const id of SIMS) {
-  test(`${id} fits from 320 px on`, slowFor(id), async ({ page }) => {
+  test(`${id} fits from 320 px on`, async ({ page }) => {
     const said = complaints(page, /./);
     await page.setViewportSize({ width: 320, height: 640 });
     await openSim(page, '', `/sims/${id}/main.html`);

@@ -8,7 +8,7 @@ import stage from '../../sims/stage/texts.json';
 import texts from '../../web/page/story/story.texts.json';
 import { centerOf, DEVICES, INTERRUPTIONS, moved, Pointer, type Point } from './pointers';
 import { button, commands, controls, settle, SIMS, slowFor, slideBy, tabTo, target, widget } from './sim';
-import { commandsOf, pauseAndSettle, playStory, solutionsOf, type Move, type Player } from './solutions';
+import { commandsOf, pauseAndSettle, playStory, type Move, type Player } from './solutions';
 
 const BOARDS = SIMS.filter((id) => / has-board\b/.test(readFileSync(join(__dirname, `../../dist/sims/${id}/main.html`), 'utf8')));
 const PHONE = { width: 390, height: 664 };
@@ -33,19 +33,6 @@ function recordNotices() {
     return said;
   };
   return { shown: record('[role=tooltip]'), announced: record('#news') };
-}
-
-/** Whether a movable object has a spot with this id. Each is picked up to see, and put down again. */
-async function hasSpot(page: Page, id: string): Promise<boolean> {
-  let isFound = false;
-  for (const object of await Promise.all((await allOf(page, 'drag').all()).map(idOf))) {
-    for (let presses = 0; presses < 2; ++presses) {
-      await target(page, object).press('Enter');
-      await settle(page);
-      isFound ||= (await target(page, id).count()) > 0;
-    }
-  }
-  return isFound;
 }
 
 /** Tries gestures on the scene as it stands, and takes each one back. */
@@ -266,18 +253,17 @@ test('some sims are drawn on a board', () => {
 const WAYS = ['mouse', 'touch', 'keyboard'] as const;
 
 function testBoard(sim: string, turn: number): void {
-  test.describe.configure({ mode: 'default' }); // in one worker, which has to watch the solutions only once
-  // All sims share the code for gestures, so the ci tier gives a sim at most one kind of input, in turn.
+  // All sims share the code for gestures, so the ci tier examines a sim with at most one device, in turn.
   const tierOf = (index: number) => (index === turn % 3 ? slowFor(sim) : { tag: ['@thorough'] });
 
   for (const [index, device] of DEVICES.entries()) {
     test.describe(() => {
       test.use({ hasTouch: device === 'finger', viewport: device === 'finger' ? PHONE : LAPTOP });
-      test(`${sim}: each kind of target answers to a ${device} in the usual way`, tierOf(index), async ({ page, browser }) => {
+      test(`${sim}: each kind of target answers to a ${device} in the usual way`, tierOf(index), async ({ page }) => {
         test.setTimeout(300_000);
         const unchecked = new Map(Object.entries(new Examiner(page, await Pointer.on(page, device)).checks));
         const kinds = unchecked.size;
-        await playStory(page, sim, await solutionsOf(browser, sim), {
+        await playStory(page, sim, {
           press: (element) => element.dispatchEvent('click'),
           async make({ id, value }) {
             for (const [selector, check] of unchecked) {
@@ -288,13 +274,11 @@ function testBoard(sim: string, turn: number): void {
               await test.step(`${selector}, before ${id}`, () => check(element));
               unchecked.delete(selector);
             }
-            // Moving an object never flips a switch, and presses a button or picks an option only if a spot stands for it. Other moves start an attack.
-            const mayAttack = typeof value !== 'number' && (await button(page, texts.story_attack).isVisible());
-            const isAttack = typeof value === 'boolean' || (mayAttack && !(await hasSpot(page, value === undefined ? id : `${id}=${value}`)));
+            // Moving an object never flips a switch.
             const isOffered = await page.evaluate(([id, canMove]) => {
               const targets = [...document.querySelectorAll<HTMLElement>('[data-target]')];
               return targets.some(({ dataset }) => (canMove && dataset.kind === 'drag') || dataset.target!.replace(/(=.*|[+-])$/, '') === id);
-            }, [id, !isAttack] as const);
+            }, [id, typeof value !== 'boolean'] as const);
             if (!isOffered && !(await widget(page, id).isVisible())) return false;
             await page.evaluate(([id, value]) => (value === undefined ? microsim.press(id) : microsim.set(id, value)), [id, value] as const);
             return true;
@@ -308,9 +292,9 @@ function testBoard(sim: string, turn: number): void {
   for (const [index, way] of WAYS.entries()) {
     test.describe(() => {
       test.use({ hasTouch: way === 'touch', viewport: way === 'touch' ? PHONE : LAPTOP, contextOptions: { reducedMotion: 'reduce' } });
-      test(`${sim}: the story can be finished by ${way} alone`, tierOf((index + 1) % 3), async ({ page, browser }) => {
+      test(`${sim}: the story can be finished by ${way} alone`, slowFor(sim), async ({ page }) => {
         test.setTimeout(300_000);
-        await playStory(page, sim, await solutionsOf(browser, sim), playerBy(page, way));
+        await playStory(page, sim, playerBy(page, way));
         const { finished, puzzles } = await page.evaluate(() => microsim.story());
         expect({ finished, unsolved: puzzles.filter(({ solved }) => !solved) }).toEqual({ finished: true, unsolved: [] });
       });

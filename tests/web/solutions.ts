@@ -1,10 +1,11 @@
-// Learns a story's solutions by watching "Do it for me", and plays them again in whatever way a test chooses.
+// Reads a story's solutions from the module, and plays them in whatever way a test chooses.
 
-import { expect, type Browser, type Locator, type Page } from '@playwright/test';
-import stage from '../../sims/stage/texts.json';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { execFileSync } from 'node:child_process';
 import type { Entry } from '../../web/microsim';
 import texts from '../../web/page/story/story.texts.json';
 import { advance, button, openStory, settle, SITE } from './sim';
+import { ROOT } from './site';
 
 /** Longer than any solution or attack, in simulated seconds. */
 const LONG_ENOUGH = 200;
@@ -15,7 +16,9 @@ export type Move = Pick<Entry, 'id' | 'value'> & { wait: number };
 export interface Solution {
   task: string;
   asks: boolean;
-  /** They include those of the puzzle's attack, if it has one. */
+  isPuzzle: boolean;
+  canAttack: boolean;
+  /** The learner's moves, without those of an attack. */
   moves: Move[];
 }
 
@@ -43,44 +46,16 @@ function open(page: Page, sim: string): Promise<void> {
   return openStory(page, '?story=1&seed=1', `${SITE}/sims/${sim}/main.html`);
 }
 
-async function watchSolution(page: Page, task: string): Promise<Solution> {
-  await pauseAndSettle(page);
-  const asks = (await answers(page).count()) > 0;
-  const [before, start] = [(await commandsOf(page)).length, await page.evaluate(() => microsim.now)];
-  if (asks) await answers(page).first().click();
-  await settleAfter(page, 0);
-  // A prediction without controls plays by itself, and a puzzle offers its solution after its hints.
-  const hint = page.getByRole('button', { name: stage.task_hint, exact: true, disabled: false });
-  const help = page.locator('[data-story-action]:not(.primary)').or(hint).filter({ visible: true }).first();
-  const needsMoves = await help.isVisible();
-  while (await help.isVisible()) {
-    await help.click();
-    await pauseAndSettle(page);
-  }
-  await settleAfter(page, LONG_ENOUGH);
-  const given = needsMoves ? (await commandsOf(page)).slice(before) : [];
-  await nextButton(page).click();
-  return { task, asks, moves: given.map(({ id, value, at }, i) => ({ id, value, wait: at - (given[i - 1]?.at ?? start) })) };
-}
-
 async function settleAfter(page: Page, seconds: number): Promise<void> {
   if (seconds > 0) await advance(page, seconds);
   await pauseAndSettle(page);
 }
 
-const known = new Map<string, Solution[]>();
-
-/** The solution of each step and puzzle. It watches them in a context of its own, which keeps its progress apart. */
-export async function solutionsOf(browser: Browser, sim: string): Promise<Solution[]> {
-  if (known.has(sim)) return known.get(sim)!;
-  const page = await browser.newPage({ viewport: { width: 1366, height: 700 }, hasTouch: false, reducedMotion: 'reduce' });
-  await open(page, sim);
-  const { steps, puzzles } = await page.evaluate(() => microsim.story());
-  const solutions: Solution[] = [];
-  for (const { id } of [...steps, ...puzzles]) solutions.push(await watchSolution(page, id));
-  await page.close();
-  known.set(sim, solutions);
-  return solutions;
+/** The solution of each step and puzzle. It plays them under Node.js, in simulated time. */
+export function solutionsOf(sim: string): Solution[] {
+  const script = `import { newEngine } from './tests/site/play.mjs'; import { solutionsOf } from './tests/site/solutions.mjs';
+    console.log(JSON.stringify(solutionsOf(await newEngine(), '${sim}')));`;
+  return JSON.parse(execFileSync('node', ['--input-type=module', '-e', script], { cwd: ROOT, encoding: 'utf8' }));
 }
 
 /**
@@ -110,7 +85,7 @@ function findWinningPresses(page: Page, task: string): Promise<Move[]> {
 }
 
 /** Plays the whole story. Only the waiting is skipped by script. */
-export async function playStory(page: Page, sim: string, solutions: Solution[], player: Player): Promise<void> {
+export async function playStory(page: Page, sim: string, player: Player): Promise<void> {
   const attack = button(page, texts.story_attack);
   const makeMoves = async (moves: Move[]) => {
     for (const move of moves) {
@@ -121,7 +96,7 @@ export async function playStory(page: Page, sim: string, solutions: Solution[], 
     return true;
   };
   await open(page, sim);
-  for (const { task, asks, moves } of solutions) {
+  for (const { task, asks, moves } of solutionsOf(sim)) {
     await pauseAndSettle(page);
     if (asks) await player.press(answers(page).first());
     const isPlayed = await makeMoves(moves);

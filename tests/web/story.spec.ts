@@ -2,7 +2,7 @@
 // tests check what each story says (tests/sims).
 
 import { expect, test, type Page } from '@playwright/test';
-import { button, followStory, FRAME, openHost, openStory, openTask, settle, SIMS, slowFor, storyAction, switchTo, tabTo, takeTurn, untilReady } from './sim';
+import { button, followStory, FRAME, openHost, openStory, openTask, settle, SIMS, storyAction, switchTo, tabTo, takeTurn, untilReady } from './sim';
 import { complaints } from './site';
 import { fill, plain } from '../sentence.mjs';
 import languages from '../../languages/languages.json';
@@ -85,7 +85,7 @@ const problemsAlongStory = (page: Page) =>
   });
 
 for (const id of SIMS) {
-  test(`following the story of ${id} moves nothing and needs no scrolling`, slowFor(id), async ({ page }) => {
+  test(`following the story of ${id} moves nothing and needs no scrolling`, async ({ page }) => {
     const errors = complaints(page, /./);
     // Write a Node has an editor beside its stage.
     const hasEditor = id === 'write-a-node';
