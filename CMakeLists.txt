@@ -3,6 +3,12 @@ cmake_minimum_required(VERSION 3.24)
 file(READ "${CMAKE_CURRENT_LIST_DIR}/package.json" package_json)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS package.json)
 string(JSON package_version GET "${package_json}" version)
+
+option(MICROSIMS_QUICK "Compile as fast as possible, with Clang if it's installed, even though the tests run slower" OFF)
+if(MICROSIMS_QUICK)
+  include(cmake/prefer-clang.cmake)
+endif()
+
 project(distributed-data-microsims VERSION ${package_version} LANGUAGES C CXX)
 
 set(CMAKE_CXX_STANDARD 20)

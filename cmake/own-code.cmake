@@ -3,7 +3,7 @@
 option(MICROSIMS_SANITIZE
        "Build with the address and undefined-behavior sanitizers, and what tools/fuzz runs; needs clang" OFF)
 
-# Off, because a newer compiler may warn about new things. In CI, tools/test fails on any warning in a build's log.
+# Off, because a newer compiler may warn about new things. In CI, tools/test turns it on.
 option(MICROSIMS_WARNINGS_AS_ERRORS "Treat compiler warnings as errors" OFF)
 
 add_library(own-code INTERFACE)
@@ -19,6 +19,9 @@ else()
     # It reports every copy of an optional variant that can hold a string.
     target_compile_options(own-code INTERFACE -Wno-maybe-uninitialized)
   endif()
+endif()
+if(EMSCRIPTEN AND MICROSIMS_WARNINGS_AS_ERRORS)
+  add_link_options(-Werror)  # em++ has warnings of its own
 endif()
 if(MINGW)
   add_link_options(-static)  # so that the tests run without the compiler's DLLs on the PATH

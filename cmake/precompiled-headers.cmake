@@ -1,5 +1,4 @@
 # Parsing the standard library and Catch2 is about half of the compile time of a typical file, so precompile them.
-# Our own headers stay out, so that editing one doesn't recompile the files that don't include it.
 # The builds without precompiled headers (tools/tidy, tests/library) still catch a missing #include.
 option(MICROSIMS_PRECOMPILE "Precompile the standard library's headers" ${PROJECT_IS_TOP_LEVEL})
 
@@ -34,4 +33,21 @@ function(precompile target group)
   # ccache needs these to cache files that use a precompiled header.
   target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>
                          "$<$<CXX_COMPILER_ID:Clang,AppleClang>:SHELL:-Xclang -fno-pch-timestamp>")
+endfunction()
+
+# The stage's main headers are a third of what remains in a sim's view or test, and nearly all of those include them.
+# Only Clang precompiles them, so that GCC still warns about their templates wherever they are used.
+if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
+  set(model_headers <functional> <stage/model/model.hpp> <stage/model/task.hpp>)
+  set(view_headers ${model_headers} <stage/cast/cast.hpp> <stage/draw/view.hpp>)
+  set(sim_test_headers ${model_headers} <stage/scene/scene.hpp> <stage/session/link.hpp>)
+endif()
+
+# add_precompiled_group(GROUP LIBRARY [HEADER]...) starts a group with a target of its own. Its path then doesn't depend on
+# which sims are built, so different builds share their cached objects.
+function(add_precompiled_group group library)
+  file(CONFIGURE OUTPUT ${group}-headers.cpp CONTENT "")
+  add_library(${group}-headers OBJECT EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/${group}-headers.cpp")
+  target_link_libraries(${group}-headers PRIVATE own-code ${library})
+  precompile(${group}-headers ${group} ${ARGN})
 endfunction()

@@ -2,7 +2,7 @@
 # library/ is another project that uses the core, and released/ has what was written for earlier releases.
 
 if(NOT EMSCRIPTEN)
-  add_compile_options(-O1)  # as fast to compile as -O0, which would bring slow copies of the functions in headers
+  add_compile_options(-O1)  # GCC compiles this as fast as -O0, which would bring slow copies of the functions in headers
 endif()
 
 # add_unit_tests(NAME SOURCES LIBRARIES...) builds one test program and registers each test case with ctest under the
@@ -10,10 +10,17 @@ endif()
 function(add_unit_tests name sources)
   add_executable(${name}-tests ${sources})
   target_link_libraries(${name}-tests PRIVATE own-code Catch2::Catch2WithMain ${ARGN})
+  set(own_headers)
+  if(name STREQUAL sims)
+    set(own_headers ${sim_test_headers})
+  endif()
   precompile(${name}-tests ${name}-tests <catch2/catch_test_macros.hpp>
-             <catch2/matchers/catch_matchers_floating_point.hpp> <catch2/matchers/catch_matchers_string.hpp>)
+             <catch2/matchers/catch_matchers_floating_point.hpp> <catch2/matchers/catch_matchers_string.hpp> ${own_headers})
   # A local variable may have the name of a helper in a neighboring file.
   compile_together(${name}-tests "#pragma GCC diagnostic ignored \"-Wshadow\"")
+  if(MICROSIMS_QUICK AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
+    target_compile_options(${name}-tests PRIVATE -O0)
+  endif()
   if(MICROSIMS_SANITIZE)
     target_compile_options(${name}-tests PRIVATE -fno-sanitize=fuzzer-no-link)  # no fuzzer runs them
   endif()
@@ -41,7 +48,7 @@ if(NOT MICROSIMS_ONLY_CORE)
   target_include_directories(sim-driver PUBLIC sims)
   target_link_libraries(sim-driver PUBLIC stage-draw PRIVATE own-code)
   compile_together(sim-driver)
-  precompile(sim-driver sims)
+  precompile(sim-driver views)
 endif()
 
 if(NOT EMSCRIPTEN)
@@ -52,8 +59,21 @@ if(NOT EMSCRIPTEN)
       core/examples.cpp PROPERTIES COMPILE_OPTIONS "-DCORE_FOLDER=\"${PROJECT_SOURCE_DIR}/core\"")
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS core/*.cpp)
     add_unit_tests(core "${sources}" core)
-    # Long tests try fewer cases under the sanitizers. They check this macro, which clang 14 lacks.
-    target_compile_definitions(core-tests PRIVATE $<$<BOOL:${MICROSIMS_SANITIZE}>:__SANITIZE_ADDRESS__>)
+    # Long tests try fewer cases in the quick build and under the sanitizers, whose macro clang 14 lacks.
+    target_compile_definitions(core-tests PRIVATE $<$<BOOL:${MICROSIMS_SANITIZE}>:__SANITIZE_ADDRESS__>
+                               $<$<BOOL:${MICROSIMS_QUICK}>:MICROSIMS_QUICK>)
+
+    # MD5 as a compiler without GNU extensions builds it. This object takes the place of the library's.
+    add_library(standard-md5 OBJECT ../core/hash/md5.cpp)
+    target_compile_definitions(standard-md5 PRIVATE DISTRIBUTED_STANDARD_CXX)
+    target_link_libraries(standard-md5 PRIVATE own-code core)
+    file(CONFIGURE OUTPUT standard_md5.cpp CONTENT "#include \"core/hash/md5.cpp\"  // NOLINT\n")
+    add_executable(standard-md5-tests "${CMAKE_CURRENT_BINARY_DIR}/standard_md5.cpp")
+    target_include_directories(standard-md5-tests PRIVATE .)
+    target_link_libraries(standard-md5-tests PRIVATE standard-md5 core Catch2::Catch2WithMain)
+    add_dependencies(core-tests standard-md5-tests)
+    add_test(NAME "MD5 is the same in standard C++" COMMAND standard-md5-tests)
+    set_tests_properties("MD5 is the same in standard C++" PROPERTIES LABELS core)
   endif()
   if(NOT MICROSIMS_ONLY_CORE)
     set(player_patterns sims/player.cpp sims/promises.cpp)
@@ -64,22 +84,28 @@ if(NOT EMSCRIPTEN)
     else()
       set(promise_patterns sims/promises/*.cpp)
       file(GLOB_RECURSE sources CONFIGURE_DEPENDS sims/*.cpp)
+      if(MICROSIMS_QUICK)  # the stage and the five specified sims
+        set(folders stage consistent_hash_ring gossip_protocol_spread quorum_calculator replication_topology_comparison
+                    split_brain_scenario)
+        list(JOIN folders "|" folders)
+        list(FILTER sources INCLUDE REGEX "/tests/sims/((${folders})/.*|[^/]*)$")
+      endif()
     endif()
     file(GLOB player_sources CONFIGURE_DEPENDS ${player_patterns} ${promise_patterns})
     # An object library, because nothing refers to the files that register the promises.
     add_library(sim-player OBJECT ${player_sources})
     target_link_libraries(sim-player PUBLIC sim-driver stage-raster PRIVATE own-code)
     compile_together(sim-player)
-    precompile(sim-player sims)
+    precompile(sim-player views)
     list(REMOVE_ITEM sources ${driver_sources} ${player_sources})
     add_unit_tests(sims "${sources}" sim-player sims)
     add_test(NAME "The code of each sim fits its texts.json" COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/tools/texts")
     set_tests_properties("The code of each sim fits its texts.json" PROPERTIES LABELS sims)
     add_subdirectory(fuzz EXCLUDE_FROM_ALL)  # only a sanitized build can link it, but tools/tidy reads it
     if(TARGET microsims AND NOT MICROSIMS_SANITIZE AND NOT MICROSIMS_ONLY_SIMS)
+      # Only X11 is tried, because Wayland and macOS find their display whatever the environment says.
       add_test(NAME "Without a display the desktop program says so, and ends"
-               COMMAND ${CMAKE_COMMAND} -E env --unset=DISPLAY --unset=WAYLAND_DISPLAY
-                       --unset=SDL_VIDEODRIVER $<TARGET_FILE:microsims>)
+               COMMAND ${CMAKE_COMMAND} -E env --unset=DISPLAY SDL_VIDEODRIVER=x11,offscreen $<TARGET_FILE:microsims>)
       set_tests_properties("Without a display the desktop program says so, and ends" PROPERTIES
         LABELS sims TIMEOUT 60 PASS_REGULAR_EXPRESSION "No window: there is no display")
     endif()

@@ -26,15 +26,16 @@ use_newest_emscripten() {
 # configure PRESET [OPTION]...: runs CMake, unless the current preset is already configured with these options.
 configure() {
   local preset=$1 folder=build/$1 record=build/$1/configured-with
+  local choices="${*:2} ${MICROSIMS_WARNINGS_AS_ERRORS:-}" # the presets read this variable
   shift
   can_reuse "$folder" || rm -r "$folder"
-  [[ -e $folder/build.ninja && $record -nt CMakePresets.json && $(cat "$record") == "$*" ]] && return
+  [[ -e $folder/build.ninja && $record -nt CMakePresets.json && $(cat "$record") == "$choices" ]] && return
   say "Configuring the $preset build"
   rm -f "$record"
   mkdir -p "$folder"
   with_progress CMake logged "$folder/configure.log" cmake --preset "$preset" "$@" || fail "CMake could not configure $preset:
 $(cat "$folder/configure.log")"
-  echo "$*" >"$record"
+  echo "$choices" >"$record"
 }
 
 # A build folder keeps its path and its first compiler forever, and a first run of CMake that was interrupted can leave

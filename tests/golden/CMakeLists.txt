@@ -82,7 +82,7 @@ function(add_golden_program name)
     set(program $<TARGET_FILE:${name}> PARENT_SCOPE)
   endif()
   target_link_libraries(${name} PRIVATE own-code sim-driver)
-  precompile(${name} sims)
+  precompile(${name} models)
 endfunction()
 
 add_subdirectory(runs)

@@ -171,8 +171,9 @@ std::string run_window(Session& session, int width, bool dark) {
   SDL_SetMainReady();
   if (SDL_InitSubSystem(SDL_INIT_VIDEO) != 0) return SDL_GetError();
   // Without a display, SDL falls back to an offscreen driver whose window could never be closed.
-  if (std::string_view{SDL_GetCurrentVideoDriver()} == "offscreen" &&
-      !SDL_getenv("SDL_VIDEODRIVER")) {
+  const std::string_view driver = SDL_GetCurrentVideoDriver();
+  const char* requested_driver = SDL_getenv("SDL_VIDEODRIVER");
+  if (driver == "offscreen" && (!requested_driver || driver != requested_driver)) {
     return "there is no display; picture=FILE.png draws without one";
   }
   SDL_Window* window = SDL_CreateWindow(std::string{session.sim().title}.c_str(),

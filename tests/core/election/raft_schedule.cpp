@@ -8,7 +8,7 @@ using namespace distributed::election;
 namespace {
 
 // Sanitizers and unoptimized builds are at least ten times slower.
-#if defined(__SANITIZE_ADDRESS__) || !defined(NDEBUG)
+#if defined(__SANITIZE_ADDRESS__) || defined(MICROSIMS_QUICK) || !defined(NDEBUG)
 constexpr int schedules = 5'000;
 #else
 constexpr int schedules = 100'000;

@@ -18,8 +18,8 @@ using distributed::uniform_below;
 using distributed::history::History;
 using distributed::history::Operation;
 
-/// One in `share` histories is tried: an instrumented build is too slow for all.
-#if defined(__SANITIZE_ADDRESS__)
+/// One in `share` histories is tried: an instrumented or quick build is too slow for all.
+#if defined(__SANITIZE_ADDRESS__) || defined(MICROSIMS_QUICK)
 constexpr int share = 32;
 #else
 constexpr int share = 1;

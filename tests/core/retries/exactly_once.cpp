@@ -8,7 +8,7 @@
 namespace distributed::retries {
 namespace {
 
-#ifdef __SANITIZE_ADDRESS__
+#if defined(__SANITIZE_ADDRESS__) || defined(MICROSIMS_QUICK)
 constexpr std::uint64_t fault_seeds = 150;
 #else
 constexpr std::uint64_t fault_seeds = 3000;

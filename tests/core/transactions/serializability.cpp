@@ -10,7 +10,7 @@
 namespace distributed::transactions::testing {
 namespace {
 
-#ifdef __SANITIZE_ADDRESS__
+#if defined(__SANITIZE_ADDRESS__) || defined(MICROSIMS_QUICK)
 constexpr int history_count = 2'000;
 #else
 constexpr int history_count = 20'000;

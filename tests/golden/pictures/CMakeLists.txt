@@ -4,7 +4,7 @@
 # Write a Node's pictures show no node state, because only the JavaScript programs report any.
 #
 # To see what a change alters, let the program write the pictures into a folder, before and after:
-#   build/native/tests/golden/pictures/pictures tests/golden/pictures/pictures.txt FOLDER
+#   build/native-quick/tests/golden/pictures/pictures tests/golden/pictures/pictures.txt FOLDER
 if(EMSCRIPTEN)
   set(program "${CMAKE_CURRENT_SOURCE_DIR}/pictures.mjs")
 elseif(TARGET PNG::PNG)
