@@ -289,7 +289,7 @@ function testBoard(sim: string, turn: number): void {
     });
   }
 
-  for (const [index, way] of WAYS.entries()) {
+  for (const way of WAYS) {
     test.describe(() => {
       test.use({ hasTouch: way === 'touch', viewport: way === 'touch' ? PHONE : LAPTOP, contextOptions: { reducedMotion: 'reduce' } });
       test(`${sim}: the story can be finished by ${way} alone`, slowFor(sim), async ({ page }) => {
