@@ -46,6 +46,11 @@ endif()
 # add_precompiled_group(GROUP LIBRARY [HEADER]...) starts a group with a target of its own. Its path then doesn't depend on
 # which sims are built, so different builds share their cached objects.
 function(add_precompiled_group group library)
+  if(NOT ARGN)  # without headers of its own, it can share the stage's
+    get_property(owner GLOBAL PROPERTY precompiled_sims)
+    set_property(GLOBAL PROPERTY precompiled_${group} ${owner})
+    return()
+  endif()
   file(CONFIGURE OUTPUT ${group}-headers.cpp CONTENT "")
   add_library(${group}-headers OBJECT EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/${group}-headers.cpp")
   target_link_libraries(${group}-headers PRIVATE own-code ${library})
