@@ -40,6 +40,10 @@ endif()
 
 option(MICROSIMS_ONLY_CORE "Build the core and its tests alone, which need Catch2 and xxHash only" OFF)
 set(MICROSIMS_ONLY_SIMS "" CACHE STRING "Build and test only these folders of sims/")
+option(MICROSIMS_ALL_LAYERS "Test the core and the stage too, even with MICROSIMS_ONLY_SIMS" OFF)
+if(NOT MICROSIMS_ONLY_SIMS)
+  set(MICROSIMS_ALL_LAYERS ON)
+endif()
 
 if(NOT MICROSIMS_ONLY_CORE)
   include(cmake/sim-prerequisites.cmake)

@@ -29,7 +29,7 @@ add_precompiled_group(models stage-model ${model_headers})
 add_precompiled_group(views stage-draw ${view_headers})
 
 # Someone who works on one sim edits one file at a time, so don't recompile its neighbors.
-if(MICROSIMS_ONLY_SIMS)
+if(NOT MICROSIMS_ALL_LAYERS)
   set(MICROSIMS_FILE_BY_FILE ON)
 endif()
 

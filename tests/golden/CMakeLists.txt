@@ -20,7 +20,7 @@ function(add_comparison name label expected)
   set_tests_properties(${name} PROPERTIES LABELS ${label})
 endfunction()
 
-if(NOT MICROSIMS_ONLY_SIMS)
+if(MICROSIMS_ALL_LAYERS)
   file(GLOB golden_sources CONFIGURE_DEPENDS *.cpp)
   list(FILTER golden_sources EXCLUDE REGEX "combined\\.cpp$")
   add_executable(golden ${golden_sources})

@@ -20,9 +20,8 @@ TEST_CASE("An order knows all that follows from its pairs", "[history]") {
     }
     for (std::size_t k = 0; k < size; ++k) {
       for (std::size_t i = 0; i < size; ++i) {
-        for (std::size_t j = 0; j < size; ++j) {
-          before[i][j] = before[i][j] || (before[i][k] && before[k][j]);
-        }
+        if (!before[i][k]) continue;
+        for (std::size_t j = 0; j < size; ++j) before[i][j] = before[i][j] || before[k][j];
       }
     }
     bool cycle = false, right = true;

@@ -9,7 +9,7 @@
 using namespace microsims;
 
 TEST_CASE("A puzzle keeps quiet about a loss until a hint or the end of the budget",
-          "[task-player]") {
+          "[task-player][cross-sim]") {
   Session session{*find_sim("cap-theorem"), 1};
   const TaskPlayer& player = session.tasks();
   play::open_task(session, "outage");
@@ -66,7 +66,8 @@ TEST_CASE("Meeting the goal in free play earns nothing, even after Undo or a see
   CHECK_FALSE(session.record().has("open", StoryRecord::Flag::done));
 }
 
-TEST_CASE("A gesture cuts short the animation that it has to wait for", "[task-player]") {
+TEST_CASE("A gesture cuts short the animation that it has to wait for",
+          "[task-player][cross-sim]") {
   Session session{*find_sim("replica-repair"), 1};
   session.show_simulation();
   play::moves(session, "write +100");
@@ -76,7 +77,8 @@ TEST_CASE("A gesture cuts short the animation that it has to wait for", "[task-p
   CHECK(session.timeline().commands().back().command == compare);
 }
 
-TEST_CASE("No time is skipped for a control that waiting would not enable", "[task-player]") {
+TEST_CASE("No time is skipped for a control that waiting would not enable",
+          "[task-player][cross-sim]") {
   Session session{*find_sim("cap-theorem"), 1};
   session.show_simulation();
   play::moves(session, "read-a +100");

@@ -6,7 +6,7 @@
 #include "../../keys.hpp"
 #include "../../play.hpp"
 #include "../../tested_sims.hpp"
-#include "coordination_service/texts.hpp"
+#include "quorum_calculator/texts.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/plural.hpp"
 
@@ -47,15 +47,16 @@ TEST_CASE("Plural rules choose the forms that CLDR lists", "[wording]") {
 }
 
 TEST_CASE("A table turns placeholders round and brings its own plural rule", "[wording]") {
-  StringTable table{find_sim("coordination-service")->texts()};
+  StringTable table{find_sim("quorum-calculator")->texts()};
   CHECK_FALSE(table.set("@plural", russian_rule));
-  CHECK_FALSE(table.set("up_of", "{servers} {servers|one|few|many}, {up} {up|one|few|many}"));
-  CHECK(table.set("up_of", "{upp}")->reason.starts_with("'up_of' has no value {upp}; it has {"));
-  for (const char* bad : {"{up", "up}", "{{up}}", "{}"}) CHECK(table.set("up_of", bad));
+  CHECK_FALSE(table.set("survive_no_write", "{w} {w|one|few|many}, {up} {up|one|few|many}"));
+  CHECK(table.set("survive_no_write", "{upp}")
+            ->reason.starts_with("'survive_no_write' has no value {upp}; it has {"));
+  for (const char* bad : {"{up", "up}", "{{up}}", "{}"}) CHECK(table.set("survive_no_write", bad));
   CHECK(table.set("no_such_key", "x"));
   CHECK(table.set("@plural", "x"));
   set_string_table(&table);
-  CHECK(fill(coordination_service_texts::up_of, {{"up", 3}, {"servers", 21}}) == "21 one, 3 few");
+  CHECK(fill(quorum_calculator_texts::survive_no_write, {{"up", 3}, {"w", 21}}) == "21 one, 3 few");
   CHECK(fill(stage_texts::unit_nodes, {{"count", 21}}) == "nodes");  // English keeps its rule
   set_string_table(nullptr);
 }
