@@ -55,6 +55,11 @@ Idea Narrator::idea() const {
   return idea;
 }
 
+std::optional<Command> Narrator::invitation() const {
+  if (!session_.page().offers_everything() || session_.model().moving()) return std::nullopt;
+  return session_.model().status_line().invitation;
+}
+
 std::string Narrator::story_sentence() const {
   const TaskWords words = task_words(session_.tasks());
   return without_markup(joined(words.sentence, words.task));
