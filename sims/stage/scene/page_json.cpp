@@ -184,6 +184,7 @@ void write_page_state(Json& json, const Session& session) {
   json.member("words", status.words);
   json.member("control", status.control);
   if (status.value) write_value(json.key("value"), *status.value);
+  if (status.invitation) json.member("invitesMove", true);
   const Idea idea = Narrator{session}.idea();
   json.member("idea", idea.label);
   json.member("ideaOpensStory", idea.commands == story_command);
