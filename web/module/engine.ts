@@ -87,7 +87,9 @@ export interface Engine {
    */
   news(): string;
   /** Returns the pending screen reader announcement, or ''. */
-  speak(): string;
+  speak(showsIdea: boolean): string;
+  /** The scene for screen readers, as JSON: a list of `items`, and a table's `caption`, `headings` and `rows`. */
+  summary(): string;
   /**
    * Shows the tooltip for a control or a numbered hotspot in a pane, and returns it as JSON (TooltipResult in
    * web/controls/details.ts).

@@ -41,7 +41,7 @@ export class LiveRegion {
 
   private speak(): void {
     this.timer = 0;
-    const text = this.engine.speak();
+    const text = this.engine.speak(!!document.querySelector('.idea'));
     if (text && !this.isAlreadySpoken(text)) this.announce(text);
   }
 }
