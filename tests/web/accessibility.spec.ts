@@ -182,13 +182,14 @@ test('a dragged slider is announced once', async ({ page }) => {
 
 test('a new user learns what the sim is, what it shows, what can be done and what to try', async ({ page }) => {
   await openStory(page);
-  const summary = page.getByRole('region', { name: 'Summary' });
-  const words = await page.evaluate(() => microsim.describe());
+  const summary = page.locator('.summary');
   const about = (await page.locator('meta[name=description]').getAttribute('content'))!;
-  await expect(summary.getByRole('paragraph')).toHaveText([about, words]);
+  await expect(summary.getByRole('paragraph')).toHaveText(about);
+  await expect(summary.getByRole('heading')).toHaveText(fill(reader.summary, { sim: texts.title }));
+  await expect(summary.getByRole('list')).toContainText('$4');
   await expect(storyAction(page)).toHaveAccessibleName(stage.task_do_it);
   await expect(target(page, 'deliver-1')).toHaveAccessibleName(fill(texts.deliver_price, { price: '$5', number: 1 }));
-  await expect(page.getByRole('img', { name: texts.title, exact: true })).toHaveAccessibleDescription(words);
+  await expect(page.getByRole('img', { name: texts.title, exact: true })).toHaveAccessibleDescription(''); // or the summary would be read twice
   await expect(page.getByRole('main')).toHaveCount(1);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(texts.title);
   await switchTo(page, 'simulation');

@@ -73,7 +73,7 @@ test('the keyboard keeps its place after Settings and after the story', async ({
   await openPlain(page);
   await page.locator('.dots').press('Enter');
   await page.locator('.settings-opener').press('Enter');
-  await expect(page.locator('#settings')).toBeFocused();
+  await expect(page.getByRole('button', { name: texts.close_settings })).toBeFocused();
   await page.getByRole('button', { name: texts.close_settings }).press('Enter');
   await expect(page.locator('#settings')).toBeHidden();
   await expect(page.locator('.dots')).toBeFocused();

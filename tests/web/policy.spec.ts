@@ -137,7 +137,7 @@ test('the offline page runs from disk, alone, and looks the same', async ({ page
 });
 
 test('a saved copy of the offline page shows the sim, once', async ({ page }, info) => {
-  const parts = () => page.locator('main :is(h1, canvas, dialog, button, [role=status])').evaluateAll((all) => all.map(({ tagName, className }) => tagName + className));
+  const parts = () => page.locator('main :is(h1, canvas, dialog, button, [aria-live])').evaluateAll((all) => all.map(({ tagName, className }) => tagName + className));
   await page.goto(`file://${offlineFile()}?w=2`);
   await untilReady(page);
   await settle(page);
