@@ -24,7 +24,7 @@ bool has_tour(const Sim& sim) {
 std::unique_ptr<Session> at_end_of_tour(const Sim& sim) {
   auto session = play::open(sim, "");
   const Narrator narrator{*session};
-  int links = 0;
+  std::size_t links = 0;
   for (int move = 0; !narrator.invitation(); ++move) {
     INFO(narrator.status_line().text());
     REQUIRE(move < 8);
@@ -39,7 +39,7 @@ std::unique_ptr<Session> at_end_of_tour(const Sim& sim) {
     for (int second = 0; second < play::long_enough && session->model().moving(); ++second)
       REQUIRE_FALSE(session->advance(1));
   }
-  CHECK(links <= 3);
+  CHECK(links <= play::most_tour_links(sim));
   return session;
 }
 
