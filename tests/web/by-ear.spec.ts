@@ -50,6 +50,9 @@ test('a question is spoken, and Tab visits its answers and then goes on from whe
   }
   await page.keyboard.press('Tab');
   await expect(page.locator('.controls [data-id=heal] + .control :focus')).toHaveCount(1);
+
+  await target(page, 'resolve-manual').press('Enter');
+  await expect(target(page, 'manual-balance+')).toBeFocused();
 });
 
 test('a tour can be followed to its invitation with Tab and Enter, and each offer is spoken', async ({ page }) => {

@@ -76,6 +76,12 @@ export class Targets {
       label !== focused.label &&
       controls.find((each) => each.id === control)?.kind === 'toggle' &&
       this.buttons.get(id)!.matches(':focus-visible');
+    // An answer that needs a value adds a stepper and becomes its Save button, which a second Enter must not press.
+    const asksForValue = targets.some(
+      ({ id, label, control }) => id === focused?.id && label !== focused.label && prompts[control],
+    );
+    const stepper =
+      asksForValue && targets.filter(({ id, control }) => !this.buttons.has(id) && prompts[control]).at(-1);
     this.targets = inReadingOrder(targets);
     setHidden(this.element, !targets.length);
     for (const [id, button] of this.buttons) {
@@ -100,7 +106,7 @@ export class Targets {
     this.position();
     if ((isNewInvitation && !focused) || !this.element.querySelector('[tabindex="0"]'))
       this.makeTabStop(this.buttons.get(invited?.id ?? '') ?? this.buttonAt(0));
-    if (focused) this.keepFocus(focused);
+    if (focused) this.keepFocus(stepper || focused);
   }
 
   position(): void {
