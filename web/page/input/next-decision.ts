@@ -4,8 +4,8 @@
 import type { Page } from '../../module/engine';
 import type { Narration } from '../story/narration';
 
-/** Places that have their own use for Tab. */
-const SELF_CONTAINED = 'dialog, :popover-open, .workbench';
+/** Places that have their own use for Tab. Sliders in a row are set together, so a decision waits for the last. */
+const SELF_CONTAINED = 'dialog, :popover-open, .workbench, .slider:has(+ .slider)';
 const HEADING = '.card, .card h2';
 
 interface Decision {
