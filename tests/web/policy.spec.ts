@@ -77,6 +77,8 @@ test('the page loads only its own files, and stores nothing', async ({ page, con
     QUORUM,
     '/sims/shared/around.HASH.js',
     '/sims/shared/begin.HASH.js',
+    '/sims/shared/inter-english-400.HASH.woff2',
+    '/sims/shared/inter-english-600.HASH.woff2',
     '/sims/shared/microsims.HASH.js',
     '/sims/shared/microsims.HASH.wasm',
     '/sims/shared/more.HASH.wasm',

@@ -37,6 +37,7 @@ ignoreStrayRepeats();
 closePopoversOnOutsideTap();
 
 export { answerPrintRequests, measurePrintedHeight, printAsPicture } from './print';
+export { loadTypeface } from './typeface';
 export { showWarnings } from './api/warnings';
 export { showTranslationProblems } from './translation-problems';
 
