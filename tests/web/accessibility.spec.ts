@@ -325,7 +325,7 @@ test('a person can switch from the picture to words, keeps the chosen speed, and
   await expect(page.locator('#words')).toContainText(sentence(texts.told_read_stale));
   await openTab(page, 'scene');
   await page.locator('.spots [data-id="node-2-down"]').getByRole('checkbox').check();
-  await expect(page.locator('#words')).toContainText(fill(texts.replicas_down, { down: 1 }));
+  await expect(page.locator('#words')).toContainText(fill(texts.told_down, { count: 1, numbers: 2 }));
   await openLinks(page);
   await page.getByRole('link', { name: manual.with_picture }).click();
   await expect(page.locator('#canvas')).toBeVisible();

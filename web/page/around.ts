@@ -100,7 +100,7 @@ export class PageUi {
       refresh: () => this.show(),
       explainUnavailable: (why, beside) => {
         this.reader.announce(why);
-        popups.flashTooltip(why, beside.getBoundingClientRect());
+        popups.explain(why, beside);
       },
     };
     const summary = simSummary();
