@@ -31,6 +31,7 @@ struct ClientPlan {
   Spot wire_start{}, wire_bend{};
   Spot reply{};           // without one, the reply goes above the bubble
   float reply_width = 0;  // a check mark stands in for a longer word
+  Stretch cash_scale{1, 1.3f};
 };
 
 struct Plan {
@@ -94,7 +95,7 @@ constexpr ClientPlan narrow_clients{
     .feet = {28, {60, 92}}, .height = {50, 78}, .is_bust = true,
     .bubble_side = Side::right, .bubble_width = 96,
     .wire_start = {13, {84, 116}}, .wire_bend = {13, {184, 218}},
-    .reply = {118, {82, 104}}, .reply_width = 120};
+    .reply = {118, {82, 104}}, .reply_width = 120, .cash_scale = {0.45f, 0.5f}};
 constexpr Plans narrow_plans{
     .three = {.node_1 = {108, 118}, .node_3 = {282, 276}, .radius = {44, 44},
               .label_x = 100, .label_width = 160, .low_label_width = 160, .lowest_label = Side::left,
@@ -108,7 +109,8 @@ constexpr Plans narrow_plans{
              .receipt = {118, 184},
              .client = {.feet = {33, 392}, .height = {64, 64}, .is_bust = true,
                         .bubble_side = Side::right, .bubble_width = 80,
-                        .wire_start = {22, 320}, .wire_bend = {22, 106}, .reply = {22, 210}},
+                        .wire_start = {22, 320}, .wire_bend = {22, 106}, .reply = {22, 210},
+                        .cash_scale = {0.5f, 0.5f}},
              .prompt_covers_clients = true},
     .figure = {.node_1 = {132, {184, 218}}, .node_3 = {258, {354, 486}}, .radius = {37, 40},
                .label_x = 110, .label_width = 154, .low_label_width = 150, .lowest_label = Side::left,
