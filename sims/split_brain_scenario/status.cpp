@@ -48,14 +48,17 @@ StatusLine SplitBrainScenario::status_line() const {
 // The tour heals a split brain, replays the partition with a majority quorum, and heals that too.
 Idea SplitBrainScenario::next_idea() const {
   if (compared_ || is_healing() || !setup_.splits()) return {};
+  const bool has_seen_quorum =
+      setup_.promotion == Promotion::majority || outcome(Promotion::majority);
   if (cluster().split() && writes().size() == 2 && replies_arrived() && is_election_over()) {
     // The same cuts under the simplest policy show what this one prevented.
     if (episode_.is_trial && cluster().leaders().size() < 2)
       return {texts::idea_timeout, "promotion=timeout"};
+    if (episode_.is_trial && has_seen_quorum) return {stage_texts::story_start, "story"};
     return {texts::idea_heal, "heal"};
   }
   if (moving() || !over()) return {};
-  if (setup_.promotion == Promotion::majority) return {stage_texts::story_start, "story"};
+  if (has_seen_quorum) return {stage_texts::story_start, "story"};
   return {texts::idea_majority, "promotion=majority,partition"};
 }
 

@@ -208,6 +208,7 @@ TEST_CASE("Split-Brain's tour ends at $650, and invites a cut that only a quorum
     follow(texts::idea_timeout);
     CHECK(drawn_balances(figure, texts::role_leader) == std::vector{500, 750});
     CHECK_THAT(figure.said(), HasSentence(texts::one_cut_is_enough));
+    CHECK(figure.offers_story());
   }
 }
 
