@@ -206,7 +206,7 @@ void SplitBrainScenario::change_cluster() {
 }
 
 int SplitBrainScenario::lane_of(NodeId node, NodeId other) const {
-  if (node != cluster().client) return lane_of_node(node);
+  if (node != cluster().client()) return lane_of_node(node);
   return client_of(cluster().writes().size(), other);
 }
 
