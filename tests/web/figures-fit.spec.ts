@@ -87,7 +87,7 @@ for (const [id, query, presses] of [
   ['consistent-hash-ring', '', ['add-node']],
   ['gossip-protocol-spread', '?fanout=3', ['start']],
   ['quorum-calculator', '?w=2', ['simulate-write', 'simulate-read']],
-  ['replication-topology-comparison', '', ['write-all']],
+  ['replication-topology-comparison', '', ['test-conflicts']],
   ['split-brain-scenario', '', ['partition']],
 ] as const) {
   test(`untouched, ${id} prints a result of its own settings that fills its frame`, async ({ page }) => {

@@ -147,7 +147,7 @@ test('the ring plays as specified, and its status line stays true', async ({ pag
 
 interface TopologyState {
   topology: 'single-leader' | 'multi-leader' | 'leaderless';
-  panels: Record<string, { nodes: { version: number; acked: boolean }[]; writes: number; measured: { clientLatencyMs: number | null } }>;
+  panels: Record<string, { nodes: { version: number; acked: boolean }[]; writes: number }>;
 }
 
 test('the topologies play as specified, and their status line stays true', async ({ page }) => {
@@ -157,13 +157,13 @@ test('the topologies play as specified, and their status line stays true', async
     leaderless: [topologies.topology_leaderless, topologies.idle_leaderless, topologies.flow_leaderless, topologies.quorum_then_synced],
   } as const;
   const sim = await openSpecified<TopologyState>(page, 'replication-topology-comparison', ({ topology, panels }, isSettled) => {
-    const { writes, measured } = panels[topology]!;
+    const { writes } = panels[topology]!;
     const [name, description, flow, waitedFor] = WORDS[topology];
     if (writes === 0) return [sentence(topologies.opening), sentence(topologies.status_idle, { topology: name, description })];
     return [
       !isSettled && sentence(flow, topology === 'leaderless' ? { w: 3, count: 3 } : {}),
       !isSettled && topology === 'leaderless' && sentence(topologies.quorum_is_spreading),
-      sentence(waitedFor, { time: `${measured.clientLatencyMs} ms` }),
+      sentence(waitedFor),
     ];
   });
   for (const [i, [topology, [name]]] of Object.entries(WORDS).entries()) {

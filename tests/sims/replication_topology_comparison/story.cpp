@@ -311,7 +311,7 @@ TEST_CASE("The status line follows writes and crashes in each topology",
   session.play_freely();
   CHECK(session.model().status_line().news == texts::opening.view());
   status_after("simulate-write", texts::flow_single);
-  status_after("...", texts::waited_for_none, {{"time", ms_text(10)}});
+  status_after("...", texts::waited_for_none);
   status_after("topology=multi-leader simulate-write ...", texts::waited_locally);
   status_after("topology=leaderless simulate-write ...", texts::quorum_then_synced, {{"w", 3}});
   status_after("node-1=false ...", texts::quorum_left);
@@ -319,37 +319,12 @@ TEST_CASE("The status line follows writes and crashes in each topology",
   session.reset();
   status_after("topology=single-leader node-1=false", texts::leader_missing);
   status_after("...", texts::leaders_up, {{"node", 2}});
-  status_after("simulate-write ...", texts::leader_is_farther);
+  status_after("simulate-write ...", texts::one_answered);
   status_after("topology=multi-leader", texts::leaders_up, {{"count", 1}});
   status_after("node-3=false", texts::leaders_up, {{"count", 0}});
   status_after("topology=leaderless", texts::quorum_left);
   status_after("topology=single-leader node-4=false", texts::quorum_lost, {{"w", 3}, {"count", 2}});
   status_after("node-2=false node-5=false", texts::all_down);
-}
-
-TEST_CASE("A comparison gives Multi-Leader the wait that its rating counts",
-          "[replication-topology-comparison]") {
-  for (std::uint32_t seed = 1; seed <= 20; ++seed) {
-    Session session{topology_sim(), seed};
-    session.play_freely();
-    play::moves(session, "write-all ...");
-    const Time link = banks_in(session.model()).world().link(0, 2);
-    const double both = World::beside_ms + distributed::simulation::to_milliseconds(link);
-    CHECK_THAT(
-        session.model().status_line().news,
-        play::HasSentence(texts::compared, {{"single", ms_text(10)}, {"both", ms_text(both)}}));
-  }
-}
-
-TEST_CASE("A comparison gives each leader topology its own latency if they differ",
-          "[replication-topology-comparison]") {
-  for (const char* settings : {"regions=true client-in-b=true", "replication=synchronous"}) {
-    Session session{topology_sim(), 1};
-    session.play_freely();
-    play::moves(session, phrase({settings, " write-all ..."}));
-    CHECK_THAT(session.model().status_line().news,
-               play::HasSentence(texts::compared_each, {{"multi", ms_text(10)}}));
-  }
 }
 
 TEST_CASE("A client whose leader is down pays for the round trip to the other region",
@@ -361,8 +336,8 @@ TEST_CASE("A client whose leader is down pays for the round trip to the other re
                 phrase({"topology=multi-leader regions=true ", outage, " ... simulate-write ..."}));
     const Time link = banks_in(session.model()).world().link(0, 2);
     const double round_trip = 2 * distributed::simulation::to_milliseconds(link);
-    CHECK_THAT(session.model().status_line().news,
-               play::HasSentence(texts::answered_with_orphans, {{"time", ms_text(round_trip)}}));
+    CHECK_THAT(session.model().status_line().news, play::HasSentence(texts::answered_with_orphans));
+    CHECK(play::figure(session.model(), "clientLatencyMs") == round_trip);
   }
 }
 
@@ -384,14 +359,16 @@ TEST_CASE("A write to a leader that has just crashed can be sent again, to its s
   CHECK_THAT(session.model().status_line().news, !play::HasSentence(texts::leader_crashed));
 }
 
-TEST_CASE("The status line explains a comparison during an outage, and a reset by a setting",
+TEST_CASE("The status line explains a write during an outage, and a reset by a setting",
           "[replication-topology-comparison]") {
   for (const auto& [moves, sentence] :
-       {std::pair{"node-4=false write-all ...", texts::all_despite_crash},
-        {"node-1=false ... write-all ...", texts::all_with_orphans},
-        {"node-1=false write-all ...", texts::crashed_with_orphans},
-        {"node-1=false node-3=false ... write-all ...", texts::reached_no_leader},
-        {"node-2=false node-4=false node-5=false write-all ...", texts::too_few_up},
+       {std::pair{"node-4=false write-all ...", texts::one_answered},
+        {"topology=multi-leader node-1=false ... write-all ...", texts::answered_with_orphans},
+        {"node-1=false write-all ...", texts::leader_crashed},
+        {"topology=multi-leader node-1=false node-3=false ... write-all ...",
+         texts::reached_no_leader},
+        {"topology=leaderless node-2=false node-4=false node-5=false write-all ...",
+         texts::too_few_up},
         {"replication=synchronous node-2=false write-all ...", texts::waits_for_crashed},
         {"write-all ... w=2", texts::started_over}}) {
     Session session{topology_sim(), 1};
