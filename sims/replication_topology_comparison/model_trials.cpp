@@ -84,7 +84,8 @@ void ReplicationTopologyComparison::simulate_write() {
                                                                   std::optional<Topology> only) {
   const auto row = static_cast<std::size_t>(kind);
   use_clusters({world_, rules_, rng_});
-  act([&] { trial_.emplace(TrialSetup{kind, switches_[row], down, only}); });
+  const TrialSetup setup{kind, switches_[row], down, only};
+  act([&] { trial_.emplace(setup); });
   tested_rows_[row] = true;
   has_tested_crash_ |= down.any();
 }

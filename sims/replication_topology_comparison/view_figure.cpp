@@ -26,8 +26,8 @@ constexpr PanelPlan narrow_figure{.gap = 4,
                                   .margin = 5,
                                   .radius = 19,
                                   .radii = 8.6f,
-                                  .least_radius = 17.5f,
-                                  .shoulder = 0.62f,
+                                  .least_radius = 18,
+                                  .shoulder = 0.74f,
                                   .neck = 0.26f,
                                   .title = Size::label};
 
@@ -74,7 +74,7 @@ class ComparedPanel : FigurePanel {
       client =
           draw_lone_client(title, texts::client, fill(texts::badge_w, {{"w", model_.rules().w}}));
     }
-    lay_out(ceiling_under(title), foot().y);
+    lay_out(ceiling_under(title), floor());
     draw_copy_wires(!is_race);
     if (clusters_.moving(topology_) && !is_race) draw_anti_entropy_wires();
     draw_write_wires();

@@ -72,14 +72,15 @@ void FigurePanel::draw_node(NodeId node, Server server) const {
     server.group += server.number;  // keeps the nodes' animations apart
     std::string digits = server.value;
     std::erase_if(digits, [](char letter) { return letter < '0' || letter > '9'; });
-    server.number = board_.fitting({server.value, digits}, 2.1f * plan_.least_radius);
+    server.number = board_.fitting({server.value, digits}, 2.12f * plan_.least_radius);
   }
   draw_server(board_, server);
 }
 
 // On the upper corner that faces away from the arrows that end at this node.
 void FigurePanel::draw_node_badge(NodeId node, Icon icon, Color color) const {
-  const float side = seats_[node].x < box_.center().x ? -0.76f : 0.76f;
+  const float source = topology_ == Topology::single_leader ? box_.center().x : seats_[2].x;
+  const float side = seats_[node].x < source ? -0.76f : 0.76f;
   draw_badge(board_, icon, seats_[node] + Point{side, -0.76f} * radius_,
              std::max(0.45f * em_, 0.33f * radius_), color);
 }
@@ -91,7 +92,7 @@ void FigurePanel::draw_description() const {
 
 Box FigurePanel::foot() const {
   Box rest = box_.middle(box_.width, plan_.margin);
-  return cut_bottom(rest, board_.stretch({4.4f, 4.9f}) * em_);
+  return cut_bottom(rest, board_.stretch({4.4f, 4.8f}) * em_);
 }
 
 }  // namespace microsims::topology_scene

@@ -22,8 +22,9 @@ class FigurePanel : protected Panel {
   /// Who accepts writes, for a panel that has no result to show.
   void draw_description() const;
 
-  /// Where the nodes may start.
+  /// Where the nodes may start and end.
   float ceiling_under(const Box& title) const { return title.bottom() + 2.1f * em_; }
+  float floor() const { return foot().y - board_.stretch({0, 0.4f}) * em_; }
   /// The room for a result. It is always kept, so that no node moves when a result appears.
   Box foot() const;
 

@@ -62,8 +62,11 @@ void draw_score_row(Board& board, const PanelPlan& panels, TrialKind kind, const
   const ImU32 accent = board.hue(Color::read).text;
   const float corner = 0.5f * em;
 
-  Box line = Box::around(row.center(), row.width - 2 * panels.margin, (chosen ? 2.7f : 2.1f) * em);
+  const float leading = board.stretch({0, 0.2f});
+  Box line = Box::around(row.center(), row.width - 2 * panels.margin,
+                         ((chosen ? 2.7f : 2.1f) + leading) * em);
   const float ratings_y = cut_bottom(line, (chosen ? 1.15f : 1.1f) * em).center().y;
+  cut_bottom(line, leading * em);
   Box button = row;
   if (chosen) {
     board.box(row, corner, {mixed(theme.region, accent, 0.1f), accent, 0.12f * em});

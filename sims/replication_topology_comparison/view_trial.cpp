@@ -21,7 +21,7 @@ class TrialPanel : FigurePanel {
   void draw() {
     has_regions_ = setup_.kind == TrialKind::geography;
     const Box title = draw_selectable_frame(title_with_quorum(TrialSetup::quorum));
-    seat_nodes(ceiling_under(title), foot().y);
+    seat_nodes(ceiling_under(title), floor());
     draw_clients(title);
     draw_wires();
     for (const NodeId node : World::all) draw_tested_node(node);
@@ -55,7 +55,7 @@ class TrialPanel : FigurePanel {
     const Point north{box_.center().x, title.bottom() + 0.6f * em_};
     const Point strait = between(seats_[1], seats_[3], 0.5f);
     const Point bend{north.x, between(seats_[0], strait, 0.35f).y};
-    const Route ocean{north, bend, strait, strait + (strait - bend).unit() * radius_};
+    const Route ocean{north, bend, strait, strait + (strait - bend).unit() * (0.7f * radius_)};
     board_.line(ocean.rounded(2 * em_),
                 mixed(board_.theme().board, board_.hue(Color::read).fill, 0.28f), 0.9f * em_);
 
@@ -143,11 +143,11 @@ class TrialPanel : FigurePanel {
   void draw_words(const Box& box, const TwoWordings& words, Type type,
                   std::string_view last_resort = "") const {
     type.align = Align::left;
-    type.width = box.width;
+    type.width = box.width + 0.7f * plan_.margin;
     for (const std::string_view each :
          std::array<std::string_view, 3>{words.in_full, words.in_short, last_resort}) {
       const Point size = board_.measure(each, type);
-      if (size.x > box.width || size.y > box.height + 0.3f * em_) continue;
+      if (size.x > type.width || size.y > box.height + 0.3f * em_) continue;
       board_.text(inside(box, Side::above, 0, Flush::start), each, type);
       return;
     }

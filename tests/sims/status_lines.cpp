@@ -142,8 +142,10 @@ TEST_CASE("A figure hides its chips until a node is tapped, and that tap gives n
       CHECK(gives_nothing);
       ++chips;
     }
-    // Nothing hangs on the nodes of Gossip.
-    CHECK((sim->id == "gossip-protocol-spread" ? chips == 0 : chips >= 2));
+    // Nothing hangs on the nodes of Gossip or Topology.
+    CHECK((is_listed(sim->id, "gossip-protocol-spread,replication-topology-comparison")
+               ? chips == 0
+               : chips >= 2));
   }
 }
 

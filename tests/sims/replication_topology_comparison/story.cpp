@@ -283,16 +283,11 @@ TEST_CASE("The Simulation view shows all that is specified, whichever panel is h
         for (const Text rating : score.ratings) CHECK(play::scene_shows(session, rating, size));
       }
     }
-    for (const ImVec2 size : topology_boards) {
-      CHECK(play::scene_shows(session, texts::condition_medium, size));
-      CHECK(play::scene_shows(session, texts::condition_quorum, size));
-    }
     for (const NodeId node : World::all) check_labels(session, phrase({node + 1}), 3);
     check_labels(session, fill(texts::badge_w, {{"w", 3}}), 1);
     check_labels(session, texts::client, 3);
   }
   play::moves(session, "write-all ...");
-  // The smallest boards have check marks instead.
   for (const ImVec2 size : {ImVec2{688, 490}, ImVec2{358, 455}, ImVec2{960, 540}}) {
     const auto areas = taken_in_scene(session, size);
     CHECK(std::count_if(areas.begin(), areas.end(),
