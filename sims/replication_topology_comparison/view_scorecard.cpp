@@ -65,7 +65,7 @@ void draw_score_row(Board& board, const PanelPlan& panels, TrialKind kind, const
   const float leading = board.stretch({0, 0.2f});
   Box line = Box::around(row.center(), row.width - 2 * panels.margin,
                          ((chosen ? 2.7f : 2.1f) + leading) * em);
-  const float ratings_y = cut_bottom(line, (chosen ? 1.15f : 1.1f) * em).center().y;
+  const Box ratings = cut_bottom(line, (chosen ? 1.15f : 1.1f) * em);
   cut_bottom(line, leading * em);
   Box button = row;
   if (chosen) {
@@ -84,8 +84,9 @@ void draw_score_row(Board& board, const PanelPlan& panels, TrialKind kind, const
             board.fitting({score.label, ""}, button.right() - line.x, {.is_bold = false}),
             Align::left);
   for (const Topology topology : all_topologies) {
-    board.text({third_of(row, topology, panels.gap).x + panels.margin, ratings_y},
-               score.ratings[static_cast<std::size_t>(topology)], {.align = Align::left});
+    const Point start{third_of(row, topology, panels.gap).x + panels.margin, ratings.center().y};
+    board.text(right_of(box_around(start), 0), score.ratings[static_cast<std::size_t>(topology)],
+               {.align = Align::left});
   }
 }
 

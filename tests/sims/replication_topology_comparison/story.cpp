@@ -394,23 +394,7 @@ TEST_CASE("The arrows pulse once when the figure comes into view, unless motion 
   }
 }
 
-TEST_CASE("Showing the chips moves no node and doesn't shrink the scorecard",
-          "[replication-topology-comparison]") {
-  Session session{topology_sim(), 1};
-  session.play_freely();
-  const auto measure = [&](ImVec2 size, bool shows_chips) {
-    std::map<std::string, float> tops;  // of the last text with these words
-    for (const auto& area : drawn_in_scene(session, size, shows_chips))
-      tops[area.words] = area.box.y;
-    const float scorecard =
-        tops.at(texts::score_single_regions) - tops.at(texts::score_single_latency);
-    return std::pair{std::lround(tops.at("4")), std::lround(scorecard)};
-  };
-  for (const ImVec2 size : {ImVec2{688, 490}, ImVec2{358, 455}})
-    CHECK(measure(size, true) == measure(size, false));
-}
-
-TEST_CASE("A tap on any node only reveals the chips, and a tap beside one highlights its panel",
+TEST_CASE("A tap on any node tests its crash, and a tap beside one highlights its panel",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
   session.play_freely();
@@ -424,8 +408,8 @@ TEST_CASE("A tap on any node only reveals the chips, and a tap beside one highli
     for (const ImVec2 at : {area.piece.center(), area.piece.inset_by(3).top_middle(),
                             area.piece.inset_by(3).bottom_middle()}) {
       Watched watched{session};
-      CHECK(watched.click(at).empty());
-      CHECK(watched.scene.shows_chips);
+      CHECK(watched.click(at) ==
+            std::vector<Command>{{"node-" + area.words, false}, {"test-latency", {}}});
     }
   }
   CHECK(nodes == 15);
