@@ -19,9 +19,9 @@ test('Enter twice never answers a question unheard, and a result does not repeat
   const spoken = page.locator('#narration');
   await storyAction(page).press('Enter');
   await expect(heading(page)).toBeFocused();
-  await expect(spoken).not.toContainText(plain(quorum.shrink_task));
-  await finishAnimation(page);
   await expect(spoken).not.toBeEmpty();
+  expect(await spoken.textContent()).not.toContain(plain(quorum.shrink_task));
+  await finishAnimation(page);
   await page.keyboard.press('Tab');
   await expect(storyAction(page)).toBeFocused();
 
@@ -53,6 +53,8 @@ test('a question is spoken, and Tab visits its answers and then goes on from whe
 
   await target(page, 'resolve-manual').press('Enter');
   await expect(target(page, 'manual-balance+')).toBeFocused();
+  await target(page, 'resolve-lww').press('Enter');
+  await expect(heading(page)).toBeFocused();
 });
 
 test('a tour can be followed to its invitation with Tab and Enter, and each offer is spoken', async ({ page }) => {

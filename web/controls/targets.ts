@@ -68,6 +68,7 @@ export class Targets {
 
   show({ targets, prompts, controls }: Page): void {
     const focused = this.targets.find(({ id }) => this.buttons.get(id) === document.activeElement);
+    const hasAnswered = focused && document.activeElement!.matches('[data-answers]') && !prompts[focused.control];
     const invited = targets.find(({ hasHand }) => hasHand);
     const isNewInvitation = invited && invited.id !== this.targets.find(({ hasHand }) => hasHand)?.id;
     // Screen readers may not say that Crash has become Restart, but they do announce a new button.
@@ -106,7 +107,9 @@ export class Targets {
     this.position();
     if ((isNewInvitation && !focused) || !this.element.querySelector('[tabindex="0"]'))
       this.makeTabStop(this.buttons.get(invited?.id ?? '') ?? this.buttonAt(0));
-    if (focused) this.keepFocus(stepper || focused);
+    // The button that replaces an answer may take it back.
+    if (hasAnswered) focusHeading();
+    else if (focused) this.keepFocus(stepper || focused);
   }
 
   position(): void {

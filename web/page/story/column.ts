@@ -20,6 +20,8 @@ import { SuggestionList } from './suggestions';
 
 /** How long a puzzle's buttons ignore the pointer after they appear, so that a double tap on Next can't land on one. */
 const SETTLE_MS = 450;
+/** How long a browser may take to tell a screen reader that the focus has moved. */
+const AFTER_FOCUS_MS = 400;
 
 /** The room that a button needs for its label, in ems per character. It allows for the padding and the arrow. */
 const EMS_PER_CHARACTER = 0.66;
@@ -45,6 +47,7 @@ export class Column {
   private narration: Narration | undefined;
   private hasNewSentence = false;
   private needsFit = false;
+  private readonly waitingNews: string[] = [];
   private hadFocus = false;
   private needsFocus = false;
   /** The label of the status line's link, which keeps its element from one offer to the next. */
@@ -153,7 +156,8 @@ export class Column {
     const where = requireElement('.where');
     for (const part of [this.element, where]) part.classList.remove('pending');
     setText(where, kind === 'status' ? '' : title);
-    setText(this.card.querySelector('.eyebrow')!, eyebrow);
+    // Without the space, Chromium runs the two together for a screen reader.
+    setText(this.card.querySelector('.eyebrow')!, eyebrow && `${eyebrow}\u00a0`);
     setText(this.card.querySelector('.title')!, title);
     this.showSentence(narration, before);
     if (detail !== before?.detail) {
@@ -210,12 +214,20 @@ export class Column {
     const { state, verdict, stars, sentence, question, note, latest, budget } = narration;
     const news = before && announcement(narration, before);
     if (!narration.isAnnounced) this.liveRegion.replaceChildren();
-    else if (news) announceIn(this.liveRegion, news);
+    else if (news) this.announce(news);
     const content = JSON.stringify([state, verdict, stars, sentence, question, note, latest, budget]);
     if (!contentChanged(this.sentence, content)) return;
     this.sentence.replaceChildren(...sentenceMarkup(createElement, narration));
     this.hasNewSentence = true;
     this.pointAt(null);
+  }
+
+  /** If the focus is about to move to the heading, the news waits, so that it is spoken second and isn't cut off. */
+  private announce(news: string): void {
+    if (this.waitingNews.push(news) > 1) return;
+    const speak = () => announceIn(this.liveRegion, this.waitingNews.splice(0).join(' '));
+    if (this.needsFocus) setTimeout(speak, AFTER_FOCUS_MS);
+    else speak();
   }
 
   private pointAt(noun: HTMLElement | null | undefined): void {
