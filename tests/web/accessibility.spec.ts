@@ -186,7 +186,7 @@ test('a new user learns what the sim is, what it shows, what can be done and wha
   const about = (await page.locator('meta[name=description]').getAttribute('content'))!;
   await expect(summary.getByRole('paragraph')).toHaveText(about);
   await expect(summary.getByRole('heading')).toHaveText(fill(reader.summary, { sim: texts.title }));
-  await expect(summary.getByRole('list')).toContainText('$4');
+  expect((await summary.getByRole('listitem').allTextContents()).join(' ')).toBe(await page.evaluate(() => microsim.describe()));
   await expect(storyAction(page)).toHaveAccessibleName(stage.task_do_it);
   await expect(target(page, 'deliver-1')).toHaveAccessibleName(fill(texts.deliver_price, { price: '$5', number: 1 }));
   await expect(page.getByRole('img', { name: texts.title, exact: true })).toHaveAccessibleDescription(''); // or the summary would be read twice

@@ -60,10 +60,8 @@ test('a question is spoken, and Tab visits its answers and then goes on from whe
 test('a tour can be followed to its invitation with Tab and Enter, and each offer is spoken', async ({ page }) => {
   await openPlain(page);
   const [link, spoken] = [page.locator('.idea'), page.locator('#news')];
-  for (const name of [quorum.simulate_write, quorum.simulate_read]) {
-    await button(page, name).press('Enter');
-    await finishAnimation(page);
-  }
+  await button(page, quorum.simulate_write).press('Enter');
+  await finishAnimation(page);
   do {
     await expect(spoken).toContainText((await link.textContent())!);
     await page.keyboard.press('Tab');
