@@ -23,7 +23,7 @@ constexpr MainAction main_actions[] = {
     {"consistent-hash-ring", "add-node"},
     {"gossip-protocol-spread", "start"},
     {"quorum-calculator", "simulate-write,simulate-read"},
-    {"replication-topology-comparison", "simulate-write"},
+    {"replication-topology-comparison", "test-conflicts"},
     {"split-brain-scenario", "partition"},
 };
 

@@ -7,7 +7,7 @@ const MAIN_ACTIONS: Record<keyof typeof SPECIFIED, string> = {
   'consistent-hash-ring': 'add-node',
   'gossip-protocol-spread': 'start',
   'quorum-calculator': 'simulate-write',
-  'replication-topology-comparison': 'simulate-write',
+  'replication-topology-comparison': 'test-latency',
   'split-brain-scenario': 'partition',
 };
 

@@ -10,9 +10,9 @@ import { hashedName } from './hashed-names.mjs';
 
 const WEIGHTS = { 400: 'Regular', 600: 'SemiBold' };
 
-/** A browser fetches a subset only if the page uses it. Where two overlap, it tries the later one first. */
+/** A browser fetches a subset only if the page has one of its characters, so they must not overlap. */
 const SUBSETS = {
-  latin: 'U+A1-17F,U+201A,U+201E,U+202F',
+  latin: 'U+A1-AF,U+B2-B6,U+B8-D6,U+D8-17F,U+201A,U+201E,U+202F',
   english:
     'U+20-7E,U+A0,U+B0-B1,U+B7,U+D7,U+3BB-3BC,U+3C6,U+2013-2014,U+2018-2019,U+201C-201D,U+2022,U+2026,U+203A,' +
     'U+2190,U+2192,U+2212,U+221A,U+2260,U+2264-2265,U+2605-2606,U+2713',
