@@ -271,14 +271,13 @@ interface GossipState {
   nodes: { status: string }[];
   history: number[];
   messages: number;
-  toldNothingNew: number;
 }
 
 test('Gossip plays as specified, and its status line stays true', async ({ page }) => {
   const convergedIn = ({ history }: GossipState) => history.indexOf(11);
   let earlier: GossipState | undefined;
   const sim = await openSpecified<GossipState>(page, 'gossip-protocol-spread', (state) => {
-    const { round, informed, fanout, running, history, messages, toldNothingNew } = state;
+    const { round, informed, fanout, running, history, messages } = state;
     const senders = history[round - 1] ?? 0;
     const rounds = convergedIn(state);
     const isOver = informed === 11 && !running;
@@ -290,9 +289,12 @@ test('Gossip plays as specified, and its status line stays true', async ({ page 
       earlier && sentence(gossip.try_fanout, { before: earlier.fanout, earlier: convergedIn(earlier), now: fanout }),
       informed === 11 && sentence(gossip.crowded_last_round, { count: 11 - senders, messages: fanout * senders, live: 11 }),
       informed === 11 && running && sentence(gossip.newest_tell, { live: 11 }),
-      isOver && sentence(gossip.converged, { live: 11, rounds }),
-      isOver && sentence(gossip.all_know, { live: 11, rounds, messages, vain: toldNothingNew }),
-      isOver && earlier && sentence(gossip.compared, { now: fanout, rounds, before: earlier.fanout, earlier: convergedIn(earlier) }),
+      isOver && sentence(gossip.converged, { live: 11, rounds, messages: messages - 11 * fanout }),
+      isOver && earlier && sentence(gossip.faster_but_busier, {
+        saved: Math.abs(rounds - convergedIn(earlier)),
+        more: 11 * Math.max(fanout, earlier.fanout),
+        fewer: 11 * Math.min(fanout, earlier.fanout),
+      }),
     ];
   });
   expect(sim.opening).toMatchObject({ informed: 0, fanout: 2 });

@@ -1,0 +1,188 @@
+// Who told whom: the whole tree in a small cluster, and one path at a time in a crowd.
+
+#include <algorithm>
+#include <cmath>
+
+#include "gossip_protocol_spread/view_parts.hpp"
+#include "stage/model/words.hpp"
+#include "stage/touch/outcome.hpp"
+
+namespace microsims::gossip_scene {
+namespace {
+
+using namespace cast;
+namespace texts = gossip_protocol_spread_texts;
+
+touch::Action trace_action(std::uint32_t node) {
+  return {{"trace", node + 1.},
+          fill(texts::touch_trace, {{"node", node_name(static_cast<int>(node))}})};
+}
+
+// Where draw_crowd() puts its dots.
+class Dots {
+ public:
+  Dots(const Box& box, std::uint32_t count) : count_(count) {
+    const float columns = std::ceil(std::sqrt(static_cast<float>(count) * box.width / box.height));
+    const float rows = std::ceil(static_cast<float>(count) / columns);
+    columns_ = static_cast<std::uint32_t>(columns);
+    pitch_ = std::min(box.width / columns, box.height / rows);
+    first_ = Point{box.center()} - Point{columns - 1, rows - 1} * (pitch_ / 2);
+  }
+
+  float radius() const { return 0.46f * pitch_; }
+  Point center(std::uint32_t node) const {
+    const std::uint32_t line = node / columns_;
+    return first_ + Point{static_cast<float>(node % columns_), static_cast<float>(line)} * pitch_;
+  }
+  std::uint32_t nearest(Point at) const {
+    std::uint32_t best = 0;
+    for (std::uint32_t node = 1; node < count_; ++node) {
+      if ((center(node) - at).length() < (center(best) - at).length()) best = node;
+    }
+    return best;
+  }
+
+ private:
+  std::uint32_t count_;
+  std::uint32_t columns_;
+  float pitch_;
+  Point first_;
+};
+
+// A pointer selects the nearest dot. The keyboard gets a sample, since nobody could step through them all.
+void offer_dots(const Drawing& drawing, const Box& box, const Dots& dots) {
+  Board& board = drawing.board;
+  Canvas& canvas = board.canvas();
+  const GossipProtocolSpread& model = drawing.model;
+  if (!board.allows(trace_action(0).command)) return;
+  const auto offer = [&](std::uint32_t node) {
+    const Box dot = box_around(dots.center(node), dots.radius());
+    const touch::Action action = trace_action(node);
+    const touch::Thing thing =
+        touch::add_element(canvas, {touch::target_id_of(action.command), board.to_canvas(dot)},
+                           action, Canvas::Target::Kind::tap, touch::Access::open);
+    // Unlike touch::tap(), it leaves its neighbors within the pointer's reach.
+    if (canvas.input().reach({thing.key, thing.box, Area::Layer::backdrop}).clicked)
+      canvas.set("trace", node + 1.);
+    board.invite(action.command, dot);
+    if (canvas.hand == action.command) draw_selection(board, dot.center(), dots.radius());
+  };
+  if (model.is_over()) {
+    offer(model.node_to_invite());
+    offer(model.last_to_hear());
+  }
+  constexpr std::uint32_t sampled = 6;
+  for (std::uint32_t i = 1; i <= sampled; ++i) offer(i * model.options().nodes / (sampled + 1));
+
+  if (!canvas.input().reach({"crowd", board.to_canvas(box)}).clicked) return;
+  const Point at = (Point{canvas.pointer()} - board.to_canvas(Point{})) * (1 / board.scale());
+  canvas.set("trace", dots.nearest(at) + 1.);
+}
+
+void draw_crowd_path(const Drawing& drawing, const Box& box, const Dots& dots, std::uint32_t end) {
+  const auto& [board, plan, grid, model] = drawing;
+  const std::vector<std::uint32_t> path = model.path_to(end);
+  const float radius = std::max(dots.radius(), 0.72f * board.em());
+  Room room{box.inset_by(-0.5f * board.em())};
+  for (std::size_t i = 0; i < path.size(); ++i) {
+    room.take(box_around(dots.center(path[i]), radius));
+    if (i == 0) continue;
+    const Route hop{dots.center(path[i - 1]), dots.center(path[i])};
+    board.line(hop, board.theme().region, 1.3f * wire_width(board));
+    if (hop.length() > 2 * radius + board.em()) {
+      draw_message_arrow(board, hop.trimmed(radius, radius), true);
+    } else {
+      draw_wire_segment(board, hop, Color::write);
+    }
+    room.trace(hop);
+  }
+  draw_selection(board, dots.center(end), radius);
+  if (path.empty()) return;
+  board.disc(dots.center(path.front()), 1.3f * radius, {board.hue(Color::read).fill});
+  for (auto node = path.rbegin(); node != path.rend(); ++node) {
+    // Neighboring dots have room for only one number.
+    if (board.is_free(box_around(dots.center(*node), 0.72f * board.em())))
+      draw_round_heard(board, dots.center(*node), model.nodes()[*node].heard_round, radius);
+  }
+
+  const std::string name = model.traced() ? node_name(static_cast<int>(end)) : texts::last_to_hear;
+  const std::string words = fill(texts::hops_label, {{"node", name}, {"hops", path.size() - 1}});
+  if (board.canvas().hand) room.take(box_around(dots.center(model.node_to_invite()), board.em()));
+  std::optional<Box> best;
+  for (const float gap : {0.3f, 1.8f}) {
+    for (const Side side : {Side::above, Side::below, Side::right, Side::left}) {
+      const Box label = board.kept_inside(
+          label_box(board, beside(box_around(dots.center(end), radius), side, gap), words));
+      if (room.is_free(label) && (!best || room.cost_of(label) < room.cost_of(*best))) best = label;
+    }
+    if (best) break;
+  }
+  if (best) draw_label(board, best->center(), words, Color::write);
+}
+
+}  // namespace
+
+void draw_selection(Board& board, Point at, float radius) {
+  const float width = 0.22f * board.em();
+  board.disc(at, radius + width / 2, {0, board.hue(Color::write).fill, width});
+}
+
+[[gnu::noinline]] void draw_round_heard(Board& board, Point at, std::uint32_t round, float radius) {
+  const std::string number = phrase({round});
+  const Box box = Box::around(at, std::max(2 * radius, board.measure(number).x + 2), 2 * radius);
+  const Pen::Scope piece = board.piece(box, Color::good);
+  board.box(box, radius, {white, board.hue(Color::good).edge, 1.5f});
+  board.text(at, number, {.color = ink});
+}
+
+bool is_on_traced_path(const GossipProtocolSpread& model, std::uint32_t node) {
+  const auto traced = model.traced();
+  if (!traced) return false;
+  const std::vector<std::uint32_t> path = model.path_to(*traced);
+  return std::find(path.begin(), path.end(), node) != path.end();
+}
+
+bool has_traced_path(const GossipProtocolSpread& model) {
+  return model.traced() != model.first() && is_on_traced_path(model, model.first());
+}
+
+[[gnu::noinline]] void draw_tree(const Drawing& drawing) {
+  const auto& [board, plan, grid, model] = drawing;
+  const bool recedes = !model.is_over() || has_traced_path(model);
+  for (const bool is_traced : {false, true}) {
+    for (std::uint32_t node = 0; node < grid.size(); ++node) {
+      if (!model.knows(node) || node == model.first()) continue;
+      if (is_on_traced_path(model, node) != is_traced) continue;
+      const Route& route = grid.route(model.nodes()[node].heard_from, node);
+      if (is_traced) {
+        draw_message_arrow(board, route, true);
+      } else {
+        const Pen::Scope faint = board.fade(recedes ? 0.68f : 0);
+        draw_branch(board, route);
+      }
+    }
+  }
+}
+
+[[gnu::noinline]] void offer_traces(const Drawing& drawing, const Box& ground) {
+  const auto& [board, plan, grid, model] = drawing;
+  Canvas& canvas = board.canvas();
+  for (std::uint32_t node = 0; node < grid.size(); ++node)
+    touch::tap(canvas, model, board.to_canvas(grid.token(node)), trace_action(node));
+  if (model.traced() &&
+      canvas.input().reach({"ground", board.to_canvas(ground), Area::Layer::backdrop}).clicked)
+    canvas.set("trace", 0.);
+}
+
+[[gnu::noinline]] void draw_crowd_trace(const Drawing& drawing, const Box& box) {
+  const GossipProtocolSpread& model = drawing.model;
+  const Dots dots{box, model.options().nodes};
+  if (const auto traced = model.traced()) {
+    draw_crowd_path(drawing, box, dots, *traced);
+  } else if (model.is_over()) {
+    draw_crowd_path(drawing, box, dots, model.last_to_hear());
+  }
+  offer_dots(drawing, box, dots);
+}
+
+}  // namespace microsims::gossip_scene
