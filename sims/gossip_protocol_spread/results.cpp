@@ -187,7 +187,7 @@ std::vector<GossipProtocolSpread::Curve> GossipProtocolSpread::curves_by_fanout(
 std::vector<GossipProtocolSpread::Curve> GossipProtocolSpread::curves_of_smaller_clusters() const {
   const std::uint32_t fanout = started_ ? run_fanout_ : options_.fanout;
   std::vector<Curve> all;
-  if (fanout == 0 || fanout_to_compare_with(fanout)) return all;
+  if (fanout != options_.fanout || fanout_to_compare_with(fanout)) return all;
   for (const auto& history : runs_by_size_[fanout - 1]) {
     if (history.back() >= spread_.live()) break;
     all.push_back(curve_of({}, history, history.back()));

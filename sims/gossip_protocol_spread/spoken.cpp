@@ -76,7 +76,7 @@ std::string GossipProtocolSpread::round_in_words() const {
   }
   if (fresh.empty() || fresh.size() > longest_spoken_list)
     return joined(count, as_sentence(fill(texts::heard_now, {{"count", fresh.size()}})));
-  return joined(count, fill(texts::round_reached, {{"nodes", node_names(fresh, true)}}));
+  return joined(count, fill(texts::round_reached, {{"nodes", node_names(fresh)}}));
 }
 
 // The summary's table has the values of a curve that is too long to read out.

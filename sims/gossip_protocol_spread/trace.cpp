@@ -63,7 +63,7 @@ std::string GossipProtocolSpread::trace_in_words(std::size_t most_hops_named) co
   const std::vector<int> relays(path.begin() + 1, path.end() - 1);
   return fill(
       texts::trace_relays,
-      {{"node", name}, {"source", source}, {"round", round}, {"relays", node_names(relays, true)}});
+      {{"node", name}, {"source", source}, {"round", round}, {"relays", node_names(relays)}});
 }
 
 }  // namespace microsims

@@ -44,7 +44,7 @@ void draw_nodes(const Drawing& drawing, const Box& box, float radius, Point shif
   const bool can_trace = drawing.board.shows(Part::details) && drawing.model.started();
   {
     const bool has_path = can_trace && (drawing.model.is_over() || drawing.model.traced());
-    const Pen::Scope behind = drawing.board.fade(0.55f * drawing.board.phase("path", has_path));
+    const Pen::Scope behind = drawing.board.fade(0.45f * drawing.board.phase("path", has_path));
     draw_dots(drawing, ground, [&](std::uint32_t node) {
       return is_marked_first(drawing, node) ? Color::read : color_of(drawing.model.shown(node));
     });

@@ -79,45 +79,73 @@ void offer_dots(const Drawing& drawing, const Box& box, const Dots& dots) {
   canvas.set("trace", dots.nearest(at) + 1.);
 }
 
+// A hop bows to its right, so that one which doubles back doesn't hide the one before it.
+Route hop_between(Point from, Point to, const Box& box) {
+  Point bend = between(from, to, 0.5f) + (to - from).normal() * 0.16f;
+  bend = {std::clamp(bend.x, box.x, box.right()), std::clamp(bend.y, box.y, box.bottom())};
+  constexpr int pieces = 16;
+  Route route;
+  for (int i = 0; i <= pieces; ++i) {
+    const float share = static_cast<float>(i) / pieces;
+    route.add(between(between(from, bend, share), between(bend, to, share), share));
+  }
+  return route;
+}
+
+// A numbered disc is larger than its dot, so it moves aside if a neighbor has one too.
+Point seat_near(Point dot, float radius, const Box& box, Room& room) {
+  const Point step = (Point{box.center()} - dot).unit() * (0.5f * radius);
+  for (int i = 0; i < 40 && !room.is_free(box_around(dot, radius)); ++i) dot = dot + step;
+  room.take(box_around(dot, 1.1f * radius));
+  return dot;
+}
+
+void label_path(Board& board, const Room& room, const Box& end, std::string_view words) {
+  for (const float gap : {0.3f, 2.f, 4.f}) {
+    std::optional<Box> best;
+    for (const Flush flush : {Flush::center, Flush::start, Flush::end}) {
+      for (const Side side : {Side::above, Side::below, Side::right, Side::left}) {
+        const Box box = label_box(board, beside(end, side, gap, flush), words);
+        if (room.is_free(box) && (!best || room.cost_of(box) < room.cost_of(*best))) best = box;
+      }
+    }
+    if (!best) continue;
+    draw_label(board, best->center(), words, Color::write);
+    return;
+  }
+}
+
 void draw_crowd_path(const Drawing& drawing, const Box& box, const Dots& dots, std::uint32_t end) {
   const auto& [board, plan, grid, model] = drawing;
   const std::vector<std::uint32_t> path = model.path_to(end);
-  const float radius = std::max(dots.radius(), 0.72f * board.em());
+  if (path.empty()) {
+    draw_selection(board, dots.center(end), dots.radius());
+    return;
+  }
+  const float radius = 0.72f * board.em();
   Room room{box.inset_by(-0.5f * board.em())};
-  for (std::size_t i = 0; i < path.size(); ++i) {
-    room.take(box_around(dots.center(path[i]), radius));
-    if (i == 0) continue;
-    const Route hop{dots.center(path[i - 1]), dots.center(path[i])};
+  std::vector<Point> seats(path.size());
+  for (std::size_t i = path.size(); i-- > 0;)
+    seats[i] = seat_near(dots.center(path[i]), radius, box, room);
+  for (std::size_t i = 1; i < path.size(); ++i) {
+    const Route hop = hop_between(seats[i - 1], seats[i], box);
     board.line(hop, board.theme().region, 1.3f * wire_width(board));
-    if (hop.length() > 2 * radius + board.em()) {
-      draw_message_arrow(board, hop.trimmed(radius, radius), true);
+    if (hop.length() > 2.2f * radius + board.em()) {
+      draw_message_arrow(board, hop.trimmed(radius, 1.2f * radius), true);
     } else {
       draw_wire_segment(board, hop, Color::write);
     }
     room.trace(hop);
   }
-  draw_selection(board, dots.center(end), radius);
-  if (path.empty()) return;
-  board.disc(dots.center(path.front()), 1.3f * radius, {board.hue(Color::read).fill});
-  for (auto node = path.rbegin(); node != path.rend(); ++node) {
-    // Neighboring dots have room for only one number.
-    if (board.is_free(box_around(dots.center(*node), 0.72f * board.em())))
-      draw_round_heard(board, dots.center(*node), model.nodes()[*node].heard_round, radius);
-  }
+  draw_selection(board, seats.back(), radius);
+  board.disc(seats.front(), 1.3f * radius, {board.hue(Color::read).fill});
+  for (std::size_t i = 0; i < path.size(); ++i)
+    draw_round_heard(board, seats[i], model.nodes()[path[i]].heard_round, radius);
 
-  const std::string name = model.traced() ? node_name(static_cast<int>(end)) : texts::last_to_hear;
-  const std::string words = fill(texts::hops_label, {{"node", name}, {"hops", path.size() - 1}});
   if (board.canvas().hand) room.take(box_around(dots.center(model.node_to_invite()), board.em()));
-  std::optional<Box> best;
-  for (const float gap : {0.3f, 1.8f}) {
-    for (const Side side : {Side::above, Side::below, Side::right, Side::left}) {
-      const Box label = board.kept_inside(
-          label_box(board, beside(box_around(dots.center(end), radius), side, gap), words));
-      if (room.is_free(label) && (!best || room.cost_of(label) < room.cost_of(*best))) best = label;
-    }
-    if (best) break;
-  }
-  if (best) draw_label(board, best->center(), words, Color::write);
+  const std::string name = model.traced() ? node_name(static_cast<int>(end)) : texts::last_to_hear;
+  label_path(board, room, box_around(seats.back(), radius),
+             fill(texts::hops_label, {{"node", name}, {"hops", path.size() - 1}}));
 }
 
 }  // namespace
@@ -157,7 +185,7 @@ bool has_traced_path(const GossipProtocolSpread& model) {
       if (is_traced) {
         draw_message_arrow(board, route, true);
       } else {
-        const Pen::Scope faint = board.fade(recedes ? 0.68f : 0);
+        const Pen::Scope faint = board.fade(recedes ? 0.58f : 0);
         draw_branch(board, route);
       }
     }
