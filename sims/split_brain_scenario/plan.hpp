@@ -61,8 +61,8 @@ struct Plans {
 
 // clang-format off
 constexpr ClientPlan wide_clients{
-    .feet = {104, {508, 702}}, .height = {110, 210}, .bubble_width = 200,
-    .wire_start = {190, {300, 394}}, .wire_bend = {190, {266, 330}}, .reply_width = 240};
+    .feet = {104, {508, 702}}, .height = {110, 210}, .bubble_width = 184,
+    .wire_start = {202, {300, 394}}, .wire_bend = {202, {266, 330}}, .reply_width = 240};
 constexpr Plans wide_plans{
     .three = {.node_1 = {330, 186}, .node_3 = {670, 416}, .radius = {70, 70},
               .label_x = 340, .label_width = 250, .low_label_width = 230,
@@ -80,7 +80,7 @@ constexpr Plans wide_plans{
     .figure = {.node_1 = {356, {178, 206}}, .node_3 = {644, {424, 600}}, .radius = {64, 82},
                .label_x = 362, .label_width = 226, .low_label_width = 230,
                .timer = {860, {168, 212}}, .timer_width = 170, .banner = {500, 42},
-               .prompt = {372, {286, 440}}, .receipt = {400, {316, 470}},
+               .prompt = {352, {286, 440}}, .receipt = {400, {316, 470}},
                .choose_again = {654, {526, 722}}, .log = {126, {20, 30}},
                .log_width = 196, .client = wide_clients},
     .five_figure = {.node_1 = {400, {146, 176}}, .node_3 = {664, {324, 430}},
@@ -109,8 +109,7 @@ constexpr Plans narrow_plans{
              .receipt = {118, 184},
              .client = {.feet = {33, 392}, .height = {64, 64}, .is_bust = true,
                         .bubble_side = Side::right, .bubble_width = 80,
-                        .wire_start = {22, 320}, .wire_bend = {22, 106}, .reply = {22, 210},
-                        .cash_scale = {0.5f, 0.5f}},
+                        .wire_start = {22, 320}, .wire_bend = {22, 106}, .reply = {22, 210}},
              .prompt_covers_clients = true},
     .figure = {.node_1 = {132, {184, 218}}, .node_3 = {258, {354, 486}}, .radius = {37, 40},
                .label_x = 110, .label_width = 154, .low_label_width = 150, .lowest_label = Side::left,

@@ -171,9 +171,9 @@ struct Picture {
     const Text why_inert = is_cut && is_offered("start-timeout") ? texts::undo_to_heal : Text{};
     draw_link(board, {shown, is_cut, toggle, 0.5f * route.length() / shown.length(),
                       has_heartbeat(a, b) ? Color::good : Color::idle, why_inert});
-    if (model.in_conflict() && cluster.role(a) == Role::leader && cluster.role(b) == Role::leader) {
+    if (model.in_conflict() && a == 0 && b == model.target_b()) {
       // The middle of the diagonal is too close to the prompt.
-      const Point middle = route.at(!five && b - a == 2 ? 0.3f : 0.5f);
+      const Point middle = route.at(!five && b - a == 2 ? 0.68f : 0.5f);
       for (const float end : {0.f, 1.f})
         draw_wire(board, above_rim({middle, route.at(end)}), Color::read);
       draw_flying_envelope(board, middle, texts::message_sync, Color::read);
@@ -358,6 +358,8 @@ struct Picture {
 
   // Ann keeps her cash, whatever becomes of her write.
   [[gnu::noinline]] void draw_cash(const DrawnPerson& person) const {
+    // A bubble beside her would cover it.
+    if (plan.client.bubble_side != Side::above && !plan.logs_replace_writes) return;
     const Hue& green = board.hue(Color::good);
     const Pen::Scope held = board.place(person.hand, board.stretch(plan.client.cash_scale), -0.5f);
     board.box({-6, -13, 46, 26}, 3, {green.fill, board.theme().region, 2});
