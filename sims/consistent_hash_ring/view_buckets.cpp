@@ -76,6 +76,18 @@ std::string worked_example(const ConsistentHashRing& ring, ConsistentHashRing::O
   return words;
 }
 
+void draw_heading(Board& board, const ConsistentHashRing& ring, Box row) {
+  const std::string title = fill(texts::hash_mod, {{"count", ring.nodes().size()}});
+  if (ring.is_comparing()) {
+    const Box corner = cut_left(row, chip_size(board, texts::show_ring).x + 0.4f * board.em());
+    draw_chip(board, corner.center(), {texts::show_ring, {{"show-ring", {}}}});
+    // Keep the title centered on the board if there is room.
+    if (board.fits(title, row.width - corner.width, {Size::figure})) cut_right(row, corner.width);
+  }
+  board.text(row.center(), title,
+             board.shrunk_to_fit(title, row.width - board.em(), {Size::figure}));
+}
+
 }  // namespace
 
 [[gnu::noinline]] void draw_buckets(Board& board, const ConsistentHashRing& ring) {
@@ -159,8 +171,7 @@ std::string worked_example(const ConsistentHashRing& ring, ConsistentHashRing::O
     }
   }
 
-  board.text(heading.center(), fill(texts::hash_mod, {{"count", ring.nodes().size()}}),
-             {Size::figure});
+  draw_heading(board, ring, heading);
   const float width = board.bounds().width - em;
   draw_note(board, example.center(), worked_example(ring, owners.front()), Align::center, width);
   // A count that is still rising would disagree with the status line.

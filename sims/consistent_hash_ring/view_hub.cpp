@@ -42,8 +42,11 @@ void draw_positions(Board& board, const Dial& dial, int now) {
       board.shows(Part::split) && now < more && board.allows(split.action.command);
   const Point middle = dial.center - Point{0, (has_chip ? 2.1f : 0.7f) * board.em()};
   const Box number = board.text(middle, number_text(now), {Size::figure});
-  const Box words = board.text(below(number, -0.2f), fill(texts::positions_each, {{"count", now}}),
-                               {.is_bold = false});
+  // The step that splits the nodes introduces the term when it reaches 50.
+  const Text unit =
+      board.shows(Part::split) && now < more ? texts::positions_each : texts::vnodes_each;
+  const Box words = board.text(below(number, -0.2f), fill(unit, {{"count", now}}),
+                               {.width = 1.3f * dial.radius, .is_bold = false});
   if (has_chip) draw_chip(board, below(words), split);
 }
 
@@ -107,6 +110,7 @@ Box write_vnodes(Board& board, int vnodes, Point at, float width) {
 
 void draw_counter(Board& board, const ConsistentHashRing& ring, const RingPicture& picture,
                   Text note) {
+  if (picture.invites_spare()) return;
   if (picture.planned()) return draw_hub(board, ring, picture);
   const Dial& dial = picture.dial();
   const float width = 2 * dial.radius - 8.2f * board.em();  // between the keys
@@ -117,8 +121,13 @@ void draw_counter(Board& board, const ConsistentHashRing& ring, const RingPictur
     above_it = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",
                        degrees_text(ring.keys()[*key].point)});
   }
-  if (above_it.empty()) above_it = board.fitting({texts::hash_space_range, "0–360°"}, width);
-  draw_note(board, above(box, 0.2f), above_it, Align::center, width);
+  if (!above_it.empty()) {
+    draw_note(board, above(box, 0.2f), above_it, Align::center, width);
+  } else if (!ring.counts_background()) {
+    draw_note(
+        board, above(box, 0.2f),
+        board.fitting({texts::hash_space_range, "0–360°"}, width + board.em(), {.is_bold = false}));
+  }
 }
 
 }  // namespace microsims::ring_scene

@@ -120,6 +120,17 @@ test('dragging the new node onto the ring takes keys from one neighbor', async (
   expect(nodes.map(({ keys }) => keys)).toEqual([2, 1, 2, 3, 2, 2]);
 });
 
+test('the invited node can be placed, and placed again, with the keyboard', async ({ page }) => {
+  await open(page, '?seed=1&do=add-node@0,vnodes=50@5,vnodes=1@5&at=5');
+  for (const [degrees, answer] of [[310, texts.relief_wrong_arc], [160, texts.relieved]] as const) {
+    await target(page, 'place-7').press('Enter');
+    await target(page, `place-7=${degrees}`).press('Enter');
+    await expect.poll(async () => (await state(page)).nodes[6]?.tokens[0]).toBeCloseTo(degrees);
+    await advance(page, 10);
+    await expect(page.locator('#sentence')).toContainText(sentence(answer, { node: 'G' }));
+  }
+});
+
 test.describe('with a finger', () => {
   test.use({ hasTouch: true });
 

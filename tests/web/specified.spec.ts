@@ -124,9 +124,11 @@ test('the ring plays as specified, and its status line stays true', async ({ pag
         count ? sentence(ring.all_left, { count, node: left, heir: labelIn(state, moved[0]!.to) }) : sentence(ring.none_left, { node: left, all }),
       ];
     }
+    const busiest = nodes.reduce((a, b) => (b.share > a.share ? b : a)).label;
     return [
       sentence(ring.opening),
-      vnodes === 1 && sentence(ring.busiest_has),
+      vnodes === 1 && sentence(ring.busiest_is, { node: busiest }),
+      vnodes === 1 && sentence(ring.invite_drag, { node: 'F', busiest }),
       largestShare(state) < largestShare(earlier) && sentence(ring.busiest_fell),
     ];
   });
