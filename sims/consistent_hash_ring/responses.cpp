@@ -54,7 +54,8 @@ std::optional<std::string> ConsistentHashRing::response() const {
     return std::string{texts::heard_no_key};
   }
   if (command == "replicas") return fill(texts::heard_replicas, {{"count", replicas()}});
-  if (command == "histogram") return describe_range();
+  if (command == "histogram" && (counts_background() || !has_moved_slider()))
+    return describe_range();
   if (command == "show-ring") return joined(texts::heard_ring, news());
   if (is_comparing()) return joined(news(), texts::why_remainders);
   return explain_change();

@@ -113,8 +113,8 @@ std::string ConsistentHashRing::news() const {
   return news;
 }
 
-// The tour leads from one change to hash % N, and through two virtual nodes to fifty. It ends back at
-// one, because dragging one of fifty virtual nodes would hardly change the load.
+// The tour leads from one change to hash % N and two virtual nodes, and the reader slides on to fifty.
+// It ends back at one, because dragging one of fifty virtual nodes would hardly change the load.
 Idea ConsistentHashRing::next_idea() const {
   if (moving() || change_.kind == Kind::none || bound() != 0 || replicas() > 1) return {};
   if (awaits_new_node() || relief()) return {stage_texts::story_start, "story"};
@@ -124,8 +124,7 @@ Idea ConsistentHashRing::next_idea() const {
     // The bars go on counting the same keys, so that only one thing changes.
     return {texts::idea_two_vnodes, counts_background() ? "vnodes=2" : "vnodes=2,histogram=shown"};
   }
-  if (vnodes_ < 50)
-    return {counts_background() ? texts::idea_fifty : texts::idea_fifty_sampled, "vnodes=50"};
+  if (vnodes_ < 50) return {};
   if (!counts_background() || keys_.size() > max_named_keys || nodes().size() > default_max_nodes)
     return {stage_texts::story_start, "story"};
   // A full ring has no spare, so one of its nodes comes off for the reader to put back.
@@ -138,6 +137,14 @@ StatusLine ConsistentHashRing::status_line() const {
                     .control = nodes().size() < node_limit_ ? "add-node" : "remove-node",
                     .idea = next_idea()};
   if (moving() || is_comparing() || keys_.size() > max_named_keys) return status;
+  if (vnodes_ > 1 && vnodes_ < 50 && change_.kind != Kind::none && bound() == 0 &&
+      replicas() == 1) {
+    status.words = counts_background() ? texts::slide_on : texts::move_slider;
+    status.control = "vnodes";
+    status.value = 50.0;
+    status.invitation = Command{status.control, status.value};
+    return status;
+  }
   // The hand rests on the node. Its command needs an angle, which is arbitrary so as not to be a hint.
   if (awaits_new_node()) {
     status.words = fill(texts::invite_drag,

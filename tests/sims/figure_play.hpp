@@ -27,12 +27,6 @@ namespace play {
 inline constexpr ImVec2 laptop_figure{688, 490};
 inline constexpr ImVec2 phone_figure{358, 450};
 
-/// How many links a tour may have. The ring takes a fourth to return to one virtual node, because
-/// dragging one of fifty would show nothing.
-inline std::size_t most_tour_links(const microsims::Sim& sim) {
-  return sim.id == "consistent-hash-ring" ? 4 : 3;
-}
-
 class Figure {
  public:
   /// Opens the sim as a page with this query does.
@@ -61,7 +55,7 @@ class Figure {
   /// Waits until the model is idle, or for `long_enough` if it never is.
   void settle();
   /// Waits for each link and follows it, until the figure invites a move or offers the story. Returns
-  /// their labels. More than most_tour_links() fail the test.
+  /// their labels. More than three fail the test.
   std::vector<std::string> follow_tour();
   /// Gives the invited command, and waits for its result.
   void accept_invitation();

@@ -20,12 +20,20 @@ bool has_tour(const Sim& sim) {
   return sim.is_specified && sim.id != "replication-topology-comparison";
 }
 
+// On its way, a tour may also invite the reader to move one of the page's sliders.
+bool invites_move_in_scene(const Session& session) {
+  const auto move = Narrator{session}.invitation();
+  if (!move) return false;
+  const Control& control = *session.find(move->id);
+  return control.kind != ControlKind::slider || control.place > ControlPlace::panel;
+}
+
 // Follows each link. Where there is none, it uses the control that the status line suggests.
 std::unique_ptr<Session> at_end_of_tour(const Sim& sim) {
   auto session = play::open(sim, "");
   const Narrator narrator{*session};
-  std::size_t links = 0;
-  for (int move = 0; !narrator.invitation(); ++move) {
+  int links = 0;
+  for (int move = 0; !invites_move_in_scene(*session); ++move) {
     INFO(narrator.status_line().text());
     REQUIRE(move < 8);
     const Idea idea = narrator.idea();
@@ -39,7 +47,7 @@ std::unique_ptr<Session> at_end_of_tour(const Sim& sim) {
     for (int second = 0; second < play::long_enough && session->model().moving(); ++second)
       REQUIRE_FALSE(session->advance(1));
   }
-  CHECK(links <= play::most_tour_links(sim));
+  CHECK(links <= 3);
   return session;
 }
 

@@ -178,7 +178,7 @@ class RingTally {
       CHECK_FALSE(figure_.shows(fill(ring_words::counter, {{"moved", moved}, {"all", shown}})));
     check_bars();
     if (!is_sampled_) {
-      CHECK(figure_.said() == fill(ring_words::arc_per_vnode, {{"count", vnodes_}}));
+      CHECK(figure_.said().starts_with(fill(ring_words::arc_per_vnode, {{"count", vnodes_}})));
       return;
     }
     if (vnodes_ == 1) {
@@ -191,9 +191,9 @@ class RingTally {
     Text expected = ring_words::busiest_has;
     if (most < before) expected = ring_words::busiest_fell;
     if (most > before) expected = ring_words::busiest_rose;
-    CHECK(figure_.said() == fill(expected, {{"count", vnodes_},
-                                            {"most", number_text(most, 0)},
-                                            {"before", number_text(before, 0)}}));
+    CHECK(figure_.said().starts_with(fill(
+        expected,
+        {{"count", vnodes_}, {"most", number_text(most, 0)}, {"before", number_text(before, 0)}})));
     if (most < before) CHECK(figure_.shows(number_text(before, 0)));
   }
 
@@ -258,9 +258,11 @@ TEST_CASE("The ring's tour ends by inviting a drag, and every angle gets a true 
   play::Figure figure{"consistent-hash-ring"};
   RingTally tally{figure};
   figure.use("add-node");
-  CHECK(figure.follow_tour() == play::Ids{ring_words::compare_hash_mod, ring_words::idea_two_vnodes,
-                                          ring_words::idea_fifty_sampled,
-                                          ring_words::idea_by_hand});
+  CHECK(figure.follow_tour() ==
+        play::Ids{ring_words::compare_hash_mod, ring_words::idea_two_vnodes});
+  CHECK(figure.said().ends_with(ring_words::move_slider.view()));
+  figure.use("vnodes=50");
+  CHECK(figure.follow_tour() == play::Ids{ring_words::idea_by_hand});
   CHECK_THAT(figure.said(),
              play::HasSentence(ring_words::invite_drag, {{"node", "G"}, {"busiest", "F"}}));
   std::string answers;
@@ -281,6 +283,8 @@ TEST_CASE("The tour leads from hash % N to the invitation however many nodes wer
     RingTally tally{figure};
     figure.use(presses);
     CHECK(figure.follow_tour().at(0) == std::string{ring_words::compare_hash_mod});
+    figure.use("vnodes=50");
+    figure.follow_tour();
     CHECK(figure.invitation().has_value());
   }
 }
