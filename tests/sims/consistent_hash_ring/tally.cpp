@@ -144,6 +144,9 @@ class RingTally {
     const int had = held(without, giver);
     const int most = busiest(now_.on_ring);
     CHECK(held(now_.on_ring, giver) == had - taken);
+    CHECK(figure_.shows(
+        phrase({taken, " ",
+                fill(ring_words::keys_from, {{"count", taken}, {"node", std::string{giver}}})})));
     Text expected = ring_words::relieved;
     if (had < busiest(without)) expected = ring_words::relief_wrong_arc;
     if (most == had - taken && most > 2 * taken) expected = ring_words::relief_too_little;
@@ -161,7 +164,8 @@ class RingTally {
     const Owners tags = tagged_owners();
     const int landed = differences(before_.on_ring, tags);
     if (!model().moving()) CHECK(tags == now_.on_ring.substr(0, shown));
-    if (!figure_.shows(ring_words::would_move))
+    const bool is_relief = is_sampled_ && vnodes_ == 1;
+    if (!is_relief && !figure_.shows(ring_words::would_move))
       CHECK(figure_.shows(fill(ring_words::counter, {{"moved", landed}, {"all", shown}})));
     for (const Text result :
          {ring_words::few_joined, ring_words::many_joined, ring_words::shared_out}) {
@@ -169,7 +173,7 @@ class RingTally {
         CHECK_THAT(figure_.said(), play::HasSentence(result, {{"count", landed}}));
     }
     check_bars();
-    if (is_sampled_ && vnodes_ == 1 && !model().moving()) check_relief();
+    if (is_relief && !model().moving()) check_relief();
   }
 
   void check_slider() const {

@@ -22,7 +22,7 @@ function decisionOf(page: Page, { kind, state, eyebrow, actions }: Narration): D
   if (question) return { name: question, selector: '[data-answers], .prompt :is(button, input)' };
   if (kind === 'story')
     return { name: '', selector: '.wanted :is(button, input, select), .page:not(.has-editor) .targets [tabindex="0"]' };
-  if (page.invitesMove) return { name: page.words, selector: '[data-invited]' };
+  if (page.invitesMove) return { name: page.words, selector: '[data-invited], .wanted input' };
   return { name: page.idea, selector: '.idea' };
 }
 
