@@ -40,7 +40,7 @@ struct Plans {
 
 constexpr Plans wide_plans{
     .figure = {.radius = {172, 256},
-               .sampled_radius = {156, 188},
+               .sampled_radius = {162, 188},
                .token = 23,
                .margin = 180,
                .left = 12,

@@ -62,6 +62,9 @@ Box write_counter(Board& board, const ConsistentHashRing& ring, Point at, float 
   const ImU32 color = ring.change().moved > 0 ? board.hue(Color::write).text : 0;
   Type type = board.shrunk_to_fit(first, width, {Size::heading, color});
   type.width = width + (half == counter.npos ? 0 : board.em());  // leaves room for the slash
+  // Beside 10,000 keys the ring is small and has no note, so the counter's two parts share the middle.
+  const bool is_raised = ring.counts_background() && !ring.followed() && half != counter.npos;
+  if (is_raised) at.y -= board.measure(first, type).y / 2;
   const Box box = board.text(at, first, type);
   if (half != counter.npos) board.text(below(box, 0), counter.substr(half + 1), type);
   return box;
@@ -70,7 +73,8 @@ Box write_counter(Board& board, const ConsistentHashRing& ring, Point at, float 
 // The number that the last move was about. Returns its first line's bounds.
 Box write_result(Board& board, const ConsistentHashRing& ring, Point at, float width) {
   const auto write_number = [&](double count, std::string_view unit, ImU32 color) {
-    const Box number = board.text(at, number_text(count, 0), {Size::heading, color});
+    const Box number = board.text(at - Point{0, ring.followed() ? 0 : 0.9f * board.em()},
+                                  number_text(count, 0), {Size::heading, color});
     board.text(below(number, 0), unit, {.color = color, .width = width});
     return number;
   };
@@ -142,9 +146,9 @@ void draw_counter(Board& board, const ConsistentHashRing& ring, const RingPictur
   if (!above_it.empty()) {
     draw_note(board, above(box, 0.2f), above_it, Align::center, width);
   } else if (!ring.counts_background() && !ring.has_moved_slider()) {
-    draw_note(
-        board, above(box, 0.2f),
-        board.fitting({texts::hash_space_range, "0–360°"}, width + board.em(), {.is_bold = false}));
+    // On one line, this would touch the keys of a small ring.
+    const Box name = draw_note(board, above(box, 0.2f), texts::hash_space);
+    draw_note(board, above(name, -0.1f), "0–360°");
   }
 }
 
