@@ -61,9 +61,15 @@ class TrialPanel : FigurePanel {
 
     const Box shore = box_around(north + Point{0, 0.5f * em_});
     const Side home = setup_.is_ben_in_new_york() ? Side::left : Side::right;
-    const Box ben = draw_tag(board_, beside(shore, home, 0.5f), texts::ben.view(), Color::down);
+    // A narrow panel has room for one word on each shore, and "Ben" would read as part of the other.
+    const Text home_city = setup_.is_ben_in_new_york() ? texts::new_york_short : texts::tokyo;
+    const std::string name =
+        board_.fitting({board_.pick(texts::ben, home_city), texts::ben}, box_.width / 2 - em_);
+    const Box ben =
+        draw_tag(board_, beside(shore, home, board_.pick(0.5f, 0.2f)), name, Color::down);
     outlets_[1] = Point{ben.bottom_middle()} + Point{0, 0.2f * em_};
     for (const Side side : {Side::left, Side::right}) {
+      if (side == home && board_.pick(false, true)) continue;
       const Box neighbor = side == home ? ben : shore.inset_by(-0.5f * em_);
       const bool is_west = side == Side::left;
       const float room = is_west ? neighbor.x - box_.x : box_.right() - neighbor.right();
