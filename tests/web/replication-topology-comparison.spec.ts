@@ -81,6 +81,7 @@ test('the arrows pulse on first view, and then rest without having written anyth
 test('concurrent writes conflict everywhere but in Single-Leader', async ({ page }) => {
   await open(page, '?paused=1');
   await pressBy(page, 'mouse', 'test-conflicts');
+  await expect(target(page, 'on-conflict=merge')).toBeVisible();
   await advance(page, 30);
   const { panels } = await state(page);
   expect(ALL.map((id) => panels[id].nodes[0]?.value)).toEqual(['300', '200', '200']);
