@@ -157,6 +157,7 @@ struct Replicas {
 
   void draw_replica(int node) const {
     const std::string version = fill(texts::version, {{"version", store.version(node)}});
+    const bool is_compact = board.has_layout(Layout::calculator) && board.pick(false, true);
     const bool has_price = board.shows(Part::prices);
     const Chips chips = chips_of(node);
     const Hue hue = hue_of(node);
@@ -164,15 +165,14 @@ struct Replicas {
     const Box token = draw_server(board, {.at = seats[node],
                                           .radius = radius,
                                           .number = number_text(node + 1),
-                                          .name = node_name(node),
+                                          .name = is_compact ? "" : node_name(node),
                                           .value = has_price ? price_of(store.version(node)) : "",
                                           .detail = version,
                                           .color = color_of(node),
                                           .health = health_of(node),
                                           .chips = chips,
                                           .hue = &hue});
-    if (board.has_layout(Layout::calculator) && board.pick(false, true) && store.up(node))
-      draw_version_on_rim(node, version);
+    if (is_compact && store.up(node)) draw_version_on_rim(node, version);
     // A replica without an action of its own takes the envelope that waits for it.
     if (!chips.is_owner_tappable)
       touch::tap_also(board.canvas(), model, board.to_canvas(token), deliver_to(node));
