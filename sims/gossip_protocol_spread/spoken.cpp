@@ -107,8 +107,9 @@ std::string GossipProtocolSpread::cluster_in_words() const {
   // Held messages may still be dropped, so their round has no result yet.
   const std::uint32_t live = spread_.live();
   const std::uint32_t informed = is_waiting() ? shown_informed() : spread_.informed();
-  items.push_back(
-      fill(texts::counter, {{"round", spread_.round()}, {"informed", informed}, {"live", live}}));
+  if (!is_past_convergence())
+    items.push_back(
+        fill(texts::counter, {{"round", spread_.round()}, {"informed", informed}, {"live", live}}));
   if (converged_in()) {
     items.push_back(joined(with_note_on_replies(cost_in_words()), curve_in_words()));
   } else {
@@ -145,7 +146,11 @@ SceneSummary GossipProtocolSpread::summary() const {
 std::string GossipProtocolSpread::describe() const {
   std::string text;
   for (const std::string& item : summary_items()) text = joined(text, item);
-  return text;
+  if (!is_past_convergence()) return text;
+  // Scripts can always find the specified counter, although the scene has stopped counting.
+  return joined(text, fill(texts::counter, {{"round", spread_.round()},
+                                            {"informed", spread_.informed()},
+                                            {"live", spread_.live()}}));
 }
 
 }  // namespace microsims

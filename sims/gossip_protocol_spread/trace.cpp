@@ -33,11 +33,11 @@ std::uint32_t GossipProtocolSpread::last_to_hear() const {
   return last;
 }
 
-// It is in the crowd's middle row, and heard late enough to have a path worth seeing.
+// It is low in the crowd, near the status line, and heard late enough to have a path worth seeing.
 std::uint32_t GossipProtocolSpread::node_to_invite() const {
   const std::uint32_t last = last_to_hear();
   const std::size_t long_path = path_to(last).size() - 1;
-  for (std::uint32_t node = options_.nodes / 2; node < options_.nodes; ++node) {
+  for (std::uint32_t node = options_.nodes * 7 / 9; node < options_.nodes; ++node) {
     if (node != last && path_to(node).size() >= long_path) return node;
   }
   return last;

@@ -203,7 +203,9 @@ void draw_growth_chart(Board& board, Box box, const GossipProtocolSpread& model)
   const Box ticks = cut_bottom(box, 1.7f * em);
   const std::string top = comparison == Comparison::sizes ? texts::axis_all : number_text(live);
   const Box unit = draw_note(board, inside(ticks, Side::left, 0.2f), texts::fact_round);
-  cut_left(box, std::max(unit.width, board.measure(top).x) + 1.3f * em);
+  const Box title = draw_note(board, inside(box, Side::left, 0.2f), texts::axis_informed_short);
+  cut_left(box, std::max({unit.width + 0.7f * em, title.width, board.measure(top).x + 0.2f * em}) +
+                    0.6f * em);
   Room room{box.inset_by(-1)};
   cut_top(box, unit.height / 2);
   cut_right(box, 1.1f * em);
@@ -233,10 +235,6 @@ void draw_growth_chart(Board& board, Box box, const GossipProtocolSpread& model)
   for (auto curve = curves.rbegin(); curve != curves.rend(); ++curve)
     draw_curve(board, plot, *curve, model);
   if (!curves.empty()) label_curves(board, room, plot, curves, has_legend);
-  const Box title =
-      label_box(board, inside(box, Side::above, 0, Flush::start), texts::fact_informed);
-  if (!has_legend && room.cost_of(title) == 0)
-    draw_note(board, inside(title, Side::left), texts::fact_informed);
 }
 
 }  // namespace microsims::gossip_scene
