@@ -77,7 +77,9 @@ struct Histogram {
                                   : own;
       Box block = span(x, level, 1);
       cut_top(block, std::max(1.f, 0.09f * unit));
-      const bool has_label = block.height >= em && width >= 2.1f * em;
+      // Virtual nodes below the ring leave a short figure no room for labels, so no figure has them.
+      const bool is_crowded = is_figure && ring.vnodes() > 1;
+      const bool has_label = !is_crowded && block.height >= em && width >= 2.1f * em;
       draw_key(board, block, has_label ? key_label(pile.keys[i]) : "", hue, is_orange);
     }
     // The change counts only owned keys, so it wouldn't add up to a pile that includes replicas.
@@ -229,8 +231,12 @@ void draw_legend(Board& board, const ConsistentHashRing& ring, const Box& box,
         title_type);
     name = board.text(Point{box.right_middle()} - Point{entry.x, 0}, reference.name, entry_type);
   } else {
-    const Box heading = board.text(Point{box.left_middle()} - Point{0, entry.y / 2 + 0.15f * em},
-                                   title, title_type);
+    // A legend that is taller than its box grows upward, since the board ends below it.
+    const float excess =
+        std::max(0.f, board.measure(title, title_type).y + entry.y + 0.5f * em - box.height);
+    const Box heading =
+        board.text(Point{box.left_middle()} - Point{0, (entry.y + excess) / 2 + 0.15f * em}, title,
+                   title_type);
     name = board.text(below(heading, 0.3f, Flush::start) + Point{swatch, 0}, reference.name,
                       entry_type);
   }
