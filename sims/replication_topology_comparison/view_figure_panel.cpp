@@ -10,6 +10,11 @@ using namespace cast;
 Box FigurePanel::draw_selectable_frame(std::string_view title) const {
   const Box bounds = draw_frame(title);
   const bool is_highlighted = topology_ == model_.topology();
+  // In a test of all three, an outline would look like the winner's, unless the reader just chose it.
+  const std::vector<Mark>& marks = model_.record().marks();
+  const bool was_just_chosen = !marks.empty() && marks.back().id == "topology";
+  const bool tests_all = model_.trial() && !model_.trial()->setup.only;
+  if (is_highlighted && tests_all && !was_just_chosen) return bounds;
   if (is_highlighted || offer_highlight(bounds)) {
     board_.box({box_.x, box_.y, box_.width, box_.height + 0.42f * em_}, 0.9f * em_,
                {0, is_highlighted ? board_.theme().text : board_.theme().rail, 0.15f * em_});

@@ -15,9 +15,9 @@ struct ScorecardPlan {
   Stretch row_gap;
   float switch_room;  // how much taller the chosen row is
 };
-constexpr ScorecardPlan wide_scorecard{.row_pitch = {48, 62}, .row_gap = {3, 7}, .switch_room = 12};
+constexpr ScorecardPlan wide_scorecard{.row_pitch = {48, 62}, .row_gap = {3, 7}, .switch_room = 17};
 constexpr ScorecardPlan narrow_scorecard{
-    .row_pitch = {35, 45}, .row_gap = {2, 5}, .switch_room = 9};
+    .row_pitch = {35, 45}, .row_gap = {2, 5}, .switch_room = 12};
 
 // Draws it at the right end of the heading's line, and returns its left edge. Its two targets are as
 // tall as the row.
@@ -62,7 +62,7 @@ void draw_score_row(Board& board, const PanelPlan& panels, TrialKind kind, const
   const ImU32 accent = board.hue(Color::read).text;
   const float corner = 0.5f * em;
 
-  const float leading = board.stretch({0, 0.2f});
+  const float leading = board.stretch({0, 0.2f}) + (chosen ? 0.2f : 0);
   Box line = Box::around(row.center(), row.width - 2 * panels.margin,
                          ((chosen ? 2.7f : 2.1f) + leading) * em);
   const Box ratings = cut_bottom(line, (chosen ? 1.15f : 1.1f) * em);

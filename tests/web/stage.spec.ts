@@ -98,7 +98,8 @@ test('a prompted control appears only with its question, and never over a board'
 
 test("a figure's Settings shows a refusal in front of itself", async ({ page }) => {
   // Naming settings lists them, which makes the panel tall enough to lie behind the refusal.
-  await openSim(page, '?w=3&r=3&link=40', '/sims/replication-topology-comparison/main.html');
+  const settings = '?replication=asynchronous&conflicts=merge&w=3&r=3&write-to-all=false&link=40&hold-copies=false&regions=true&between=120&client-in-b=false';
+  await openSim(page, settings, '/sims/replication-topology-comparison/main.html');
   await openSettings(page);
   await page.locator('#settings button[aria-disabled=true]').first().click({ force: true });
   const isInFront = (tip: HTMLElement) => {
