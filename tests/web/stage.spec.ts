@@ -97,7 +97,8 @@ test('a prompted control appears only with its question, and never over a board'
 });
 
 test("a figure's Settings shows a refusal in front of itself", async ({ page }) => {
-  // Naming settings lists them, which makes the panel tall enough to lie behind the refusal.
+  // With all these settings, the panel fills a low window, so the refusal has to overlap it.
+  await page.setViewportSize({ width: 800, height: 520 });
   const settings = '?replication=asynchronous&conflicts=merge&w=3&r=3&write-to-all=false&link=40&hold-copies=false&regions=true&between=120&client-in-b=false';
   await openSim(page, settings, '/sims/replication-topology-comparison/main.html');
   await openSettings(page);
