@@ -125,7 +125,9 @@ void draw_crowd_path(const Drawing& drawing, const Box& box, const Dots& dots, s
   const float radius = 0.72f * board.em();
   Room room{box.inset_by(-0.5f * board.em())};
   std::vector<Point> seats(path.size());
-  for (std::size_t i = path.size(); i-- > 0;)
+  // The two ends go first, so that they stay on their dots.
+  seats.front() = seat_near(dots.center(path.front()), radius, box, room);
+  for (std::size_t i = path.size() - 1; i > 0; --i)
     seats[i] = seat_near(dots.center(path[i]), radius, box, room);
   for (std::size_t i = 1; i < path.size(); ++i) {
     const Route hop = hop_between(seats[i - 1], seats[i], box);
@@ -144,7 +146,8 @@ void draw_crowd_path(const Drawing& drawing, const Box& box, const Dots& dots, s
 
   if (board.canvas().hand) room.take(box_around(dots.center(model.node_to_invite()), board.em()));
   const std::string name = model.traced() ? node_name(static_cast<int>(end)) : texts::last_to_hear;
-  label_path(board, room, box_around(seats.back(), radius),
+  // A selected dot may have the focus ring around it.
+  label_path(board, room, box_around(seats.back(), model.traced() ? 2.2f * radius : radius),
              fill(texts::hops_label, {{"node", name}, {"hops", path.size() - 1}}));
 }
 
