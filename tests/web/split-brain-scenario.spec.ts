@@ -55,6 +55,7 @@ test('tapping a cut link heals that link, and the leaders sync once both are hea
 });
 
 test('one cut starts a run of its own, and another policy replays it', async ({ page }) => {
+  await open(page, '?paused=1&replay-cuts=true');
   const roles = async () => (await state(page)).nodes.map(({ role }) => role);
   await target(page, 'cut-1-2').click();
   await expect.poll(() => commands(page)).toBe(1);
