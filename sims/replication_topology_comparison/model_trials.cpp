@@ -143,6 +143,9 @@ double ReplicationTopologyComparison::trial_time_scale() const {
 }
 
 [[gnu::noinline]] StatusLine ReplicationTopologyComparison::trial_status() const {
+  // A crash or a restart reruns the test, which can move a crown from one live node to another.
+  if (moving() && has_tested_crash_)
+    return {.news = joined(texts::testing_afresh, task_of(*trial_))};
   if (moving()) return {.news = task_of(*trial_)};
   StatusLine status{.news = finding_of(*trial_)};
   for (const TrialKind kind : all_trials) {

@@ -60,6 +60,14 @@ std::optional<std::string> ReplicationTopologyComparison::response() const {
   if (!trial_) return status_line().news;
   if (last_command(record_) == "topology")
     return as_sentence(texts::descriptions[static_cast<std::size_t>(topology_)]);
+  const StatusLine status = trial_status();
+  for (const TrialKind kind : all_trials) {
+    if (status.invitation || !trial_->setup.has_majority() || status.control != trial_button(kind))
+      continue;
+    return joined(
+        spoken_results_of(*trial_),
+        fill(texts::spoken_next, {{"row", texts::scores[static_cast<std::size_t>(kind)].label}}));
+  }
   return spoken_results_of(*trial_);
 }
 

@@ -118,11 +118,15 @@ class TrialProtocol {
       case Kind::data:
         reconcile(to, message.account);
         if (run_.leads(to)) copy_to_replicas(to);
-        if (setup_.waits_for_replicas() && !run_.leads(to) && awaited_acks_[from] > 0)
-          send(to, from, Kind::ack);
+        if (awaited_acks_ > 0) send(to, from, Kind::ack);
         break;
       case Kind::ack:
-        if (--awaited_acks_[to] == 0) send(to, ann, Kind::answer);
+        // The other leader passes on its replicas' acknowledgments.
+        if (to != waiting_leader_) {
+          send(to, waiting_leader_, Kind::ack);
+        } else if (--awaited_acks_ == 0) {
+          send(to, ann, Kind::answer);
+        }
         break;
       case Kind::read:
         send(to, from, Kind::reply);
@@ -190,23 +194,20 @@ class TrialProtocol {
     }
     const Account& account = accounts_[node];
     reconcile(node, {account.balance + deposit.balance, account.seen | deposit.seen});
-    const int replicas = copy_to_replicas(node);
+    copy_to_replicas(node);
     for (const NodeId other : World::all) {
       if (other != node && run_.leads(other)) send(node, other, Kind::data, account);
     }
-    if (setup_.waits_for_replicas()) awaited_acks_[node] = replicas;
-    if (awaited_acks_[node] == 0) send(node, client, Kind::answer);
+    if (!setup_.waits_for_replicas()) return send(node, client, Kind::answer);
+    waiting_leader_ = node;
+    awaited_acks_ = TrialSetup::quorum - 1;
   }
 
-  // Returns how many it has.
-  int copy_to_replicas(NodeId leader) {
-    int replicas = 0;
+  void copy_to_replicas(NodeId leader) {
     for (const NodeId node : World::all) {
       if (node == leader || run_.leader_of[node] != leader) continue;
       send(leader, node, Kind::data, accounts_[leader]);
-      ++replicas;
     }
-    return replicas;
   }
 
   void reconcile(NodeId node, const Account& incoming) {
@@ -231,7 +232,8 @@ class TrialProtocol {
   distributed::simulation::Simulation<TrialMessage> simulation_{network_for(setup_),
                                                                 distributed::Generator{0}};
   std::array<Account, World::nodes> accounts_{};
-  std::array<int, World::nodes> awaited_acks_{};
+  NodeId waiting_leader_ = 0;
+  int awaited_acks_ = 0;
   std::size_t awaited_answers_ = 0;
   NodeId next_to_read_ = 0;
 };
@@ -248,12 +250,6 @@ bool TrialSetup::are_overseas(NodeId a, NodeId b) const {
 int TrialRun::leaders() const {
   int count = 0;
   for (const NodeId node : World::all) count += leads(node);
-  return count;
-}
-
-int TrialRun::awaited_replicas() const {
-  int count = 0;
-  for (const TrialHop& hop : hops) count += hop.kind == DatabaseMessageKind::ack;
   return count;
 }
 

@@ -11,6 +11,7 @@
 //   Failover   It is over before the trial starts. If a majority of all nodes is up, a crashed leader's
 //              first live replica replaces it.
 //   Quorums    A write goes to every live node and waits for three. A read asks three.
+//   Waiting    A leader that waits needs three copies too, counting its own, and blocks without them.
 
 #include <array>
 #include <bitset>
@@ -81,8 +82,6 @@ struct TrialRun {
   bool is_answered() const { return answered_at != distributed::simulation::never; }
   bool leads(NodeId node) const { return leader_of[node] == node; }
   int leaders() const;
-  /// How many replicas a leader waited for.
-  int awaited_replicas() const;
   std::int64_t balance(NodeId node, Time at) const;
   /// The balance on which the live nodes end up.
   std::int64_t final_balance() const;

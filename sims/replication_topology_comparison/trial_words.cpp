@@ -22,8 +22,9 @@ struct TwoTexts {
   Text in_full{};
   Text in_short = in_full;
 
-  [[gnu::noinline]] TwoWordings with(const distributed::Piece& value) const {
-    return {fill(in_full, {{"value", value}}), fill(in_short, {{"value", value}})};
+  [[gnu::noinline]] TwoWordings with(std::string_view value, std::size_t count = 0) const {
+    return {fill(in_full, {{"value", value}, {"count", count}}),
+            fill(in_short, {{"value", value}})};
   }
 };
 
@@ -36,12 +37,13 @@ TwoTexts reason_for(const Trial& trial, Topology topology) {
   const bool is_leaderless = topology == Topology::leaderless;
   if (!run.is_answered()) {
     if (trial.setup.live() == 0) return {texts::why_all_down};
+    if (run.final_balance() > 0) return {texts::why_too_few_copies};
     return {is_leaderless ? texts::why_no_quorum : texts::why_no_failover};
   }
   switch (trial.setup.kind) {
     case TrialKind::latency:
       if (is_leaderless) return {texts::why_quorum, texts::why_quorum_short};
-      if (run.awaited_replicas() > 0) return {texts::why_replicas, texts::why_replicas_short};
+      if (trial.setup.waits_for_replicas()) return {texts::why_replicas, texts::why_replicas_short};
       return {texts::why_leader, texts::why_leader_short};
     case TrialKind::reads:
       if (trial.setup.allows_stale_reads()) return {texts::why_any_node};
@@ -63,10 +65,11 @@ TwoTexts reason_for(const Trial& trial, Topology topology) {
 
 Text failure_of(const Trial& trial, Topology topology) {
   if (trial.setup.live() == 0) return texts::label_no_response;
-  return topology == Topology::leaderless ? texts::result_no_quorum : texts::result_no_leader;
+  return trial.of(topology).hops.empty() ? texts::result_no_leader : texts::result_no_quorum;
 }
 
 Text finding_without_majority(const Trial& trial) {
+  if (trial.setup.waits_for_replicas()) return texts::found_all_blocked;
   if (trial.of(Topology::single_leader).is_answered()) return texts::found_lone_leader;
   if (trial.of(Topology::multi_leader).is_answered()) return texts::found_only_multi;
   return texts::found_no_majority;
@@ -85,7 +88,9 @@ Text finding_after_crash(const Trial& trial) {
   switch (trial.setup.kind) {
     case TrialKind::latency:
       if (!trial.setup.waits_for_replicas()) return texts::found_leaders_tie;
-      return multi.awaited_replicas() == 0 ? texts::found_no_replica : texts::found_quorum_fastest;
+      return multi.answered_at > trial.of(Topology::single_leader).answered_at
+                 ? texts::found_relayed_copy
+                 : texts::found_quorum_fastest;
     case TrialKind::reads:
       return multi.leaders() == 1 ? texts::found_no_spread : texts::found_crowded_quorum;
     case TrialKind::conflicts:
@@ -122,7 +127,7 @@ TrialResult result_of(const Trial& trial, Topology topology, Time now) {
     if (is_decided) headline = {texts::result_acknowledged, texts::result_acknowledged_short};
     if (now >= run.copied_at) {
       result.copied = TwoTexts{texts::result_copied, texts::result_copied_short}.with(
-          whole_ms_text(run.copied_at));
+          whole_ms_text(run.copied_at), setup.live());
     }
   } else if (setup.kind == TrialKind::reads && run.is_answered()) {
     result.value = number_text(run.most_reads_served(now));
@@ -141,7 +146,7 @@ TrialResult result_of(const Trial& trial, Topology topology, Time now) {
     result.tone = has_both ? Tone::good : Tone::bad;
   }
   result.headline = headline.with(result.value);
-  if (is_decided) result.reason = reason_for(trial, topology).with(run.awaited_replicas());
+  if (is_decided) result.reason = reason_for(trial, topology).with("");
   return result;
 }
 

@@ -11,7 +11,7 @@ using namespace cast;
 using distributed::replication::DatabaseMessageKind;
 
 // The bars keep their scale when a switch or a node changes, so that runs can be compared.
-constexpr Time longest_local_write = distributed::simulation::milliseconds(60);
+constexpr Time longest_local_write = distributed::simulation::milliseconds(80);
 constexpr Time longest_remote_write = distributed::simulation::milliseconds(200);
 
 class TrialPanel : FigurePanel {
@@ -100,7 +100,7 @@ class TrialPanel : FigurePanel {
 
   // A leaderless write also goes to the nodes that the client doesn't wait for.
   bool is_spare(const TrialHop& hop) const {
-    return hop.kind == DatabaseMessageKind::write &&
+    return hop.kind == DatabaseMessageKind::write && !leads(hop.flight.to) &&
            !run_.acknowledged_by[hop.flight.from - Clusters::client][hop.flight.to];
   }
 

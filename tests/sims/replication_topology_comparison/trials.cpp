@@ -28,6 +28,7 @@ struct Situation {
 
   bool is_up(int node) const { return std::ranges::count(live, node) > 0; }
   int count() const { return static_cast<int>(live.size()); }
+  bool waits() const { return row == TrialKind::latency && is_switched; }
   bool is_client_in_tokyo() const { return row == TrialKind::geography && !is_switched; }
 
   int from_client(int node) const {
@@ -69,8 +70,7 @@ struct Tally {
   bool answers = false;
   int latency = 0;
   int copied = 0;
-  int replicas = 0;  // that the leader waits for
-  int reads = 0;     // on all nodes together
+  int reads = 0;  // on all nodes together
   int busiest = 0;
   bool has_conflict = false;
   int balance = 0;
@@ -85,17 +85,18 @@ void tally_leaders(const Situation& given, const std::vector<std::vector<int>>& 
     if (heir == group.begin() || (heir != group.end() && given.count() >= 3))
       tally.leaders.push_back(*heir);
   }
-  if (tally.leaders.empty()) return;
+  if (tally.leaders.empty() || (given.waits() && given.count() < 3)) return;
   const int taker = given.is_client_in_tokyo() ? tally.leaders.back() : tally.leaders.front();
-  const bool waits = given.row == TrialKind::latency && given.is_switched;
+  std::vector<int> copies;
   for (const int node : given.live) {
     const int leader = node < 3 ? tally.leaders.front() : tally.leaders.back();
-    tally.copied = std::max(tally.copied, given.from_client(taker) + given.apart(taker, leader) +
-                                              given.apart(leader, node));
-    tally.replicas += waits && leader == taker && node != taker;
+    copies.push_back(given.from_client(taker) + given.apart(taker, leader) +
+                     given.apart(leader, node));
   }
+  std::ranges::sort(copies);
+  tally.copied = copies.back();
   tally.answers = true;
-  tally.latency = 2 * given.from_client(taker) + (tally.replicas > 0 ? 28 : 0);
+  tally.latency = 2 * copies[given.waits() ? 2 : 0];
   tally.has_conflict = tally.leaders.size() == 2;
   tally.reads = 10;
   tally.busiest = tally.has_conflict ? 5 : 10;
@@ -135,13 +136,18 @@ void check_panel(const Situation& given, const Tally& tally, bool is_leaderless,
   for (const std::string& label : labels) append(all, {label, " "});
   INFO(all);
   const auto shows = [&](Text words, const std::string& value = "0") {
-    return all.find(fill(words, {{"value", value}}) + " ") != std::string::npos;
+    return all.find(fill(words, {{"value", value}, {"count", given.count()}}) + " ") !=
+           std::string::npos;
   };
   if (given.live.empty()) {
     CHECK(shows(texts::why_all_down));
     return;
   }
-  CHECK(shows(is_leaderless ? texts::why_no_quorum : texts::why_no_failover) == !tally.answers);
+  const bool lacks_leader = !tally.answers && !is_leaderless && tally.leaders.empty();
+  CHECK(shows(texts::result_no_leader) == lacks_leader);
+  CHECK(shows(texts::why_no_failover) == lacks_leader);
+  CHECK(shows(given.row == TrialKind::reads ? texts::why_no_quorum : texts::why_too_few_copies) ==
+        (!tally.answers && !lacks_leader));
   if (!tally.answers) return;
   if (given.row == TrialKind::reads) {
     CHECK(shows(texts::result_busiest, phrase({tally.busiest})));
@@ -162,7 +168,7 @@ void check_panel(const Situation& given, const Tally& tally, bool is_leaderless,
   }
   CHECK(shows(texts::result_acknowledged, ms_text(tally.latency)));
   CHECK(shows(texts::result_copied, ms_text(tally.copied)));
-  CHECK(shows(texts::why_replicas, phrase({tally.replicas})) == (tally.replicas > 0));
+  CHECK(shows(texts::why_replicas) == (given.waits() && !is_leaderless));
   CHECK(shows(is_leaderless ? texts::why_far_quorum : texts::why_far_leader) == tally.is_far());
 }
 
@@ -176,7 +182,7 @@ std::vector<std::pair<Text, bool>> claims_about(const Situation& given) {
   const bool only_single_far = single.is_far() && !multi.is_far() && !peers.is_far();
   const bool has_first_leaders = given.is_up(1) && given.is_up(3);
   return {{texts::all_down, given.live.empty()},
-          {texts::found_async, leaders_tie},
+          {texts::found_async, leaders_tie && single.latency == 2 * given.from_client(1)},
           {texts::found_sync, quorum_wins},
           {texts::found_own_writes, single.busiest == 10 && multi.busiest < 10},
           {texts::found_stale, reads_tie},
@@ -188,8 +194,9 @@ std::vector<std::pair<Text, bool>> claims_about(const Situation& given) {
           {texts::found_leaders_up, has_first_leaders},
           {texts::found_leaders_tie, leaders_tie && peers.answers},
           {texts::found_quorum_fastest, quorum_wins},
-          {texts::found_no_replica,
-           multi.replicas == 0 && multi.latency < std::min(single.latency, peers.latency)},
+          {texts::found_relayed_copy, multi.leaders.size() == 2 && multi.latency > single.latency},
+          {texts::found_all_blocked,
+           given.waits() && !single.answers && !multi.answers && !peers.answers},
           {texts::found_crowded_quorum, peers.busiest > 6},
           {texts::found_no_spread, reads_tie && single.busiest == 10},
           {texts::found_one_conflict, multi.leaders.size() == 1 && peers.has_conflict},
@@ -203,7 +210,8 @@ std::vector<std::pair<Text, bool>> claims_about(const Situation& given) {
           {texts::found_lone_leader, given.is_up(1) && multi.answers && !peers.answers},
           {texts::found_only_multi,
            !single.answers && multi.leaders == std::vector{3} && !peers.answers},
-          {texts::found_no_majority, !single.answers && !multi.answers && !peers.answers}};
+          {texts::found_no_majority, !given.is_up(1) && !given.is_up(3) && !single.answers &&
+                                         !multi.answers && !peers.answers}};
 }
 
 std::size_t lines_on_phone(std::string_view sentence) {
@@ -256,7 +264,12 @@ TEST_CASE("All 256 results of the scorecard match a tally, and their sentences a
     }
     CHECK(claims > 0);
     if (status_lines.insert(figure.said()).second) CHECK(lines_on_phone(figure.said()) <= 2);
-    CHECK(model.response()->ends_with(model.status_line().news));
+    std::string ending = model.status_line().news;
+    if (given.count() >= 3 && !model.status_line().invitation) {
+      const Text next = texts::scores[given.row == TrialKind::latency ? 1 : 0].label;
+      append(ending, {" ", fill(texts::spoken_next, {{"row", next}})});
+    }
+    CHECK(model.response()->ends_with(ending));
     CHECK(model.response()->size() <= 200);
     for (const Message& message : model.record().messages())
       REQUIRE(message.fate == Delivery::arrived);
@@ -273,6 +286,7 @@ TEST_CASE("A trial's times are those of core's databases on the same links",
     if (given.count() < 5 || !trial.setup.is_timed()) continue;
     const bool waits = trial.setup.waits_for_replicas();
     const distributed::Generator rng{1};
+    // Replicas are equally far away, so waiting for two takes as long as waiting for all.
     SingleLeader single{
         {.mode = waits ? ReplicationMode::synchronous : ReplicationMode::asynchronous}, rng};
     MultiLeader multi{{}, rng};
