@@ -87,8 +87,10 @@ ScenePlan figure_plan(const Board& board, const FigurePlan& plan, bool is_sample
   dial.center = zone.center();
   cut_left(rest, plan.left);
   cut_right(rest, plan.right);
-  const Box legend = is_sampled && plan.legend_row > 0 ? cut_bottom(rest, plan.legend_row)
-                                                       : cut_left(rest, plan.legend_width);
+  const bool has_legend_row = is_sampled && plan.legend_row > 0;
+  if (has_legend_row) cut_bottom(rest, 2);  // keeps descenders clear of the board's edge
+  const Box legend =
+      has_legend_row ? cut_bottom(rest, plan.legend_row) : cut_left(rest, plan.legend_width);
   return {.dial = dial,
           .zone = zone,
           .dock = {zone.right() - 3 * plan.token, 1.5f * plan.token},

@@ -7,6 +7,7 @@
 #include "../has_sentence.hpp"
 #include "consistent_hash_ring/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
+#include "hash/xxh64.hpp"
 
 using namespace microsims;
 
@@ -106,4 +107,22 @@ TEST_CASE("The summary has the last change first, and the nodes in clockwise ord
   std::string rows;
   for (const auto& row : summary.table.rows) append(rows, {row[0], " ", row[1], " ", row[2], "; "});
   CHECK(rows == "A 28° 2; E 76° 2; B 106° 1; F 214° 2; C 272° 1; D 353° 2; ");
+}
+
+TEST_CASE("The worked example of hash % N is a key that moves", "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring", "?seed=1"};
+  figure.use("add-node,remove-node-1");
+  figure.settle();
+  figure.follow_link();
+  figure.settle();
+  const auto owners =
+      static_cast<const ConsistentHashRing&>(figure.session().model()).hash_mod_owners();
+  REQUIRE(owners[0].before == owners[0].after);
+  int examples = 0;
+  for (std::size_t key = 0; key < owners.size(); ++key) {
+    if (!figure.shows(std::to_string(distributed::xxh64(key_names()[key])))) continue;
+    CHECK(owners[key].before != owners[key].after);
+    ++examples;
+  }
+  CHECK(examples == 1);
 }
