@@ -314,3 +314,13 @@ TEST_CASE("The ground shows between the halos of neighboring replicas", "[quorum
     CHECK(figure.color_at(gap) == light_theme().board);
   }
 }
+
+TEST_CASE("A phone says that the bars are the worst case, and why a failed write is still stored",
+          "[quorum-calculator]") {
+  play::Figure figure{"quorum-calculator", "", play::phone_figure};
+  figure.use("w=4,r=2");
+  CHECK(figure.shows(fill(quorum_words::worst_overlap, {{"count", 1}})));
+  figure.use("node-1-down=true,node-2-down=true,simulate-write");
+  figure.settle();
+  CHECK_THAT(figure.said(), play::HasSentence(quorum_words::too_many_crashes));
+}
