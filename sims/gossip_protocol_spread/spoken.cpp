@@ -128,9 +128,10 @@ std::vector<std::string> GossipProtocolSpread::summary_items() const {
     for (const Curve& curve : curves()) {
       if (!curve.converged_in || curve.fanout == 0) continue;
       items.push_back(
-          fill(texts::compared_run, {{"run", curve.name},
-                                     {"rounds", *curve.converged_in},
-                                     {"peak", peak_messages(curve.live, curve.fanout)}}));
+          fill(options_.exchange == Exchange::pull ? texts::compared_run_pull : texts::compared_run,
+               {{"run", curve.name},
+                {"rounds", *curve.converged_in},
+                {"peak", peak_messages(curve.live, curve.fanout)}}));
     }
   }
   items.push_back(cluster_in_words());

@@ -169,7 +169,9 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
   const float value_width = board.measure(number_text(most)).x + 0.5f * em;
 
   cut_left(box, 0.04f * box.width);
-  const Text title = compares_sizes ? texts::bars_rounds : texts::bars_messages;
+  const bool pulls = model.options().exchange == GossipProtocolSpread::Exchange::pull;
+  const Text traffic = pulls ? texts::bars_messages_pull : texts::bars_messages;
+  const Text title = compares_sizes ? texts::bars_rounds : traffic;
   const Anchor corner = inside(box, Side::above, 0, Flush::start);
   cut_top(box, draw_note(board, corner, title, Align::left, box.width).height + 0.2f * em);
   // If there is room, a bar gets a line of its own and can be twice as long.

@@ -144,3 +144,15 @@ TEST_CASE("A listener gets the curve's values and where it flattened", "[gossip-
                                               {"3", "10", "11", "11"},
                                               {"4", "11", "11", "11"}});
 }
+
+TEST_CASE("Pull's traffic is quoted at its peak, since it stops once all know",
+          "[gossip-protocol-spread]") {
+  Gossip sim{1};
+  set(sim, "exchange", "pull");
+  for (const char* fanout : {"1", "4"}) {
+    set(sim, "fanout", fanout);
+    press_and_wait(sim, "start", 60);
+  }
+  CHECK_THAT(sim.status(),
+             HasSentence(texts::faster_but_busier_pull, {{"more", 40}, {"fewer", 10}}));
+}
