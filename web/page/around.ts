@@ -8,7 +8,6 @@ import { STORY_ACTION, STORY_TASK, takeEarlyCommands, VIEW } from './boot/early'
 import { embedded } from '../common/host-page';
 import type { Engine, Page, QuestionState, View } from '../module/engine';
 import { Help } from './help/help';
-import { NextDecision } from './input/next-decision';
 import { ignoreStrayRepeats } from './input/repeats';
 import { simSummary } from './lesson';
 import type { Parameters } from './api/parameters';
@@ -37,7 +36,6 @@ ignoreStrayRepeats();
 closePopoversOnOutsideTap();
 
 export { answerPrintRequests, measurePrintedHeight, printAsPicture } from './print';
-export { loadTypeface } from './typeface';
 export { showWarnings } from './api/warnings';
 export { showTranslationProblems } from './translation-problems';
 
@@ -52,7 +50,6 @@ export class PageUi {
   private readonly actions: Actions;
   private readonly layout: ControlLayout;
   private readonly reader: ScreenReaderView;
-  private readonly nextDecision = new NextDecision();
   private page: Page | undefined;
   /** Why the HTML is out of date, if it is: 'commanded' after a command, or 'changed' after any other change. */
   private staleReason: 'changed' | 'commanded' | undefined;
@@ -100,7 +97,7 @@ export class PageUi {
       refresh: () => this.show(),
       explainUnavailable: (why, beside) => {
         this.reader.announce(why);
-        popups.explain(why, beside);
+        popups.flashTooltip(why, beside.getBoundingClientRect());
       },
     };
     const summary = simSummary();
@@ -120,6 +117,7 @@ export class PageUi {
       trackSidewaysPhone();
     }
     if (document.querySelector('.guided')) engine.showChips(true); // an author's steps may name any of them
+    requireElement('#canvas').setAttribute('aria-describedby', 'words');
     // An opening animation is in the last part of the module.
     const watchScene = () => onFirstView(requireElement('#canvas'), () => engine.markSeen());
     if (!parameters.paused) sim.ready.then(watchScene, () => {});
@@ -173,11 +171,7 @@ export class PageUi {
     this.staleReason = undefined;
     const page = JSON.parse(this.engine.page()) as Page;
     this.page = page;
-    if (!this.isNarratorLoading) {
-      const narration = this.narrate(page);
-      this.column.show(narration);
-      this.nextDecision.show(page, narration);
-    }
+    if (!this.isNarratorLoading) this.column.show(this.narrate(page));
     const { classList } = requireElement('.page');
     classList.toggle('in-task', page.inTask && !this.narrator);
     classList.toggle('paused', page.paused);

@@ -143,15 +143,8 @@ async function startSim(): Promise<void> {
     isSuspended = false;
     syncVisibility();
   }
-  const {
-    PageUi,
-    answerPrintRequests,
-    loadTypeface,
-    measurePrintedHeight,
-    printAsPicture,
-    showTranslationProblems,
-    showWarnings,
-  } = await import('./around');
+  const { PageUi, answerPrintRequests, measurePrintedHeight, printAsPicture, showTranslationProblems, showWarnings } =
+    await import('./around');
   hideLoadingMessage();
 
   showWarnings(parameters);
@@ -173,11 +166,10 @@ async function startSim(): Promise<void> {
   answerPrintRequests(engine, loadOtherSim, parseParameters);
 
   let isLoaded = !canMoveEarly;
-  let isTypeset = false;
   const update = () => {
     ui.update();
     workbench?.show();
-    if (!isLoaded || !isTypeset) return;
+    if (!isLoaded) return;
     if (engine.frames() > 0 || !visible || parameters.renderer === 'none') api.markReady();
     notifyWatcher(api);
   };
@@ -196,10 +188,6 @@ async function startSim(): Promise<void> {
     ui.invalidate(true);
     updateSoon();
   };
-  void loadTypeface().then(() => {
-    isTypeset = true;
-    update();
-  });
   if (!isLoaded) {
     await loadModule();
     isLoaded = true;

@@ -206,10 +206,9 @@ function showPage(engine, runFrame) {
     'explored',
     'history',
     'news',
-    'summary',
+    'speak',
   ])
     engine[query]();
-  engine.speak(true);
 }
 
 /** Tries the gestures and main controls of a newly opened page, and lets each play out. `open` reopens the page. */
