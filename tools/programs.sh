@@ -17,9 +17,9 @@ is_older() { [[ $1 && $(printf '%s\n' "$2" "$1" | sort -t. -k1,1n -k2,2n -k3,3n 
 oldest_emscripten=3.1.6
 has_usable_emscripten() { has emcc && ! is_older "$(version_of emcc)" $oldest_emscripten; }
 
-# Where tools/setup installs Emscripten if the system offers no usable one. It may be about to, so this can't wait for
-# the folder to exist.
-[[ -e .deps/emsdk ]] && has_usable_emscripten || PATH=$PWD/.deps/emsdk/upstream/emscripten:$PATH
+# tools/setup installs Emscripten here if the system has no usable one. The folder goes on the PATH even before it
+# exists, because the calling script may run tools/setup next.
+if [[ ! -e .deps/emsdk ]] || ! has_usable_emscripten; then PATH=$PWD/.deps/emsdk/upstream/emscripten:$PATH; fi
 
 # Each major version of clang-format lays code out differently.
 find_clang_format() {
