@@ -6,6 +6,7 @@ import { cpSync, existsSync, readdirSync, rmSync, statSync, symlinkSync } from '
 import { dirname, join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { json, text } from '../../web/generator/common/files.mjs';
+import { inlineFontRules } from '../../web/generator/common/typeface.mjs';
 import { SIM_IDS } from '../../web/generator/i18n/tables.mjs';
 import { RECORD } from '../../web/package/npm/copy/record.mjs';
 import { SPECIFIED } from '../../web/package/npm/copy/select.mjs';
@@ -26,10 +27,11 @@ test('the five take at most 3 MB and 70 files, with no lesson, translation or of
   for (const id of SIM_IDS) assert.equal(files.some((path) => path.includes(id)), SPECIFIED.includes(id), id);
 });
 
-test('an offline page is under 1 MB, except with the editor', (t) => {
+test('an offline page is under 1 MB plus its typeface, except with the editor', async (t) => {
+  const typeface = (await inlineFontRules()).length; // budgets.test.mjs limits this
   const sizes = SIM_IDS.filter((id) => id !== 'write-a-node').map((id) => [id, statSync(`dist/sims/${id}/offline.html`).size]);
   t.diagnostic(sizes.join(' '));
-  assert.deepEqual(sizes.filter(([, bytes]) => bytes >= 1e6), []);
+  assert.deepEqual(sizes.filter(([, bytes]) => bytes >= 1e6 + typeface), []);
 });
 
 test('it prints an iframe for each sim, with its height and the path for that kind of site', () => {

@@ -101,7 +101,8 @@ test('a wrong move gets a reason, Undo takes it back, and a result is announced'
   await button(page, texts.story_restart).click();
   expect(await commands(page)).toBe(before - 3);
   await page.evaluate(() => (microsim.set('r', 2), microsim.press('simulate-stale-read'), microsim.advance(9)));
-  await expect(page.locator('#narration')).toHaveText(plain(quorum.shrink_result, { name: 'Ann', old: '$4', sum: 5 }));
+  const next = plain(stage.story_next, { title: await page.evaluate(() => microsim.story().steps[3]!.title) });
+  await expect(page.locator('#narration')).toHaveText(`${plain(quorum.shrink_result, { name: 'Ann', old: '$4', sum: 5 })} ${next}`);
 });
 
 test('a reload keeps the place, Reset keeps finished steps, and a new tab keeps them and solved puzzles', async ({ page, context }) => {

@@ -30,7 +30,7 @@ async function watchClipboard(page: Page): Promise<(where: Page | Frame) => Prom
   await page.addInitScript(() => (navigator.clipboard.writeText = async (copied) => void Object.assign(window, { copied })));
   return async (where) => {
     await where.getByRole('button', { name: report.results_copy }).click();
-    await expect(where.getByRole('status').getByText(report.results_copied)).toBeVisible();
+    await expect(where.locator('[aria-live]').getByText(report.results_copied)).toBeVisible();
     return where.evaluate('copied');
   };
 }

@@ -63,7 +63,7 @@ test('the early words are in the language before the module has come', async ({ 
   await expect(page.locator('.loading')).toContainText(shown('de', 'shared', 'page.early_loading'));
 });
 
-test('English fetches no table, and no language fetches a font', async ({ page }) => {
+test('English fetches no table, and Chinese fetches no font of its own', async ({ page }) => {
   let asked: string[] = [];
   page.on('request', (request) => asked.push(request.url().replace(/.*\/shared\//, '')));
   await openSim(page);

@@ -34,7 +34,7 @@ test('only= shows a person a few controls; scripts and links can use all', async
 
 test('an unknown name in only= is reported, and all controls are shown', async ({ page }) => {
   await openSim(page, '?only=reset,launch');
-  await expect(page.getByRole('status').filter({ hasText: 'Ignored' })).toContainText('launch');
+  await expect(page.locator('[aria-live]').filter({ hasText: 'Ignored' })).toContainText('launch');
   await expect(sliderW(page)).toHaveCount(1);
 });
 

@@ -4,6 +4,7 @@
 import { element, setHidden } from '../common/element';
 import { Pane, type Engine, type Page, type Target } from '../module/engine';
 import type { Screen } from '../screen/screen';
+import { focusHeading } from './heading-focus';
 import { say } from './say';
 
 /** Targets whose centers are no farther apart vertically than this, in the scene's units, form a row. */
@@ -65,12 +66,27 @@ export class Targets {
     });
   }
 
-  show({ targets }: Page): void {
+  show({ targets, prompts, controls }: Page): void {
     const focused = this.targets.find(({ id }) => this.buttons.get(id) === document.activeElement);
+    const hasAnswered = focused && document.activeElement!.matches('[data-answers]') && !prompts[focused.control];
+    const invited = targets.find(({ hasHand }) => hasHand);
+    const isNewInvitation = invited && invited.id !== this.targets.find(({ hasHand }) => hasHand)?.id;
+    // Screen readers may not say that Crash has become Restart, but they do announce a new button.
+    const hasFlipped = ({ id, label, control }: Target) =>
+      id === focused?.id &&
+      label !== focused.label &&
+      controls.find((each) => each.id === control)?.kind === 'toggle' &&
+      this.buttons.get(id)!.matches(':focus-visible');
+    // An answer that needs a value adds a stepper and becomes its Save button, which a second Enter must not press.
+    const asksForValue = targets.some(
+      ({ id, label, control }) => id === focused?.id && label !== focused.label && prompts[control],
+    );
+    const stepper =
+      asksForValue && targets.filter(({ id, control }) => !this.buttons.has(id) && prompts[control]).at(-1);
     this.targets = inReadingOrder(targets);
     setHidden(this.element, !targets.length);
     for (const [id, button] of this.buttons) {
-      if (targets.some((target) => target.id === id)) continue;
+      if (targets.some((target) => target.id === id && !hasFlipped(target))) continue;
       button.remove();
       this.buttons.delete(id);
     }
@@ -80,6 +96,8 @@ export class Targets {
       Object.assign(button.dataset, { target: target.id, kind: target.kind });
       button.ariaLabel = target.label;
       button.ariaDisabled = target.isRefused ? 'true' : null;
+      button.toggleAttribute('data-invited', target === invited);
+      button.toggleAttribute('data-answers', !!prompts[target.control] && !target.isRefused);
       const [, , width = 0, height = 0] = target.rect;
       button.className = Math.abs(width - height) < 2 ? 'round' : '';
       // The sim decides which target the pointer is on. The top element decides only whether a swipe can scroll.
@@ -87,9 +105,11 @@ export class Targets {
     });
     this.arrange();
     this.position();
-    if (!this.element.querySelector('[tabindex="0"]'))
-      this.makeTabStop(this.buttons.get(targets.find(({ hasHand }) => hasHand)?.id ?? '') ?? this.buttonAt(0));
-    if (focused) this.keepFocus(focused);
+    if ((isNewInvitation && !focused) || !this.element.querySelector('[tabindex="0"]'))
+      this.makeTabStop(this.buttons.get(invited?.id ?? '') ?? this.buttonAt(0));
+    // The button that replaces an answer may take it back.
+    if (hasAnswered) focusHeading();
+    else if (focused) this.keepFocus(stepper || focused);
   }
 
   position(): void {
@@ -117,10 +137,10 @@ export class Targets {
     const next =
       this.buttons.get(focused.id) ??
       this.buttons.get(this.picked) ??
-      this.buttons.get(successorOf(focused, this.targets)?.id ?? '') ??
-      document.querySelector<HTMLElement>('.card .actions button');
+      this.buttons.get(successorOf(focused, this.targets)?.id ?? '');
     if (firstSpot < 0) this.picked = '';
-    next?.focus({ preventScroll: true });
+    if (next) next.focus({ preventScroll: true });
+    else focusHeading();
   }
 
   private handleKey(event: KeyboardEvent): void {

@@ -25,6 +25,7 @@
 #include "stage/session/link.hpp"
 #include "stage/session/session.hpp"
 #include "stage/story/story_json.hpp"
+#include "stage/text/sentences.hpp"
 #include "stage/text/text.hpp"
 #include "stage/text/wording.hpp"
 #include "stage/window/loop.hpp"
@@ -425,8 +426,23 @@ std::string screen_reader_status_json() {
 }
 
 /// What a screen reader should say about the events since the last call; may be empty.
-std::string speak() {
-  return announcer->speak();
+std::string speak(bool shows_idea) {
+  const std::string response = announcer->speak();
+  return joined(response, announcer->speak_offer(shows_idea));
+}
+
+/// The model's SceneSummary, as "items", "caption", "headings" and "rows".
+std::string scene_summary_json() {
+  SceneSummary summary = session->model().summary();
+  if (summary.items.empty()) summary.items = sentences_in(session->model().describe());
+  Json json;
+  json.object([&] {
+    json.member("items", summary.items);
+    json.member("caption", summary.table.caption);
+    json.member("headings", summary.table.headings);
+    json.member("rows", summary.table.rows);
+  });
+  return json.text();
 }
 
 /// Highlights the message with this id, such as "m17". An empty id removes the highlight.
@@ -719,6 +735,7 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("look", &hit_test);
   function("news", &screen_reader_status_json);
   function("speak", &speak);
+  function("summary", &scene_summary_json);
   function("facts", &run_metrics_json);
   function("leaveTimelineOut", &hide_timeline);
   function("reset", &reset);

@@ -87,7 +87,9 @@ export interface Engine {
    */
   news(): string;
   /** Returns the pending screen reader announcement, or ''. */
-  speak(): string;
+  speak(showsIdea: boolean): string;
+  /** The scene for screen readers, as JSON: a list of `items`, and a table's `caption`, `headings` and `rows`. */
+  summary(): string;
   /**
    * Shows the tooltip for a control or a numbered hotspot in a pane, and returns it as JSON (TooltipResult in
    * web/controls/details.ts).
@@ -335,6 +337,8 @@ export interface Page {
   /** The label of the link that a figure offers after the status line. Empty if there is none. */
   idea: string;
   ideaOpensStory: boolean;
+  /** Whether `words` invites a move in the scene, which ends a figure's tour. */
+  invitesMove?: boolean;
   /** The definition of each glossary term in the status line. */
   terms: Record<string, string>;
   /** The notice shown while the sim has paused itself at a key event. Otherwise empty. */

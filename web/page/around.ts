@@ -8,6 +8,7 @@ import { STORY_ACTION, STORY_TASK, takeEarlyCommands, VIEW } from './boot/early'
 import { embedded } from '../common/host-page';
 import type { Engine, Page, QuestionState, View } from '../module/engine';
 import { Help } from './help/help';
+import { NextDecision } from './input/next-decision';
 import { ignoreStrayRepeats } from './input/repeats';
 import { simSummary } from './lesson';
 import type { Parameters } from './api/parameters';
@@ -36,6 +37,7 @@ ignoreStrayRepeats();
 closePopoversOnOutsideTap();
 
 export { answerPrintRequests, measurePrintedHeight, printAsPicture } from './print';
+export { loadTypeface } from './typeface';
 export { showWarnings } from './api/warnings';
 export { showTranslationProblems } from './translation-problems';
 
@@ -50,6 +52,7 @@ export class PageUi {
   private readonly actions: Actions;
   private readonly layout: ControlLayout;
   private readonly reader: ScreenReaderView;
+  private readonly nextDecision = new NextDecision();
   private page: Page | undefined;
   /** Why the HTML is out of date, if it is: 'commanded' after a command, or 'changed' after any other change. */
   private staleReason: 'changed' | 'commanded' | undefined;
@@ -97,7 +100,7 @@ export class PageUi {
       refresh: () => this.show(),
       explainUnavailable: (why, beside) => {
         this.reader.announce(why);
-        popups.flashTooltip(why, beside.getBoundingClientRect());
+        popups.explain(why, beside);
       },
     };
     const summary = simSummary();
@@ -117,7 +120,6 @@ export class PageUi {
       trackSidewaysPhone();
     }
     if (document.querySelector('.guided')) engine.showChips(true); // an author's steps may name any of them
-    requireElement('#canvas').setAttribute('aria-describedby', 'words');
     // An opening animation is in the last part of the module.
     const watchScene = () => onFirstView(requireElement('#canvas'), () => engine.markSeen());
     if (!parameters.paused) sim.ready.then(watchScene, () => {});
@@ -171,7 +173,11 @@ export class PageUi {
     this.staleReason = undefined;
     const page = JSON.parse(this.engine.page()) as Page;
     this.page = page;
-    if (!this.isNarratorLoading) this.column.show(this.narrate(page));
+    if (!this.isNarratorLoading) {
+      const narration = this.narrate(page);
+      this.column.show(narration);
+      this.nextDecision.show(page, narration);
+    }
     const { classList } = requireElement('.page');
     classList.toggle('in-task', page.inTask && !this.narrator);
     classList.toggle('paused', page.paused);

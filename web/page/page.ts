@@ -143,8 +143,15 @@ async function startSim(): Promise<void> {
     isSuspended = false;
     syncVisibility();
   }
-  const { PageUi, answerPrintRequests, measurePrintedHeight, printAsPicture, showTranslationProblems, showWarnings } =
-    await import('./around');
+  const {
+    PageUi,
+    answerPrintRequests,
+    loadTypeface,
+    measurePrintedHeight,
+    printAsPicture,
+    showTranslationProblems,
+    showWarnings,
+  } = await import('./around');
   hideLoadingMessage();
 
   showWarnings(parameters);
@@ -166,10 +173,11 @@ async function startSim(): Promise<void> {
   answerPrintRequests(engine, loadOtherSim, parseParameters);
 
   let isLoaded = !canMoveEarly;
+  let isTypeset = false;
   const update = () => {
     ui.update();
     workbench?.show();
-    if (!isLoaded) return;
+    if (!isLoaded || !isTypeset) return;
     if (engine.frames() > 0 || !visible || parameters.renderer === 'none') api.markReady();
     notifyWatcher(api);
   };
@@ -188,6 +196,10 @@ async function startSim(): Promise<void> {
     ui.invalidate(true);
     updateSoon();
   };
+  void loadTypeface().then(() => {
+    isTypeset = true;
+    update();
+  });
   if (!isLoaded) {
     await loadModule();
     isLoaded = true;

@@ -24,6 +24,11 @@ std::string setting_notice(const SettingChange& change) {
   return {};
 }
 
+bool can_invite(const Session& session) {
+  return session.is_in_simulation() && session.page().offers_everything() &&
+         !session.model().moving();
+}
+
 }  // namespace
 
 StatusLine Narrator::status_line() const {
@@ -38,6 +43,10 @@ StatusLine Narrator::status_line() const {
             .control = "pause",
             .value = false};
   }
+  if (status.invitation && !can_invite(session_)) {
+    status.invitation.reset();
+    status.words.clear();
+  }
   status = with_usable_control(std::move(status));
   if (const auto& change = session_.setting_change()) {
     std::string& opening = status.news.empty() ? status.words : status.news;
@@ -50,9 +59,15 @@ Idea Narrator::idea() const {
   if (!session_.page().offers_everything()) return {};
   Idea idea = session_.model().status_line().idea;
   if (idea.commands != story_command) return idea;
-  if (!session_.tasks().story()) return {};
+  // One offer at a time: the story waits until the reader has made the invited move.
+  if (!session_.tasks().story() || invitation()) return {};
   if (session_.tasks().index() > 0) idea.label = stage_texts::story_resume.view();
   return idea;
+}
+
+std::optional<Command> Narrator::invitation() const {
+  if (!can_invite(session_)) return std::nullopt;
+  return status_line().invitation;
 }
 
 std::string Narrator::story_sentence() const {

@@ -130,6 +130,9 @@ void write_task_controls(Json& json, const Session& session) {
   json.member("paused", session.playback().paused());
   json.key("wanted").array([&] {
     if (shows_hand && is_wanted(session, *pointed)) json.value(pointed->id);
+    const auto move = Narrator{session}.invitation();
+    const Control* invited = move ? session.find(move->id) : nullptr;
+    if (invited && invited->place <= ControlPlace::panel) json.value(move->id);
   });
   json.key("locked").object([&] {
     for (const Control& control : session.model().controls().all()) {
@@ -184,6 +187,7 @@ void write_page_state(Json& json, const Session& session) {
   json.member("words", status.words);
   json.member("control", status.control);
   if (status.value) write_value(json.key("value"), *status.value);
+  if (status.invitation) json.member("invitesMove", true);
   const Idea idea = Narrator{session}.idea();
   json.member("idea", idea.label);
   json.member("ideaOpensStory", idea.commands == story_command);

@@ -1,4 +1,4 @@
-// The files in sims/shared/: the module's parts, and the scripts and styles of every sim page.
+// The files in sims/shared/: the module's parts, and the scripts, styles and fonts of every sim page.
 
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, parse } from 'node:path';
@@ -6,6 +6,7 @@ import { bundle, HOST_BROWSERS } from '../common/bundle.mjs';
 import { put, root, text } from '../common/files.mjs';
 import { isHashedName, stampBuildId, hashedName, withHashedNames } from '../common/hashed-names.mjs';
 import { fill } from '../common/template.mjs';
+import { linkedFontRules, webFonts } from '../common/typeface.mjs';
 import { SIM_IDS } from '../i18n/tables.mjs';
 import { FIRST_PART, MOVES_PART, DEFERRED_PART, offlinePartOf, ownPartsOf } from '../splitter/split.mjs';
 import { conformance } from './conformance.mjs';
@@ -77,19 +78,21 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, module, he
     files[`${name}.js`] = name === 'around' ? compiledEagerly(script) : script;
     lazyUrls[name] = `./${hashedName(`${name}.js`, files[`${name}.js`])}`;
   }
+  for (const { name, bytes } of await webFonts()) files[name] = bytes;
+  const fontRules = await linkedFontRules('');
   const bundles = Object.entries({
     'begin.js': bundle('web/page/boot/begin.ts', { minify, define: { AROUND_URL: lazyUrls.around } }).then(
       compiledEagerly,
     ),
     'page.js': bundle('web/page/page.ts', { minify, define, external: lazyUrls }).then(compiledEagerly),
-    'page.css': bundle('web/page/page.css', { minify }),
+    'page.css': bundle('web/page/page.css', { minify }).then((css) => css + fontRules),
     'lesson.js': bundle('web/site/lesson.ts', { minify }),
     'students.js': bundle('web/site/students.ts', { minify }),
     'results.js': bundle('web/site/results.ts', { minify }),
     'check-worker.js': bundle('web/site/check/worker.ts', { minify }),
     'quickjs-check.js': bundle('web/site/check/interpreter.ts', { minify, define: workbench.define }),
     'sheet.js': bundle('web/site/sheet.ts', { minify }),
-    'reading.css': bundle('shell-html/styles/reading.css', { minify }),
+    'reading.css': bundle('shell-html/styles/reading.css', { minify }).then((css) => css + fontRules),
   });
   await Promise.all(bundles.map(async ([name, content]) => (files[name] = await content)));
 

@@ -206,9 +206,10 @@ function showPage(engine, runFrame) {
     'explored',
     'history',
     'news',
-    'speak',
+    'summary',
   ])
     engine[query]();
+  engine.speak(true);
 }
 
 /** Tries the gestures and main controls of a newly opened page, and lets each play out. `open` reopens the page. */

@@ -2,6 +2,7 @@
 // work has to be handed in from here.
 
 import { element } from '../../common/element';
+import { LIVE } from '../../common/live';
 import { clearPlayed } from '../../common/played';
 import { hasUnsavedWork } from '../../common/storage';
 import type { StoryState, TaskState } from '../../module/engine';
@@ -51,7 +52,7 @@ export async function resultsContent(content: HelpContent, onClose: () => void):
   const pageAnswers = result.answers.filter(({ id }) => id !== WRITTEN);
   const boxLabel = say(pageAnswers.length ? 'results_other' : 'results_written');
 
-  const [text, status] = [element('pre', { hidden: true }), element('span', { role: 'status' })];
+  const [text, status] = [element('pre', { hidden: true }), element('span', { ...LIVE })];
   const warning = element('p', { className: 'unsaved', role: 'alert' });
   const oninput = () => {
     status.textContent = ''; // the copy is out of date
