@@ -12,6 +12,7 @@
 #include "stage/draw/view.hpp"
 #include "stage/draw/watched.hpp"
 #include "stage/narration/narrator.hpp"
+#include "stage/story/task_words.hpp"
 #include "stage/text/text.hpp"
 #include "tested_sims.hpp"
 
@@ -131,11 +132,15 @@ TEST_CASE("Whatever is done is announced, briefly, and so is what follows", "[al
       // Of a model; the timeline's controls speak for themselves.
       const bool own = session->model().controls().find(control.id) == nullptr;
       play::Listener listener{*session};
+      const std::string old_note = task_words(session->tasks()).note;
       use(*session, control);
       // A run that starts over has a new model, with new controls.
       const std::string after = spoken_text(*session, *session->controls()[i]);
       listener.wait(15);
-      if (!own && before != after) CHECK_FALSE(listener.heard.empty());
+      // The story speaks its note on a move, so the announcer doesn't repeat it.
+      const std::string note = task_words(session->tasks()).note;
+      const bool story_replied = !note.empty() && note != old_note;
+      if (!own && before != after) CHECK((story_replied || !listener.heard.empty()));
       CHECK(listener.heard.size() <= 5);
       for (const std::string& words : listener.heard) CHECK(words.size() <= Announcer::longest);
     }

@@ -199,8 +199,8 @@ bool Announcer::story_says_it_all(const Snapshot& now) const {
   if (session_->is_in_simulation()) return false;
   if (!player.is_in_task() || now.task != announced_.task) return true;
   const TaskPlayer::Screen screen = player.screen();
-  return screen == TaskPlayer::Screen::question ||
-         (screen == TaskPlayer::Screen::result && !player.has_played_on());
+  if (screen == TaskPlayer::Screen::question) return !player.has_moves();
+  return screen == TaskPlayer::Screen::result && !player.has_played_on();
 }
 
 bool Announcer::uses_written_response(const Snapshot& now) const {

@@ -207,12 +207,15 @@ class RingTally {
                                 {"all", shown}};
     CHECK(figure_.said() == fill(ring_words::versus_hash_mod, counts));
     CHECK_THAT(model().describe(), play::HasSentence(ring_words::told_comparing));
-    const std::uint64_t hash = distributed::xxh64(key_names(1).front());
+    // The worked example is about the first key that moves, or the last key if none does.
+    std::size_t key = 0;
+    while (key + 1 < shown && before_.by_remainder[key] == now_.by_remainder[key]) ++key;
+    const std::uint64_t hash = distributed::xxh64(key_names(shown)[key]);
     CHECK(figure_.shows(std::to_string(hash)));
     for (const Cluster* cluster : {&before_, &now_}) {
       const std::size_t count = cluster->nodes.size();
       CHECK(figure_.shows(phrase({count, "\u00a0=\u00a0", static_cast<int>(hash % count), "\u00a0(",
-                                  cluster->by_remainder.substr(0, 1)})));
+                                  cluster->by_remainder.substr(key, 1)})));
     }
     if (!model().moving()) CHECK(figure_.shows(fill(ring_words::new_remainders, counts)));
   }
