@@ -36,6 +36,19 @@ const LAZY_SCRIPTS = {
 const compiledEagerly = (script) => `//# allFunctionsCalledOnLoad\n${script}`;
 
 /**
+ * Bundles a script that a page needs before its first move. Terser is too slow for the others, but after Brotli its
+ * output is about 4% smaller than esbuild's.
+ * @type {typeof bundle}
+ */
+async function bundleStartupScript(path, options) {
+  const script = await bundle(path, options);
+  if (!options.minify) return compiledEagerly(script);
+  const terser = await import('terser');
+  const { code } = await terser.minify(script, { module: options.format === 'esm', ecma: 2020 });
+  return compiledEagerly(code);
+}
+
+/**
  * The module that CMake has built, with its parts.
  * @param {string} buildFolder
  * @returns {Module}
@@ -74,17 +87,15 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, module, he
   for (const id of SIM_IDS) delete files[`${offlinePartOf(id)}.wasm`]; // only offline.html has it
   const lazyUrls = { workbench: `./${hashedName('workbench.js', files['workbench.js'])}` };
   for (const [name, path] of Object.entries(LAZY_SCRIPTS)) {
-    const script = await bundle(path, { minify, format: 'esm', define, external: lazyUrls });
-    files[`${name}.js`] = name === 'around' ? compiledEagerly(script) : script;
+    const bundleScript = name === 'around' ? bundleStartupScript : bundle;
+    files[`${name}.js`] = await bundleScript(path, { minify, format: 'esm', define, external: lazyUrls });
     lazyUrls[name] = `./${hashedName(`${name}.js`, files[`${name}.js`])}`;
   }
   for (const { name, bytes } of await webFonts()) files[name] = bytes;
   const fontRules = await linkedFontRules('');
   const bundles = Object.entries({
-    'begin.js': bundle('web/page/boot/begin.ts', { minify, define: { AROUND_URL: lazyUrls.around } }).then(
-      compiledEagerly,
-    ),
-    'page.js': bundle('web/page/page.ts', { minify, define, external: lazyUrls }).then(compiledEagerly),
+    'begin.js': bundleStartupScript('web/page/boot/begin.ts', { minify, define: { AROUND_URL: lazyUrls.around } }),
+    'page.js': bundleStartupScript('web/page/page.ts', { minify, define, external: lazyUrls }),
     'page.css': bundle('web/page/page.css', { minify }).then((css) => css + fontRules),
     'lesson.js': bundle('web/site/lesson.ts', { minify }),
     'students.js': bundle('web/site/students.ts', { minify }),
