@@ -102,14 +102,11 @@ std::string GossipProtocolSpread::next_run_prompt() const {
 std::string GossipProtocolSpread::fanouts_in_words(std::uint32_t other_fanout) const {
   const auto [lower, higher] = std::minmax(run_fanout_, other_fanout);
   if (rounds_with(higher) < rounds_with(lower)) {
-    // Pull is busiest in its first round, and sends nothing once all know.
-    const Text sentence = options_.exchange == Exchange::pull ? texts::faster_but_busier_pull
-                                                              : texts::faster_but_busier;
-    return fill(sentence, {{"higher", higher},
-                           {"lower", lower},
-                           {"saved", rounds_with(lower) - rounds_with(higher)},
-                           {"more", peak_messages(spread_.live(), higher)},
-                           {"fewer", peak_messages(spread_.live(), lower)}});
+    return fill(texts::faster_but_busier, {{"higher", higher},
+                                           {"lower", lower},
+                                           {"saved", rounds_with(lower) - rounds_with(higher)},
+                                           {"more", peak_messages(spread_.live(), higher)},
+                                           {"fewer", peak_messages(spread_.live(), lower)}});
   }
   return fill(texts::compared_by_chance, {{"now", run_fanout_},
                                           {"rounds", rounds_with(run_fanout_)},

@@ -26,7 +26,7 @@ constexpr ScorecardPlan narrow_scorecard{
   const texts::RowSwitch& control = texts::switch_of(setup.kind);
   const Theme& theme = board.theme();
   const auto width_of = [&](std::size_t i) {
-    return board.measure(control.positions[i].label).x + board.pick(1.4f, 0.8f) * board.em();
+    return board.measure(control.positions[i].label).x + board.pick(1.4f, 1.f) * board.em();
   };
   Box track = cut_right(line, width_of(0) + width_of(1));
   board.box(track, track.height, {theme.region, theme.text, 1.5f});

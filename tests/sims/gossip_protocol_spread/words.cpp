@@ -153,6 +153,5 @@ TEST_CASE("Pull's traffic is quoted at its peak, since it stops once all know",
     set(sim, "fanout", fanout);
     press_and_wait(sim, "start", 60);
   }
-  CHECK_THAT(sim.status(),
-             HasSentence(texts::faster_but_busier_pull, {{"more", 40}, {"fewer", 10}}));
+  CHECK_THAT(sim.status(), HasSentence(texts::faster_but_busier, {{"more", 40}, {"fewer", 10}}));
 }
