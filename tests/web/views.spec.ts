@@ -84,7 +84,7 @@ for (const [query, view, task] of [
   });
 }
 
-test("the README's script gives its result, and finishes no step", async ({ page }) => {
+test("the manual's script gives its result, and finishes no step", async ({ page }) => {
   await open(page);
   const result = await page.evaluate(() => {
     microsim.set('w', 2);
