@@ -91,6 +91,25 @@ test('it accepts names as people type them', () => {
   assert.match(report, /--sims=paxos,coordination-service,cap-theorem,quorum-calculator --languages=es,de\)/);
 });
 
+test('it accepts a list whose commas PowerShell turned into spaces', () => {
+  const title = json('sims/coordination_service/texts.json').title;
+  const report = newSite().copy('--dry-run', `--sims=specified ${title} sims/paxos sims/cap-theorem`, '--languages=de-AT es', '--add=lessons offline');
+  assert.match(report, /--sims=specified,coordination-service,paxos,cap-theorem --languages=de,es --lessons --offline\)/);
+  assert.match(newSite().attempt('docs', '--sims=paxos raft').stderr, /no sim "paxos raft"/);
+});
+
+test("if the author's file is in the way, it suggests only options that work", () => {
+  const site = newSite();
+  const advice = (...options) => /by adding (.*)/.exec(site.attempt('docs', ...options).stderr)?.[1].split(' ');
+  site.write('paxos/main.html');
+  assert.match(site.copy('--dry-run', ...advice()), /--languages=all --lessons --answers --offline/);
+  assert.equal(advice('--sims=paxos'), undefined);
+  for (const option of ['--sims=paxos,cap-theorem', '--add=paxos']) site.copy(option, ...advice(option));
+  assert.equal(site.read('paxos/main.html'), 'mine');
+  site.write('shared/results.html');
+  assert.match(site.attempt('docs', '--add=lessons,quorum-calculator').stderr, /Rename what is yours\n$/);
+});
+
 test('the README and the manual show the iframe that it prints', () => {
   for (const [page, site] of [['README.md', newSite('docs', '')], ['docs/embed.md', newSite()]]) {
     assert.equal(/<iframe .*/.exec(text(page))[0], /<iframe .*/.exec(site.copy('--sims=quorum-calculator'))[0], page);
@@ -217,7 +236,7 @@ test("it doesn't copy the build onto itself", () => {
 });
 
 test('in a clone, it checks its arguments before it builds', () => {
-  const { status, stdout, stderr } = spawnSync('node', ['web/package/copy.mjs', emptyFolder(), '--sims=raft'], { encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync('node', ['tools/copy.mjs', emptyFolder(), '--sims=raft'], { encoding: 'utf8' });
   assert.deepEqual([status, stdout], [1, '']);
   assert.match(stderr, /no sim "raft"; choose from .*leader-election/);
 });

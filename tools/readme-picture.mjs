@@ -1,6 +1,6 @@
 // Takes the README's screenshot of the five specified sims, each in the iframe that a book gives it:
 //
-//   tools/build && node docs/specified.mjs
+//   tools/build && node tools/readme-picture.mjs
 
 import { chromium } from '@playwright/test';
 import { join } from 'node:path';
