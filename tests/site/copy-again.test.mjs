@@ -119,7 +119,7 @@ test('without checksums, --keep-edits keeps a released lesson with a changed lin
     released.replace('../shared/results.html', 'https://example.org/hand-in'),
   ]) {
     assert.match(upgrade(edited), /Kept your version of these lessons:\n.*sheet\.html/);
-    assert.equal(site.read(sheet), edited);
+    assert.equal(site.read(sheet).split('</head>')[1], edited.split('</head>')[1]); // the head gets the current styles
   }
   const report = upgrade(released);
   assert.match(report, /Replaced these lessons.*\n.*paxos: sheet\.html\n/);

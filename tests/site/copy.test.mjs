@@ -102,7 +102,7 @@ test("if the author's file is in the way, it suggests only options that work", (
   const site = newSite();
   const advice = (...options) => /by adding (.*)/.exec(site.attempt('docs', ...options).stderr)?.[1].split(' ');
   site.write('paxos/main.html');
-  assert.match(site.copy('--dry-run', ...advice()), /--languages=all --lessons --answers --offline/);
+  assert.match(site.copy('--dry-run', ...advice('--languages=de')), /--sims=specified,.* --languages=de\)/);
   assert.equal(advice('--sims=paxos'), undefined);
   for (const option of ['--sims=paxos,cap-theorem', '--add=paxos']) site.copy(option, ...advice(option));
   assert.equal(site.read('paxos/main.html'), 'mine');

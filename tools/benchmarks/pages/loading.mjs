@@ -46,7 +46,7 @@ async function markWhenUsable(pressesEarly) {
  * @type {(tab: Page, site: Site, count: number) => Promise<{ inView: number, all: number }>}
  */
 async function openChapter(tab, { url }, count) {
-  await tab.goto(`${url}/chapter.html`);
+  await tab.goto(`${url}/chapter.html`, { timeout: 120_000 }); // a first visit waits for the server to compress
   // Unlike waitForFunction(), this doesn't make the page compile Playwright's helpers while it is being timed.
   return tab.evaluate(async (count) => {
     while (performance.now() < 120_000) {
