@@ -129,7 +129,7 @@ test('a wrapped answer gets its own lines back', () => {
 
 test("a hand-in that doesn't add up is flagged, with its text and its replays", async () => {
   const cases = [
-    [english.replaceAll('\n', '   '), 'wrong_totals'],
+    [english.replaceAll('\n', '   '), 'wrong_structure'],
     [english.replace(/- Fool.*\n/, ''), 'wrong_totals'],
     [english.replace(/Paxos.*\n.*\n/, ''), 'wrong_totals'],
     [english.replace('0 steps', '4 steps'), 'wrong_totals'],

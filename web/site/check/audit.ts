@@ -32,7 +32,7 @@ function addsUp({ total, sections }: ParsedText): boolean {
 }
 
 /** A task's question starts like "3. Explain a solution: ". The first two tasks ask none. */
-const TASK_IN_THE_MIDDLE = /\D[3-9]\\?\.\s+[^.:]{1,60}:\s/;
+const TASK_IN_THE_MIDDLE = /[^\d–][3-9]\\?\.\s+[^.:]{1,60}:\s/;
 const TASK_WITHOUT_NUMBER = /^(?!\d+\.\s)[^:]{1,60}:\s/;
 const ANSWER_IN_THE_QUESTION = /[.?。？]\s*>/;
 
