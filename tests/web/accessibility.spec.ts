@@ -3,7 +3,7 @@
 // (tests/sims/all_sims.cpp), and the contrast of the pictures (tests/sims/stage/draw/theme.cpp).
 
 import AxeBuilder from '@axe-core/playwright';
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, test, type Locator, type Page } from './shared-tab';
 import { advance, button, controls, followStory, LAG, openDialog, openHelp, openLinks, openSettings, openSim, openStory, openTab, picture, settle, SIMS, state, storyAction, switchTo, tabTo, takeTurn, target, untilReady, widget } from './sim';
 import { fill, sentence, plain } from '../sentence.mjs';
 import gossip from '../../sims/gossip_protocol_spread/texts.json';

@@ -1,6 +1,6 @@
 // Where the focus goes, and what is spoken on the way. tests/golden/announcements has each figure's exact words.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { advance, button, openPlain, openStory, settle, storyAction, target } from './sim';
 import { plain } from '../sentence.mjs';
 import quorum from '../../sims/quorum_calculator/texts.json';

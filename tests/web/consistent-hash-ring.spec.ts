@@ -1,6 +1,6 @@
 // The specification of the Consistent Hash Ring, played through on its page.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import {
   advance, button, controls, described, frames, paint, pressAndAdvance, pressBy, settle, showChips, simPage, slideBy,
   target, type Part,

@@ -1,6 +1,6 @@
 // The five figures where people read them: half scrolled into a window, on a sideways phone and on paper.
 
-import { expect, test, type Frame, type Page } from '@playwright/test';
+import { expect, test, type Frame, type Page } from './shared-tab';
 import texts from '../../web/controls/texts.json';
 import { openDialog, openHost, openPlain, openSettings, openTab, SITE, SPECIFIED } from './sim';
 

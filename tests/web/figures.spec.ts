@@ -1,6 +1,6 @@
 // The five specified sims as figures in a book: what they show at first, and how they fit into their host.
 
-import { expect, test, type Frame, type Page } from '@playwright/test';
+import { expect, test, type Frame, type Page } from './shared-tab';
 import { PNG } from 'pngjs';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';

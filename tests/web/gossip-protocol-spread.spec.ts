@@ -1,6 +1,6 @@
 // The specification of Gossip Protocol Spread, played through on its page.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, button, described, paint, pressAndAdvance, settle, openPlain, openSettings, simPage, target } from './sim';
 import { sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
@@ -119,7 +119,7 @@ test('after convergence, the status line leads to another fanout, larger cluster
   await openPlain(page, '?paused=1', '/sims/gossip-protocol-spread/main.html');
   await pressAndAdvance(page, 'start', 60);
   for (const [idea, total] of [[sentence(texts.idea_fanout, { fanout: 4 }), 11], [texts.idea_hundred, 99], [texts.idea_scale, 999]] as const) {
-    await page.getByText(idea, { exact: true }).click();
+    await page.getByRole('button', { name: idea, exact: true }).click();
     await expect.poll(async () => (await state(page)).total).toBe(total);
     await advance(page, 60);
     expect(await state(page)).toMatchObject({ informed: total, running: false });

@@ -1,6 +1,6 @@
 // A hands-on story in the page, played on the Quorum Calculator. The native tests check what each story says.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { advance, button, commands, frames, openRecap, openSim, openStory, openTask, picture, QUORUM, settle, state, storyAction, switchTo, tab, tabTo, takeTurn, target, untilReady, widget } from './sim';
 import { plain } from '../sentence.mjs';
 import quorum from '../../sims/quorum_calculator/texts.json';

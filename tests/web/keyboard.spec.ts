@@ -1,4 +1,4 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { button, controls, FRAME, frames, LAG, middleOf, openHost, openSim, settle, state, tab, tabTo } from './sim';
 import texts from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';

@@ -1,6 +1,6 @@
 // Which language a sim takes, what that costs, and that it is whole and fits.
 
-import { expect, test, type Frame, type Page } from '@playwright/test';
+import { expect, test, type Frame, type Page } from './shared-tab';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openDialog, openHelp, openHost, openRecap, openSim, openStory, QUORUM, SIMS, slowFor, SITE, takeTurn, untilReady } from './sim';

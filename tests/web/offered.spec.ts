@@ -1,6 +1,6 @@
 // What a page suggests and offers to a person: the next step, and fewer controls.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { button, controls, openHost, openSim, SITE, state, tab } from './sim';
 import texts from '../../sims/quorum_calculator/texts.json';
 

@@ -1,4 +1,4 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { button, controls, frames, openHelp, openLinks, openSim, settle, state } from './sim';
 import { complaints } from './site';
 import texts from '../../sims/quorum_calculator/texts.json';

@@ -1,6 +1,6 @@
 // The parts of the Quorum Calculator's specification. specified.spec.ts plays it from start to finish.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import {
   advance, controls, described, middleOf, openPlain, paint, pressAndAdvance, simPage, widget,
   type Part, type QuorumState,

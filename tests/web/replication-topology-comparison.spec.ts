@@ -1,6 +1,6 @@
 // The specification of Replication Topology Comparison, played through on its page.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { advance, button, described, openStory, paint, pressBy, settle, simPage, tabTo, target, type Part } from './sim';
 import { fill, sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';

@@ -1,6 +1,6 @@
 // What all Simulation views share: one run, and one place for each control.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import splitBrain from '../../sims/split_brain_scenario/texts.json';
 import stage from '../../sims/stage/texts.json';
 import texts from '../../web/controls/texts.json';

@@ -1,7 +1,7 @@
 // The five sims of the course chapter keep their specified controls at every size, and can be played with those alone.
 // tests/sims/tasks.cpp checks the scene's labels at the same sizes.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { commands, described, openHost, openPlain, reveal, SITE, SPECIFIED, target, widget, type QuorumState } from './sim';
 import { fill, sentence } from '../sentence.mjs';
 import ring from '../../sims/consistent_hash_ring/texts.json';

@@ -1,6 +1,6 @@
 // Plays through the Split-Brain Scenario's specification on its page.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, button, commands, paint, pressAndAdvance, settle, showChips, simPage, target } from './sim';
 import colors from '../../sims/colors.json';
 import { fill } from '../sentence.mjs';

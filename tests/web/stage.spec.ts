@@ -1,6 +1,6 @@
 // The stage's tabs, Settings, prompts and confirmations.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { advance, button, controls, LAG, openSettings, openSim, openTab, pressAndAdvance, reveal, showTimeline, tab, tabTo, target, widget } from './sim';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';

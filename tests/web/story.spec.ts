@@ -1,7 +1,7 @@
 // Following a story. hands-on.spec.ts has the moves within a task, and the native
 // tests check what each story says (tests/sims).
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { button, followStory, FRAME, openHost, openStory, openTask, settle, SIMS, storyAction, switchTo, tabTo, takeTurn, untilReady } from './sim';
 import { complaints } from './site';
 import { fill, plain } from '../sentence.mjs';
