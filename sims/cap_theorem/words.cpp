@@ -125,8 +125,9 @@ void CapTheorem::record_event(const SiteEvent& event) {
                   t::old_value,
                   MarkKind::conflict,
                   "old-value",
-                  fill(t::read_old,
-                       {{"client", client}, {"value", seen}, {"newer", money(request.missed)}}),
+                  fill(t::read_old, {{"client", client},
+                                     {"value", seen},
+                                     {"newer", dollars(correct_balance(request))}}),
                   seen};
       } else {
         report = {Tone::good,
