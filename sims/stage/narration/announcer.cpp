@@ -199,8 +199,9 @@ bool Announcer::story_says_it_all(const Snapshot& now) const {
   if (session_->is_in_simulation()) return false;
   if (!player.is_in_task() || now.task != announced_.task) return true;
   const TaskPlayer::Screen screen = player.screen();
-  return screen == TaskPlayer::Screen::question ||
-         (screen == TaskPlayer::Screen::result && !player.has_played_on());
+  // A program can be run before the question is answered, and the story doesn't report that run.
+  if (screen == TaskPlayer::Screen::question) return !session_->editor();
+  return screen == TaskPlayer::Screen::result && !player.has_played_on();
 }
 
 bool Announcer::uses_written_response(const Snapshot& now) const {
