@@ -82,15 +82,22 @@ std::string Narrator::experiment_results() const {
 
 // The control that comes with the status line must be one that the user can operate.
 StatusLine Narrator::with_usable_control(StatusLine status) const {
-  if (should_suggest_play())
-    return {std::move(status.news), stage_texts::press_play, "pause", false};
   const auto is_usable = [this](const Control& control) {
     // A script that follows the status line can run a program whatever step is on screen.
     return control.is_enabled() && session_.page().offers(control) &&
            (session_.editor() || !session_.tasks().locks(control.id));
   };
   const Control* suggested = session_.find(status.control);
-  if (suggested && is_usable(*suggested)) return status;
+  const bool can_follow = suggested && is_usable(*suggested);
+  if (should_suggest_play()) {
+    // A model pauses so that the user can step in, and Play would let that chance pass.
+    const bool keeps_advice = can_follow && !status.words.empty() &&
+                              session_.playback().state() == Playback::State::at_moment;
+    std::string advice = stage_texts::press_play;
+    if (keeps_advice) advice = joined(as_sentence(stage_texts::time_waits), status.words);
+    return {std::move(status.news), std::move(advice), "pause", false};
+  }
+  if (can_follow) return status;
   // Advice that is about a control goes with it.
   if (suggested) status = {.news = std::move(status.news)};
   for (const bool needs_button : {true, false}) {

@@ -179,8 +179,7 @@ TEST_CASE("Where the clock waits at a decisive moment, it says so once, and what
   play::press(session, "on");
   listener.wait(10);
   CHECK(session.timeline().now() < 1100ms);
-  CHECK(listener.heard ==
-        Heard{"It warms up.", "It is warm enough. Time is paused. Use the play button to go on."});
+  CHECK(listener.heard == Heard{"It warms up.", "It is warm enough. Paused. Press Tap."});
   play::set(session, "pause", "false");
   listener.wait(10);
   REQUIRE(listener.heard.size() == 4);
