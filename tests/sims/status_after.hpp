@@ -8,7 +8,7 @@
 
 namespace play {
 
-inline std::string status_after(std::string_view sim, const std::string& script) {
+inline std::string status_after(std::string_view sim, std::string_view script) {
   microsims::Session session{*microsims::find_sim(sim), 1};
   session.play_freely();
   moves(session, script);
