@@ -98,6 +98,12 @@ TEST_CASE("Each control of Experiments is in one question, and lists name what t
     check_names(sim->settings.replay_moves);
     check_names(sim->settings.start_over);
     check_names(sim->settings.change_view);
+    for (std::string_view rest = sim->things_to_try_need; !rest.empty();) {
+      std::string_view values = take_until(rest, '&');
+      const std::string_view mode = take_until(values, '=');
+      while (!values.empty())
+        CHECK_FALSE(session->model().controls().validate_text(mode, take_until(values, ',')));
+    }
     std::set<std::string_view> ids{"all", "none"};
     for (const Question& question : session->page().questions()) {
       INFO(sim->id << ", " << question.id);

@@ -50,6 +50,7 @@ test('the attribute `only` of <micro-sim> changes the visible controls while the
   await sim.evaluate((sim) => sim.setAttribute('only', 'simulate-write,reset'));
   await expect(buttons).toHaveCount(2);
   await sim.evaluate((sim) => sim.removeAttribute('only'));
-  await expect(buttons).toHaveText([texts.simulate_write, texts.simulate_read, texts.simulate_stale_read, 'Reset']);
+  // Undo is in the header's menu.
+  await expect(buttons).toHaveText(['Undo', texts.simulate_write, texts.simulate_read, texts.simulate_stale_read, 'Reset']);
   expect((await state(frame)).nodes.some(({ wrote }) => wrote)).toBe(true); // the same run
 });

@@ -119,7 +119,7 @@ test('a low frame keeps the tabs, the timeline and Settings under More', async (
   const more = button(page, texts.more_options);
   await expect(tab(page, stage.diagram)).toBeHidden();
   await more.click();
-  await expect(page.locator('#more').getByRole('button')).toHaveText([texts.timeline, texts.settings]);
+  await expect(page.locator('#more').getByRole('button')).toHaveText([texts.timeline, texts.settings, texts.undo]);
   await button(page, texts.settings).click();
   await expect(page.locator(':popover-open')).toHaveId('settings');
   await expect(page.locator('#settings')).toBeInViewport({ ratio: 1 });

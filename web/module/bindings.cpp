@@ -484,6 +484,11 @@ void clear_run() {
   wake_after_command();
 }
 
+void undo() {
+  session->undo();
+  wake_after_command();
+}
+
 void pause() {
   session->playback().pause(Playback::State::paused_by_script);
   wake_after_command();
@@ -646,7 +651,7 @@ val render_task_picture(const std::string& id, int width, int height, float pixe
   };
   if (!fits(width) || !fits(height)) return val::null();
   const auto still = render_solved_task(
-      session->sim(), session->story_seed(), id,
+      session->sim(), session->settings().story_seed(), id,
       {.width = width, .pixel_ratio = pixel_ratio, .dark = dark, .scene_height = height});
   if (!still) return val::null();
   return val::take_ownership(copy_pixels(still->pixels.data(), still->width, still->height));
@@ -741,6 +746,7 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("reset", &reset);
   function("changeSetting", &change_setting);
   function("clearRun", &clear_run);
+  function("undo", &undo);
   function("pause", &pause);
   function("resume", &resume);
   function("goToMark", &go_to_mark);

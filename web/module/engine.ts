@@ -108,6 +108,8 @@ export interface Engine {
   reset(): void;
   /** Clears the Simulation view's run, and keeps the learner's settings. */
   clearRun(): void;
+  /** Takes back the Simulation view's last move, change of a setting or clearRun(). */
+  undo(): void;
   pause(): void;
   resume(): void;
   /** Returns the story as JSON (StoryState), or `null` if the sim has none or it is hidden, as with `only`. */
@@ -348,6 +350,7 @@ export interface Page {
   /** Whether the Reset button calls clearRun(), and leaves reset() to Restore Defaults. */
   keepsSettingsOnReset: boolean;
   hasRunToClear: boolean;
+  canUndo: boolean;
   /** Whether reset() would change anything. */
   touched: boolean;
   /** Whether time is passing, and whether it would if the sim weren't paused. */

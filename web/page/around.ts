@@ -151,7 +151,7 @@ export class PageUi {
       else if (id === STORY_TASK) this.story.open(value as string);
       else if (id === VIEW) this.story.setView(value as View);
       else if (value === undefined) this.actions.press(id);
-      else this.actions.set(id, value);
+      else this.layout.sceneActions.set(id, value);
     }
   }
 
@@ -195,7 +195,7 @@ export class PageUi {
     // With `only`, the author's prose is the story, so the page shows just the status line.
     const told = borrowed ?? this.story.narrate(page);
     requireElement('.page').classList.toggle('status-only', !!only && !told);
-    const narration = told ?? narrateStatusLine(page, only ? undefined : this.actions);
+    const narration = told ?? narrateStatusLine(page, only ? undefined : this.layout.sceneActions);
     // The status line and the suggestions are about the scene, which an experiment hides.
     const experiment =
       narration.kind === 'status' &&

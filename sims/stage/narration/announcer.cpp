@@ -80,7 +80,7 @@ StatusLine shown_status(const Session& session) {
 
 // Whether a jump was a move along the timeline. After Reset, Undo or a replay, the time is of no interest.
 bool is_browsing_run(const Session& session) {
-  if (!session.is_in_simulation() || session.setting_change()) return false;
+  if (!session.is_in_simulation() || !session.notice().empty()) return false;
   const Timeline& timeline = session.timeline();
   return !timeline.at_end() || (session.playback().paused() && timeline.now() > 0ms);
 }
@@ -209,7 +209,8 @@ bool Announcer::uses_written_response(const Snapshot& now) const {
   if (!now.response || now.shows_experiments) return false;
   // After Undo or a rewind, it would answer an earlier action.
   const bool jumped = now.jump_count != announced_.jump_count;
-  if (jumped && (!now.task.empty() || is_browsing_run(*session_))) return false;
+  if (jumped && (!now.task.empty() || !session_->notice().empty() || is_browsing_run(*session_)))
+    return false;
   // While the clock stands still, the user needs to hear how to go on.
   if (now.is_moving) return !session_->playback().paused();
   return !now.response->empty();

@@ -9,21 +9,6 @@
 namespace microsims {
 namespace {
 
-std::string setting_notice(const SettingChange& change) {
-  switch (change.effect) {
-    case SettingEffect::applies_from_now_on:
-      return stage_texts::setting_applies;
-    case SettingEffect::starts_over:
-      return stage_texts::setting_started_over;
-    case SettingEffect::replays_moves:
-      return change.has_skipped_moves ? stage_texts::setting_replayed_some
-                                      : stage_texts::setting_replayed;
-    case SettingEffect::changes_view:
-      break;
-  }
-  return {};
-}
-
 bool can_invite(const Session& session) {
   return session.is_in_simulation() && session.page().offers_everything() &&
          !session.model().moving();
@@ -48,9 +33,9 @@ StatusLine Narrator::status_line() const {
     status.words.clear();
   }
   status = with_usable_control(std::move(status));
-  if (const auto& change = session_.setting_change()) {
+  if (!session_.notice().empty()) {
     std::string& opening = status.news.empty() ? status.words : status.news;
-    opening = joined(setting_notice(*change), opening);
+    opening = joined(session_.notice(), opening);
   }
   return status;
 }

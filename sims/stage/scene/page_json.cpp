@@ -144,12 +144,21 @@ void write_task_controls(Json& json, const Session& session) {
   });
 }
 
+bool allows_things_to_try(const Session& session) {
+  for (std::string_view rest = session.sim().things_to_try_need; !rest.empty();) {
+    std::string_view values = take_until(rest, '&');
+    const Control& mode = *session.find(take_until(values, '='));
+    if (!is_listed(text_of(mode.value()), values)) return false;
+  }
+  // They may need controls that `only` hides.
+  return session.page().offers_everything();
+}
+
 void write_view(Json& json, const Session& session) {
   json.member("view", session.is_in_simulation() ? "simulation" : "story");
   json.member("hasSwitch", session.tasks().story() && session.page().offers_everything());
   json.key("thingsToTry").array([&] {
-    // They may need controls that `only` hides.
-    if (!session.sim().things_to_try || !session.page().offers_everything()) return;
+    if (!session.sim().things_to_try || !allows_things_to_try(session)) return;
     for (const Text thing : session.sim().things_to_try()) {
       if (!thing.empty()) json.value(thing.view());
     }
@@ -199,6 +208,7 @@ void write_page_state(Json& json, const Session& session) {
   json.member("touched", session.touched());
   json.member("keepsSettingsOnReset", session.keeps_settings_on_reset());
   json.member("hasRunToClear", session.has_run_to_clear());
+  json.member("canUndo", session.can_undo());
   json.member("running", session.running());
   json.member("canAdvance",
               (session.timeline().can_advance() && !session.is_held()) || session.is_performing());

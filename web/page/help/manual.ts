@@ -131,6 +131,7 @@ const pageKeys = (): Keys => [
   [[say('key_space'), say('key_enter')], say('does_enter')],
   [['←', '→'], say('does_arrows')],
   [['?'], say('does_help')],
+  [[say('key_undo')], say('does_undo')],
   [[say('key_escape')], say('does_escape')],
 ];
 
