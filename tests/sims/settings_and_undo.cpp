@@ -22,6 +22,12 @@ struct VisibleSideEffect {
 };
 constexpr VisibleSideEffect visible_side_effects[] = {
     {"quorum-calculator", "n,preset-*", "n,w,r"},
+    {"read-replica-load", "add-replica,more-traffic,admit-*", "replicas,rate"},
+    {"grow-a-database", "next-challenge", "challenge"},
+    // Only the story has this button.
+    {"replication-lag", "post", "hold"},
+    // Any move in the election brings back its scene. Logs by hand draws none of them.
+    {"leader-election", "*", "by-hand"},
 };
 
 class RandomLearner {
@@ -113,10 +119,12 @@ class RandomLearner {
   }
 
   bool is_announced(const Command& command, const Control& setting) const {
+    // A pattern doesn't excuse Reset or a setting.
+    const bool is_move = command.id != clear_run_command && !chosen_.contains(command.id);
     for (const auto& [sim, controls, settings] : visible_side_effects) {
-      if (sim == session_->sim().id && matches_any(command.id, controls) &&
-          is_listed(setting.id, settings))
-        return true;
+      const bool matches =
+          is_move ? matches_any(command.id, controls) : is_listed(command.id, controls);
+      if (matches && sim == session_->sim().id && is_listed(setting.id, settings)) return true;
     }
     return Narrator{*session_}.status_line().text().find(command_label(setting, setting.value())) !=
            std::string::npos;
@@ -149,11 +157,13 @@ class RandomLearner {
 
 TEST_CASE("A replay can be reversed, no setting changes silently, and Undo restores each state",
           "[all-sims][at-random]") {
-  int runs = MICROSIMS_SANITIZED ? 1 : 4;
-  if (const char* asked = std::getenv("RANDOM_RUNS")) runs = std::atoi(asked);
+  const char* asked = std::getenv("RANDOM_RUNS");
   for (const Sim* sim : tested_sims()) {
     // An editor has its own Undo, and each of its runs starts afresh.
     if (sim->make_editor) continue;
+    // Replays have the most ways to go wrong, and their sims are the quickest.
+    int runs = MICROSIMS_SANITIZED || sim->settings.replay_moves.empty() ? 1 : 4;
+    if (asked) runs = std::atoi(asked);
     for (int run = 1; run <= runs; ++run) {
       RandomLearner learner{*sim, static_cast<std::uint32_t>(run)};
       for (int turn = 0; turn < 16; ++turn) learner.take_turn();
