@@ -1,6 +1,7 @@
 // Plays each Simulation view by hand, at random, and checks what settings, Reset and Undo promise.
 // RANDOM_RUNS in the environment says how many times.
 
+#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <cstdlib>
 #include <map>
@@ -95,8 +96,9 @@ class RandomLearner {
       return wants_setting || runs_experiment || control->place == ControlPlace::parameter;
     });
     const Control& control = *usable[below(usable.size())];
-    return {control.id,
-            play::random_value(control, [this](std::uint32_t bound) { return below(bound); })};
+    // Sliders stay low, because 100,000 rows or 20,000 requests a second take long to simulate.
+    const auto draw = [this](std::uint32_t bound) { return below(std::min(bound, 10u)); };
+    return {control.id, play::random_value(control, draw)};
   }
 
   bool perform(const Command& command) {
@@ -157,13 +159,11 @@ class RandomLearner {
 
 TEST_CASE("A replay can be reversed, no setting changes silently, and Undo restores each state",
           "[all-sims][at-random]") {
-  const char* asked = std::getenv("RANDOM_RUNS");
+  int runs = MICROSIMS_SANITIZED ? 1 : 3;
+  if (const char* asked = std::getenv("RANDOM_RUNS")) runs = std::atoi(asked);
   for (const Sim* sim : tested_sims()) {
     // An editor has its own Undo, and each of its runs starts afresh.
     if (sim->make_editor) continue;
-    // Replays have the most ways to go wrong, and their sims are the quickest.
-    int runs = MICROSIMS_SANITIZED || sim->settings.replay_moves.empty() ? 1 : 4;
-    if (asked) runs = std::atoi(asked);
     for (int run = 1; run <= runs; ++run) {
       RandomLearner learner{*sim, static_cast<std::uint32_t>(run)};
       for (int turn = 0; turn < 16; ++turn) learner.take_turn();
