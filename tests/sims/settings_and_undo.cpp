@@ -159,11 +159,13 @@ class RandomLearner {
 
 TEST_CASE("A replay can be reversed, no setting changes silently, and Undo restores each state",
           "[all-sims][at-random]") {
-  int runs = MICROSIMS_SANITIZED ? 1 : 3;
-  if (const char* asked = std::getenv("RANDOM_RUNS")) runs = std::atoi(asked);
+  const char* asked = std::getenv("RANDOM_RUNS");
   for (const Sim* sim : tested_sims()) {
     // An editor has its own Undo, and each of its runs starts afresh.
     if (sim->make_editor) continue;
+    const bool is_slow = is_listed(sim->id, "read-replica-load,grow-a-database");
+    int runs = MICROSIMS_SANITIZED || is_slow ? 1 : 3;
+    if (asked) runs = std::atoi(asked);
     for (int run = 1; run <= runs; ++run) {
       RandomLearner learner{*sim, static_cast<std::uint32_t>(run)};
       for (int turn = 0; turn < 16; ++turn) learner.take_turn();

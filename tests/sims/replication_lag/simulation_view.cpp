@@ -26,6 +26,9 @@ TEST_CASE("Replication Lag's three things to try work in order", "[replication-l
   post_and_then("leader-1");
   CHECK(figure.shows(key::phone_lost));
   figure.change("mode=synchronous");
+  figure.settle();
+  CHECK_FALSE(figure.shows(key::phone_lost));
+  figure.use("clear-run");
   post_and_then("read-2");
   CHECK(figure.said() == key::is_there.view());
   post_and_then("leader-1");
