@@ -27,7 +27,7 @@ TEST_CASE("Replication Lag's three things to try work in order", "[replication-l
   CHECK(figure.shows(key::phone_lost));
   figure.change("mode=synchronous");
   figure.settle();
-  CHECK_FALSE(figure.shows(key::phone_lost));
+  CHECK_FALSE(figure.shows(key::say_promised));  // no acknowledged write is lost
   figure.use("clear-run");
   post_and_then("read-2");
   CHECK(figure.said() == key::is_there.view());
