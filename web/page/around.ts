@@ -10,7 +10,6 @@ import type { Engine, Page, QuestionState, View } from '../module/engine';
 import { Help } from './help/help';
 import { NextDecision } from './input/next-decision';
 import { ignoreStrayRepeats } from './input/repeats';
-import { simSummary } from './lesson';
 import type { Parameters } from './api/parameters';
 import { closePopoversOnOutsideTap } from '../controls/popovers';
 import { Popups } from '../controls/popups';
@@ -39,7 +38,6 @@ closePopoversOnOutsideTap();
 export { answerPrintRequests, measurePrintedHeight, printAsPicture } from './print';
 export { loadTypeface } from './typeface';
 export { showWarnings } from './api/warnings';
-export { showTranslationProblems } from './translation-problems';
 
 export class PageUi {
   readonly column: Column;
@@ -58,12 +56,16 @@ export class PageUi {
   private staleReason: 'changed' | 'commanded' | undefined;
   private inCommand = false;
 
-  /** `onCommand` tells the rest of the page about a command that bypassed `sim`. */
+  /**
+   * `onCommand` tells the rest of the page about a command that bypassed `sim`. The caller loads the sim's `summary`, so
+   * that this script needs no copy of the code that reads translation files.
+   */
   constructor(
     private readonly sim: MicroSimApi,
     private readonly engine: Engine,
     screen: Screen,
     private readonly parameters: Parameters,
+    summary: Promise<string>,
     onCommand: () => void,
   ) {
     // Runs a user's command and announces any error. The page can lag slightly behind the sim, so the sim may reject a
@@ -103,7 +105,6 @@ export class PageUi {
         popups.explain(why, beside);
       },
     };
-    const summary = simSummary();
     const popups = new Popups(engine, screen, this.actions);
     this.column = new Column(popups, this.actions.refresh, (color) => engine.spotlight(color));
     this.story = new StoryNarrator(engine, this.actions, parameters);

@@ -25,6 +25,8 @@ import { listenToHost, notifyWatcher } from './api/messages';
 import { meta, instanceName } from '../module/meta';
 import { showNotice } from './notice';
 import { Parameters } from './api/parameters';
+import { simSummary } from './lesson';
+import { showTranslationProblems } from './translation-problems';
 import { say } from './say';
 import { followMinimumFontSize } from '../screen/scale';
 import { Screen } from '../screen/screen';
@@ -143,15 +145,8 @@ async function startSim(): Promise<void> {
     isSuspended = false;
     syncVisibility();
   }
-  const {
-    PageUi,
-    answerPrintRequests,
-    loadTypeface,
-    measurePrintedHeight,
-    printAsPicture,
-    showTranslationProblems,
-    showWarnings,
-  } = await import('./around');
+  const { PageUi, answerPrintRequests, loadTypeface, measurePrintedHeight, printAsPicture, showWarnings } =
+    await import('./around');
   hideLoadingMessage();
 
   showWarnings(parameters);
@@ -159,7 +154,7 @@ async function startSim(): Promise<void> {
 
   workbench?.open(api, query, () => onCommand());
   noticeMissingFiles();
-  const ui = new PageUi(api, engine, screen, parameters, () => onCommand());
+  const ui = new PageUi(api, engine, screen, parameters, simSummary(), () => onCommand());
   const playsScenario = parameters.playsFromStart && !parameters.guide && !parameters.isScored;
   ui.isNarratorLoading = playsScenario;
   closeMenu = () => engine.closeMenu();

@@ -143,7 +143,8 @@ export function assignParts(
       if (first.length) return [FIRST_PART];
       return [moving.length ? MOVES_PART : DEFERRED_PART];
     }
-    if (areMostSims(moving)) return [...first, MOVES_PART];
+    // A sim that needs it for its first frame would download it twice before its first move.
+    if (areMostSims(moving) && !first.length) return [MOVES_PART];
     const later = others.filter((id) => !moving.includes(id));
     return [
       ...first,
