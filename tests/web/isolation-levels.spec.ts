@@ -1,6 +1,6 @@
 // Schedules two transactions on the Isolation Levels page, and copies the schedule as SQL.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { button, settle, simPage, target } from './sim';
 import controlTexts from '../../web/controls/texts.json';
 
