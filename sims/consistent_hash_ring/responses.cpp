@@ -30,11 +30,26 @@ std::string migrated_keys_text(const ConsistentHashRing& ring) {
   return list_of(labels);
 }
 
+// For a ring on which each node has one arc.
+std::string describe_busiest_arc(const ConsistentHashRing& ring) {
+  const auto& table = ring.ring().table();
+  for (std::size_t i = 0; i < table.size(); ++i) {
+    if (table.owner((i + 1) % table.size()) != ring.busiest()) continue;
+    return fill(texts::heard_arc,
+                {{"before", node_label(table.owner(i))}, {"node", node_label(ring.busiest())}});
+  }
+  return {};
+}
+
 }  // namespace
 
 std::string ConsistentHashRing::explain_change() const {
+  if (compares_evenness()) {
+    if (vnodes_ == 1) return joined(news(), describe_busiest_arc(*this));
+    return joined(joined(news(), texts::heard_sample), texts::why_even);
+  }
   if (change_.kind == Kind::vnodes && bound() == 0 && vnodes_ > 1)
-    return joined(news(), counts_background() ? texts::why_even : texts::why_virtual);
+    return joined(news(), texts::why_virtual);
   if (change_.node == 0 || bound() != 0 || relief()) return news();
   if (vnodes_ > 1) return joined(news(), texts::why_virtual);
   if (change_.kind == Kind::placed || change_.moved == 0) return joined(news(), texts::why_owner);

@@ -39,6 +39,15 @@ std::string news_of_crashes(const Clusters& clusters, std::size_t w) {
       fill(live < w ? texts::quorum_lost : texts::quorum_left, {{"w", w}, {"count", live}}));
 }
 
+// A row's finding refers to its ratings and its setup, so they are spoken while its test runs.
+[[gnu::noinline]] std::string spoken_setup_of(const Trial& trial, const Record& record) {
+  if (last_command(record) != trial_button(trial.setup.kind)) return {};
+  const auto& ratings = texts::scores[static_cast<std::size_t>(trial.setup.kind)].ratings;
+  return joined(fill(texts::spoken_ratings,
+                     {{"single", ratings[0]}, {"multi", ratings[1]}, {"leaderless", ratings[2]}}),
+                task_of(trial));
+}
+
 }  // namespace
 
 StatusLine ReplicationTopologyComparison::status_line() const {
@@ -56,7 +65,7 @@ StatusLine ReplicationTopologyComparison::status_line() const {
 }
 
 std::optional<std::string> ReplicationTopologyComparison::response() const {
-  if (moving()) return "";
+  if (moving()) return trial_ ? spoken_setup_of(*trial_, record_) : "";
   if (!trial_) return status_line().news;
   if (last_command(record_) == "topology")
     return as_sentence(texts::descriptions[static_cast<std::size_t>(topology_)]);

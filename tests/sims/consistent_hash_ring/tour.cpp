@@ -61,6 +61,18 @@ TEST_CASE("On any ring, the keyboard has a spot that relieves the busiest node",
   }
 }
 
+TEST_CASE("A listener hears the sample's size and where the busiest arc is",
+          "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring"};
+  figure.use("add-node,vnodes=50");
+  figure.settle();
+  CHECK_THAT(heard_from_ring(figure), play::HasSentence(tour_words::heard_sample));
+  figure.use("vnodes=1");
+  figure.settle();
+  CHECK_THAT(heard_from_ring(figure),
+             play::HasSentence(tour_words::heard_arc, {{"before", "B"}, {"node", "F"}}));
+}
+
 TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
           "[consistent-hash-ring]") {
   for (const ImVec2 size :

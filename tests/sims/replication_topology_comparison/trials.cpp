@@ -277,6 +277,18 @@ TEST_CASE("All 256 results of the scorecard match a tally, and their sentences a
   CHECK(used.size() == claims_about(situations[0]).size());
 }
 
+TEST_CASE("A row's ratings and setup are spoken when it is chosen, but not for a rerun",
+          "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim};
+  figure.use("test-conflicts");
+  const std::string heard = comparison_in(figure).response().value_or("");
+  CHECK(play::HasSentence(texts::spoken_ratings, {{"multi", "Required"}}).match(heard));
+  CHECK(heard.ends_with(texts::testing_conflicts.view()));
+  figure.wait(play::long_enough);
+  figure.use("node-1=false");
+  CHECK(comparison_in(figure).response().value_or("no response").empty());
+}
+
 TEST_CASE("A trial's times are those of core's databases on the same links",
           "[replication-topology-comparison][trials]") {
   using namespace distributed::replication;
