@@ -23,20 +23,22 @@ function decisionOf(page: Page, { kind, state, eyebrow, actions }: Narration): D
   if (kind === 'story')
     return { name: '', selector: '.wanted :is(button, input, select), .page:not(.has-editor) .targets [tabindex="0"]' };
   if (page.invitesMove) return { name: page.words, selector: '[data-invited], .wanted input' };
+  // A figure may name a target in place of a link, such as the next row of a scorecard.
+  if (page.isSpecified && !page.idea) return { name: page.control, selector: `[data-target="${page.control}"]` };
   return { name: page.idea, selector: '.idea' };
 }
 
 export class NextDecision {
   private decision: Decision | undefined;
   private isNew = false;
-  /** While the user visits the choices: where they came from, and which choice Tab has reached. */
-  private visit: { origin: HTMLElement; choice: HTMLElement } | undefined;
+  /** A visit to the choices: where the user came from, which choice Tab has reached, and whether it has just left that. */
+  private visit: { origin: HTMLElement; choice: HTMLElement; hasLeft?: boolean } | undefined;
 
   constructor() {
     addEventListener('keydown', (event) => {
       if (event.key === 'Tab' && !event.ctrlKey && !event.altKey && !event.metaKey) this.handleTab(event);
     });
-    addEventListener('click', () => (this.visit = undefined));
+    for (const type of ['click', 'blur']) addEventListener(type, () => (this.visit = undefined));
   }
 
   show(page: Page, narration: Narration): void {
@@ -63,12 +65,17 @@ export class NextDecision {
       if (!(origin.matches(HEADING) && choice.closest('.card'))) this.visit = { origin, choice };
     };
 
-    if (visit?.choice === focused) {
+    if (visit?.hasLeft) {
+      if (event.shiftKey && !choices.includes(focused)) goTo(visit.choice, visit.origin);
+    } else if (visit?.choice === focused) {
       const next = choices[choices.indexOf(focused) + (event.shiftKey ? -1 : 1)];
       if (next) return goTo(next, visit.origin);
       // The browser's own Tab then moves on from there.
       visit.origin.focus({ preventScroll: !event.shiftKey });
+      // Either way, the opposite key leads back to the choices.
+      this.isNew = event.shiftKey;
       if (event.shiftKey) event.preventDefault();
+      else this.visit = { ...visit, hasLeft: true };
     } else if (choices[0] && !event.shiftKey && focused !== document.body && !choices.includes(focused)) {
       if (isNew || focused.matches(HEADING)) goTo(choices[0], focused);
     }
