@@ -41,7 +41,8 @@ function nearestVertically(targets: Target[], from: Target, direction: number): 
 function successorOf(gone: Target, targets: Target[]): Target | undefined {
   const distance = (to: Target) => Math.hypot(centerOf(to).x - centerOf(gone).x, centerOf(to).y - centerOf(gone).y);
   const byDistance = targets.filter(({ isRefused }) => !isRefused).sort((a, b) => distance(a) - distance(b));
-  return byDistance.find(({ kind }) => kind === gone.kind) ?? byDistance[0];
+  // It may come back once its move is over, but the next decision is usually another one.
+  return byDistance.find(({ id, kind }) => kind === gone.kind && id !== gone.id) ?? byDistance[0];
 }
 
 export class Targets {
