@@ -96,7 +96,9 @@ StatusLine LeaderElection::cluster_status() const {
     return episode_.is_new ? joined(texts::new_cluster, news) : news;
   };
   if (const auto leader = cut_off_leader())
-    return {.news = with_context(with_node(texts::cut_off_leads, *leader)), .control = "write"};
+    return {.news = with_context(with_node(texts::cut_off_leads, *leader)),
+            .words = texts::advise_write,
+            .control = "write"};
   if (!protocol_.rests()) return {.news = progress()};
   std::string news = finding();
   if (const auto leader = working_leader()) {

@@ -27,6 +27,7 @@ std::string Paxos::progress() const {
     const Phase phase = protocol_.proposer(node).phase;
     if (phase != Phase::idle && phase != Phase::succeeded) active.push_back(node);
   }
+  if (active.empty() && protocol_.chosen().size() > 1) return describe_choice();
   if (active.empty()) return texts::news_in_flight;
   if (seat_.is_duel && protocol_.chosen().size() == 1)
     return fill(texts::news_already_chosen, {{"value", value_name(protocol_.chosen().front())}});

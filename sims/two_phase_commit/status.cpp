@@ -222,7 +222,10 @@ Text TwoPhaseCommit::obstacle() const {
 }
 
 StatusLine TwoPhaseCommit::status_line() const {
-  if (!moment().empty()) return {.news = texts::decided, .control = node_control_id(coordinator)};
+  if (!moment().empty())
+    return {.news = texts::decided,
+            .words = texts::advise_crash,
+            .control = node_control_id(coordinator)};
   if (moving()) return {.news = progress()};
   StatusLine status{.news = situation(), .words = advice(), .control = "begin"};
   if (!record_.marks().empty()) status.news = joined(answer(), status.news);

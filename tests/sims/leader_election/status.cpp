@@ -46,4 +46,10 @@ TEST_CASE("Leader Election: every move gets an answer", "[leader-election]") {
              HasSentence(key::write_committed, {{"write", 1}}));
 }
 
+TEST_CASE("Leader Election: a cut-off leader invites one write", "[leader-election]") {
+  const std::string cut = "cut-1-2=true cut-2-3=true cut-2-4=true cut-2-5=true";
+  CHECK_THAT(after(cut), HasSentence(key::advise_write));
+  CHECK_THAT(after(cut + " write"), !HasSentence(key::advise_write));
+}
+
 }  // namespace microsims::leader_election_status

@@ -47,4 +47,16 @@ TEST_CASE("Paxos: every move gets an answer", "[paxos]") {
   CHECK_THAT(after("propose-a ... erase-1"), HasSentence(key::answer_erased));
 }
 
+TEST_CASE("Paxos: a conflict is reported before the last messages arrive", "[paxos]") {
+  Session session{*find_sim("paxos"), 1};
+  session.play_freely();
+  play::moves(session, "adopt=false propose-b ... propose-a");
+  std::string last_in_flight;
+  while (session.model().moving()) {
+    last_in_flight = session.model().status_line().news;
+    REQUIRE_FALSE(session.advance(0.01));
+  }
+  CHECK_THAT(last_in_flight, HasSentence(key::news_conflict));
+}
+
 }  // namespace microsims::paxos_status
