@@ -202,12 +202,25 @@ std::string CapTheorem::result_of(const SiteRequest& request) const {
 
 std::string CapTheorem::status() const {
   std::string_view last_move;
+  std::string_view last_network_move;
   for (const Mark& mark : record_.marks()) {
-    if (mark.command) last_move = mark.id;
+    if (!mark.command) continue;
+    last_move = mark.id;
+    if (last_move == "heal" || last_move.starts_with("node-")) last_network_move = last_move;
   }
   if (const SiteRequest* last = last_active()) {
-    if (last_move == "heal" && last->outcome == SiteRequest::ok)
-      return joined(t::healed_in_time, result_of(*last));
+    const bool has_healed = last_network_move == "heal" && !is_cut();
+    if (!has_healed || last->outcome != SiteRequest::ok) return result_of(*last);
+    const SiteRequest* first = protocol_.requests().data();
+    const bool began_before_heal = last < first + protocol_.first_measured();
+    if (began_before_heal) return joined(t::healed_in_time, result_of(*last));
+    // Healing clears the other ATM's error from its screen, and a replay never shows it.
+    const SiteRequest* other = last_request_at(1 - last->client);
+    if (other && other >= first + meters_.first_request && other->writes &&
+        other->outcome == SiteRequest::error) {
+      return joined(result_of(*last),
+                    fill(t::refused_earlier, {{"client", site_letters[other->client]}}));
+    }
     return result_of(*last);
   }
   if (!outcome_.empty()) return outcome_;

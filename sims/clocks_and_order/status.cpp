@@ -99,6 +99,8 @@ std::string ClocksAndOrder::why_kept(std::size_t kept, std::size_t rival) const 
   if (const std::string wait = why_postponed(kept, rival); !wait.empty())
     return joined(move_news(), wait);
   const NamedValues values = {{"kept", headline(kept)}, {"rival", headline(rival)}};
+  if (stamp_ == Stamp::vector && protocol_.events().happened_before(rival, kept))
+    return fill(texts::kept_successor, values);
   if (timestamp(kept) == timestamp(rival)) {
     const bool is_same_node = event(kept).node == event(rival).node;
     return fill(is_same_node ? texts::kept_own_tie : texts::kept_tie, values);

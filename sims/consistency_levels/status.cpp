@@ -82,7 +82,8 @@ std::string ConsistencyLevels::describe_rest() const {
   const StoreCall& last = protocol_.calls().back();
   const bool has_just_replied = answered_client_ && last.kind == Operation::write && last.key == 1;
   Text news = cut_ && answered_client_ ? t::is_cut : t::some_lack_it;
-  if (has_just_replied && is_written(0) && has_blind_reply(*this)) news = t::replied_blind;
+  if (has_just_replied && has_blind_reply(*this))
+    news = is_written(0) ? t::replied_blind : t::replied_first;
   if (!waits_for_delivery()) return news;
   return joined(news, t::deliver_cue);
 }

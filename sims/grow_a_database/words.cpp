@@ -240,13 +240,15 @@ News GrowADatabase::news() const {
   const bool waits_for_region = worst == "p99Ms" && is_in_use(setup_, Remedy::quorum) &&
                                 setup_.second_region && load_.busy() < 1 &&
                                 present_.gauges.p99_ms >= costs_.far_ms;
-  const std::string why = event_                  ? event_words()
-                          : waits_for_region      ? texts::far_quorum
-                          : worst == "staleShare" ? texts::far_copies
-                          : worst == "atRisk"
-                              ? texts::no_copy
-                              : fill(texts::busy_with, {{"share", percent_text(load_.busy(), 0)},
-                                                        {"work", list_of(works)}});
+  const Text cpu_words =
+      worst == "p99Ms" && load_.busy() < 1 ? texts::slow_below_capacity : texts::busy_with;
+  const std::string why =
+      event_                  ? event_words()
+      : waits_for_region      ? texts::far_quorum
+      : worst == "staleShare" ? texts::far_copies
+      : worst == "atRisk"
+          ? texts::no_copy
+          : fill(cpu_words, {{"share", percent_text(load_.busy(), 0)}, {"work", list_of(works)}});
   if (is_new) return {worst == "costPerHour" ? Tone::plain : Tone::bad, story, why};
   return {Tone::bad, is_rising() ? texts::not_for_long : head.label, why};
 }

@@ -70,7 +70,9 @@ std::string ReadReplicaLoad::load_result() const {
     if (is_saturated(node)) return texts::queue_is_long;
   }
   if (had_burst_) return retries_ ? texts::spike_recovered : texts::recovered_without_retries;
-  return is_running ? texts::keeps_up : texts::kept_up;
+  if (!is_running) return texts::kept_up;
+  return joined(texts::keeps_up,
+                fill(texts::expected_capacity, {{"capacity", number_text(capacity(), 0)}}));
 }
 
 StatusLine ReadReplicaLoad::status_line() const {

@@ -111,23 +111,24 @@ std::string ReplicationLag::strategy_note() const {
 
 std::string ReplicationLag::move_news() const {
   const NodeId node = last_move_.node;
-  const auto about_node = [&](Text words) { return fill(words, {{"node", name(node)}}); };
+  std::string subject = name(node);
+  if (node == 0 && protocol_.failovers() > 0) subject = texts::the_first_leader.view();
   switch (last_move_.kind) {
     case Move::request:
       break;
     case Move::crash:
-      return about_node(texts::crashed);
+      return fill(texts::crashed, {{"node", subject}});
     case Move::restart:
-      return about_node(texts::restarted);
+      return fill(texts::restarted, {{"node", subject}});
     case Move::cut:
-      return protocol_.promotion_comes() ? "" : about_node(texts::told_cut_off);
+      return protocol_.promotion_comes() ? "" : fill(texts::told_cut_off, {{"node", subject}});
     case Move::heal:
       return texts::healed;
     case Move::delivery: {
       const SingleLeader& cluster = protocol_.cluster();
       const bool arrives =
           cluster.up(node) && cluster.network().connected(protocol_.leader(), node);
-      return about_node(arrives ? texts::delivered : texts::undeliverable);
+      return fill(arrives ? texts::delivered : texts::undeliverable, {{"node", name(node)}});
     }
   }
   return {};

@@ -118,3 +118,17 @@ TEST_CASE("A withdrawal that failed halfway isn't said to have been paid", "[cap
   REQUIRE(bank.cash_paid() == 100);
   CHECK_FALSE(play::HasSentence(cap_theorem_texts::two_values).match(figure.said()));
 }
+
+TEST_CASE("The summary says why a conflict passes the linearizability check", "[cap]") {
+  const play::Figure figure{"cap-theorem", "?choice=ap&do=cut@0,write-a@0,write-b@9&at=30"};
+  CHECK_THAT(figure.session().model().describe(),
+             play::HasSentence(cap_theorem_texts::conflict_unread));
+}
+
+TEST_CASE("A read after a heal doesn't hide what became of a withdrawal", "[cap]") {
+  const play::Figure waited{"cap-theorem",
+                            "?do=cut@0,write-a@2,read-b@4,write-b@6,heal@8,read-a@10&at=40"};
+  CHECK_THAT(waited.said(), play::HasSentence(cap_theorem_texts::healed_in_time));
+  const play::Figure refused{"cap-theorem", "?do=cut@0,write-b@0,heal@20,read-a@30&at=40"};
+  CHECK_THAT(refused.said(), play::HasSentence(cap_theorem_texts::refused_earlier));
+}

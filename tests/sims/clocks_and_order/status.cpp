@@ -43,4 +43,9 @@ TEST_CASE("Clocks: a lead that a hybrid clock inherited isn't reported as skew",
       HasSentence(texts::kept_earlier));
 }
 
+TEST_CASE("Clocks: with vectors, a write wins because it saw the other", "[clocks-and-order]") {
+  CHECK_THAT(after("stamp=vector save-1 ... send-1-2 ... save-2 ..."),
+             HasSentence(texts::kept_successor));
+}
+
 }  // namespace microsims::clocks_and_order_status

@@ -55,6 +55,7 @@ TEST_CASE("Consistency Levels: a reload is blamed for the weakest guarantee that
 TEST_CASE("Consistency Levels: Ben isn't said to have ignored a post that doesn't exist",
           "[consistency-levels]") {
   CHECK_THAT(after("reply-to-post ..."), !HasSentence(texts::replied_blind));
+  CHECK_THAT(after("reply-to-post ..."), HasSentence(texts::replied_first));
 }
 
 }  // namespace microsims::consistency_levels_status

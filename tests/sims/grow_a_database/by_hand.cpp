@@ -125,3 +125,12 @@ TEST_CASE("Grow a Database: labels and refusals fit the design", "[grow-a-databa
   play::set(model, "challenge", "celebrity");
   CHECK_THAT(model.cpu_demand_text(), play::HasSentence(texts::cpu_demand));
 }
+
+TEST_CASE("Grow a Database explains high latency below full CPU demand", "[grow-a-database]") {
+  play::Figure figure{"grow-a-database"};
+  for (const char* move : {"grow", "grow", "add-cores", "grow", "add-cores", "add-cores"}) {
+    figure.use(move);
+    figure.settle();
+  }
+  CHECK_THAT(figure.session().model().describe(), play::HasSentence(texts::slow_below_capacity));
+}

@@ -7,6 +7,7 @@
 #include "read_replica_load/model.hpp"
 #include "read_replica_load/texts.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 
@@ -19,7 +20,9 @@ TEST_CASE("Read Replicas' three things to try work in order", "[read-replica-loa
   CHECK(figure.said() == key::refused.view());
   figure.use("replicas=5");
   figure.wait(6);
-  CHECK(figure.said() == key::keeps_up.view());
+  const double capacity = play::model_of<ReadReplicaLoad>(figure.session()).capacity();
+  CHECK(figure.said() == joined(key::keeps_up, fill(key::expected_capacity,
+                                                    {{"capacity", number_text(capacity, 0)}})));
   figure.change("read-share=50");
   figure.use("replicas=6");
   figure.wait(4);

@@ -32,7 +32,8 @@ TEST_CASE("Replication Lag's three things to try work in order", "[replication-l
   post_and_then("read-2");
   CHECK(figure.said() == key::is_there.view());
   post_and_then("leader-1");
-  CHECK(figure.said() == joined(fill(key::crashed, {{"node", key::first_leader}}), key::outlived));
+  CHECK(figure.said() ==
+        joined(fill(key::crashed, {{"node", key::the_first_leader}}), key::outlived));
 }
 
 TEST_CASE("A new read strategy replays a stale read, and says what it did", "[replication-lag]") {

@@ -90,7 +90,7 @@ TEST_CASE("Replication Lag: the status line explains the picture", "[replication
         joined(fill(texts::crashed, {{"node", texts::replica_1}}),
                fill(texts::write_waits, {{"count", 3}})));
   CHECK(status_after("write +1000 crash-leader +1400") ==
-        joined(fill(texts::crashed, {{"node", texts::first_leader}}),
+        joined(fill(texts::crashed, {{"node", texts::the_first_leader}}),
                fill(texts::lost_with_copy, {{"node", replica_2}})));
 }
 
