@@ -253,9 +253,7 @@ const tasks::Story& consistent_hash_ring_story() {
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .fill =
           [](Text sentence, const ConsistentHashRing& ring) {
-            const auto probe = ring.probe(ring.found());
-            return fill(sentence,
-                        {{"key", key_label(probe.index)}, {"angle", degrees_text(probe.point)}});
+            return fill(sentence, {{"key", key_label(ring.probe(ring.found()).index)}});
           },
       .unrelated_controls = "follow-key",
       .drawn_controls = "add-node,vnodes"};

@@ -127,7 +127,7 @@ void GossipProtocolSpread::run_round_of(Exchange exchange) {
   options_.exchange = exchange;
   settings_changed();
   run_fanout_ = 0;
-  runs_by_size_ = {};
+  specified_rounds_ = {};
   spread_.switch_to(options_);
   run_round(now());
 }

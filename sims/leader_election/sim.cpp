@@ -150,7 +150,6 @@ const Sim leader_election = sim_of<LeaderElection, election_scene::SceneView>(
      .moments = moments,
      .has_board = true,
      .shows = show(election_scene::Layout::with_logs),
-     .things_to_try = things_to_try,
-     .things_to_try_need = "by-hand=false"});
+     .things_to_try = things_to_try});
 
 }  // namespace microsims

@@ -16,9 +16,9 @@ using tasks::Status;
 
 constexpr int outlive_crashes = 2;
 
-// The controls that reset the banks, apart from the conflict resolution rule.
+// The settings that reset the banks, apart from the conflict resolution rule.
 constexpr std::string_view resetting =
-    "replication,w,r,write-to-all,link,hold-copies,regions,between,client-in-b,test*";
+    "replication,w,r,write-to-all,link,hold-copies,regions,between,client-in-b";
 
 bool was_reset(const Attempt& attempt) {
   return attempt.count(resetting) + attempt.count("conflicts") > 0;

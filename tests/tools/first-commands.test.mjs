@@ -10,7 +10,7 @@ const { BOOK, SERVED } = process.env;
 
 const MAIN_BUTTONS = {
   'consistent-hash-ring': 'Add Node',
-  'replication-topology-comparison': 'Simulate Write',
+  'replication-topology-comparison': 'Compare All',
   'quorum-calculator': 'Simulate Write',
   'split-brain-scenario': 'Partition Network',
   'gossip-protocol-spread': 'Start Gossip',

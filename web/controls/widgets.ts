@@ -53,7 +53,6 @@ export class Widget {
       else actions.set(id, value);
       this.showValue(); // reverts a value that the sim rejected
     });
-    this.input.addEventListener('blur', () => (this.input.title = this.control.why ?? ''));
   }
 
   show(control: Control): void {
@@ -68,8 +67,7 @@ export class Widget {
     const optionElements = this.input.querySelectorAll('option, input + span');
     optionLabels.forEach((text, i) => optionElements[i] && setText(optionElements[i], text));
     this.showValue();
-    // A screen reader would speak the new reason, as if the press that disabled this button had failed.
-    if (!why || this.input !== document.activeElement) this.input.title = why;
+    this.input.title = why;
   }
 
   private radios(): HTMLInputElement[] {

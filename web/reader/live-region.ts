@@ -2,14 +2,13 @@
 // debounced so that dragging a slider produces only one.
 
 import { element } from '../common/element';
-import { announceIn, LIVE } from '../common/live';
 import type { Engine } from '../module/engine';
 
 const DEBOUNCE_MS = 500;
 const MAX_WAIT_MS = 4000;
 
 export class LiveRegion {
-  readonly element = element('p', { id: 'news', className: 'unseen', ...LIVE });
+  readonly element = element('p', { id: 'news', className: 'unseen' });
   private announcementCount = 0;
   private timer = 0;
   private firstChangeAt = 0;
@@ -18,7 +17,9 @@ export class LiveRegion {
   constructor(
     private readonly engine: Engine,
     private readonly isAlreadySpoken: (text: string) => boolean,
-  ) {}
+  ) {
+    this.element.setAttribute('role', 'status');
+  }
 
   /**
    * Schedules an announcement if the engine's announcement count has changed. A change in the metrics alone neither
@@ -35,12 +36,12 @@ export class LiveRegion {
 
   /** Announces text immediately, for something the user asked for. */
   announce(text: string): void {
-    announceIn(this.element, text);
+    this.element.textContent = text;
   }
 
   private speak(): void {
     this.timer = 0;
-    const text = this.engine.speak(!!document.querySelector('.idea'));
+    const text = this.engine.speak();
     if (text && !this.isAlreadySpoken(text)) this.announce(text);
   }
 }

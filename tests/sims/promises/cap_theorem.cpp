@@ -30,11 +30,9 @@ std::string broken(const CapTheorem& sim) {
                       request.outcome == distributed::replication::SiteRequest::ok;
   }
   for (const std::uint32_t client : {0u, 1u}) {
-    std::string violation =
+    const std::string violation =
         fill(key::written, {{"client", client == 0 ? "A" : "B"},
-                            {"amount", sim.dollars(Account::withdrawal[client])},
-                            {"value", "#"}});
-    violation.resize(violation.find('#'));  // whatever the balance
+                            {"amount", sim.dollars(Account::withdrawal[client])}});
     if (news.find(violation) != news.npos && !written[client])
       return "an ATM reports a withdrawal that it never made";
   }

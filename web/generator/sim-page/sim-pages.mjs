@@ -7,7 +7,6 @@ import { json, put } from '../common/files.mjs';
 import { withHashedNames } from '../common/hashed-names.mjs';
 import { withProgress } from '../common/progress.mjs';
 import { fill } from '../common/template.mjs';
-import { inlineFontRules } from '../common/typeface.mjs';
 import { openLink, expandLink } from '../engine/engine.mjs';
 import { offlineTables } from '../i18n/languages.mjs';
 import { englishTable } from '../i18n/tables.mjs';
@@ -79,15 +78,14 @@ export function writeMainPage({ dist }, { names }, sim, next) {
 export async function writeOfflinePages({ buildFolder, dist, minify }, { files, define, workbench }, module, sims) {
   const bundlePageScript = async (extraDefines) =>
     inlineScript(await bundle('web/page/page.ts', { minify, define: { ...define, ...extraDefines } }));
-  const style = (await bundle('web/page/page.css', { minify })) + (await inlineFontRules());
   const withoutEditor = {
-    style,
+    style: files['page.css'],
     licences: licences(buildFolder),
     ownModule: '',
     script: await bundlePageScript({ MAY_EDIT: false }),
   };
   const withEditor = {
-    style: style + files['workbench.css'],
+    style: files['page.css'] + files['workbench.css'],
     licences: licences(buildFolder, { withEditor: true }),
     ownModule: workbench.inlineModule,
     script: await bundlePageScript(workbench.define),

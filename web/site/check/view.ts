@@ -4,27 +4,12 @@ import { element } from '../../common/element';
 import { replayUrl, say as sayResult } from '../../page/results/report';
 import { say } from '../say';
 import type { Puzzle, Work } from './compare';
-import { type Source, statusOf } from './outcome';
-import type { Answer } from './parse';
-import type { HandIn } from './read';
+import { STATUS_OF } from './outcome';
+import type { Answer, HandIn } from './parse';
 
-const warning = (...content: (string | HTMLElement)[]) => element('p', { className: 'unsaved' }, ...content);
+const warning = (text: string) => element('p', { className: 'unsaved' }, text);
 
-function problemView(problem: NonNullable<HandIn['problem']>): HTMLElement {
-  const verdict = say(problem === 'damaged_code' ? 'check.script.damaged' : 'check.script.by_hand');
-  return warning(element('strong', {}, verdict), element('br', {}), say(`check.script.${problem}`));
-}
-
-const textView = ({ text, source, problem }: HandIn): HTMLElement =>
-  element(
-    'details',
-    { open: !!problem },
-    element('summary', {}, say(source === 'text' ? 'check.script.no_code' : 'check.script.pasted')),
-    element('pre', { translate: false, dir: 'auto', tabIndex: 0 }, text),
-  );
-
-export function handInView(handIn: HandIn, works: WorkView[]): HTMLElement {
-  const { name, date, text, problem } = handIn;
+export function handInView({ name, date, isCutShort }: HandIn, works: WorkView[]): HTMLElement {
   return element(
     'article',
     {},
@@ -35,9 +20,8 @@ export function handInView(handIn: HandIn, works: WorkView[]): HTMLElement {
       ' ',
       element('small', {}, date),
     ),
-    problem ? problemView(problem) : '',
-    text && textView(handIn),
-    works.length || problem ? '' : element('p', {}, say('check.script.no_work')),
+    isCutShort ? warning(say('check.script.incomplete')) : '',
+    works.length ? '' : element('p', {}, say('check.script.no_work')),
     ...works.map((work) => work.element),
   );
 }
@@ -49,12 +33,9 @@ export class WorkView {
   private readonly rows: Map<Puzzle, HTMLElement>;
   private unchecked: number;
 
-  constructor(
-    readonly work: Work,
-    private readonly source: Source,
-  ) {
+  constructor(readonly work: Work) {
     const { title, summary, lesson, puzzles, answers } = work;
-    this.rows = new Map(puzzles.map((puzzle) => [puzzle, puzzleRow(puzzle, source)]));
+    this.rows = new Map(puzzles.map((puzzle) => [puzzle, puzzleRow(puzzle)]));
     this.unchecked = puzzles.filter(({ outcome }) => !outcome).length;
     this.element = element(
       'div',
@@ -67,21 +48,21 @@ export class WorkView {
         element('ul', {}, ...this.rows.values()),
         summary && element('small', {}, say('check.script.summary', { summary })),
       ),
-      element('dl', { className: 'answers' }, ...answers.flatMap((answer) => answerItem(answer, source))),
+      element('dl', { className: 'answers' }, ...answers.flatMap(answerItem)),
     );
     this.showTally();
   }
 
   /** Call this once for each puzzle that had no outcome, as soon as it has one. */
   showOutcome(puzzle: Puzzle): void {
-    this.rows.get(puzzle)!.replaceWith(puzzleRow(puzzle, this.source));
+    this.rows.get(puzzle)!.replaceWith(puzzleRow(puzzle));
     this.unchecked--;
     this.showTally();
   }
 
   private showTally(): void {
     const { lesson, puzzles, claimedCount } = this.work;
-    if (!lesson?.puzzles.length || this.unchecked || this.source === 'fragments') return;
+    if (!lesson?.puzzles.length || this.unchecked) return;
     // A puzzle that is listed twice counts once.
     const solved = new Set(puzzles.filter(({ outcome }) => outcome === 'solved').map(({ title }) => title)).size;
     const counts = { solved, puzzles: lesson.puzzles.length, claimed: claimedCount };
@@ -90,13 +71,12 @@ export class WorkView {
   }
 }
 
-function puzzleRow({ title, wasShown, replay, outcome }: Puzzle, source: Source): HTMLElement {
-  const status = outcome ? statusOf(outcome, source) : 'waiting';
+function puzzleRow({ title, wasShown, replay, outcome }: Puzzle): HTMLElement {
+  const status = outcome ? STATUS_OF[outcome] : 'waiting';
   const label = title || say('check.script.no_title');
   const href = replay && status !== 'damaged' && replayUrl(`../${replay.sim}/main.html`, replay.link.query);
   let note = '';
   if (outcome && outcome !== 'solved') note = say(`check.script.${outcome}`);
-  else if (status === 'by_hand') note = say('check.script.replay_solves');
   else if (outcome && wasShown) note = sayResult('results_shown');
   return element(
     'li',
@@ -111,13 +91,9 @@ function puzzleRow({ title, wasShown, replay, outcome }: Puzzle, source: Source)
   );
 }
 
-function answerItem({ question, answer }: Answer, source: Source): HTMLElement[] {
-  // No total counts the answers, so only a code shows that there never was one.
-  const missing = say(source === 'code' ? 'check.script.unanswered' : 'check.script.no_answer_found');
-  return [
-    element('dt', {}, question),
-    answer
-      ? element('dd', { translate: false, dir: 'auto' }, answer)
-      : element('dd', { className: 'unanswered' }, missing),
-  ];
-}
+const answerItem = ({ question, answer }: Answer): HTMLElement[] => [
+  element('dt', {}, question || say('check.script.other_text')),
+  answer
+    ? element('dd', { translate: false, dir: 'auto' }, answer)
+    : element('dd', { className: 'unanswered' }, say('check.script.unanswered')),
+];

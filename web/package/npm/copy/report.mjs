@@ -2,8 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { optionsFor } from './choices.mjs';
-import { isLesson } from './lessons.mjs';
+import { isLesson } from './plan.mjs';
 import { WORDING } from './wording-file.mjs';
 
 /**
@@ -34,7 +33,6 @@ export function report(request, outcome) {
     summary(request, outcome),
     ...changedChoices(request),
     ...savedFiles(request, outcome),
-    ...lessonsTakenForOurs(request, outcome),
     ...keptLessons(request, outcome),
     ...wordingNotes(outcome),
     ...request.warnings,
@@ -50,7 +48,9 @@ function iframes({ site, isDryRun }, { sims }) {
 /** @type {(request: Request, outcome: Outcome) => string} */
 function summary({ choices, isDryRun }, { target, files, plan }) {
   const bytes = [...files.values()].reduce((sum, content) => sum + Buffer.byteLength(content), 0);
-  const options = optionsFor(choices);
+  const options = [`--sims=${choices.sims}`];
+  if (choices.languages.length) options.push(`--languages=${choices.languages}`);
+  options.push(...choices.extras.map((extra) => `--${extra}`));
   if (choices.keepEdits) options.push('--keep-edits');
   const contents = `${files.size + 1} files, ${(bytes / 1e6).toFixed(1)} MB (${options.join(' ')})`;
   if (!isDryRun) return `The sims are in ${target}: ${contents}.`;
@@ -59,12 +59,12 @@ ${target} would have ${contents}.`;
 }
 
 /** @type {(request: Request) => string[]} */
-function changedChoices({ added, removed, undo, isDryRun }) {
+function changedChoices({ added, removed, isDryRun }) {
   const paragraphs = [];
   if (added.length) paragraphs.push(`${isDryRun ? 'Would add' : 'Added'}: ${added.join(', ')}`);
   if (!removed.length) return paragraphs;
   if (isDryRun) return [...paragraphs, `Would remove: ${removed.join(', ')}`];
-  return [...paragraphs, `Removed: ${removed.join(', ')}\nTo undo that, run the command with only ${undo.join(' ')}`];
+  return [...paragraphs, `Removed: ${removed.join(', ')}\nTo undo that, run the command with only --add=${removed}`];
 }
 
 /** @type {(request: Request, outcome: Outcome) => string[]} */
@@ -93,20 +93,7 @@ function savedFiles({ isDryRun }, { target, backup, plan: { edited, unverified, 
 }
 
 /** @type {(request: Request, outcome: Outcome) => string[]} */
-function lessonsTakenForOurs({ choices, isDryRun }, { target, plan: { unverified, writes } }) {
-  const lessons = unverified.filter((path) => isLesson(path) && writes.has(path));
-  if (!choices.keepEdits || !lessons.length) return [];
-  const lines = [...new Set(lessons.map(posix.dirname))].map((id) => {
-    const names = lessons.filter((path) => posix.dirname(path) === id).map((path) => posix.basename(path));
-    return `${join(target, id)}: ${names.join(', ')}`;
-  });
-  return [
-    `${isDryRun ? 'Would replace' : 'Replaced'} these lessons, which look unedited. If you changed only a page's <head>, pictures or navigation, copy it back from the backup:${indented(lines)}`,
-  ];
-}
-
-/** @type {(request: Request, outcome: Outcome) => string[]} */
-function keptLessons({ earlier, isDryRun }, { target, plan: { kept, removals } }) {
+function keptLessons({ isDryRun }, { target, plan: { kept, removals } }) {
   if (!kept.length) return [];
   const lines = kept.map((path) => {
     const file = join(target, path);
@@ -116,12 +103,7 @@ function keptLessons({ earlier, isDryRun }, { target, plan: { kept, removals } }
       .filter((url) => lesson.includes(`href="${url}`));
     return deadLinks.length ? `${file} (remove its dead links: ${deadLinks.join(', ')})` : file;
   });
-  const verb = isDryRun ? 'Would keep' : 'Kept';
-  if (earlier?.isInferred)
-    return [
-      `${verb} these lessons, which match no release since 0.8.0. If you didn't edit one, delete it and run the command again:${indented(lines)}`,
-    ];
-  return [`${verb} your version of these lessons:${indented(lines)}`];
+  return [`${isDryRun ? 'Would keep' : 'Kept'} your version of these lessons:${indented(lines)}`];
 }
 
 /** @type {(outcome: Outcome) => string[]} */
